@@ -21,6 +21,8 @@ export interface Owner {
 interface Reader {
   readonly clientId: string;
   readonly startOffset: number;
+  readonly lowestOffset: number;
+  readonly lastOffset: number;
   readonly firstTime: number;
   lastTime: number;
   isInSession: boolean;
@@ -32,10 +34,13 @@ export class FetchTracker {
   readonly #readers = new Map<string, Map<string, Reader>>();
   readonly #groupAssignedTimes = new Map<string, number>();
   readonly #memberAssignedTimes = new Map<string, number>();
+  /** The client IDs of past and present members, by group ID. */
+  readonly #groupClientIds = new Map<string, Set<string>>();
   /** A logical clock, which advances with each assignment. */
   time = 0;
 
-  assigned({ groupId, memberId }: Omit<Owner, "clientId">): void {
+  assigned({ groupId, memberId, clientId }: Owner): void {
+    this.#groupClientIds.set(groupId, new Set(this.#groupClientIds.get(groupId)).add(clientId));
     this.time += 1;
     if (!this.#groupAssignedTimes.has(groupId)) this.#groupAssignedTimes.set(groupId, this.time);
     this.#memberAssignedTimes.set(memberId, this.time);
@@ -64,9 +69,16 @@ export class FetchTracker {
         const first = readers.get(name) ?? {
           clientId: clientId ?? "",
           startOffset,
+          lowestOffset: startOffset,
           firstTime: this.time,
         };
-        readers.set(name, { ...first, lastTime: this.time, isInSession: true });
+        readers.set(name, {
+          ...first,
+          lowestOffset: Math.min(first.lowestOffset, startOffset),
+          lastOffset: startOffset,
+          lastTime: this.time,
+          isInSession: true,
+        });
       }
     }
   }
@@ -94,6 +106,15 @@ export class FetchTracker {
       offsets.set(owner, reader.startOffset);
     }
     return offsets;
+  }
+
+  /** Returns the fetches of a partition that can have come from any past or present member. */
+  readersOf(groupId: string, partitionName: string): Reader[] {
+    const clientIds = this.#groupClientIds.get(groupId);
+    const assignedTime = this.#groupAssignedTimes.get(groupId) ?? 0;
+    return [...this.#readers.values()]
+      .flatMap((each) => each.get(partitionName) ?? [])
+      .filter(({ clientId, firstTime }) => clientIds?.has(clientId) && firstTime >= assignedTime);
   }
 
   #mayBelong(reader: Reader, { groupId, memberId, clientId }: Owner): boolean {

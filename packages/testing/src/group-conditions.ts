@@ -10,6 +10,10 @@ import {
 } from "./group-progress.ts";
 import { describeNextRecord, endOffsets } from "./read-records.ts";
 
+const IN_OPEN_TRANSACTION = "which is in an open transaction";
+/** The Java client, librdkafka and its bindings. */
+const INTERVAL_COMMITTERS = /rdkafka|^confluent-kafka|^apache-kafka-java/;
+
 /** Returns why a group could miss a record that is sent now, or undefined if it is ready. */
 export function whyNotReady(
   progress: GroupProgress,
@@ -37,6 +41,42 @@ function whyNotAssigned(progress: GroupProgress, group: Group): string | undefin
     return `Group ${groupId} subscribes to ${topic}, but has none of its partitions. Create it with the option topics.`;
   if (topicsOf(group).length > 0) return undefined;
   return `Group ${groupId} has no partitions. Check that a consumer is running and that its topics exist.`;
+}
+
+/** Returns the likely reason why a group has not committed the record at a position. */
+function likelyCause(progress: GroupProgress, group: Group, position: Position): string {
+  if (group.members.length === 0) return "the consumer has stopped or crashed";
+  if (group.isShare) return "the handler is still running or failing, or does not acknowledge";
+
+  const startOffset = progress.startOffset(group, position) ?? 0;
+  if (startOffset > position.offset)
+    return `the consumer started at offset ${startOffset} instead of the committed offset`;
+
+  const { software, fetchOffset } = progress.consumerOf(group, position);
+  if (fetchOffset <= position.offset)
+    return "the handler is still running or failing, or the partition is paused";
+  if (INTERVAL_COMMITTERS.test(software))
+    return (
+      `the record was fetched, but ${software} commits only every 5 s by default. ` +
+      "Set auto.commit.interval.ms to 100, or timeoutMs above the interval. Otherwise, check the handler"
+    );
+  return "the record was fetched, but the handler is still running or failing, or the consumer does not commit the record's offset + 1";
+}
+
+/** Describes a record that a group skipped when it started, if there is one. */
+export async function firstSkippedRecord(
+  kafka: Kafka,
+  progress: GroupProgress,
+  group: Group,
+): Promise<string | undefined> {
+  const partitions = group.members.length > 0 ? assignmentOf(group) : group.offsets;
+  for (const { topic, partition } of partitions) {
+    const from = { topic, partition, offset: 0 };
+    const endOffset = progress.skippedBefore(group, from);
+    const record = endOffset > 0 ? await describeNextRecord(kafka, from, endOffset) : undefined;
+    if (record !== undefined) return record;
+  }
+  return undefined;
 }
 
 /**
@@ -72,6 +112,7 @@ export class ConsumedCondition {
     group: Group,
   ): Promise<(string | undefined)[]> {
     const reasons = [whyNotAssigned(progress, group)];
+    let cause: string | undefined;
     for (const end of await endOffsets(kafka, topicsOf(group))) {
       // A group that starts at the latest offset may never commit for an idle partition.
       const offset = committedOffset(group, end) ?? progress.startOffset(group, end) ?? 0;
@@ -79,8 +120,12 @@ export class ConsumedCondition {
       const next = await this.#next(kafka, { ...end, offset }, end.offset);
       const verb = group.isShare ? "acknowledged" : "committed";
       const state = group.members.length === 0 ? " has no members and" : "";
-      if (next !== undefined)
-        reasons.push(`Group ${group.groupId}${state} has not ${verb} ${next}.`);
+      if (next === undefined) continue;
+
+      reasons.push(`Group ${group.groupId}${state} has not ${verb} ${next}.`);
+      if (cause !== undefined || next.endsWith(IN_OPEN_TRANSACTION)) continue;
+      cause = likelyCause(progress, group, { ...end, offset });
+      reasons.push(`Likely cause: ${cause}.`);
     }
     return reasons;
   }
@@ -93,7 +138,7 @@ export class ConsumedCondition {
     const key = `${nameOf(position)} ${position.offset} ${stable!.offset}`;
     if (!this.#nextRecords.has(key))
       this.#nextRecords.set(key, await describeNextRecord(kafka, position));
-    const open = `${nameOf(position)} at offset ${stable!.offset}, which is in an open transaction`;
+    const open = `${nameOf(position)} at offset ${stable!.offset}, ${IN_OPEN_TRANSACTION}`;
     return this.#nextRecords.get(key) ?? (stable!.offset < endOffset ? open : undefined);
   }
 }

@@ -83,6 +83,26 @@ export class GroupProgress {
     });
   }
 
+  /** Returns the offset before which a group has skipped a partition's records, or 0. */
+  skippedBefore(group: Group, partition: TopicPartition): number {
+    return this.#brokers.skips.skippedBefore(
+      group,
+      nameOf(partition),
+      committedOffset(group, partition),
+    );
+  }
+
+  /** Returns the library of a partition's owner, and the highest offset that it is fetching. */
+  consumerOf(group: Group, partition: TopicPartition): { software: string; fetchOffset: number } {
+    const { software, fetches } = this.#brokers;
+    const owner = assignmentOf(group).find((each) => nameOf(each) === nameOf(partition));
+    const readers = fetches.readersOf(group.groupId, nameOf(partition));
+    return {
+      software: software.get(owner?.clientId ?? "") ?? "",
+      fetchOffset: Math.max(-1, ...readers.map(({ lastOffset }) => lastOffset)),
+    };
+  }
+
   /** Returns where a group started to fetch a partition, or undefined if it has not started. */
   startOffset(group: Group, partition: TopicPartition): number | undefined {
     if (group.isShare) return committedOffset(group, partition);

@@ -19,5 +19,6 @@ export type {
   WaitForGroupOptions,
   WaitForRecordsOptions,
   WaitOptions,
+  WaitUntilConsumedOptions,
 } from "./test-kit.ts";
 export type { TestRecord, TestRecordOf } from "./test-record.ts";

@@ -34,7 +34,9 @@ export async function poll(
   };
   const transient = (error: unknown): readonly (string | undefined)[] => {
     signal.throwIfAborted();
-    if (isMarkedRetriable(error)) return [messageOf(error)];
+    // A listed group can be deleted, or change its protocol, before it is described.
+    const isGroupGone = (error as { code?: string } | null)?.code === "GROUP_ID_NOT_FOUND";
+    if (isGroupGone || isMarkedRetriable(error)) return [messageOf(error)];
     throw error;
   };
   await waitAtMost(clock, timeoutMs, loop());

@@ -52,16 +52,18 @@ export async function endOffsets(
   return admin.listOffsets(queries, options);
 }
 
-/** Describes the first committed record at or after an offset, if there is one. */
+/** Describes the first committed record from an offset up to `endOffset`, if there is one. */
 export async function describeNextRecord(
   kafka: Kafka,
   from: TopicPartition & { readonly offset: number },
+  endOffset = Infinity,
 ): Promise<string | undefined> {
   const consumer = kafka.consumer(READER_OPTIONS);
   try {
     await consumer.assign([from]);
     consumer.seek(from);
-    for await (const record of consumer.records({ until: "end" })) return describeRecord(record);
+    for await (const record of consumer.records({ until: "end" }))
+      return record.offset < endOffset ? describeRecord(record) : undefined;
     return undefined;
   } finally {
     await consumer.close();

@@ -1,11 +1,15 @@
 import type { BrokerControls, InterceptedRequest, TestHooks } from "@naru/broker/tools";
 import type { TopicPartition } from "@naru/client";
 import { readSubscription } from "@naru/client/parts";
+import type { ApiVersionsRequest } from "@naru/protocol/messages/api-versions";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
 import type { FetchRequest } from "@naru/protocol/messages/fetch";
+import type { ListOffsetsRequest } from "@naru/protocol/messages/list-offsets";
+import type { ShareFetchResponseDraft } from "@naru/protocol/messages/share-fetch";
 import type { ForcedRebalance } from "./fault-options.ts";
 import { FetchTracker } from "./fetch-tracker.ts";
 import type { RequestFault } from "./request-fault.ts";
+import { SkipTracker } from "./skip-tracker.ts";
 
 /** The client ID of the test broker's own clients. */
 export const OWN_CLIENT_ID = "naru-test-broker";
@@ -42,6 +46,9 @@ interface InterceptorOptions {
 export class RequestInterceptor implements TestHooks {
   readonly rejectsUnknownKeys: boolean;
   readonly fetches = new FetchTracker();
+  readonly skips: SkipTracker = new SkipTracker(this.fetches);
+  /** The library names that clients have reported (KIP-511), by client ID. */
+  readonly software = new Map<string, string>();
   readonly faults: RequestFault[] = [];
   /** The forced rebalances that members have not joined yet, by member ID. */
   readonly rejoining = new Map<string, { count: number }>();
@@ -90,7 +97,7 @@ export class RequestInterceptor implements TestHooks {
       clientIds.set(connectionId, clientId);
       context.onDisconnected(() => clientIds.delete(connectionId));
     }
-    if (api === "Fetch") this.fetches.fetched(request);
+    this.#observe(request, clientId);
     if (api === "Fetch" || api === "ShareFetch") {
       const fetch = request.body as FetchRequest;
       fetch.maxWaitMs = Math.min(fetch.maxWaitMs, this.#fetchMaxWaitMs(fetch.minBytes));
@@ -100,6 +107,14 @@ export class RequestInterceptor implements TestHooks {
     if (topics) this.subscriptions.set(member.memberId, topics);
     const faulted = this.#applyFaults(request);
     return faulted ? faulted.result : this.#handle(request);
+  }
+
+  #observe(request: InterceptedRequest, clientId: string): void {
+    const { api, body } = request;
+    if (api === "Fetch") this.fetches.fetched(request);
+    if (api === "ListOffsets") this.skips.listedOffsets(body as ListOffsetsRequest, clientId);
+    if (api === "ApiVersions")
+      this.software.set(clientId, (body as ApiVersionsRequest).clientSoftwareName);
   }
 
   #applyFaults(request: InterceptedRequest): { readonly result: unknown } | undefined {
@@ -129,11 +144,18 @@ export class RequestInterceptor implements TestHooks {
         rebalance.count += 1;
       }
     }
-    if (api === "SyncGroup") this.fetches.assigned(member);
+    const clientId = request.context.clientId ?? "";
+    if (api === "SyncGroup") this.fetches.assigned({ ...member, clientId });
+    if (api === "ShareFetch")
+      return request.handle(member, (response: ShareFetchResponseDraft) => {
+        this.skips.acquired(request, response);
+        return response;
+      });
     if (api !== "ConsumerGroupHeartbeat") return request.handle();
     return request.handle(member, (response: ConsumerGroupHeartbeatResponseDraft) => {
       const memberId = response.memberId ?? member.memberId;
-      if (response.assignment) this.fetches.assigned({ groupId: member.groupId, memberId });
+      if (response.assignment)
+        this.fetches.assigned({ groupId: member.groupId, memberId, clientId });
       return response;
     });
   }

@@ -93,7 +93,10 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
       await closeBroker();
     }));
   try {
-    const kit = await session.open({ topics, schemaRegistry }, broker.clientOptions());
+    const kit = await session.open(
+      { topics, schemaRegistry, dataDir: options.dataDir },
+      broker.clientOptions(),
+    );
     return Object.assign(broker, kit, { close });
   } catch (error) {
     await close();

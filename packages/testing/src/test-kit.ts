@@ -29,6 +29,12 @@ export interface WaitForGroupOptions extends WaitOptions {
   readonly members?: number | undefined;
 }
 
+/** Options for `waitUntilConsumed`. */
+export interface WaitUntilConsumedOptions extends WaitOptions {
+  /** The result if a group skipped records by starting at the latest offset. Default: "warn". */
+  readonly skippedRecords?: "warn" | "fail" | "ignore" | undefined;
+}
+
 /** Options for `waitForRecords`. */
 export interface WaitForRecordsOptions<R> extends WaitOptions {
   /** Minimum number of records. Default: 1. */
@@ -59,9 +65,12 @@ export interface TestKit {
   waitForGroup(groupIds: string | readonly string[], options?: WaitForGroupOptions): Promise<void>;
   /**
    * Waits until the groups have committed or acknowledged all records of their topics and retry
-   * topics, including records that they send to each other.
+   * topics, including records that they send to each other. Warns if a group skipped records.
    */
-  waitUntilConsumed(groupIds: string | readonly string[], options?: WaitOptions): Promise<void>;
+  waitUntilConsumed(
+    groupIds: string | readonly string[],
+    options?: WaitUntilConsumedOptions,
+  ): Promise<void>;
   /** Fails the next matching requests before they take effect. Other partitions are unaffected. */
   failNext(failure: RequestFailure): Fault;
   /** Handles the next matching requests, and closes the connection instead of responding. */

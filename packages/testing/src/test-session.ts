@@ -2,10 +2,11 @@ import type { ClientOptions } from "@naru/broker";
 import type { NewTopic, SendRecords, Topic } from "@naru/client";
 import { ClosedError } from "@naru/protocol";
 import { silentLogger, type Clock } from "@naru/runtime";
+import { emitWarning } from "@naru/runtime/node";
 import type { SchemaRegistryServer } from "@naru/schema-registry";
 import { checkIntegers, checkOptionNames } from "./check-options.ts";
 import type { Fault, ForcedRebalance } from "./fault-options.ts";
-import { ConsumedCondition, whyNotReady } from "./group-conditions.ts";
+import { ConsumedCondition, firstSkippedRecord, whyNotReady } from "./group-conditions.ts";
 import { GroupProgress } from "./group-progress.ts";
 import type { LinkedClients } from "./linked-clients.ts";
 import type { Observer } from "./observer.ts";
@@ -19,6 +20,7 @@ import type {
   WaitForGroupOptions,
   WaitForRecordsOptions,
   WaitOptions,
+  WaitUntilConsumedOptions,
 } from "./test-kit.ts";
 import type { TestRecordOf } from "./test-record.ts";
 
@@ -42,6 +44,9 @@ interface SessionParts {
 export class TestSession {
   readonly #parts: SessionParts;
   readonly #closing = new AbortController();
+  /** The groups whose skipped records have had their warning. */
+  readonly #warnedGroupIds = new Set<string>();
+  #hasDataDir = false;
   #registry: SchemaRegistryServer | undefined;
   #clientsAtClose: string[] | undefined;
 
@@ -51,10 +56,11 @@ export class TestSession {
 
   /** Creates the topics and starts the schema registry. */
   async open(
-    { topics = [], schemaRegistry }: TestKitOptions,
+    { topics = [], schemaRegistry, dataDir }: TestKitOptions & { dataDir?: string | undefined },
     client: ClientOptions,
   ): Promise<TestKit> {
     const { observer, interceptor } = this.#parts;
+    this.#hasDataDir = dataDir !== undefined;
     if (topics.length > 0) await observer.kafka.admin().createTopics(topics.map(newTopicOf));
     if (schemaRegistry) {
       const { startSchemaRegistry } = await import("@naru/schema-registry");
@@ -157,14 +163,49 @@ export class TestSession {
     });
   }
 
-  async #waitUntilConsumed(given: string | readonly string[], options: WaitOptions): Promise<void> {
-    const condition = new ConsumedCondition(groupIdsOf("waitUntilConsumed", given));
-    checkOptionNames("waitUntilConsumed", options, ["timeoutMs"]);
+  async #waitUntilConsumed(
+    given: string | readonly string[],
+    options: WaitUntilConsumedOptions,
+  ): Promise<void> {
+    const groupIds = groupIdsOf("waitUntilConsumed", given);
+    checkOptionNames("waitUntilConsumed", options, ["timeoutMs", "skippedRecords"]);
+    const { skippedRecords: action = "warn" } = options;
+    if (!["warn", "fail", "ignore"].includes(action))
+      throw new TypeError(
+        `waitUntilConsumed: skippedRecords is ${action}, expected "warn", "fail" or "ignore".`,
+      );
+
     const { clients, observer } = this.#parts;
+    const condition = new ConsumedCondition(groupIds);
     await this.#poll("waitUntilConsumed", options, async () => {
       clients?.requestCommits();
-      return condition.check(observer.kafka, await this.#progress());
+      const progress = await this.#progress();
+      const reasons = await condition.check(observer.kafka, progress);
+      if (reasons.length === 0 && action !== "ignore")
+        for (const groupId of groupIds) await this.#reportSkipped(progress, groupId, action);
+      return reasons;
     });
+  }
+
+  async #reportSkipped(
+    progress: GroupProgress,
+    groupId: string,
+    action: "warn" | "fail",
+  ): Promise<void> {
+    const group = progress.find(groupId)!;
+    // A share group may have acquired the earlier records from a previous broker.
+    if (group.isShare && this.#hasDataDir) return;
+    if (action === "warn" && this.#warnedGroupIds.has(groupId)) return;
+
+    const record = await firstSkippedRecord(this.#parts.observer.kafka, progress, group);
+    if (record === undefined) return;
+
+    const message =
+      `waitUntilConsumed: group ${groupId} started at a later offset, and skipped ${record}. ` +
+      'Call waitForGroup before sending, or pass skippedRecords: "ignore" if this is intended.';
+    if (action === "fail") throw new Error(message);
+    this.#warnedGroupIds.add(groupId);
+    emitWarning(message, "NARU_SKIPPED_RECORDS");
   }
 
   async #forceRebalance(groupId: string): Promise<ForcedRebalance> {

@@ -31,7 +31,7 @@ test("a timeout error names the group, partition, offset and record that the tes
   await Promise.all([
     timesOut(
       (o) => broker.waitUntilConsumed("billing", o),
-      /Group billing has not committed orders-0 at offset 0 \(key "1", value "book"\)/,
+      /billing has not committed orders-0 at offset 0 \(key "1", value "book"\).\n.*the handler/,
     ),
     timesOut((o) => broker.waitUntilConsumed("biling", o), /biling has no members.*: billing/),
     timesOut((o) => broker.waitForGroup("billing", { ...o, members: 2 }), /1 of 2 members/),
@@ -60,14 +60,6 @@ test("fetches of other consumers with the same client ID do not make a group rea
   await broker.waitForGroup("billing");
 });
 
-test("waitUntilConsumed ignores earlier records if the group started at the latest offset", async () => {
-  await using broker = await startPatientBroker({ topics });
-  await broker.send(book);
-  await using _service = await services.KafkaJS(billing(broker));
-  await broker.waitUntilConsumed("billing");
-  assert.deepEqual(await broker.records("invoices"), []);
-});
-
 for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
   test(`${name}: waitUntilConsumed uses the committed offsets of a group without members`, async () => {
     await using broker = await startPatientBroker({ topics });
@@ -79,7 +71,10 @@ for (const name of ["KafkaJS", "Naru's share consumer"] as const) {
     }
     await broker.waitUntilConsumed("billing");
     await broker.send(book);
-    await timesOut((o) => broker.waitUntilConsumed("billing", o), /has no members and has not/);
+    await timesOut(
+      (o) => broker.waitUntilConsumed("billing", o),
+      /has no members and has not.*\n.*stopped/,
+    );
   });
 }
 
