@@ -191,7 +191,7 @@ export async function emptyTopicAndDeleteGroup(visitor: Visitor, kafka: Kafka): 
   const confirm = async (kind: string, name: string): Promise<void> => {
     assert.ok(await visitor.find("button", "Delete permanently").isDisabled());
     await visitor.find("textbox", `Type the ${kind}'s name`).fill(name);
-    await visitor.audit(`confirm-${kind}`);
+    if (kind === "topic") await visitor.audit("confirmation");
     await visitor.press("button", "Delete permanently");
   };
 
@@ -204,7 +204,7 @@ export async function emptyTopicAndDeleteGroup(visitor: Visitor, kafka: Kafka): 
   await visitor.press("button", "Delete the group");
   await confirm("group", "retired");
   await visitor.find("link", "billing").waitFor();
-  assert.equal(await visitor.find("link", "retired").count(), 0);
+  await visitor.find("link", "retired").waitFor({ state: "detached" });
   assert.deepEqual(await admin.listConsumerGroupOffsets("retired"), []);
 }
 

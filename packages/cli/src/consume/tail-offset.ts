@@ -50,8 +50,8 @@ async function recordOffsets(cluster: Cluster, range: LogRange): Promise<number[
 
 /** Only a batch that has lost records to compaction needs to be decompressed. */
 function* offsetsIn(batch: RecordBatch): Generator<number> {
-  const { baseOffset, nextOffset, recordCount } = batch;
-  if (recordCount === nextOffset - baseOffset)
+  const { baseOffset, nextOffset, count } = batch;
+  if (count === nextOffset - baseOffset)
     for (let offset = baseOffset; offset < nextOffset; offset += 1) yield offset;
   else for (const reader = new RecordReader(batch); reader.next();) yield reader.offset;
 }

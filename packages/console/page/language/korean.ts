@@ -234,7 +234,7 @@ export const korean = {
     "같은 바이트를 같은 파티션으로 보내며, 모든 그룹이 다시 읽습니다.",
   "Tombstone (null value)": "툼스톤(값 없음)",
   "Headers (one name=value per line)": "헤더(한 줄에 이름=값 하나)",
-  "JSON with the schema": "스키마를 적용한 JSON",
+  "Topic schema": "토픽 스키마",
   "Text without a schema": "스키마 없는 텍스트",
   "Enter the key as JSON. It is serialized with the latest schema of {0}.":
     "키를 JSON으로 입력하세요. {0}의 최신 스키마로 직렬화됩니다.",

@@ -80,7 +80,7 @@ function PartitionAndFormat({ topic }: { topic: string }): VNode {
   const [encoding, setEncoding] = useState("text");
   const { key, value } = useQuery("topicSubjects", { topic }, { once: true }).data ?? {};
   const hasSchema = (key ?? value) !== undefined;
-  const text = hasSchema ? "JSON with the schema" : "Text";
+  const text = hasSchema ? "Topic schema" : "Text";
 
   return (
     <>
@@ -97,12 +97,10 @@ function PartitionAndFormat({ topic }: { topic: string }): VNode {
         />
       </div>
       {encoding === "text" && key && (
-        <p class="note">
-          {t("Enter the key as JSON. It is serialized with the latest schema of {0}.", key)}
-        </p>
+        <p>{t("Enter the key as JSON. It is serialized with the latest schema of {0}.", key)}</p>
       )}
       {encoding === "text" && value && (
-        <p class="note">
+        <p>
           {t("Enter the value as JSON. It is serialized with the latest schema of {0}.", value)}
         </p>
       )}

@@ -95,7 +95,7 @@ export async function resetOffsets({ input, caller }: HandlerContext): Promise<n
 }
 
 /** Deletes a group of any type, with its offsets. Fails if the group has active members. */
-export async function deleteGroup({ input, caller }: HandlerContext): Promise<null> {
+export async function deleteGroup({ input, caller, monitor }: HandlerContext): Promise<null> {
   const groupId = input.confirmed("group");
   try {
     await caller.admin.deleteConsumerGroups([groupId], CALL_TIMEOUT);
@@ -105,6 +105,9 @@ export async function deleteGroup({ input, caller }: HandlerContext): Promise<nu
     if (code === "GROUP_ID_NOT_FOUND") noGroup(groupId);
     throw error;
   }
+
+  // The monitor would otherwise show the group as unreachable for a few polls.
+  monitor.forget(groupId);
   return null;
 }
 
