@@ -25,6 +25,7 @@ import { securityBenchmark } from "./security.ts";
 import { serdesBenchmark } from "./serdes.ts";
 import { shareGroupsBenchmark } from "./share-groups.ts";
 import { testClusterBenchmark } from "./test-cluster.ts";
+import { streamsAsyncBenchmark } from "./streams-async.ts";
 import { streamsBenchmark, streamsRestartBenchmark } from "./streams.ts";
 import { transactionsBenchmark } from "./transactions.ts";
 import { moveBenchmark, quorumBenchmark } from "./quorum.ts";
@@ -43,6 +44,7 @@ export const benchmarks: readonly Benchmark[] = [
   consoleCostBenchmark,
   streamsBenchmark,
   streamsRestartBenchmark,
+  streamsAsyncBenchmark,
   transactionsBenchmark,
   groupsBenchmark,
   shareGroupsBenchmark,
