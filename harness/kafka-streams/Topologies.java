@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.*;
 import java.io.*;
 import java.time.*;
 import java.util.*;
+import java.util.function.BiFunction;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.*;
 import org.apache.kafka.streams.*;
@@ -218,6 +219,13 @@ public class Topologies {
       ValueMapperWithKey<Object, Object, Object> mapper = (k, v) -> newValue(v, k);
       KTable<Object, Object> other = step.has("other") ? at("other") : null;
       var stored = isMaterialized() ? stored(key()) : null;
+      if (step.has("hasForeignKey")) {
+        BiFunction<Object, Object, Object> foreignKey = (k, v) -> newKey(v, k);
+        TableJoined<Object, Object> joined = TableJoined.as(field("name"));
+        return operator.equals("join")
+            ? from.join(other, foreignKey, joiner, joined, stored(key()))
+            : from.leftJoin(other, foreignKey, joiner, joined, stored(key()));
+      }
       return switch (operator) {
         case "filter" -> stored == null ? from.filter(this::passes, named()) : from.filter(this::passes, named(), stored);
         case "filterNot" -> stored == null ? from.filterNot(this::passes, named()) : from.filterNot(this::passes, named(), stored);

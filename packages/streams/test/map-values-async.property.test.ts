@@ -38,7 +38,7 @@ async function compare(
   let rejectedCount = 0;
   for (const seed of seeds) {
     const dice = new SeededRandom(seed);
-    const trial = randomTrial(dice);
+    const trial = randomTrial(dice, { allowsForeignKeys: true });
     const topologyOptimization = dice.pick(["none", "all", "naru"]);
     const build = (extend: Extend): Topology =>
       buildSteps(trial.steps, (stream, step) =>

@@ -17,6 +17,7 @@ import {
 import {
   comparable,
   ourOutcome,
+  outcomeWithoutResubscribing,
   type Outcome,
 } from "../../../../packages/streams/test/random-topologies/outcome.ts";
 import {
@@ -42,12 +43,14 @@ export const streamsTopologies: Suite = {
       const seeds = seedsOfTest({ first: 0, count: isLong ? 2_000 : 100 });
       const verdicts: (readonly [verdict: string, run: string])[] = [];
       while (seeds.length > 0) {
-        const runs = seeds.splice(0, 500).flatMap((seed) => runsOf(seed, { isLong }));
+        const runs = seeds
+          .splice(0, 500)
+          .flatMap((seed) => trialsOf(seed).flatMap((trial) => runsOf(seed, trial, { isLong })));
         const input = runs.map(({ trial }) => JSON.stringify(trial)).join("\n");
         const lines = (await output("java", words, { input, limitMs: LIMIT_MS })).split("\n");
         for (const [at, run] of runs.entries())
           verdicts.push([
-            verdictOn(run, JSON.parse(lines[at]!)),
+            verdictWithForeignKeys(run, JSON.parse(lines[at]!)),
             `${run.seed} ${run.trial.optimization}`,
           ]);
       }
@@ -71,8 +74,17 @@ interface Run {
   readonly none: Outcome;
 }
 
-function runsOf(seed: number, { isLong }: { isLong: boolean }): Run[] {
-  const plain = randomTrial(new SeededRandom(seed));
+/** Returns a trial without foreign-key joins, and for about one seed in six, a second with them. */
+function trialsOf(seed: number): Trial[] {
+  const second = randomTrial(new SeededRandom(seed), { allowsForeignKeys: true });
+  return [randomTrial(new SeededRandom(seed)), ...(joinsOnForeignKey(second) ? [second] : [])];
+}
+
+function joinsOnForeignKey({ steps }: Trial): boolean {
+  return steps.some(({ hasForeignKey }) => hasForeignKey);
+}
+
+function runsOf(seed: number, plain: Trial, { isLong }: { isLong: boolean }): Run[] {
   const none = ourOutcome(plain);
   const runs = ["none", "all", ...parts].map((optimization, index) => {
     const trial = { ...plain, optimization };
@@ -81,6 +93,16 @@ function runsOf(seed: number, { isLong }: { isLong: boolean }): Run[] {
   // The short form skips optimizations that do not change Naru's outcome. If one changes Java's
   // outcome, the "all" run detects it.
   return runs.filter(({ ours }, index) => isLong || index < 2 || !isDeepStrictEqual(ours, none));
+}
+
+/** If Naru has recovered a stale deletion, the run must match Java's without that recovery. */
+function verdictWithForeignKeys(run: Run, java: Outcome | { error: string }): string {
+  if (!joinsOnForeignKey(run.trial)) return verdictOn(run, java);
+  const ours = outcomeWithoutResubscribing(run.trial);
+  const remark = isDeepStrictEqual(ours, run.ours)
+    ? "with a foreign-key join"
+    : "but Java's foreign-key join drops a stale deletion";
+  return `${verdictOn({ ...run, ours }, java)}, ${remark}`;
 }
 
 /**

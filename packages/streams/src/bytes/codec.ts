@@ -11,6 +11,13 @@ export interface Serdes {
   readonly value: AnySerde;
 }
 
+/** A serde for a field of an internal record. `topic` names only its schema registry subject. */
+export interface EmbeddedSerde {
+  readonly serde: AnySerde;
+  readonly topic: string;
+  readonly isKey: boolean;
+}
+
 /** The default serde for a computed value. */
 export const defaultJson: AnySerde = typedJson;
 

@@ -6,6 +6,7 @@ import type { JoinKind } from "../processors/window-join.ts";
 import { invalid, notYet } from "../streams-error.ts";
 import { isGenerated } from "../topology/graph.ts";
 import { FLOW, flowOf, type AnyStored, type StreamFlow, type TableFlow } from "./flow.ts";
+import { joinOnForeignKey, type ForeignKeyOptions } from "./foreign-key-operator.ts";
 import { groupStream, groupTable, type AggregateCall, type Grouping } from "./groupings.ts";
 import {
   joinGlobalTable,
@@ -94,21 +95,10 @@ export function ktable(flow: TableFlow): object {
     (operator: "filter" | "filterNot" | "mapValues") =>
     (given: UserFunction, options?: AnyStored) =>
       ktable(derivedTable(flow, operator, given, options));
-  const join = (kind: JoinKind) => (other: unknown, joiner: UserFunction, options?: AnyStored) => {
-    if (typeof options === "function")
-      notYet(
-        "A foreign-key join",
-        "Join a stream with a global table, or group by the foreign key.",
-      );
-    return ktable(
-      joinTables(
-        flow,
-        ofKind("table", other) as TableFlow,
-        { kind, joiner: synchronous(joiner) },
-        options,
-      ),
-    );
-  };
+  const join =
+    (kind: JoinKind) =>
+    (other: unknown, ...rest: unknown[]) =>
+      ktable(joinAnyTable(flow, kind, ofKind("table", other) as TableFlow, rest));
   const methods: Methods<KTable<unknown, unknown>> = {
     filter: derived("filter"),
     filterNot: derived("filterNot"),
@@ -216,6 +206,20 @@ function joinAny(
     { ...join, keySelector: synchronous(rest[0] as UserFunction) },
     options,
   );
+}
+
+function joinAnyTable(
+  left: TableFlow,
+  kind: JoinKind,
+  right: TableFlow,
+  rest: unknown[],
+): TableFlow {
+  const hasForeignKey = typeof rest[1] === "function";
+  const [joiner, options] = rest.slice(hasForeignKey ? 1 : 0) as [UserFunction, ForeignKeyOptions?];
+  const join = { kind, joiner: synchronous(joiner) };
+  if (!hasForeignKey) return joinTables(left, right, join, options);
+  const extractor = synchronous(rest[0] as UserFunction);
+  return joinOnForeignKey(left, right, { ...join, extractor }, options);
 }
 
 function ofKind(kind: "stream" | "table", given: unknown): StreamFlow | TableFlow {

@@ -55,8 +55,8 @@ export function joinStreams(
     logsHeaders: true,
   }));
   const unmatched: StoreSpec = {
-    ...stores.left,
-    name: names.stores.unmatched,
+    ...storeSpec(names.stores.unmatched, options, serdes.left, shape),
+    caching: false,
     shape: { kind: "keyValue" },
   };
   const nodes = new WindowJoin({ ...join, reachMs, graceMs, storeNames: names.stores });

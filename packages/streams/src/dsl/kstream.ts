@@ -20,6 +20,7 @@ import type {
   Stored,
   StreamJoined,
   Suppressed,
+  TableJoined,
   TimeWindows,
   TopicFor,
   WithKey,
@@ -219,11 +220,25 @@ export interface KTable<K, V> {
     joiner: Joiner<V, W, K, R>,
     options?: Stored<K, R>,
   ): KTable<K, Some<R>>;
+  /** Joins each row with the row that its foreign key refers to, without co-partitioning. */
+  join<F, W, R>(
+    other: KTable<F, W>,
+    foreignKeyExtractor: (value: V, key: K) => NoInfer<F> | null | undefined,
+    joiner: Joiner<V, W, K, R>,
+    options?: TableJoined<K, F, R>,
+  ): KTable<K, Some<R>>;
   /** Like `join`, but keeps this table's rows that have no match. */
   leftJoin<W, R>(
     other: KTable<K, W>,
     joiner: Joiner<V, W | null, K, R>,
     options?: Stored<K, R>,
+  ): KTable<K, Some<R>>;
+  /** Joins on a foreign key, and keeps the rows whose foreign key is null or has no match. */
+  leftJoin<F, W, R>(
+    other: KTable<F, W>,
+    foreignKeyExtractor: (value: V, key: K) => NoInfer<F> | null | undefined,
+    joiner: Joiner<V, W | null, K, R>,
+    options?: TableJoined<K, F, R>,
   ): KTable<K, Some<R>>;
   /** Like `join`, but keeps the rows of either table that have no match. */
   outerJoin<W, R>(

@@ -119,6 +119,12 @@ export interface Joined<K, V, R> extends Grouped<K, R> {
   readonly leftValue?: SerdeFor<V>;
 }
 
+/** Java's `TableJoined` and `Materialized`, for a join on a foreign key of type `F`. */
+export interface TableJoined<K, F, R> extends Stored<K, R> {
+  /** The partitioner that the other table's topic was written with. Default: murmur2 hash. */
+  readonly otherPartitioner?: (topic: string, key: F, value: null, numPartitions: number) => number;
+}
+
 /** The option that all kinds of windows have. */
 export interface Grace {
   /**

@@ -7,6 +7,10 @@ import { topicName } from "../topology/plan.ts";
 /** Prepares the serdes of all stores and repartition topics, because tasks cannot await. */
 export async function prepareSerdes(host: TaskHost): Promise<void> {
   const { applicationId } = host.settings;
+  for (const { serde, topic: name, isKey } of host.plan.embeddedSerdes) {
+    const topic = `${applicationId}-${name}`;
+    await prepareSerde(serde, { topic, internalTopic: topic, isKey });
+  }
   for (const { stores, sources } of host.plan.subTopologies()) {
     for (const store of stores)
       await prepare(store, storeTopic(host, store), changelogTopic(applicationId, store));

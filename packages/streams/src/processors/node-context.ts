@@ -30,6 +30,7 @@ export interface Cancellable {
 /** The task interface that nodes use. */
 export interface TaskContext {
   readonly id: string;
+  readonly partition: number;
   readonly applicationId: string;
   readonly streamTime: number;
   nowMs(): number;
@@ -51,8 +52,8 @@ export interface NodeContext {
   /** Forwards a record to all child nodes, depth first. */
   readonly forward: Process;
   readonly children: ReadonlyMap<string, Process>;
-  /** Counts a record in `dropped-records-total`. */
-  readonly drop: (record: StreamRecord, reason: string) => void;
+  /** Counts a record in `dropped-records-total`. Logs a warning if a reason is given. */
+  readonly drop: (record: StreamRecord, reason?: string) => void;
   /** Passes an error to the `processingExceptionHandler`. */
   readonly fail: (record: StreamRecord, error: unknown) => void;
   /** Wraps `work` so that its errors go to `fail`, and so that it runs after unfinished steps. */

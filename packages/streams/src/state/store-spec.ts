@@ -20,7 +20,7 @@ export interface StoreSpec extends Serdes {
   readonly caching: boolean;
   /** Changelog configuration that overrides Java's defaults, or false for no changelog. */
   readonly logging: Readonly<Record<string, string>> | false;
-  /** Set for a join's window stores, whose changelogs include record headers since Kafka 4.3. */
+  /** Set for the stores of joins whose changelogs include record headers since Kafka 4.3. */
   readonly logsHeaders?: true;
 }
 

@@ -228,8 +228,8 @@ export class Store {
     return record;
   }
 
-  protected log({ key, value, timestamp }: Write & Cause): void {
-    this.send(key, value, timestamp);
+  protected log({ key, value, timestamp, headers }: Write & Cause): void {
+    this.send(key, value, timestamp, this.options.spec.logsHeaders && headers);
   }
 
   protected send(

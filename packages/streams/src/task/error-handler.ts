@@ -33,9 +33,10 @@ export class TaskErrorHandler {
     this.#taskId = taskId;
   }
 
-  drop(node: string, record: StreamRecord, reason: string): void {
+  drop(node: string, record: StreamRecord, reason?: string): void {
     const { metrics, logger, nowMs } = this.#host;
     metrics["dropped-records-total"] += 1;
+    if (reason === undefined) return;
     if (nowMs() < (this.#warnedMs.get(node) ?? -Infinity) + WARNING_INTERVAL_MS) return;
     this.#warnedMs.set(node, nowMs());
     logger.warn(`streams: node ${node} dropped ${subjectOf(record)}: ${reason}`);

@@ -81,7 +81,7 @@ function headerSetter(output: OutputRecord): SetHeader {
 }
 
 function partitioning(
-  { partitioner, isInternal }: SinkNode,
+  { partitioner, isInternal, ignoresWindows }: SinkNode,
   topic: Topic,
   name: string,
 ): ((record: StreamRecord, key: unknown) => OutputRecord["partition"]) | undefined {
@@ -90,7 +90,7 @@ function partitioning(
       (count) =>
         partitioner(name, key, value, count);
   const windowBytes = windowBytesOf(topic.key);
-  if (isInternal || windowBytes === 0) return undefined;
+  if ((isInternal && !ignoresWindows) || windowBytes === 0) return undefined;
   // All windows of a key go to one partition.
   return (_, key) =>
     key === null

@@ -19,6 +19,7 @@ export interface StagedTask extends Pick<
 /** A task as the nodes of one stage use it, with that stage's stream time. */
 export class StageContext implements TaskContext {
   readonly id: string;
+  readonly partition: number;
   readonly applicationId: string;
   readonly #host: TaskHost;
   readonly #task: StagedTask;
@@ -26,6 +27,7 @@ export class StageContext implements TaskContext {
 
   constructor(host: TaskHost, task: StagedTask, stage: Stage) {
     this.id = task.id;
+    this.partition = Number(task.id.split("_")[1]);
     this.applicationId = host.settings.applicationId;
     this.#host = host;
     this.#task = task;

@@ -44,7 +44,7 @@ export class Task {
     this.#host = host;
     this.#storesByName = new Map(stores.map((store) => [store.options.spec.name, store]));
 
-    const numbers = stageNumbers(subTopology.nodes);
+    const numbers = stageNumbers(host.plan, subTopology.nodes);
     this.pipeline = new Pipeline(host, {
       stageCount: Math.max(0, ...numbers.values()) + 1,
       streamTime: Math.max(-1, ...marks.partitionTimes.values()),

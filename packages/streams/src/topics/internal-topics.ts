@@ -60,7 +60,7 @@ export function internalTopicsAmong(
   );
 }
 
-/** The last alternative matches the topics of Java's foreign-key joins. */
+/** The last alternative matches the topics of foreign-key joins. */
 const INTERNAL_NAME =
   /.-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i;
 

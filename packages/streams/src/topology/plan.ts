@@ -1,5 +1,5 @@
 import type { Topic } from "@naru/client";
-import { rejectAsyncSerde, type Serdes } from "../bytes/codec.ts";
+import { rejectAsyncSerde, type EmbeddedSerde, type Serdes } from "../bytes/codec.ts";
 import type { NodeFactory, UserFunction } from "../processors/node-context.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import { invalid } from "../streams-error.ts";
@@ -41,6 +41,8 @@ export interface SinkNode {
   readonly parents: readonly string[];
   readonly topic: Topic | UserFunction<Topic>;
   readonly isInternal?: true;
+  /** Whether an internal topic keeps all windows of a key together, as an output topic does. */
+  readonly ignoresWindows?: true;
   readonly partitioner?: UserFunction<number> | undefined;
 }
 
@@ -65,6 +67,9 @@ export class Plan {
   readonly restoredFrom = new Map<string, SourceNode>();
   /** The names of joined nodes. Their upstream topics must be co-partitioned. */
   readonly joined: (readonly string[])[] = [];
+  /** The names of nodes that call each other, and so must run in the same stage of a task. */
+  readonly sharedStages: (readonly string[])[] = [];
+  readonly embeddedSerdes: EmbeddedSerde[] = [];
   readonly #stores = new Map<string, StoreSpec>();
   readonly #topics = new Set<string>();
 

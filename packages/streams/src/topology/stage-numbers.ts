@@ -1,12 +1,15 @@
 import { invalid } from "../streams-error.ts";
-import { parentsOf, storesOf, type PlanNode } from "./plan.ts";
+import { parentsOf, storesOf, type Plan, type PlanNode } from "./plan.ts";
 
 /**
  * Returns the stage in which each node receives its records: the number of `mapValuesAsync` calls
  * that it runs ahead of. Nodes run as late as possible, and those that share a store run together.
  * Throws INVALID_TOPOLOGY if a store would have to run ahead of itself.
  */
-export function stageNumbers(nodes: readonly PlanNode[]): Map<PlanNode, number> {
+export function stageNumbers(
+  { sharedStages }: Plan,
+  nodes: readonly PlanNode[],
+): Map<PlanNode, number> {
   const numbers = new Map(nodes.map((node) => [node, 0]));
   const asyncCount = nodes.filter(isAsync).length;
   const highest = (holds: (node: PlanNode) => boolean): number =>
@@ -17,11 +20,13 @@ export function stageNumbers(nodes: readonly PlanNode[]): Map<PlanNode, number> 
     for (const node of nodes.toReversed()) {
       const before = numbers.get(node)!;
       const ofChildren = highest((other) => parentsOf(other).includes(node.name));
+      const partners = sharedStages.filter((names) => names.includes(node.name)).flat();
+      const ofPartners = highest(({ name }) => partners.includes(name));
       const ofStores = storesOf(node).map((store) => {
         const number = highest((other) => storesOf(other).includes(store));
         return number > asyncCount ? rejectSharedStore(store.name) : number;
       });
-      numbers.set(node, Math.max(ofChildren + Number(isAsync(node)), ...ofStores));
+      numbers.set(node, Math.max(ofChildren + Number(isAsync(node)), ofPartners, ...ofStores));
       hasChanged ||= numbers.get(node) !== before;
     }
   }

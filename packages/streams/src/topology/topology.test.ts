@@ -152,8 +152,8 @@ test("an invalid topology is rejected with a specific error", () => {
     [(stream) => stream.groupByKey().windowedBy({ sizeMs: 1 } as never), /graceMs is undefined/],
     [(stream) => stream.toTable().suppress({ until: 5 } as never), /suppress by time: not yet/],
     [
-      (stream) => stream.toTable().join(stream.toTable(), String, String as never),
-      /foreign-key join: not yet/,
+      (stream) => stream.toTable().outerJoin(stream.toTable(), String, String as never),
+      /outerJoin does not support a foreign key/,
     ],
   ];
   for (const [below, message] of rejections)

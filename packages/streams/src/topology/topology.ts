@@ -48,7 +48,7 @@ export class Topology {
       });
     }
     // Rejects a topology that cannot be divided into stages before any task is created.
-    stageNumbers([...this.plan.nodes.values()]);
+    stageNumbers(this.plan, [...this.plan.nodes.values()]);
   }
 
   /** Returns the same text as Java's `describe()`, with nodes in creation order. */

@@ -103,7 +103,7 @@ function call(step: Step, above: Step | undefined, parent: Made, options: object
 function joinFunctions(step: Step, other: Step): unknown[] {
   const { newKey, mix } = functionsOf(step);
   if (step.operator === "merge") return [];
-  return other.kind === "globalTable" ? [newKey, mix] : [mix];
+  return other.kind === "globalTable" || step.hasForeignKey ? [newKey, mix] : [mix];
 }
 
 function functionsOf({

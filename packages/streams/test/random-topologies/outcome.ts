@@ -1,5 +1,7 @@
+import { mock } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { TopologyTestDriver } from "@naru/streams/testing";
+import { Subscriber } from "../../src/processors/foreign-key-join.ts";
 import { buildSteps } from "./build-steps.ts";
 import type { Trial } from "./trial.ts";
 
@@ -47,6 +49,16 @@ export function ourOutcome({
     topics,
     dropped: driver.metrics()["dropped-records-total"],
   };
+}
+
+/** Returns the outcome if foreign-key joins dropped stale deletions, as Java's do. */
+export function outcomeWithoutResubscribing(trial: Trial): Outcome {
+  const disabled = mock.method(Subscriber.prototype, "resubscribe", () => true);
+  try {
+    return ourOutcome(trial);
+  } finally {
+    disabled.mock.restore();
+  }
 }
 
 /**

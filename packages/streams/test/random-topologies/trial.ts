@@ -22,6 +22,7 @@ export interface Step {
   readonly name?: string | undefined;
   readonly store?: string | undefined;
   readonly namesValue?: boolean;
+  readonly hasForeignKey?: true;
   readonly topic?: string;
   readonly windows?: Readonly<Record<string, number>> | undefined;
 }
@@ -44,8 +45,8 @@ export interface Trial {
 }
 
 /** A random topology, and input with late records, equal timestamps and nulls. */
-export function randomTrial(dice: SeededRandom): Trial {
-  const steps = new RandomSteps(dice).make();
+export function randomTrial(dice: SeededRandom, { allowsForeignKeys = false } = {}): Trial {
+  const steps = new RandomSteps(dice, { allowsForeignKeys }).make();
   const topics = steps.flatMap(({ from, topic }) => (from === undefined ? [topic!] : []));
   let time = dice.pick([0, 0, 1_000]);
   const inputs = Array.from({ length: dice.between(10, 24) }, (_, index) => {
@@ -84,9 +85,11 @@ const WINDOW_JOINS_MAX = 2;
 class RandomSteps {
   readonly #dice: SeededRandom;
   readonly #steps: Step[] = [];
+  readonly #allowsForeignKeys: boolean;
   #windowJoinCount = 0;
 
-  constructor(dice: SeededRandom) {
+  constructor(dice: SeededRandom, { allowsForeignKeys }: { allowsForeignKeys: boolean }) {
+    this.#allowsForeignKeys = allowsForeignKeys;
     this.#dice = dice;
   }
 
@@ -188,6 +191,7 @@ class RandomSteps {
       () => this.#add(from, "mapValues", { ...this.#stored(), ...this.#newValue() }),
       () => this.#add(from, "toStream", { kind: "stream" }),
       () => this.#join(from, "table"),
+      ...(this.#allowsForeignKeys ? [() => this.#joinOnForeignKey(from)] : []),
       () =>
         this.#aggregate(
           this.#add(from, "groupBy", { kind: "tableGroups", key: "string", ...this.#newValue() }),
@@ -217,6 +221,21 @@ class RandomSteps {
     return this.#add(from, dice.pick(["join", "leftJoin", "outerJoin"]), {
       other,
       windows,
+      ...this.#stored(),
+      ...this.#newValue(),
+    });
+  }
+
+  #joinOnForeignKey(from: number): number {
+    const dice = this.#dice;
+    // Java cannot suppress a result that also has a parent without windows.
+    if (this.#steps[from]!.key !== "string") return this.#join(from, "table");
+    const other = dice.chance(0.4)
+      ? this.#find(({ kind, key }) => kind === "table" && key === "string")!
+      : this.#source("table");
+    return this.#add(from, dice.pick(["join", "leftJoin"]), {
+      other,
+      hasForeignKey: true,
       ...this.#stored(),
       ...this.#newValue(),
     });

@@ -1,0 +1,155 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { topic, type Serde } from "@naru/client";
+import { seedsOfTest } from "@naru/harness/seed";
+import { SeededRandom } from "@naru/harness/seeded-random";
+import { StreamsBuilder, type KTable, type TableJoined } from "@naru/streams";
+import { TopologyTestDriver } from "@naru/streams/testing";
+import { subscriptionSerde } from "../src/bytes/subscription-serdes.ts";
+import { NO_HEADERS } from "../src/stream-record.ts";
+import { input, output, Stage, text } from "./test-cluster.ts";
+
+type Table = KTable<string, string>;
+type Update = [key: string, value: string | null];
+
+const customers = topic("customers", text);
+const NO_CACHE = { statestoreCacheMaxBytes: 0 };
+
+/** The first letter of an order is the key of its customer. */
+function customerOf(order: string): string | null {
+  if (order === "bad") throw new Error("malformed");
+  return order.startsWith("-") ? null : order[0]!;
+}
+
+function joining(
+  kind: "join" | "leftJoin",
+  orders = (builder: StreamsBuilder): Table => builder.table(input),
+  options: TableJoined<string, string, string> = {},
+): StreamsBuilder {
+  const builder = new StreamsBuilder();
+  const left = orders(builder);
+  left[kind as "leftJoin"](
+    builder.table(customers),
+    customerOf,
+    (order, name) => `${order} ${name}`,
+    options,
+  )
+    .toStream()
+    .to(output);
+  return builder;
+}
+
+function rowsOf(updates: readonly Update[]): Map<string, string | null> {
+  return new Map([...new Map(updates)].filter(([, value]) => value !== null));
+}
+
+for (const kind of ["join", "leftJoin"] as const) {
+  test(`${kind}: after concurrent updates across partitions, the result is the relational join`, async () => {
+    for (const seed of seedsOfTest({ first: 0, count: 2 }))
+      await Stage.run(2, async (stage) => {
+        const dice = new SeededRandom(seed);
+        const letter = (): string => dice.pick(["a", "b", "c", "d", "e", "f", "-"]);
+        const updates = (length: number, key: () => string): Update[] =>
+          Array.from({ length }, () => [key(), dice.chance(0.3) ? null : letter() + dice.below(2)]);
+        const [orders, names]: [Update[], Update[]] = [[], []];
+        await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
+        await stage.start(joining(kind), seed % 2 === 0 ? NO_CACHE : {});
+
+        for (let round = 0; round < 4; round += 1) {
+          orders.push(...updates(60, () => `order-${dice.below(20)}`));
+          names.push(...updates(6, letter));
+          await Promise.all([
+            stage.send(orders.slice(-60)),
+            stage.send(names.slice(-6), customers.name),
+          ]);
+
+          const expected = [...rowsOf(orders)].map(([id, order]): Update => {
+            const name = rowsOf(names).get(customerOf(order!)!) ?? null;
+            return [id, name === null && kind === "join" ? null : `${order} ${name}`];
+          });
+          const results = (await stage.records(output.name)).map(({ key, value }): Update => [
+            String(key),
+            value && String(value),
+          ]);
+          assert.deepEqual(rowsOf(results), rowsOf(expected), `seed ${seed}`);
+        }
+      });
+  });
+}
+
+test("both tables may use another partitioner than murmur2", () =>
+  Stage.run(3, async (stage) => {
+    const keys = ["a", "b", "c", "d"];
+    await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
+    await stage.kafka.producer().send(
+      keys.flatMap((key) => [
+        { topic: customers.name, partition: 2, key, value: "Kim" },
+        { topic: input.name, partition: 1, key, value: key },
+      ]),
+    );
+    await stage.start(joining("join", undefined, { otherPartitioner: () => 2 }));
+    await stage.sim.clock.after(3_000);
+    assert.deepEqual(
+      new Set(await stage.results()),
+      new Set(keys.map((key) => `${key}=${key} Kim`)),
+    );
+  }));
+
+test("serdes with a schema registry are prepared for the fields of the internal records", () =>
+  Stage.run(1, async (stage) => {
+    const serde: Serde<string> = {
+      ...text.key,
+      async: true,
+      synchronous: () => Promise.resolve(text.key),
+    };
+    const builder = new StreamsBuilder();
+    const table = builder.table(topic(input.name, { key: serde, value: serde }));
+    table
+      .join(table, customerOf, (own, other) => `${own} ${other}`)
+      .toStream()
+      .to(output);
+    await stage.start(builder);
+    await stage.send([
+      ["a", "-"],
+      ["b", "a1"],
+    ]);
+    assert.deepEqual(await stage.results(), ["b=a1 -"]);
+  }));
+
+test("a value whose extractor fails ends the old subscription, and does not fail the next value", () => {
+  using driver = new TopologyTestDriver(joining("join"), {
+    processingExceptionHandler: "continue",
+  });
+  driver.inputTopic(customers).pipeInput("a", "Kim");
+  for (const order of ["a1", "bad", "a2"]) driver.inputTopic(input).pipeInput("k", order);
+  assert.deepEqual(driver.outputTopic(output).readValuesToList(), ["a1 Kim", null, "a2 Kim"]);
+  assert.equal(driver.metrics()["dropped-records-total"], 1);
+});
+
+test("a row whose hash never matches is resubscribed only once", () => {
+  let count = 0;
+  const unstable = (order: string): string => {
+    assert.ok((count += 1) < 100);
+    return order + count;
+  };
+  using driver = new TopologyTestDriver(
+    joining("join", (builder) => builder.table(input).mapValues(unstable)),
+  );
+  for (const order of ["a", "b"]) driver.inputTopic(input).pipeInput("k", order);
+  assert.equal(driver.metrics()["dropped-records-total"], 2);
+});
+
+test("a subscription of version 0 is preserved, and unknown formats are rejected", () => {
+  const context = { topic: "t", isKey: false, headers: NO_HEADERS };
+  const read = (hex: string) => subscriptionSerde.deserialize(Buffer.from(hex, "hex"), context);
+  const old = {
+    instruction: "unsubscribe",
+    hash: null,
+    primaryKey: "k",
+    primaryPartition: undefined,
+  } as const;
+  assert.deepEqual(read("80006b"), old);
+  assert.deepEqual(subscriptionSerde.serialize(old, context), Buffer.from("80006b", "hex"));
+  assert.throws(() => read("82006b"), /version 2/);
+  assert.throws(() => read("80046b"), /instruction 4/);
+});
