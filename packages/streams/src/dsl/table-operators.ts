@@ -53,11 +53,11 @@ export function storedTable(
 
 /** Returns a table's store in one task, and forwards its changes downstream. */
 export function tableStore(
-  { task, forward }: NodeContext,
+  { task, forward, fail }: NodeContext,
   { store: spec, sendsOldValues }: TableState,
 ): Store {
   const store = task.store(spec!.name);
-  store.listener = { sendsOldValues, forward };
+  store.listener = { sendsOldValues, forward, fail };
   return store;
 }
 

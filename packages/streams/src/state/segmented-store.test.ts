@@ -27,7 +27,11 @@ function open(shape: StoreShape, overrides: Partial<StoreOptions> = {}) {
     send: (record) => changelog.push(record),
     ...overrides,
   });
-  store.listener = { sendsOldValues: true, forward: (record) => forwarded.push(record) };
+  store.listener = {
+    sendsOldValues: true,
+    forward: (record) => forwarded.push(record),
+    fail: (_, error) => assert.ifError(error),
+  };
   return {
     store,
     changelog,

@@ -61,7 +61,11 @@ export class Store {
   restoredTimestamp = -1;
   /** Set for a table's store. Receives each change when it is flushed from the cache. */
   listener:
-    | { readonly sendsOldValues: boolean; readonly forward: (record: StreamRecord) => void }
+    | {
+        readonly sendsOldValues: boolean;
+        readonly forward: (record: StreamRecord) => void;
+        readonly fail: (record: StreamRecord, error: unknown) => void;
+      }
     | undefined;
   /** Initially `options.send`. A task replaces it to send changelog records after their results. */
   sendToChangelog: StoreOptions["send"];
@@ -262,17 +266,22 @@ export class Store {
     // Like Java's cache, drop the deletion of a row that was never flushed.
     if (value === null && old === undefined) return;
     this.log(write);
-    const change = {
-      newValue: this.#valueOf(write),
-      oldValue: listener.sendsOldValues ? this.#valueOf(old) : null,
-    };
-    listener.forward({
-      key: this.keyOf(key),
-      value: change,
-      timestamp: this.changeTimestamp(write),
-      headers,
-      origin,
-    });
+
+    try {
+      const change = {
+        newValue: this.#valueOf(write),
+        oldValue: listener.sendsOldValues ? this.#valueOf(old) : null,
+      };
+      listener.forward({
+        key: this.keyOf(key),
+        value: change,
+        timestamp: this.changeTimestamp(write),
+        headers,
+        origin,
+      });
+    } catch (error) {
+      listener.fail({ key: null, value: null, timestamp, headers, origin }, error);
+    }
   }
 
   #valueOf(write: Write | undefined): unknown {

@@ -106,20 +106,25 @@ for (const [place, joiner] of [
   });
 }
 
-test("a suppressed result that cannot be deserialized does not block the others", () => {
-  const value = { serialize: String, deserialize: (bytes: Buffer) => checked(bytes.toString()) };
-  const topology = new DrivenTopology(
-    (builder) =>
-      emitters["suppress"]!(
-        builder.stream(topics.left).mapValues((each) => each, { value }),
-        builder,
-      ).to(output),
-    { ...NO_CACHE, processingExceptionHandler: "continue" },
-  ).pipe(
-    { key: "x", value: "bad", timestamp: 0 },
-    { key: "y", value: "good", timestamp: 1 },
-    { value: "v", timestamp: 50 },
-    { value: "v", timestamp: 51 },
-  );
-  assert.deepEqual([topology.results(), topology.droppedCount], [["y: good @1"], 1]);
-});
+for (const [kind, cache] of [
+  ["suppressed", NO_CACHE],
+  ["cached", {}],
+] as const) {
+  test(`a ${kind} result that cannot be deserialized does not block the others`, () => {
+    const value = { serialize: String, deserialize: (bytes: Buffer) => checked(bytes.toString()) };
+    const topology = new DrivenTopology(
+      (builder) =>
+        emitters["suppress"]!(
+          builder.stream(topics.left).mapValues((each) => each, { value }),
+          builder,
+        ).to(output),
+      { ...cache, processingExceptionHandler: "continue" },
+    ).pipe(
+      { key: "x", value: "bad", timestamp: 0 },
+      { key: "y", value: "good", timestamp: 1 },
+      { value: "v", timestamp: 50 },
+      { value: "v", timestamp: 51 },
+    );
+    assert.deepEqual([topology.results(), topology.droppedCount], [["y: good @1"], 1]);
+  });
+}
