@@ -56,8 +56,7 @@ export class Pipeline {
 
   /** Makes wall-clock punctuators due for the next steps. Returns whether any is due. */
   advanceWallClock(nowMs: number): boolean {
-    for (const stage of this.stages) stage.wallClockMs = nowMs;
-    return this.stages.some(({ wallClock }) => wallClock.nextTime <= nowMs);
+    return this.stages.map((stage) => stage.advanceWallClock(nowMs)).includes(true);
   }
 
   /** Runs one step of the oldest work that can continue. Returns false if there is none. */

@@ -24,11 +24,8 @@ export class Punctuations {
     return { cancel: () => void (schedule.isCancelled = true) };
   }
 
-  /**
-   * Calls each due punctuator once, however many intervals it missed. Returns whether any was due.
-   */
-  run(now: number): boolean {
-    const isDue = this.nextTime <= now;
+  /** Calls each due punctuator once, however many intervals it missed. */
+  run(now: number): void {
     while (this.nextTime <= now) {
       const schedule = this.#schedules.pop()!;
       if (!schedule.isCancelled) schedule.punctuate(now);
@@ -36,6 +33,5 @@ export class Punctuations {
         (Math.floor((now - schedule.time) / schedule.intervalMs) + 1) * schedule.intervalMs;
       if (!schedule.isCancelled) this.#schedules.push(schedule);
     }
-    return isDue;
   }
 }

@@ -43,8 +43,8 @@ export class Stage {
   readonly mappers: Backpressure[] = [];
   /** The highest timestamp among the input records that have reached this stage. */
   streamTime: number;
-  /** Wall-clock punctuators are due up to this time. */
-  wallClockMs = -Infinity;
+  /** Set while wall-clock punctuators are due. */
+  #punctuationMs: number | undefined;
   readonly #inbox: Batch[] = [];
   #output: Batch | undefined;
   #cacheFlush: Steps | undefined;
@@ -68,7 +68,7 @@ export class Stage {
       !this.agenda.isEmpty ||
       this.#changelog.length > 0 ||
       this.#cacheFlush !== undefined ||
-      this.wallClock.nextTime <= this.wallClockMs
+      this.#punctuationMs !== undefined
     );
   }
 
@@ -84,7 +84,8 @@ export class Stage {
   }
 
   get canStep(): boolean {
-    return (this.isBusy || this.#inbox[0]?.unsettledCount === 0) && !this.isBlocked;
+    const hasBatch = this.#inbox.length > 0 && this.#inbox[0]!.unsettledCount === 0;
+    return (hasBatch || this.isBusy) && !this.isBlocked;
   }
 
   /** The batch that the current step passes to the next stage. */
@@ -104,6 +105,12 @@ export class Stage {
     if (target === this) return work;
     const onward = this.next!.route(target, work);
     return this.agenda.ordered((value) => void this.output.works.push(() => onward(value)));
+  }
+
+  /** Returns whether a wall-clock punctuator is due. A later step calls it. */
+  advanceWallClock(nowMs: number): boolean {
+    if (this.wallClock.nextTime <= nowMs) this.#punctuationMs = nowMs;
+    return this.#punctuationMs !== undefined;
   }
 
   /** Starts to flush a store's cache. The stage must not be busy. */
@@ -136,7 +143,11 @@ export class Stage {
   #startWork(): void {
     if (this.#cacheFlush !== undefined) {
       if (this.#cacheFlush.next().done === true) this.#cacheFlush = undefined;
-    } else if (!this.wallClock.run(this.wallClockMs)) {
+    } else if (this.#punctuationMs !== undefined) {
+      const nowMs = this.#punctuationMs;
+      this.#punctuationMs = undefined;
+      this.wallClock.run(nowMs);
+    } else {
       const { streamTime, works, calls } = this.#inbox.shift()!;
       this.streamTime = streamTime;
       for (const mapper of calls) mapper.heldCount -= 1;

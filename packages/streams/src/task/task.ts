@@ -140,7 +140,7 @@ function recordEnd(stage: Stage): (queue: RecordQueue) => void {
   const onward = stage.next && stage.route(stage.next, recordEnd(stage.next));
   return stage.agenda.ordered((queue) => {
     stage.streamClock.run(stage.streamTime);
-    if (onward === undefined) queue.inFlight.shift();
-    else onward(queue);
+    if (onward !== undefined) onward(queue);
+    else if (queue.inFlight.length > 0) queue.inFlight.shift();
   });
 }
