@@ -5,6 +5,7 @@
 //   npm run simulate -- --hours 100          new seeds for this much simulated time
 //   npm run simulate -- --seed 17            replay one seed and print its faults (logs: --verbose)
 //   npm run simulate -- --streams            run a @naru/streams application on the cluster
+//   npm run simulate -- --enrichment         the same with lookups and foreign-key joins
 //   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
 //   npm run simulate -- --retention          check what four weeks of retention and expiry delete
 //   npm run simulate -- --endurance          run every kind of client for 48 hours without faults
@@ -18,6 +19,7 @@ import {
 import { simulateEndurance } from "./endurance/endurance-simulation.ts";
 import { simulateJobQueues } from "./job-queue/job-queue.ts";
 import { simulateRetention } from "./retention/retention-simulation.ts";
+import { enrichment } from "./streams/enrichment.ts";
 import { simulateStreams } from "./streams/streams-simulation.ts";
 import { startWatchdog } from "./watchdog.ts";
 
@@ -34,6 +36,7 @@ const { values } = parseArgs({
     endurance: { type: "boolean", default: false },
     "long-intervals": { type: "boolean", default: false },
     retention: { type: "boolean", default: false },
+    enrichment: { type: "boolean", default: false },
     streams: { type: "boolean", default: false },
     "no-hidden-damage": { type: "boolean", default: false },
     verbose: { type: "boolean", default: false },
@@ -56,6 +59,7 @@ function simulate(options: SimulationOptions): Promise<SimulationResult> {
   if (values.endurance)
     return simulateEndurance({ ...options, hasLongIntervals: values["long-intervals"] });
   if (values.retention) return simulateRetention(options);
+  if (values.enrichment) return simulateStreams({ ...options, application: enrichment });
   return values.streams ? simulateStreams(options) : simulateCluster(options);
 }
 

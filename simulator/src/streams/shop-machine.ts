@@ -1,28 +1,36 @@
 import { KafkaStreams, type StreamsOptions } from "@naru/streams";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
-import { shop } from "./shop.ts";
+import type { Application } from "./application.ts";
 import { SimulatedFiles } from "./simulated-files.ts";
 
 const CLOSE_TIMEOUT_MS = 5_000;
 
-/** A machine that runs at most one instance of the shop application. */
+/** A machine that runs at most one instance of an application. */
 export class ShopMachine {
   readonly name: string;
   readonly files = new SimulatedFiles();
   streams: KafkaStreams | undefined;
   readonly #cluster: SimulatedCluster;
+  readonly #application: Application;
   readonly #options: StreamsOptions;
 
-  constructor(name: string, cluster: SimulatedCluster, options: StreamsOptions) {
+  constructor(
+    name: string,
+    cluster: SimulatedCluster,
+    application: Application,
+    options: StreamsOptions,
+  ) {
     this.name = name;
     this.#cluster = cluster;
+    this.#application = application;
     this.#options = { ...options, openStorage: this.files.open };
   }
 
   start(): void {
     if (this.streams !== undefined) return;
     const kafka = this.#cluster.kafka(this.name, { requestTimeoutMs: 4_000 });
-    const streams = (this.streams = new KafkaStreams(kafka, shop, this.#options));
+    const builder = this.#application.builder(kafka.runtime);
+    const streams = (this.streams = new KafkaStreams(kafka, builder, this.#options));
     streams.start().catch(() => {});
     streams.ended.catch((error: Error & { code?: string }) => {
       if (this.streams !== streams) return;

@@ -1,12 +1,10 @@
-import { serdes, topic } from "@naru/client";
+import { topic } from "@naru/client";
 import type { Random } from "@naru/runtime";
 import { StreamsBuilder } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
+import { results, sourceRecord, text, type Application, type SourceRecord } from "./application.ts";
 
-const text = { key: serdes.string, value: serdes.string };
-export const PARTITION_COUNT = 2;
-export const results = topic("results", text);
-export const sources = {
+const sources = {
   orders: topic("orders", text),
   payments: topic("payments", text),
   clicks: topic("clicks", text),
@@ -17,9 +15,9 @@ export const sources = {
  * The test topology: a join, a count of two topics, a count after a repartition, windows with late
  * records, and a grouped table.
  */
-export const shop = new StreamsBuilder();
-const orders = shop.stream(sources.orders);
-const payments = shop.stream(sources.payments);
+const builder = new StreamsBuilder();
+const orders = builder.stream(sources.orders);
+const payments = builder.stream(sources.payments);
 orders
   .join(payments, (item, paid) => `${item} ${paid}`, {
     withinMs: 600_000,
@@ -35,12 +33,12 @@ orders
   .toStream((id) => `count events-${id}`)
   .mapValues(String)
   .to(results);
-export const counts = orders.groupBy((_id, item) => item).count({ store: "counts" });
+const counts = orders.groupBy((_id, item) => item).count({ store: "counts" });
 counts
   .toStream((item) => `count ${item}`)
   .mapValues(String)
   .to(results);
-shop
+builder
   .stream(sources.clicks)
   .groupByKey()
   .windowedBy({ sizeMs: 1_000, graceMs: 200 })
@@ -49,7 +47,7 @@ shop
   .toStream(({ key, window }) => `window ${key} ${window.start}`)
   .mapValues(String)
   .to(results);
-shop
+builder
   .table(sources.prices)
   .groupBy((_item, price) => ["total", Number(price)])
   .reduce(
@@ -60,30 +58,20 @@ shop
   .mapValues(String)
   .to(results);
 
-export interface ShopRecord {
-  readonly topic: keyof typeof sources;
-  readonly partition: number;
-  readonly key: string;
-  readonly value: string;
-  readonly timestamp: number;
-}
+export const shop: Application = {
+  sourceTopics: Object.keys(sources),
+  repartitionCount: 2,
+  builder: () => builder,
+  records: shopRecords,
+  ledger: undisturbedResults,
+};
 
 /**
  * Returns the input records of one step. A payment may precede its order, and a click may be late.
  */
-export function shopRecords(random: Random, index: number, nowMs: number): ShopRecord[] {
-  const record = (
-    name: ShopRecord["topic"],
-    id: number,
-    value: string,
-    timestamp = nowMs,
-  ): ShopRecord => ({
-    topic: name,
-    partition: id % PARTITION_COUNT,
-    key: String(id),
-    value,
-    timestamp,
-  });
+function shopRecords(random: Random, index: number, nowMs: number): SourceRecord[] {
+  const record = (name: string, id: number, value: string, timestamp = nowMs): SourceRecord =>
+    sourceRecord(name, id, value, timestamp);
   return [
     record("orders", index, `item-${random.integer(5)}`),
     record("payments", index ^ 3, String(random.integer(100))),
@@ -95,17 +83,15 @@ export function shopRecords(random: Random, index: number, nowMs: number): ShopR
 /**
  * Returns the final value of each result key without faults, computed with `TopologyTestDriver`.
  */
-export function undisturbedResults(
-  records: readonly ShopRecord[],
-): Map<string | null, string | null> {
+function undisturbedResults(records: readonly SourceRecord[]): Map<string | null, string | null> {
   // Each partition of `clicks` has its own stream time.
   const parts = Map.groupBy(records, (record) =>
     record.topic === "clicks" ? record.partition : -1,
   );
   return new Map(
     [...parts.values()].flatMap((part) => {
-      using driver = new TopologyTestDriver(shop);
-      for (const record of part) driver.inputTopic(sources[record.topic]).pipeRecord(record);
+      using driver = new TopologyTestDriver(builder);
+      for (const record of part) driver.inputTopic(topic(record.topic, text)).pipeRecord(record);
       return driver.outputTopic(results).readKeyValuesToList();
     }),
   );

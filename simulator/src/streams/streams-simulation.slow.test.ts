@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RunningTask } from "../../../packages/streams/src/instance/running-task.ts";
+import { Subscriber } from "../../../packages/streams/src/processors/foreign-key-join.ts";
+import { RecordQueue } from "../../../packages/streams/src/task/record-queue.ts";
+import { enrichment } from "./enrichment.ts";
 import { simulateStreams } from "./streams-simulation.ts";
 
 test("a streams application keeps its processing guarantees under faults", async () => {
@@ -37,4 +40,25 @@ test("an injected bug is detected: a task with a backlog commits without flushin
     findings.push(...(await simulateStreams({ seed })).findings);
   }
   assert.match(findings.join(), /result count events/);
+});
+
+test("lookups and foreign-key joins match their ledger under faults", async () => {
+  for (let seed = 2; seed <= 3; seed += 1)
+    assert.deepEqual(
+      (await simulateStreams({ seed, application: enrichment })).findings,
+      [],
+      `seed ${seed}`,
+    );
+});
+
+test("injected bugs are detected: a commit passes a call in flight, and a stale deletion is dropped", async (context) => {
+  context.mock.method(RecordQueue.prototype, "markInFlight", () => {});
+  context.mock.method(Subscriber.prototype, "resubscribe", () => true);
+  let undetected = ["result visit", "result row inner"];
+  for (let seed = 2; seed <= 40 && undetected.length > 0; seed += 1) {
+    context.diagnostic(`seed ${seed}`);
+    const { findings } = await simulateStreams({ seed, application: enrichment });
+    undetected = undetected.filter((start) => !findings.some((each) => each.startsWith(start)));
+  }
+  assert.deepEqual(undetected, []);
 });

@@ -3,16 +3,9 @@ import type { ConsumerRecord, Kafka } from "@naru/client";
 import type { Logger, Random } from "@naru/runtime";
 import type { StreamsOptions } from "@naru/streams";
 import { BROKERS, SimulatedCluster } from "../simulated-cluster.ts";
+import { PARTITION_COUNT, results, type Application, type SourceRecord } from "./application.ts";
 import { ShopMachine } from "./shop-machine.ts";
-import {
-  counts,
-  PARTITION_COUNT,
-  results,
-  shopRecords,
-  sources,
-  undisturbedResults,
-  type ShopRecord,
-} from "./shop.ts";
+import { shop } from "./shop.ts";
 
 interface FaultContext {
   readonly cluster: SimulatedCluster;
@@ -21,6 +14,13 @@ interface FaultContext {
   readonly random: Random;
   /** Waits for a random fault duration. */
   readonly last: () => Promise<void>;
+}
+
+interface SimulationOptions {
+  readonly seed: number;
+  readonly application?: Application;
+  readonly report?: (line: string) => void;
+  readonly logger?: Logger;
 }
 
 const MOMENT_COUNT = 24;
@@ -73,33 +73,32 @@ const faults: Readonly<Record<string, (context: FaultContext) => Promise<void> |
  */
 export async function simulateStreams({
   seed,
+  application = shop,
   report = () => {},
   logger,
-}: {
-  seed: number;
-  report?: (line: string) => void;
-  logger?: Logger;
-}): Promise<{ findings: string[]; simulatedMs: number }> {
+}: SimulationOptions): Promise<{ findings: string[]; simulatedMs: number }> {
   const cluster = new SimulatedCluster(seed, { ...(logger && { logger }) });
   const { clock, links } = cluster.sim;
   const random = cluster.sim.random.fork("streams");
   const pick = <Item>(items: readonly Item[]): Item => items[random.integer(items.length)]!;
   const options = optionsOf(seed, pick);
   const isExactlyOnce = options.processingGuarantee === "exactly_once_v2";
-  const machines = ["m1", "m2", "m3"].map((name) => new ShopMachine(name, cluster, options));
+  const machines = ["m1", "m2", "m3"].map(
+    (name) => new ShopMachine(name, cluster, application, options),
+  );
   await cluster
     .run(async () => {
       await cluster.startAll();
       const kafka = cluster.kafka("customers");
       await kafka.admin().createTopics(
-        [results, ...Object.values(sources)].map(({ name }) => ({
+        [results.name, ...application.sourceTopics].map((name) => ({
           name,
           numPartitions: PARTITION_COUNT,
           replicationFactor: 3,
         })),
       );
       for (const machine of machines.slice(1)) machine.start();
-      const writing = write(kafka, random.fork("input"));
+      const writing = write(kafka, application, random.fork("input"));
       for (let left = FAULT_COUNT; left > 0; left -= 1) {
         await clock.after(random.integer(4_000));
         const name = pick(Object.keys(faults));
@@ -116,8 +115,8 @@ export async function simulateStreams({
         links.heal();
         machine.start();
       }
-      const expected = undisturbedResults(await writing);
-      await settle(kafka, machines);
+      const expected = application.ledger(await writing);
+      await settle(kafka, application, machines);
       const live = await liveCounts(machines);
       await Promise.all(machines.map((machine) => machine.close()));
       cluster.failures.push(
@@ -147,13 +146,17 @@ function optionsOf(seed: number, pick: <Item>(items: readonly Item[]) => Item): 
   };
 }
 
-async function write(kafka: Kafka, random: Random): Promise<ShopRecord[]> {
+async function write(
+  kafka: Kafka,
+  application: Application,
+  random: Random,
+): Promise<SourceRecord[]> {
   const { clock } = kafka.runtime;
   const producer = kafka.producer();
-  const written: ShopRecord[] = [];
+  const written: SourceRecord[] = [];
   for (let index = 0; index < MOMENT_COUNT; index += 1) {
     await clock.after(random.integer(2_000));
-    const records = shopRecords(random, index, clock.nowMs() + 3_000);
+    const records = application.records(random, index, clock.nowMs() + 3_000);
     await producer.send(records);
     written.push(...records);
   }
@@ -161,7 +164,11 @@ async function write(kafka: Kafka, random: Random): Promise<ShopRecord[]> {
 }
 
 /** Waits until the application has committed the end offsets of all its input topics. */
-async function settle(kafka: Kafka, machines: readonly ShopMachine[]): Promise<void> {
+async function settle(
+  kafka: Kafka,
+  { sourceTopics, repartitionCount }: Application,
+  machines: readonly ShopMachine[],
+): Promise<void> {
   const admin = kafka.admin();
   for (let waitedMs = 0; waitedMs < SETTLE_MS_MAX; waitedMs += 2_000) {
     for (const machine of machines) machine.start();
@@ -169,7 +176,7 @@ async function settle(kafka: Kafka, machines: readonly ShopMachine[]): Promise<v
     const committed = await admin.listConsumerGroupOffsets("shop");
     const ends = await admin.listOffsets(committed);
     const isDone =
-      committed.length === 6 * PARTITION_COUNT &&
+      committed.length === (sourceTopics.length + repartitionCount) * PARTITION_COUNT &&
       ends.every(({ offset }, at) => offset === committed[at]!.offset);
     if (isDone && machines.every(({ streams }) => streams?.state() === "RUNNING")) return;
   }
@@ -181,7 +188,8 @@ async function settle(kafka: Kafka, machines: readonly ShopMachine[]): Promise<v
 async function liveCounts(machines: readonly ShopMachine[]): Promise<Map<string, number>> {
   const rows = new Map<string, number>();
   for (const { streams } of machines)
-    for await (const [item, count] of streams!.store(counts).all()) rows.set(item, count);
+    for await (const [item, count] of streams!.store<string, number>("counts").all())
+      rows.set(item, count);
   return rows;
 }
 
@@ -216,15 +224,20 @@ function wrongResults(
     const kind = key!.split(" ")[0];
     const wanted = expected.get(key);
     const values = (found.get(key!) ?? []).map(({ value }) => String(value));
+    const finding = `result ${key}: found ${values.join()}, expected ${wanted}`;
+    if (kind === "row") {
+      // With at-least-once, a replay through the record cache can omit a deletion, as in Java.
+      const isRight =
+        (values.at(-1) ?? "null") === String(wanted) || (!isExactlyOnce && wanted === null);
+      return isRight ? [] : finding;
+    }
     const exactly =
       values.at(-1) === wanted && (values.length === 1 || kind === "count" || kind === "total");
     // A duplicated table update is added and subtracted twice, so the total has no lower bound.
     const atLeast = values.some(
       (value) => kind === "total" || value === wanted || Number(value) > Number(wanted),
     );
-    return (isExactlyOnce ? exactly : atLeast)
-      ? []
-      : [`result ${key}: found ${values.join()}, expected ${wanted}`];
+    return (isExactlyOnce ? exactly : atLeast) ? [] : finding;
   });
 }
 

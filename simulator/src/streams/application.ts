@@ -1,0 +1,38 @@
+import { serdes, topic } from "@naru/client";
+import type { Random, Runtime } from "@naru/runtime";
+import type { StreamsBuilder } from "@naru/streams";
+
+export const text = { key: serdes.string, value: serdes.string };
+export const PARTITION_COUNT = 2;
+/** The first word of a key is the kind of the result. */
+export const results = topic("results", text);
+
+export interface SourceRecord {
+  readonly topic: string;
+  readonly partition: number;
+  readonly key: string;
+  readonly value: string | null;
+  readonly timestamp: number;
+}
+
+/** A topology with its input and ledger. It writes to `results`, and has a store named "counts". */
+export interface Application {
+  readonly sourceTopics: readonly string[];
+  /** The number of internal topics that its tasks read. */
+  readonly repartitionCount: number;
+  builder(runtime: Runtime): StreamsBuilder;
+  /** Returns the input records of one step. */
+  records(random: Random, index: number, nowMs: number): SourceRecord[];
+  /** Returns the final value of each result key. */
+  ledger(records: readonly SourceRecord[]): Map<string | null, string | null>;
+}
+
+/** Creates a record whose key is `id`, in the partition `id` modulo the partition count. */
+export function sourceRecord(
+  name: string,
+  id: number,
+  value: string | null,
+  timestamp: number,
+): SourceRecord {
+  return { topic: name, partition: id % PARTITION_COUNT, key: String(id), value, timestamp };
+}
