@@ -75,3 +75,39 @@ export function taggedState(
   const streams = new KafkaStreams(kafka, builder, { applicationId: "tagged", stateDir });
   return { streams, stateOf: async (word) => streams.store(table).get(word) };
 }
+
+/** The timestamp of all records in the topics `clicks` and `views`. It starts a day. */
+export const CLICK_MS: number = Date.UTC(2026, 0, 1);
+export const keptForever: Record<string, string> = { "retention.ms": "-1" };
+
+/** Creates an application with each kind of windowed store. `results` has their last outputs. */
+export function windowedState(
+  { serdes, topic, KafkaStreams, StreamsBuilder }: Packages,
+  kafka: Client.Kafka,
+  { directory, sizeMs, graceMs }: { directory: string; sizeMs: number; graceMs: number },
+): { streams: Streams.KafkaStreams; results: Record<string, unknown> } {
+  const results: Record<string, unknown> = {};
+  const keepAs = (name: string) => (_: unknown, value: unknown) => void (results[name] = value);
+  const text = { key: serdes.string, value: serdes.string };
+  const builder = new StreamsBuilder();
+  const clicks = builder.stream(topic("clicks", text));
+
+  const windows = clicks.groupByKey().windowedBy({ sizeMs, graceMs });
+  const counts = windows.count({ store: "windows" });
+  counts.toStream().foreach(keepAs("window"));
+  counts.suppress({ until: "windowCloses" }).toStream().foreach(keepAs("suppressed"));
+  windows
+    .count({ store: { name: "unlogged", logging: false } })
+    .toStream()
+    .foreach(keepAs("unlogged"));
+
+  const sessions = clicks.groupByKey().windowedBy({ inactivityGapMs: sizeMs, graceMs });
+  sessions.count({ store: "sessions" }).toStream().foreach(keepAs("session"));
+  clicks
+    .join(builder.stream(topic("views", text)), (_, view) => view, { withinMs: sizeMs, graceMs })
+    .foreach(keepAs("join"));
+
+  const stateDir = path.join(directory, "streams");
+  const options = { applicationId: "windowed", stateDir, topic: keptForever };
+  return { streams: new KafkaStreams(kafka, builder, options), results };
+}

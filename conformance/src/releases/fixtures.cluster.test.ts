@@ -16,6 +16,7 @@ import { repository } from "@naru/harness/brokers/naru";
 import { endAllProcesses, output } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import {
+  CLICK_MS,
   JOB_COUNT,
   jobOptions,
   shareOptions,
@@ -23,6 +24,7 @@ import {
   taggedState,
   taggedValue,
   unfinishedJobs,
+  windowedState,
   wordCount,
 } from "./applications.ts";
 import { TRUNCATED_VALUE, clientOf, contentsOf, savedFiles } from "./cluster-contents.ts";
@@ -51,6 +53,7 @@ const fixtures: Record<
   registry: { checks: [servesSchemas] },
   "share-group": { words: shareWords, checks: [resumesShareGroup] },
   "tagged-state": { checks: [readsTaggedState] },
+  "windowed-state": { checks: [keepsWindowsWithNewSettings] },
   "saved-records": {
     words: ["--brokers=3", `--set=naru.saved.records.retention.ms=${Number.MAX_SAFE_INTEGER}`],
     checks: [appendsAfterOldRecords, keepsSavedRecords],
@@ -230,6 +233,25 @@ async function readsTaggedState({ kafka, directory }: Opened) {
     assert.equal(streams.metrics()["restore-total"], restoredCount);
     assert.deepEqual(await application.stateOf("a"), taggedValue);
   }
+}
+
+async function keepsWindowsWithNewSettings({ kafka, directory }: Opened) {
+  const packages = { serdes, topic, KafkaStreams, StreamsBuilder };
+  const settings = { directory, sizeMs: 1_800_000, graceMs: 300_000 };
+  const { streams, results } = windowedState(packages, kafka, settings);
+  await using _running = streams;
+  await streams.start();
+  assert.equal(streams.metrics()["restore-total"], 0, "the state directory was not used");
+
+  const click = { topic: "clicks", key: "a", value: "" };
+  await kafka.producer().send({ ...click, timestamp: CLICK_MS });
+  while (!["window", "unlogged", "session"].every((name) => name in results)) await sleep(10);
+  assert.deepEqual({ ...results }, { window: 2, unlogged: 2, session: 2, join: "old" });
+
+  await kafka.producer().send({ ...click, timestamp: CLICK_MS + 86_400_000 });
+  while (results["suppressed"] === undefined) await sleep(10);
+  await streams.close();
+  assert.equal(results["suppressed"], 2);
 }
 
 async function keepsSavedRecords({ directory }: Opened) {

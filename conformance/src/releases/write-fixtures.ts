@@ -15,12 +15,15 @@ import { endAllProcesses, output } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import { checkOut } from "../../../tools/releases/checkout.ts";
 import {
+  CLICK_MS,
   JOB_COUNT,
   jobOptions,
+  keptForever,
   shareOptions,
   shareWords,
   taggedState,
   unfinishedJobs,
+  windowedState,
   wordCount,
   words,
 } from "./applications.ts";
@@ -257,6 +260,21 @@ const fillTaggedState: Fill = async (kafka, { directory, bootstrapServers }) => 
   await streams.close();
 };
 
+const fillWindowedState: Fill = async (kafka, { directory, bootstrapServers }) => {
+  const release = await load<typeof Client & typeof Streams>("client/src", "streams/src");
+  for (const name of ["clicks", "views"]) {
+    await kafka.admin().createTopic({ name, configs: keptForever });
+    await kafka.producer().send({ topic: name, key: "a", value: "old", timestamp: CLICK_MS });
+  }
+
+  await using released = new release.Kafka({ bootstrapServers });
+  const settings = { directory, sizeMs: 3_600_000, graceMs: 60_000 };
+  const { streams, results } = windowedState(release, released, settings);
+  await streams.start();
+  await until(() => Promise.resolve("join" in results));
+  await streams.close();
+};
+
 /** Requires full-checkpoint-disk.ts. */
 const deleteRecordsOnFullDisk: Fill = async (kafka, place) => {
   await fillJournal(kafka, place);
@@ -340,6 +358,7 @@ if (has("cli/src/secure")) {
   await writeFixture("secure", fillSecure, { words: ["--secure"] });
 }
 if (has("streams")) await writeFixture("applications", runApplications);
+if (has("streams")) await writeFixture("windowed-state", fillWindowedState);
 if (has("broker/src/log/journal")) {
   await writeFixture("journal", fillJournal, { isKilled: true, afterStop: loseUnsyncedBytes });
   await writeFixture("registry", fillRegistry);

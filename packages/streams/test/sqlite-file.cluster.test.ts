@@ -4,6 +4,7 @@ import * as os from "node:os";
 import { test } from "node:test";
 import { nodeRuntime } from "@naru/runtime/node";
 import { sqliteOpener } from "../src/node/sqlite-storage.ts";
+import { MemoryStorage } from "../src/state/storage.ts";
 
 test("a worker thread checkpoints SQLite's write-ahead log, which stays bounded during reads", async (context) => {
   const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
@@ -68,4 +69,20 @@ test("a cleared store has no rows and no checkpoint when it is reopened", (conte
   storage.close();
   storage = sqliteOpener()(path);
   assert.deepEqual([storage.get("a"), storage.checkpoint], [undefined, undefined]);
+});
+
+test("batched inserts keep their order among deletions, large rows and reads", () => {
+  const [storage, model] = [sqliteOpener()(":memory:"), new MemoryStorage()];
+  for (const last of [null, "x".repeat(2_000), ""]) {
+    for (let timestamp = 0; timestamp <= 150; timestamp += 1) {
+      const write = { key: `${timestamp % 7}`, value: timestamp < 150 ? "\xff" : last, timestamp };
+      for (const each of [storage, model]) {
+        each.write(write);
+        each.write({ ...write, key: `unique ${timestamp}` });
+      }
+    }
+
+    assert.deepEqual([...storage.range({ from: "" })], [...model.range({ from: "" })]);
+  }
+  storage.close();
 });

@@ -22,12 +22,13 @@ export interface Windowed<K> {
 export const windowedSerdes = {
   /** Encodes the key followed by the window start in eight bytes. `sizeMs` determines the end. */
   time<K>(inner: Serde<K>, sizeMs: number): Serde<Windowed<K>> {
-    return windowed(
+    const serde = windowed(
       inner,
       8,
       ({ start }) => int64(start),
       (bytes) => ({ start: int64At(bytes, 0), end: int64At(bytes, 0) + sizeMs }),
     );
+    return Object.assign(serde, { windowSizeMs: sizeMs });
   },
   /** Encodes the key followed by the session's end and start, in eight bytes each. */
   session<K>(inner: Serde<K>): Serde<Windowed<K>> {
@@ -43,6 +44,11 @@ export const windowedSerdes = {
 /** Returns the size of the window suffix that a serde appends to the key, or 0 if it has none. */
 export function windowBytesOf(serde: AnySerde): number {
   return "windowBytes" in serde ? Number(serde.windowBytes) : 0;
+}
+
+/** Returns the window size from which a serde computes window ends, if it does not encode them. */
+export function windowSizeMsOf(serde: AnySerde): number | undefined {
+  return "windowSizeMs" in serde ? Number(serde.windowSizeMs) : undefined;
 }
 
 function windowed<K>(

@@ -7,6 +7,7 @@ import { TaskMarks } from "../state/task-marks.ts";
 import { createStore } from "../task/task-host.ts";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { consumerOf, type InstanceParts } from "./instance-parts.ts";
+import { migrateStore } from "./migrate-store.ts";
 import { Retries, unlessAborted } from "./retries.ts";
 import { RunningTask, type RestoredTask } from "./running-task.ts";
 import { StoreRestore } from "./store-restore.ts";
@@ -111,7 +112,7 @@ export class AssignedTask {
     this.#storages.set(spec.name, storage);
     const store = createStore(host, { spec, storage, partition, marks });
     if (layout.topic(store.options.topic)?.partitions[partition] === undefined) {
-      store.checkKind();
+      await migrateStore(this.#options, store, signal);
       return store;
     }
     const restore = new StoreRestore(this.#options, store, { signal, taskId: id });
@@ -119,7 +120,6 @@ export class AssignedTask {
       [partition],
       offsets.find(({ topic }) => topic === store.options.topic)?.offset,
     );
-    store.checkKind();
     if (restore.isDone) return store;
     let reading: Promise<void> | undefined;
     const read = async (): Promise<void> => {

@@ -1,10 +1,13 @@
 import type { Consumer, TopicPartition } from "@naru/client";
+import type { Checkpoint, SpillFile } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
 import type { InputRecord } from "../stream-record.ts";
 import { TaskErrorHandler } from "../task/error-handler.ts";
 import { SourceReader } from "../task/source-reader.ts";
 import { noMetrics } from "../task/task-host.ts";
+import { BulkLoad } from "./bulk-load.ts";
 import { PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
+import { migrateStore } from "./migrate-store.ts";
 import { unlessAborted } from "./retries.ts";
 
 /** Polls start short, because a transaction marker advances the position without ending a poll. */
@@ -19,6 +22,7 @@ export class StoreRestore {
   readonly #signal: AbortSignal;
   readonly #reader: SourceReader | undefined;
   #partitions: readonly (TopicPartition & { offset: number; end: number })[] = [];
+  #reportMs = 0;
 
   constructor(
     parts: InstanceParts,
@@ -49,6 +53,7 @@ export class StoreRestore {
 
   /**
    * Determines the offsets to read, and clears a store whose checkpoint does not match its topic.
+   * Any other store is migrated to its current settings.
    *
    * A source topic is read up to `committedOffset`. A changelog is read up to its high watermark,
    * because just after a commit the last stable offset can be behind committed records
@@ -70,12 +75,16 @@ export class StoreRestore {
     }));
     const offsetIn = ({ partition, start }: (typeof logs)[number]): number =>
       storage.checkpoint?.offsets[partition] ?? start;
+    const highestIn = (log: (typeof logs)[number]): number =>
+      Math.max(offsetIn(log), storage.checkpoint?.restoringTo?.[log.partition] ?? 0);
     const fits =
       storage.checkpoint?.topicId === this.#topicId &&
       logs.every(
-        (log) => Math.min(log.start, log.end) <= offsetIn(log) && offsetIn(log) <= log.end,
+        (log) => Math.min(log.start, log.end) <= offsetIn(log) && highestIn(log) <= log.end,
       );
     if (!fits) storage.clear();
+    await migrateStore(this.#parts, this.#store, this.#signal);
+
     this.#partitions = logs.map((log) => ({ ...log, offset: offsetIn(log) }));
     this.#store.nextOffset = logs[0]!.end;
   }
@@ -83,16 +92,19 @@ export class StoreRestore {
   /** Reads up to the end offsets found by `plan`. */
   async run(consumer: Consumer): Promise<void> {
     await this.#assign(consumer);
-    const { clock } = this.#parts.kafka.runtime;
-    let reportMs = clock.monotonicMs() + REPORT_INTERVAL_MS;
-    for (let timeoutMs = POLL_MS_MIN; !this.isDone;) {
-      if (clock.monotonicMs() >= reportMs) {
-        reportMs = clock.monotonicMs() + REPORT_INTERVAL_MS;
-        this.#report();
-      }
-      const count = await this.#poll(consumer, timeoutMs);
-      this.#parts.host.metrics["restore-total"] += count;
-      timeoutMs = count > 0 ? POLL_MS_MIN : Math.min(2 * timeoutMs, POLL_MS_MAX);
+    this.#reportMs = this.#parts.kafka.runtime.clock.monotonicMs() + REPORT_INTERVAL_MS;
+    const restoringTo = Object.fromEntries(
+      this.#partitions.map(({ partition, end }) => [partition, end]),
+    );
+
+    while (!this.isDone) {
+      const before = { topicId: this.#topicId, offsets: this.#offsets, restoringTo };
+      await this.#readBatch(consumer);
+      if (!this.#isBatchFull) return;
+
+      const file = this.isDone ? undefined : this.#store.logged.storage.openSpillFile?.();
+      if (file !== undefined) await this.#loadInBulk(consumer, file, before);
+      await this.#checkpoint(restoringTo);
     }
   }
 
@@ -117,11 +129,42 @@ export class StoreRestore {
       // corrupt.
       await this.#checkpoint();
       const dueMs = clock.monotonicMs() + checkpointIntervalMs;
-      while (clock.monotonicMs() < dueMs) await this.#poll(consumer, checkpointIntervalMs);
+      while (clock.monotonicMs() < dueMs && !this.#isBatchFull)
+        await this.#poll(consumer, checkpointIntervalMs);
     }
   }
 
-  #report(): void {
+  async #loadInBulk(consumer: Consumer, file: SpillFile, before: Checkpoint): Promise<void> {
+    const load = new BulkLoad(this.#parts, this.#store, file);
+    try {
+      while (!this.isDone && !load.isMergeDue) {
+        await this.#parts.timeSlicer.run(load.spill());
+        await this.#readBatch(consumer);
+      }
+      await load.merge(before, this.#signal);
+    } finally {
+      load.close();
+    }
+  }
+
+  async #readBatch(consumer: Consumer): Promise<void> {
+    for (let timeoutMs = POLL_MS_MIN; !this.isDone && !this.#isBatchFull;) {
+      this.#reportIfDue();
+      const count = await this.#poll(consumer, timeoutMs);
+      this.#parts.host.metrics["restore-total"] += count;
+      timeoutMs = count > 0 ? POLL_MS_MIN : Math.min(2 * timeoutMs, POLL_MS_MAX);
+    }
+  }
+
+  get #isBatchFull(): boolean {
+    return this.#store.logged.pendingBytes > PENDING_BYTES_MAX;
+  }
+
+  #reportIfDue(): void {
+    const nowMs = this.#parts.kafka.runtime.clock.monotonicMs();
+    if (nowMs < this.#reportMs) return;
+    this.#reportMs = nowMs + REPORT_INTERVAL_MS;
+
     const places = this.#partitions.map(
       (each) => `${each.topic}-${each.partition} at offset ${each.offset} of ${each.end}`,
     );
@@ -156,7 +199,6 @@ export class StoreRestore {
     );
     for (const place of this.#partitions)
       place.offset = Math.min(place.end, consumer.position(place) ?? place.offset);
-    if (this.#store.logged.pendingBytes > PENDING_BYTES_MAX) await this.#checkpoint();
     return records.length;
   }
 
@@ -169,10 +211,10 @@ export class StoreRestore {
     }
   }
 
-  async #checkpoint(): Promise<void> {
+  async #checkpoint(restoringTo?: Checkpoint["restoringTo"]): Promise<void> {
     const { timeSlicer, kafka } = this.#parts;
     await timeSlicer.run(
-      this.#store.checkpoint({ topicId: this.#topicId, offsets: this.#offsets }),
+      this.#store.checkpoint({ topicId: this.#topicId, offsets: this.#offsets, restoringTo }),
     );
     await this.#store.logged.storage.afterCommit?.(kafka.runtime.workers);
     // Evict all clean entries, because the cache limit is enforced only for running tasks.

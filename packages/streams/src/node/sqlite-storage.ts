@@ -13,22 +13,27 @@ import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { messageOf, type Workers } from "@naru/runtime";
 import { bufferOf, bytesOf, type Bytes } from "../bytes/bytes.ts";
 import type { KeyRange } from "../state/sorted-map.ts";
-import type { Checkpoint, Row, Storage, Write } from "../state/storage.ts";
+import type { Checkpoint, Row, SpillFile, Storage, Write } from "../state/storage.ts";
 import { paged } from "../state/write-layer.ts";
 import { StreamsError } from "../streams-error.ts";
 import { mergeWal, mergeWalJob } from "./merge-wal.job.ts";
+import { openSpillFile } from "./spill-file.ts";
 
 const SCHEMA = `
   PRAGMA busy_timeout = 5000;
   PRAGMA journal_mode = WAL;
   PRAGMA synchronous = NORMAL;
   PRAGMA wal_autocheckpoint = 0;
+  PRAGMA temp_store = MEMORY;
   CREATE TABLE IF NOT EXISTS entries (key BLOB PRIMARY KEY, value BLOB, timestamp INTEGER)
     WITHOUT ROWID;
   CREATE TABLE IF NOT EXISTS checkpoint (id INTEGER PRIMARY KEY, json TEXT);
   BEGIN;`;
 /** SQLite's own default: 1,000 pages. */
 const WAL_BYTES_MAX = 4_096_000;
+/** Small rows are inserted this many at a time, which halves their cost. */
+const BATCH_ROW_COUNT = 64;
+const BATCHED_VALUE_BYTES_MAX = 1_024;
 
 const queries = {
   get: "SELECT value, timestamp FROM entries WHERE key = ?",
@@ -36,6 +41,7 @@ const queries = {
   from: "SELECT * FROM entries WHERE key >= ? ORDER BY key LIMIT ? + 0",
   between: "SELECT * FROM entries WHERE key >= ? AND key < ? ORDER BY key LIMIT ? + 0",
   put: "INSERT OR REPLACE INTO entries VALUES (?, ?, ?)",
+  putBatch: `INSERT OR REPLACE INTO entries VALUES (?, ?, ?)${", (?, ?, ?)".repeat(BATCH_ROW_COUNT - 1)}`,
   delete: "DELETE FROM entries WHERE key = ?",
   checkpoint: "INSERT OR REPLACE INTO checkpoint VALUES (0, ?)",
 };
@@ -64,6 +70,8 @@ class SqliteStorage implements Storage {
   checkpoint: Checkpoint | undefined;
   readonly #path: string;
   readonly #statements: Record<keyof typeof queries, StatementSync>;
+  /** The columns of the rows that wait to be inserted, which precedes any other operation. */
+  #batch: (Buffer | number)[] = [];
   #database: DatabaseSync | undefined;
   /** The first failure. Nothing is read or written after it. */
   #error: StreamsError | undefined;
@@ -104,6 +112,12 @@ class SqliteStorage implements Storage {
   }
 
   write({ key, value, timestamp }: Write): void {
+    if (value !== null && value.length <= BATCHED_VALUE_BYTES_MAX) {
+      if (this.#batch.push(blob(key), blob(value), timestamp) >= 3 * BATCH_ROW_COUNT)
+        this.#call(() => {});
+      return;
+    }
+
     this.#call(() => {
       if (value === null) this.#statements.delete.run(blob(key));
       else this.#statements.put.run(blob(key), blob(value), timestamp);
@@ -131,6 +145,10 @@ class SqliteStorage implements Storage {
     });
   }
 
+  openSpillFile(): SpillFile {
+    return openSpillFile(`${this.#path}-runs`, (work) => this.#call(work));
+  }
+
   clear(): void {
     this.#call(() =>
       this.#database?.exec("DELETE FROM checkpoint; DELETE FROM entries; COMMIT; BEGIN"),
@@ -146,6 +164,7 @@ class SqliteStorage implements Storage {
   #call<Result>(work: () => Result): Result {
     if (this.#error !== undefined) throw this.#error;
     try {
+      if (this.#batch.length > 0) this.#insertBatch();
       return work();
     } catch (cause) {
       this.close();
@@ -154,11 +173,20 @@ class SqliteStorage implements Storage {
     }
   }
 
+  #insertBatch(): void {
+    const { put, putBatch } = this.#statements;
+    const columns = this.#batch;
+    this.#batch = [];
+
+    if (columns.length === 3 * BATCH_ROW_COUNT) putBatch.run(...columns);
+    else for (let at = 0; at < columns.length; at += 3) put.run(...columns.slice(at, at + 3));
+  }
+
   #failure(cause: unknown): StreamsError {
     const found = `${this.#path}: ${messageOf(cause)}.`;
     if (!DAMAGE_CODES.has(Number((cause as { errcode?: number }).errcode) & 255)) {
       const advice =
-        "The data is safe in the changelog. Free disk space or set another stateDir, then restart.";
+        "Free disk space, then restart. Stores with a changelog can also be restored in another stateDir.";
       return new StreamsError("STORE_FAILED", `${found} ${advice}`, { cause });
     }
     for (const suffix of ["-wal", "-shm", ""]) fs.rmSync(this.#path + suffix, { force: true });

@@ -1,6 +1,7 @@
 import type { Bytes } from "../bytes/bytes.ts";
 import type { KeyRange } from "./sorted-map.ts";
-import { sortInSteps, type Steps } from "./steps.ts";
+import { sortByKey } from "./sort-by-key.ts";
+import type { Steps } from "./steps.ts";
 import { isRow, type Checkpoint, type Row, type Storage, type Write } from "./storage.ts";
 import { firstRows, paged, WriteLayer } from "./write-layer.ts";
 
@@ -10,6 +11,8 @@ import { firstRows, paged, WriteLayer } from "./write-layer.ts";
  */
 export class LoggedRows {
   readonly storage: Storage;
+  /** The name of the rows' `KeyLayout`, once they are migrated to it. */
+  layout: string | undefined;
   #pending = new WriteLayer<Write>();
   /** The clean entries of the record cache: copies of stored rows, oldest first. */
   readonly #clean: WriteLayer<Row> | undefined;
@@ -60,11 +63,7 @@ export class LoggedRows {
   *checkpoint(checkpoint: Checkpoint, liveFrom: Bytes): Steps {
     const { storage } = this;
     // B-tree inserts are twice as fast in key order.
-    const writes = yield* sortInSteps([...this.#pending.values()], (a, b) =>
-      a.key < b.key ? -1 : 1,
-    );
-    for (const write of writes) {
-      if (write.key < liveFrom) continue;
+    for (const write of yield* this.#sortPending(liveFrom)) {
       storage.write(write);
       if (isRow(write)) this.#clean?.put(write);
       else this.#clean?.delete(write.key);
@@ -76,7 +75,25 @@ export class LoggedRows {
       this.#clean?.delete(row.key);
       yield;
     }
-    storage.commit(checkpoint);
+    this.commit(checkpoint);
     this.#pending = new WriteLayer();
+  }
+
+  /** Removes the pending writes, and returns those from `liveFrom` in key order. */
+  *takePending(liveFrom: Bytes): Steps<Write[]> {
+    const writes = yield* this.#sortPending(liveFrom);
+    this.#pending = new WriteLayer();
+    return writes;
+  }
+
+  /** Commits the rows that were written to the storage. */
+  commit(checkpoint: Checkpoint): void {
+    const { layout } = this;
+    this.storage.commit(layout === undefined ? checkpoint : { ...checkpoint, layout });
+  }
+
+  #sortPending(liveFrom: Bytes): Steps<Write[]> {
+    const writes = [...this.#pending.values()];
+    return sortByKey(liveFrom === "" ? writes : writes.filter(({ key }) => key >= liveFrom));
   }
 }

@@ -12,6 +12,7 @@ import { assert } from "@naru/runtime";
 import { int32, int64, int64At, type Bytes } from "../bytes/bytes.ts";
 import type { Windowed } from "../bytes/windowed-serdes.ts";
 import { NO_HEADERS, type StreamRecord } from "../stream-record.ts";
+import { segmentMsOf, TAIL_BYTES } from "./key-layout.ts";
 import type { Steps } from "./steps.ts";
 import type { KeyRange } from "./sorted-map.ts";
 import type { Checkpoint, Row, Write } from "./storage.ts";
@@ -19,8 +20,6 @@ import { newestMarkOf } from "./store-kind.ts";
 import type { StoreShape } from "./store-spec.ts";
 import { Store, type Cause, type StoreOptions } from "./store.ts";
 import type { Mark } from "./task-marks.ts";
-
-const SEGMENT_MS_MIN = 60_000;
 
 export class SegmentedStore extends Store {
   readonly shape: Extract<StoreShape, { retentionMs: number }>;
@@ -37,7 +36,7 @@ export class SegmentedStore extends Store {
     const { shape, name } = options.spec;
     assert("retentionMs" in shape, "a segmented store has a retention");
     this.shape = shape;
-    this.#tailBytes = shape.kind === "window" ? 12 : 16;
+    this.#tailBytes = TAIL_BYTES[shape.kind];
     this.#newest = options.marks.get(newestMarkOf(name));
   }
 
@@ -50,7 +49,8 @@ export class SegmentedStore extends Store {
     for (const segment of from > to ? [] : this.#segments) {
       if (segment < this.#segmentOf(from) || segment > this.#segmentOf(to)) continue;
       const head = int64(segment) + prefix;
-      for (const row of super.scan({ from: head + int64(from), to: head + int64(to + 1) }))
+      const range = { from: flat(head, int64(from)), to: flat(head, int64(to + 1)) };
+      for (const row of this.isCached ? super.scan(range) : this.logged.range(range))
         rows.push(row);
     }
     return rows;
@@ -74,24 +74,30 @@ export class SegmentedStore extends Store {
     if (!segments.includes(segment))
       this.#knownSegments = [...segments, segment].sort((a, b) => a - b);
     super.write(
-      this.#retainsDuplicates ? key.slice(0, -4) + this.#nextSequence() : key,
+      this.#retainsDuplicates ? flat(key.slice(0, -4), this.#nextSequence()) : key,
       value,
       cause,
       timestamp,
     );
   }
 
-  override checkpoint(checkpoint: Checkpoint): Steps {
+  override get liveFrom(): Bytes {
     // A late record can update a session or sliding window up to one more retention period back.
     const marginMs = this.isCached ? this.shape.retentionMs : 0;
-    const live = this.#segmentOf(Math.max(0, this.#retainedFromMs - marginMs));
+    return int64(this.#segmentOf(Math.max(0, this.#retainedFromMs - marginMs)));
+  }
+
+  override checkpoint(checkpoint: Checkpoint): Steps {
+    const live = int64At(this.liveFrom, 0);
     this.#knownSegments = this.#knownSegments?.filter((segment) => segment >= live);
-    return this.logged.checkpoint(checkpoint, int64(live));
+    return super.checkpoint(checkpoint);
   }
 
   override rowKey({ key, window: { start, end } }: Windowed<unknown>): Bytes {
-    const tail = this.shape.kind === "window" ? int64(start) + int32(0) : int64(end) + int64(start);
-    return this.fromChangelogKey(this.keys.encode(key) + tail);
+    const bytes = this.keys.encode(key);
+    return this.shape.kind === "window"
+      ? this.#rowKeyOf(bytes, start, int64(start) + int32(0))
+      : this.#rowKeyOf(bytes, end, int64(end) + int64(start));
   }
 
   override keyOf(rowKey: Bytes): Windowed<unknown> {
@@ -104,8 +110,11 @@ export class SegmentedStore extends Store {
   }
 
   protected override fromChangelogKey(key: Bytes): Bytes {
-    const segment = int64(this.#segmentOf(this.timeOf(key)));
-    return segment + escaped(key.slice(0, -this.#tailBytes)) + key.slice(-this.#tailBytes);
+    return this.#rowKeyOf(
+      key.slice(0, -this.#tailBytes),
+      this.timeOf(key),
+      key.slice(-this.#tailBytes),
+    );
   }
 
   protected override replacedRow(key: Bytes): Row | undefined {
@@ -163,11 +172,16 @@ export class SegmentedStore extends Store {
   }
 
   #segmentOf(timeMs: number): number {
-    return Math.floor(timeMs / Math.max(this.shape.retentionMs, SEGMENT_MS_MIN));
+    return Math.floor(timeMs / segmentMsOf(this.shape));
+  }
+
+  #rowKeyOf(key: Bytes, timeMs: number, tail: Bytes): Bytes {
+    return flat(int64(this.#segmentOf(timeMs)), escaped(key), tail);
   }
 
   #plainKey(rowKey: Bytes): Bytes {
-    return rowKey.slice(8, -this.#tailBytes - 2).replaceAll("\x00\x01", "\x00");
+    const key = rowKey.slice(8, -this.#tailBytes - 2);
+    return key.includes("\x00") ? key.replaceAll("\x00\x01", "\x00") : key;
   }
 
   #nextSequence(): Bytes {
@@ -181,6 +195,11 @@ export class SegmentedStore extends Store {
   }
 }
 
+/** Concatenates into one string. The rope that `+` creates is slower to hash and to compare. */
+function flat(...parts: Bytes[]): Bytes {
+  return parts.join("");
+}
+
 function escaped(key: Bytes): Bytes {
-  return `${key.replaceAll("\x00", "\x00\x01")}\x00\x00`;
+  return `${key.includes("\x00") ? key.replaceAll("\x00", "\x00\x01") : key}\x00\x00`;
 }

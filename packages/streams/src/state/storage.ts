@@ -19,6 +19,19 @@ export interface Checkpoint {
   readonly topicId: string;
   /** The offset of the next record, by partition. */
   readonly offsets: Readonly<Record<number, number>>;
+  /** The `KeyLayout` of all rows, if it is known. */
+  readonly layout?: string | undefined;
+  /** The end offsets of a restore. Until it completes, rows may reflect any record before them. */
+  readonly restoringTo?: Readonly<Record<number, number>> | undefined;
+}
+
+/** A temporary file, which is deleted when it is closed or the process exits. */
+export interface SpillFile {
+  /** The disk space that the file should stay within. */
+  readonly capacityBytes: number;
+  append(bytes: Uint8Array): void;
+  read(block: { readonly position: number; readonly sizeBytes: number }): Buffer;
+  close(): void;
 }
 
 /**
@@ -37,6 +50,8 @@ export interface Storage {
    * Runs slow file maintenance off the event loop. Reads are allowed meanwhile, but writes are not.
    */
   afterCommit?(workers: Workers): Promise<void>;
+  /** Defined if writing in key order is so much faster that a large restore should sort first. */
+  openSpillFile?(): SpillFile;
   /** Deletes all rows and the checkpoint. */
   clear(): void;
   close(): void;

@@ -201,8 +201,13 @@ export class Store {
     if (row !== undefined) this.#checkKey(row.key);
   }
 
+  /** The key before which all rows have expired. */
+  get liveFrom(): Bytes {
+    return "";
+  }
+
   checkpoint(checkpoint: Checkpoint): Steps {
-    return this.logged.checkpoint(checkpoint, "");
+    return this.logged.checkpoint(checkpoint, this.liveFrom);
   }
 
   /** Encodes a key as a row key. */

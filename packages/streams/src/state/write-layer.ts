@@ -61,6 +61,7 @@ function* merged(writes: Iterator<Write, void>, below: Iterable<Row>): Generator
   for (; next.done !== true; next = writes.next()) if (isRow(next.value)) yield next.value;
 }
 
-function sizeOf(write: Write | undefined): number {
+/** Returns the approximate size of a write in memory. */
+export function sizeOf(write: Write | undefined): number {
   return write === undefined ? 0 : ENTRY_BYTES + write.key.length + (write.value?.length ?? 0);
 }
