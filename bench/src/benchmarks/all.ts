@@ -26,6 +26,7 @@ import { serdesBenchmark } from "./serdes.ts";
 import { shareGroupsBenchmark } from "./share-groups.ts";
 import { testClusterBenchmark } from "./test-cluster.ts";
 import { streamsAsyncBenchmark } from "./streams-async.ts";
+import { streamsRestoreBenchmark, streamsWindowsBenchmark } from "./streams-state.ts";
 import { streamsBenchmark, streamsRestartBenchmark } from "./streams.ts";
 import { transactionsBenchmark } from "./transactions.ts";
 import { moveBenchmark, quorumBenchmark } from "./quorum.ts";
@@ -44,6 +45,8 @@ export const benchmarks: readonly Benchmark[] = [
   consoleCostBenchmark,
   streamsBenchmark,
   streamsRestartBenchmark,
+  streamsRestoreBenchmark,
+  streamsWindowsBenchmark,
   streamsAsyncBenchmark,
   transactionsBenchmark,
   groupsBenchmark,

@@ -18,6 +18,11 @@ export function cpuPartsOf(pid: number): { user: number; system: number } {
   return { user: seconds(USER_TIME_AT), system: seconds(USER_TIME_AT + 1) };
 }
 
+/** Returns the bytes that a process has written to files and sockets. */
+export function writtenBytesOf(pid: number): number {
+  return Number(/wchar: (\d+)/.exec(fs.readFileSync(`/proc/${pid}/io`, "utf8"))?.[1]);
+}
+
 /** Returns the current and peak RSS of a process, in MB. */
 export function memoryOf(pid: number): { nowMb: number; peakMb: number } {
   const status = fs.readFileSync(`/proc/${pid}/status`, "utf8");

@@ -15,7 +15,7 @@ export const javaStreams: Need = {
 
 /** Compiles a program in `harness/kafka-streams`, and returns the arguments of `java` for it. */
 export async function compiledProgram(
-  name: "Topologies" | "Shop",
+  name: "Topologies" | "Shop" | "Stateful",
   folder: string,
 ): Promise<string[]> {
   const classPath = [folder, path.join(libraries, "*")].join(path.delimiter);
