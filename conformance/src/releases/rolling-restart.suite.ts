@@ -12,7 +12,8 @@ import { loopbackMachines, NODE_IDS, untilHealthy } from "../cluster/three-machi
 import { SkipError, type Suite, type SuiteContext } from "../runner/suite.ts";
 import { cliOf } from "./started-naru.ts";
 
-const LAST_RELEASE = "d4fc61a5";
+/** The commit that upgrade tests start from. */
+export const LAST_RELEASE = "d4fc61a5";
 
 interface Layout {
   /** The arguments of `naru start` for each node, in the order of the upgrade. */

@@ -1,42 +1,77 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { groupBy } from "@naru/runtime";
 import fc from "fast-check";
-import { assignTasks } from "./assign-tasks.ts";
+import { assignTasks, type Affinity, type Assignable } from "./assign-tasks.ts";
 
-test("tasks are balanced, and the second rebalance revokes none", () => {
-  // For each task of each sub-topology: the member that owns it, and one that has its state.
-  const subTopologies = fc.array(fc.array(fc.tuple(fc.nat(5), fc.nat(5))), { maxLength: 4 });
+type Task = Assignable<number> & { candidates: Map<number, Affinity> };
+
+const memberCounts = fc.integer({ min: 2, max: 5 });
+// For each task of each sub-topology: the member that owns it, and one that has its state.
+const subTopologies = fc.array(
+  fc.record({ isStateful: fc.boolean(), holders: fc.array(fc.tuple(fc.nat(5), fc.nat(5))) }),
+  { maxLength: 4 },
+);
+const groups = fc.tuple(memberCounts, subTopologies).map(([length, given]) => {
+  const members = Array.from({ length }, (_, member) => member);
+  const tasks = given.flatMap(({ isStateful, holders }, id) =>
+    holders.map(([owner, keeper]): Task => {
+      const held: Record<number, Affinity> = { [keeper]: "stored", [owner]: "owned" };
+      const candidates = new Map(members.map((member) => [member, held[member] ?? "none"]));
+      return { subTopology: String(id), isStateful, candidates };
+    }),
+  );
+  return { members, tasks };
+});
+
+test("all tasks, stateful tasks and each sub-topology's tasks are balanced", () => {
   fc.assert(
-    fc.property(subTopologies, fc.integer({ min: 1, max: 5 }), (given, length) => {
-      const tasks = given.flatMap((each, sub) =>
-        each.map((holders, partition) => ({ id: `${sub}_${partition}`, holders })),
-      );
-      const held = (member: number, how: number): Set<string> =>
-        new Set(tasks.filter(({ holders }) => holders[how] === member).map(({ id }) => id));
-      const members = Array.from({ length }, (_, index) => ({
-        owned: held(index, 0),
-        stored: held(index, 1),
-      }));
-      const ids = tasks.map(({ id }) => id);
-      const first = assignTasks(ids, members);
-      assert.equal(first.size, ids.length);
-      for (const prefix of ["", ...given.keys()]) {
+    fc.property(groups, ({ members, tasks }) => {
+      const targets = assignTasks(tasks, members);
+      assert.ok(tasks.every((task) => members.includes(targets.get(task)!)));
+
+      const stateful = tasks.filter(({ isStateful }) => isStateful);
+      for (const some of [
+        tasks,
+        stateful,
+        ...groupBy(tasks, (task) => task.subTopology).values(),
+      ]) {
         const counts = members.map(
-          (member) =>
-            ids.filter((id) => id.startsWith(String(prefix)) && first.get(id) === member).length,
+          (member) => some.filter((task) => targets.get(task) === member).length,
         );
         assert.ok(Math.max(...counts) - Math.min(...counts) <= 1);
       }
-      for (const member of members)
-        member.owned = new Set([...member.owned].filter((id) => first.get(id) === member));
-      const second = assignTasks(ids, members);
-      for (const member of members)
-        for (const id of member.owned) assert.equal(second.get(id), member);
     }),
   );
 });
 
-test("an unowned task is assigned to the member that has its state on disk", () => {
-  const members = ["0_1", "0_0"].map((id) => ({ owned: new Set<string>(), stored: new Set([id]) }));
-  assert.equal(assignTasks(["0_0", "0_1"], members).get("0_0"), members[1]);
+test("the second rebalance revokes no task", () => {
+  fc.assert(
+    fc.property(groups, ({ members, tasks }) => {
+      const first = assignTasks(tasks, members);
+      const kept = tasks.filter((task) => task.candidates.get(first.get(task)!) === "owned");
+      for (const { candidates } of tasks.filter((task) => !kept.includes(task)))
+        for (const [member, held] of candidates)
+          if (held === "owned") candidates.set(member, "stored");
+
+      const second = assignTasks(tasks, members);
+      for (const task of kept) assert.equal(second.get(task), first.get(task));
+    }),
+  );
+});
+
+test("after a full restart, every stateful task goes to a member that has its state", () => {
+  fc.assert(
+    fc.property(groups, ({ members, tasks }) => {
+      const before = assignTasks(tasks, members);
+      for (const task of tasks) {
+        for (const [member, held] of task.candidates)
+          if (held === "owned" || member === before.get(task))
+            task.candidates.set(member, "stored");
+      }
+
+      for (const [{ isStateful, candidates }, member] of assignTasks(tasks, members))
+        assert.ok(!isStateful || candidates.get(member) === "stored");
+    }),
+  );
 });

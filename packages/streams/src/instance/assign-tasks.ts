@@ -1,48 +1,98 @@
+/**
+ * Task placement, as a minimum-cost flow. Each task sends one unit to the sink through one member:
+ *
+ *   task ──> any member ──> the member's share ──> its stateful tasks ──> all its tasks ──> sink
+ *     └──── affinity ─────> of the sub-topology
+ *
+ * On the last three edges, each unit costs more than the previous one, which balances the counts.
+ * Neither the size of a task's state nor its load is considered.
+ */
 import { groupBy } from "@naru/runtime";
+import { addFlow, Vertex, type Edge } from "./flow-network.ts";
 
-/** An instance, as the group leader sees it during assignment. */
-export interface Candidate {
-  /** The ids of the tasks that it runs. */
-  readonly owned: ReadonlySet<string>;
-  /** The ids of the tasks whose state it has on disk. */
-  readonly stored: ReadonlySet<string>;
+/** A member's relation to a task: it has files of it, acquired it last, or has run it for longer. */
+export type Affinity = "none" | "stored" | "acquired" | "owned";
+
+/** A task, as the group leader sees it. */
+export interface Assignable<Member> {
+  /** Tasks with the same value have the same candidates, and are all stateful or all stateless. */
+  readonly subTopology: string;
+  readonly isStateful: boolean;
+  /** The members that can run the task. Never empty. */
+  readonly candidates: ReadonlyMap<Member, Affinity>;
 }
 
+const BALANCE = { increment: 1e9 };
 /**
- * Assigns each task to an instance. Task counts differ by at most one, both in total and per
- * sub-topology. Within that constraint, a task prefers its current owner, then an instance that has
- * its state.
+ * A member releases its newest tasks first. In a rolling restart, those came from the returning
+ * instance, whose other files are older.
  */
-export function assignTasks<Member extends Candidate>(
-  taskIds: readonly string[],
+const REWARDS = {
+  stateful: { owned: 1e6 + 1, acquired: 1e6, stored: 1e4, none: 0 },
+  stateless: { owned: 100, acquired: 100, stored: 0, none: 0 },
+} as const satisfies Record<string, Record<Affinity, number>>;
+
+/**
+ * Assigns each task to a candidate. Among members with one topology, the counts of stateful tasks,
+ * of all tasks and of each sub-topology's tasks differ by at most one. Within that constraint, the
+ * fewest stateful tasks move, and as many as possible move to a member that has their state.
+ */
+export function assignTasks<Member>(
+  tasks: readonly Assignable<Member>[],
   members: readonly Member[],
-): Map<string, Member> {
-  const targets = new Map<string, Member>();
-  const loads = new Map(members.map((member) => [member, 0]));
-  for (const ids of groupBy(taskIds, (id) => id.split("_")[0]).values()) {
-    const share = Math.floor(ids.length / members.length);
-    const hasMore = (held: ReadonlySet<string>): number =>
-      Number(ids.filter((id) => held.has(id)).length > share);
-    const ranked = members.toSorted(
-      (a, b) =>
-        loads.get(a)! - loads.get(b)! ||
-        hasMore(b.owned) - hasMore(a.owned) ||
-        hasMore(b.stored) - hasMore(a.stored),
+): Map<Assignable<Member>, Member> {
+  const sink = new Vertex();
+  const totals = new Map(members.map((member) => [member, balancedInto(sink)]));
+  const stateful = new Map(members.map((member) => [member, balancedInto(totals.get(member)!)]));
+
+  const placements = Array.from(groupBy(tasks, (task) => task.subTopology).values(), (group) =>
+    route(group, group[0]!.isStateful ? stateful : totals, sink),
+  );
+  return new Map(placements.flatMap((read) => read()));
+}
+
+/** Routes one sub-topology's tasks. Later ones can reroute them, so the result is read lazily. */
+function route<Member>(
+  tasks: readonly Assignable<Member>[],
+  loads: ReadonlyMap<Member, Vertex>,
+  sink: Vertex,
+): () => [Assignable<Member>, Member][] {
+  const { candidates, isStateful } = tasks[0]!;
+  const members = [...candidates.keys()];
+  const shares = members.map((member) => balancedInto(loads.get(member)!));
+  const anyMember = new Vertex();
+  const fallbacks = shares.map((share) => anyMember.connect(share));
+  const rewards = REWARDS[isStateful ? "stateful" : "stateless"];
+  const rewardsOf = (task: Assignable<Member>): number[] =>
+    members.map((member) => rewards[task.candidates.get(member)!]);
+
+  // Interchangeable tasks share a vertex, which keeps the network small.
+  const routes = Array.from(groupBy(tasks, (task) => rewardsOf(task).join()).values(), (alike) => {
+    const source = new Vertex();
+    source.connect(anyMember);
+    const edges = rewardsOf(alike[0]!).map((reward, at) =>
+      reward === 0 ? undefined : source.connect(shares[at]!, { cost: -reward }),
     );
-    const room = new Map(
-      ranked.map((member, rank) => [member, share + Number(rank < ids.length % members.length)]),
-    );
-    for (const claim of ["owned", "stored", undefined] as const) {
-      for (const id of ids.filter((each) => !targets.has(each))) {
-        const member = ranked.find(
-          (each) => room.get(each)! > 0 && (claim === undefined || each[claim].has(id)),
-        );
-        if (member === undefined) continue;
-        targets.set(id, member);
-        room.set(member, room.get(member)! - 1);
-        loads.set(member, loads.get(member)! + 1);
-      }
-    }
-  }
-  return targets;
+    for (const _ of alike) addFlow({ source, sink });
+    return { alike, edges };
+  });
+
+  const receivers = (edges: readonly (Edge | undefined)[]): Member[] =>
+    members.flatMap((member, at) => Array<Member>(edges[at]?.flow ?? 0).fill(member));
+  return () => {
+    const others = receivers(fallbacks);
+    return routes.flatMap(({ alike, edges }) => {
+      const preferred = receivers(edges);
+      return alike.map((task, at): [typeof task, Member] => [
+        task,
+        preferred[at] ?? others.shift()!,
+      ]);
+    });
+  };
+}
+
+function balancedInto(next: Vertex): Vertex {
+  const vertex = new Vertex();
+  vertex.connect(next, BALANCE);
+  return vertex;
 }

@@ -2,10 +2,11 @@ import type { Consumer, TopicPartition } from "@naru/client";
 import { deferred, type Deferred } from "@naru/runtime";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { AssignedTask } from "./assigned-task.ts";
+import { nameOf } from "./group-tasks.ts";
 import { consumerOf, type InstanceParts } from "./instance-parts.ts";
 import { tasksLost } from "./record-collector.ts";
 import type { RunningTask } from "./running-task.ts";
-import { nameOf, TaskAssignor } from "./task-assignor.ts";
+import { TaskAssignor } from "./task-assignor.ts";
 
 /** Maximum concurrent changelog restores. Each uses its own connections and buffers rows. */
 const RESTORE_COUNT_MAX = 4;
@@ -40,7 +41,7 @@ export class LocalTasks {
 
   constructor(parts: InstanceParts, wake: () => void) {
     const {
-      host: { settings },
+      host: { settings, logger },
       layout,
       stateDirectory,
     } = parts;
@@ -50,6 +51,7 @@ export class LocalTasks {
     this.#mayBeStale = stateDirectory.isInherited || groupInstanceId !== undefined;
     this.instanceId = `${settings.applicationId}-${groupInstanceId ?? stateDirectory.processId}`;
     this.assignor = new TaskAssignor({
+      logger,
       tasks: () => layout.tasks,
       memberData: () => ({
         server: settings.applicationServer,
@@ -165,6 +167,7 @@ export class LocalTasks {
     const isStale = this.#mayBeStale && !isCurrent;
     if (isStale)
       this.consumer.enforceRebalance("the assignment of a restarted instance is out of date");
+    else this.assignor.warnOfMismatch();
     this.#mayBeStale = false;
     this.#isAssigned = isComplete && !isStale;
     this.#recordChange();

@@ -5,26 +5,44 @@ import type {
   TopicPartition,
 } from "@naru/client";
 import { murmur2 } from "@naru/protocol";
+import { groupBy, type Logger } from "@naru/runtime";
 import type { TaskLayout } from "../topics/topic-layout.ts";
 import { assignTasks } from "./assign-tasks.ts";
+import {
+  groupTasks,
+  nameOf,
+  TopologyVersion,
+  type GroupMember,
+  type SubTopologySummary,
+} from "./group-tasks.ts";
 
-/** A member's user data, as JSON. */
+/** A member's user data, as JSON. Earlier releases send only `server` and `stored`. */
 interface MemberData {
   readonly server: string | null;
   readonly stored: readonly string[];
+  readonly acquired: readonly string[];
+  readonly subTopologies: readonly SubTopologySummary[];
 }
 
-/** The user data of an assignment, as JSON. */
+/** The user data of an assignment, as JSON. Task ids are those of the receiving member. */
 export interface AssignmentData {
-  /** A hash of the task list that the leader assigned. */
+  /** A hash of the member's task list, as the leader computed it. */
   readonly layout: number;
   /** False if some tasks must first be revoked, and will be assigned in a second rebalance. */
   readonly isComplete: boolean;
   /** The `applicationServer` of each task's instance. */
   readonly servers: Readonly<Record<string, string | null>>;
+  /** Set if the members' topologies differ. Lists the topics with unassigned partitions. */
+  readonly mixed?: { readonly unreadTopics: readonly string[] };
 }
 
-/** Assigns whole tasks, cooperatively (KIP-429). */
+interface TaskAssignorOptions {
+  readonly tasks: () => readonly TaskLayout[];
+  readonly memberData: () => Pick<MemberData, "server" | "stored">;
+  readonly logger: Logger;
+}
+
+/** Assigns whole tasks, cooperatively (KIP-429), to the members whose topologies have them. */
 export class TaskAssignor implements PartitionAssignor {
   /**
    * Differs from Java's "stream", so that Java and Naru instances can never join the same group.
@@ -33,69 +51,182 @@ export class TaskAssignor implements PartitionAssignor {
   readonly isCooperative = true;
   /** The user data of the last assignment. */
   assignmentData: Partial<AssignmentData> = {};
-  readonly #tasks: () => readonly TaskLayout[];
-  readonly #memberData: () => MemberData;
-  #encodedAssignment: Uint8Array | null = null;
+  readonly #options: TaskAssignorOptions;
+  readonly #encodedAssignments = new Map<string, Uint8Array>();
+  #owned = new Set<string>();
+  #acquired: readonly string[] = [];
+  #warning: string | undefined;
+  #loggedWarning: string | undefined;
 
-  constructor(options: { tasks: () => readonly TaskLayout[]; memberData: () => MemberData }) {
-    this.#tasks = options.tasks;
-    this.#memberData = options.memberData;
+  constructor(options: TaskAssignorOptions) {
+    this.#options = options;
   }
 
   get layout(): number {
-    return murmur2(encode(this.#tasks().map(({ id, partitions }) => [id, partitions])));
+    return hashOf(this.#options.tasks());
   }
 
   userData(): Uint8Array {
-    return encode(this.#memberData());
+    const subTopologies = this.#options
+      .tasks()
+      .filter(({ partition }) => partition === 0)
+      .map(({ subTopology: { id, stores }, partitions }) => ({
+        id,
+        topics: partitions.map(({ topic }) => topic),
+        stores: stores.map(({ name }) => name),
+      }));
+    return encode({
+      ...this.#options.memberData(),
+      acquired: this.#acquired,
+      subTopologies,
+    } satisfies MemberData);
   }
 
   assign(group: GroupToAssign): GroupAssignment {
-    const tasks = this.#tasks();
-    const taskIds = new Map(
-      tasks.flatMap(({ id, partitions }) => partitions.map((each) => [nameOf(each), id])),
+    const members = membersOf(group, this.#options.tasks());
+    const { tasks, unread } = groupTasks(members);
+    const targets = assignTasks(tasks, members);
+
+    const free = tasks.filter((task) => {
+      const names = task.partitions.map(nameOf);
+      const owners = members.filter(({ owned }) => names.some((name) => owned.has(name)));
+      return owners.every((owner) => owner === targets.get(task));
+    });
+    const assignment = new Map(members.map(({ memberId }) => [memberId, [] as TopicPartition[]]));
+    for (const task of free) assignment.get(targets.get(task)!.memberId)!.push(...task.partitions);
+
+    const servers = new Map(
+      tasks.flatMap((task) =>
+        task.partitions.map((each) => [nameOf(each), targets.get(task)!.server]),
+      ),
     );
-    const members = group.members
-      .toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1))
-      .map(({ memberId, ownedPartitions, userData }) => {
-        const { server = null, stored } = decode<MemberData>(userData);
-        const owned = new Set(ownedPartitions.flatMap((each) => taskIds.get(nameOf(each)) ?? []));
-        return {
-          memberId,
-          server,
-          owned,
-          stored: new Set(stored),
-          partitions: [] as TopicPartition[],
-        };
-      });
-    const targets = assignTasks(
-      tasks.map(({ id }) => id),
-      members,
-    );
-    const free = tasks.filter(({ id }) =>
-      members.every((member) => member === targets.get(id) || !member.owned.has(id)),
-    );
-    for (const { id, partitions } of free) targets.get(id)!.partitions.push(...partitions);
-    const servers = Object.fromEntries(Array.from(targets, ([id, { server }]) => [id, server]));
-    this.#encodedAssignment = encode({
-      layout: this.layout,
-      isComplete: free.length === tasks.length,
-      servers,
-    } satisfies AssignmentData);
-    return new Map(members.map(({ memberId, partitions }) => [memberId, partitions]));
+    const versions = groupBy(members, ({ version }) => version);
+    this.#encodedAssignments.clear();
+    for (const [version, peers] of versions) {
+      const encoded = encode({
+        layout: hashOf(version.tasks),
+        isComplete: free.length === tasks.length,
+        servers: Object.fromEntries(
+          version.tasks.map(({ id, partitions }) => [
+            id,
+            servers.get(nameOf(partitions[0]!)) ?? null,
+          ]),
+        ),
+        ...(versions.size > 1 && { mixed: { unreadTopics: topicsIn(unread) } }),
+      } satisfies AssignmentData);
+      for (const { memberId } of peers) this.#encodedAssignments.set(memberId, encoded);
+    }
+    return assignment;
   }
 
-  assignmentUserData(): Uint8Array | null {
-    return this.#encodedAssignment;
+  assignmentUserData(memberId: string): Uint8Array | null {
+    return this.#encodedAssignments.get(memberId) ?? null;
   }
 
-  onAssignment({ userData }: { readonly userData: Uint8Array | null }): void {
-    this.assignmentData = decode<AssignmentData>(userData);
+  onAssignment(assignment: {
+    readonly partitions: readonly TopicPartition[];
+    readonly userData: Uint8Array | null;
+  }): void {
+    this.assignmentData = decode<AssignmentData>(assignment.userData);
+
+    const names = new Set(assignment.partitions.map(nameOf));
+    const isAssigned = (partition: TopicPartition): boolean => names.has(nameOf(partition));
+    const tasks = this.#options.tasks().filter(({ partitions }) => partitions.some(isAssigned));
+    const ids = tasks.map(({ id }) => id);
+    const added = ids.filter((id) => !this.#owned.has(id));
+    if (added.length > 0) this.#acquired = added;
+    this.#owned = new Set(ids);
+
+    this.#warning = this.#mismatch(assignment.partitions, isAssigned);
+  }
+
+  /** Logs a warning, once, if the last assignment shows that the group has several topologies. */
+  warnOfMismatch(): void {
+    if (this.#warning !== undefined && this.#warning !== this.#loggedWarning)
+      this.#options.logger.warn(`streams: ${this.#warning} Complete or roll back the deployment.`);
+    this.#loggedWarning = this.#warning;
+  }
+
+  #mismatch(
+    assigned: readonly TopicPartition[],
+    isAssigned: (partition: TopicPartition) => boolean,
+  ): string | undefined {
+    const { mixed, servers = {} } = this.assignmentData;
+    const tasks = this.#options.tasks();
+    const topics = topicsIn(tasks.flatMap(({ partitions }) => partitions));
+
+    // A leader of an earlier release assigns the tasks of its own topology to every member.
+    const unread = topicsIn([
+      ...assigned.filter(({ topic }) => !topics.includes(topic)),
+      ...tasks.flatMap(({ id, partition, partitions }) => {
+        const isPartial = partitions.some(isAssigned) && !partitions.every(isAssigned);
+        return isPartial || (partition === 0 && !(id in servers)) ? partitions : [];
+      }),
+    ]);
+    if (unread.length > 0) {
+      return (
+        "this instance's assignment was computed for a different topology, so partitions of " +
+        `${unread.join(", ")} may not be processed.`
+      );
+    }
+
+    if (mixed === undefined) return undefined;
+    const consequence =
+      mixed.unreadTopics.length === 0
+        ? "Each task is assigned only to instances that can run it, so the load may be uneven."
+        : `No instance can process all partitions of ${mixed.unreadTopics.join(", ")}, because ` +
+          "their tasks need partitions that are assigned to another topology.";
+    return `the application's instances run different topologies. ${consequence}`;
   }
 }
 
-export function nameOf({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
+/** Decodes the subscriptions. Members with equal topologies share one `TopologyVersion`. */
+function membersOf(group: GroupToAssign, leaderTasks: readonly TaskLayout[]): GroupMember[] {
+  // The consumer's metadata may have new partitions that the leader has not validated yet.
+  const validated = groupBy(
+    leaderTasks.flatMap(({ partitions }) => partitions),
+    ({ topic }) => topic,
+  );
+  const partitionCountOf = (topic: string): number =>
+    (validated.get(topic) ?? group.topics.get(topic) ?? []).length;
+
+  const subscriptions = group.members
+    .toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1))
+    .map((member) => ({
+      ...decode<MemberData>(member.userData),
+      ...member,
+      topics: [...new Set(member.topics)].sort(),
+    }));
+
+  // A member of an earlier release is assumed to match a member that reads the same topics. If there
+  // is none, its topics are kept together, because any of them may be joined.
+  const assumed = (topics: readonly string[]): readonly SubTopologySummary[] =>
+    subscriptions.find((other) => other.subTopologies && other.topics.join() === topics.join())
+      ?.subTopologies ?? [{ id: 0, topics, stores: [] }];
+
+  const versions = new Map<string, TopologyVersion>();
+  return subscriptions.map(({ memberId, server = null, topics, ...member }) => {
+    const { subTopologies = assumed(topics) } = member;
+    const key = JSON.stringify(subTopologies);
+    if (!versions.has(key)) versions.set(key, new TopologyVersion(subTopologies, partitionCountOf));
+
+    return {
+      memberId,
+      server,
+      version: versions.get(key)!,
+      owned: new Set(member.ownedPartitions.map(nameOf)),
+      acquired: new Set(member.acquired),
+      stored: new Set(member.stored),
+    };
+  });
+}
+
+function topicsIn(partitions: readonly TopicPartition[]): string[] {
+  return [...new Set(partitions.map(({ topic }) => topic))].sort();
+}
+
+function hashOf(tasks: readonly Pick<TaskLayout, "id" | "partitions">[]): number {
+  return murmur2(encode(tasks.map(({ id, partitions }) => [id, partitions])));
 }
 
 function encode(data: object): Uint8Array {

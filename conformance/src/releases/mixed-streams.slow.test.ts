@@ -1,0 +1,104 @@
+// Streams instances of the last release and of the working tree in one group, in virtual time.
+// The first instance to start is the group leader.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { BROKER } from "@naru/harness/simulation/simulated-broker";
+import { silentLogger } from "@naru/runtime";
+import type { KafkaStreams } from "@naru/streams";
+import { exactlyOnce, Stage } from "../../../packages/streams/test/test-cluster.ts";
+import { checkOut, root } from "../../../tools/releases/checkout.ts";
+import { loadPackages } from "./counts/packages.ts";
+import { LAST_RELEASE } from "./rolling-restart.suite.ts";
+
+const checkout = checkOut(LAST_RELEASE);
+after(() => checkout[Symbol.dispose]());
+const versions = {
+  released: await loadPackages(checkout.directory),
+  current: await loadPackages(root),
+};
+const words = Array.from("abcdefghijkl");
+
+async function start(
+  stage: Stage,
+  version: keyof typeof versions,
+  { joins = false, machine = "one" } = {},
+): Promise<KafkaStreams> {
+  const { client, streams } = versions[version];
+  const text = (name: string) =>
+    client.topic(name, { key: client.serdes.string, value: client.serdes.string });
+  const builder = new streams.StreamsBuilder();
+  const source = builder.stream(text("t"));
+  (joins ? source.leftJoin(builder.table(text("rows"), { store: "rows" }), (word) => word) : source)
+    .groupBy((_key, word) => word, { value: client.serdes.string })
+    .count({ store: "counts" })
+    .toStream()
+    .mapValues(String)
+    .to(text("out"));
+
+  const kafka = new client.Kafka({
+    bootstrapServers: `${BROKER}:9092`,
+    runtime: stage.sim.node(`${version}-${machine}`),
+    logger: { ...silentLogger, warn: (line) => void stage.warnings.push(line) },
+  });
+  const instance = new streams.KafkaStreams(kafka, builder, {
+    applicationId: "app",
+    ...exactlyOnce,
+  });
+  await instance.start();
+  return instance;
+}
+
+/** Sends each word once more, and checks that every count so far was written once. */
+async function assertCounts(stage: Stage, length: number): Promise<void> {
+  await stage.send(words.map((word) => [word, word]));
+  await stage.sim.clock.after(10_000);
+
+  const expected = words.flatMap((word) => Array.from({ length }, (_, at) => `${word}=${at + 1}`));
+  assert.deepEqual((await stage.results()).sort(), expected);
+}
+
+for (const [from, to] of [
+  ["released", "current"],
+  ["current", "released"],
+] as const) {
+  test(`a group rolls from ${from} to ${to} instances with exact counts and no warning`, () =>
+    Stage.run(4, async (stage) => {
+      const leader = await start(stage, from);
+      const follower = await start(stage, to);
+      await assertCounts(stage, 1);
+      assert.deepEqual([leader.tasks().length, follower.tasks().length], [4, 4]);
+
+      await start(stage, to, { machine: "two" });
+      await assertCounts(stage, 2);
+
+      await leader.close();
+      await assertCounts(stage, 3);
+      assert.deepEqual(stage.warnings, []);
+    }));
+}
+
+for (const joins of [true, false]) {
+  const change = joins ? "adds a join" : "removes a join";
+
+  test(`a current leader that ${change} assigns a released member only tasks that it can run`, () =>
+    Stage.run(4, async (stage) => {
+      await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+      await start(stage, "current", { joins });
+      await start(stage, "released", { joins: !joins });
+
+      await assertCounts(stage, 1);
+    }));
+
+  test(`a current member that ${change} warns under a released leader, and then takes over`, () =>
+    Stage.run(4, async (stage) => {
+      await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+      const leader = await start(stage, "released", { joins: !joins });
+      const starting = start(stage, "current", { joins });
+      await stage.sim.clock.after(20_000);
+      assert.match(stage.warnings.join(), /computed for a different topology/);
+
+      await leader.close();
+      await starting;
+      await assertCounts(stage, 1);
+    }));
+}

@@ -1,0 +1,121 @@
+// Rolling restarts, and groups whose instances run different topologies.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { topic } from "@naru/client";
+import { StreamsBuilder, type KStream } from "@naru/streams";
+import { MemoryStorage } from "../src/state/storage.ts";
+import { counting, input, output, Stage, text } from "./test-cluster.ts";
+
+const REBALANCE_MS = 10_000;
+
+/** Copies topics to the output. Each word is a sub-topology, and each letter is a topic. */
+function copying(words: string): StreamsBuilder {
+  const builder = new StreamsBuilder();
+  for (const word of words.split(" ")) {
+    Array.from(word, (name): KStream<string | null, string | null> =>
+      builder.stream(topic(name, text)),
+    )
+      .reduce((all, stream) => all.merge(stream))
+      .to(output);
+  }
+  return builder;
+}
+
+async function createTopics({ kafka }: Stage): Promise<void> {
+  await kafka.admin().createTopics(Array.from("abc", (name) => ({ name, numPartitions: 2 })));
+}
+
+/** Writes to both partitions of each topic, and returns the topics of all output records. */
+async function copied(stage: Stage, topics: string): Promise<string> {
+  await using producer = stage.kafka.producer();
+  for (const name of topics)
+    await producer.send([0, 1].map((partition) => ({ topic: name, partition, value: name })));
+
+  await stage.sim.clock.after(REBALANCE_MS);
+  return (await stage.records(output.name))
+    .map(({ value }) => String(value))
+    .sort()
+    .join("");
+}
+
+test("in a rolling restart, each instance gets back the stateful tasks that it ran last", () =>
+  Stage.run(6, async (stage) => {
+    const start = (at: number) =>
+      stage.start(counting().builder, { openStorage: () => new MemoryStorage() }, `pod-${at}`);
+    const all = await Promise.all([0, 1, 2].map(start));
+    const placement = () =>
+      all.map((each) =>
+        each
+          .tasks()
+          .filter((id) => id.startsWith("1_"))
+          .sort(),
+      );
+    const before = placement();
+
+    for (const at of [0, 1, 2, 0]) {
+      await all[at]!.close();
+      await stage.sim.clock.after(REBALANCE_MS);
+      all[at] = await start(at);
+      assert.deepEqual(placement(), before);
+    }
+    assert.deepEqual(stage.warnings, []);
+  }));
+
+for (const [leader, follower] of [
+  ["a", "ab"],
+  ["ab", "a"],
+  ["a", "b a"],
+  ["b a", "a"],
+  ["a b", "ab"],
+  ["a b", "b a"],
+] as const) {
+  test(`topologies "${leader}" and "${follower}" together read every partition, and warn`, () =>
+    Stage.run(1, async (stage) => {
+      await createTopics(stage);
+      await stage.start(copying(leader));
+      await stage.start(copying(follower), {}, "two");
+
+      assert.equal(await copied(stage, "ab"), "aabb");
+      assert.equal(stage.warnings.length, 2);
+      for (const warning of stage.warnings)
+        assert.match(warning, /only to instances that can run it/);
+    }));
+}
+
+test("a topic that no instance can read is reported, and is read after the deployment", () =>
+  Stage.run(1, async (stage) => {
+    await createTopics(stage);
+    const old = await Promise.all(
+      ["one", "two"].map((name) => stage.start(copying("ab"), {}, name)),
+    );
+    await stage.start(copying("ac"), {}, "three");
+
+    assert.equal(await copied(stage, "abc"), "aabb");
+    assert.match(stage.warnings[0]!, /No instance can process all partitions of c,/);
+
+    for (const each of old) await each.close();
+    assert.equal(await copied(stage, ""), "aabbcc");
+  }));
+
+test("a killed instance that restarts with another topology does not warn", () =>
+  Stage.run(1, async (stage) => {
+    await createTopics(stage);
+    await stage.start(copying("a"));
+    stage.kill();
+    await stage.start(copying("ab"));
+
+    assert.deepEqual([await copied(stage, "ab"), stage.warnings], ["aabb", []]);
+  }));
+
+test("a query names the right server when the instances number their tasks differently", () =>
+  Stage.run(1, async (stage) => {
+    await createTopics(stage);
+    const [old, renumbered] = [new StreamsBuilder(), copying("a")];
+    old.table(input, { store: "rows" });
+    const rows = renumbered.table(input, { store: "rows" });
+
+    await stage.start(old, { applicationServer: "one:80" });
+    const canary = await stage.start(renumbered, { applicationServer: "two:80" }, "two");
+
+    await assert.rejects(canary.store(rows).get("k"), { applicationServer: "one:80" });
+  }));
