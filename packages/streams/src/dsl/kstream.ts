@@ -1,3 +1,6 @@
+// An overload with `Out` applies if the function returns the output type of the given serde.
+// Its result type `R` is `Out`, unless the caller declares another. The next overload infers the
+// serde's input type.
 import type { Topic } from "@naru/client";
 import type { Windowed } from "../bytes/windowed-serdes.ts";
 import type {
@@ -6,10 +9,12 @@ import type {
   ProcessorSupplier,
 } from "../processors/user-processor.ts";
 import type {
+  Aggregated,
   AsyncMapped,
   Grouped,
   Joined,
   Keyed,
+  KeysOf,
   Named,
   Now,
   Processed,
@@ -23,6 +28,7 @@ import type {
   TableJoined,
   TimeWindows,
   TopicFor,
+  ValuesOf,
   WithKey,
   WithValue,
 } from "./options.ts";
@@ -34,7 +40,7 @@ type Widened<K> = K extends string ? string : null;
 type Pair<K, V> = readonly [key: K, value: V];
 type Predicate<K, V> = (key: K, value: V) => boolean;
 type Joiner<V, W, K, R> = (left: V, right: W, key: K) => Now<R>;
-type Aggregator<K, V, R> = (key: K, value: V, aggregate: R) => Now<NoInfer<R>>;
+type Aggregator<K, V, R, In = never> = (key: K, value: V, aggregate: R) => Now<NoInfer<R | In>>;
 
 /**
  * A stream of records, ordered within each partition. After an operator that may change keys, the
@@ -51,37 +57,73 @@ export interface KStream<K, V> {
     mapper: (key: K, value: V) => R,
     options?: WithKey<string>,
   ): KStream<Widened<R>, V>;
+  selectKey<Out, R = Out>(
+    mapper: (key: K, value: V) => Now<Out>,
+    options: KeysOf<Out, R>,
+  ): KStream<R, V>;
   selectKey<R>(mapper: (key: K, value: V) => Now<R>, options: Keyed<R>): KStream<R, V>;
   /** Replaces each record's key and value. A later join or aggregation repartitions the stream. */
+  map<L extends TextKey, Out, R = Out>(
+    mapper: (key: K, value: V) => Pair<L, Now<Out>>,
+    options: ValuesOf<Out, R, WithKey<string>>,
+  ): KStream<Widened<L>, R>;
   map<L extends TextKey, R>(
     mapper: (key: K, value: V) => Pair<L, Now<R>>,
     options?: WithValue<R> & WithKey<string>,
   ): KStream<Widened<L>, R>;
+  map<L, Out, R = Out>(
+    mapper: (key: K, value: V) => Pair<Now<L>, Now<Out>>,
+    options: KeysOf<L> & ValuesOf<Out, R>,
+  ): KStream<L, R>;
+  map<L, R>(
+    mapper: (key: K, value: V) => Pair<Now<L>, Now<R>>,
+    options: WithValue<R> & KeysOf<L>,
+  ): KStream<L, R>;
   map<L, R>(
     mapper: (key: K, value: V) => Pair<Now<L>, Now<R>>,
     options: WithValue<R> & Keyed<L>,
   ): KStream<L, R>;
   /** Like `map`, but replaces each record with any number of records. */
+  flatMap<L extends TextKey, Out, R = Out>(
+    mapper: (key: K, value: V) => Iterable<Pair<L, Now<Out>>>,
+    options: ValuesOf<Out, R, WithKey<string>>,
+  ): KStream<Widened<L>, R>;
   flatMap<L extends TextKey, R>(
     mapper: (key: K, value: V) => Iterable<Pair<L, Now<R>>>,
     options?: WithValue<R> & WithKey<string>,
   ): KStream<Widened<L>, R>;
+  flatMap<L, Out, R = Out>(
+    mapper: (key: K, value: V) => Iterable<Pair<Now<L>, Now<Out>>>,
+    options: KeysOf<L> & ValuesOf<Out, R>,
+  ): KStream<L, R>;
   flatMap<L, R>(
     mapper: (key: K, value: V) => Iterable<Pair<Now<L>, Now<R>>>,
     options: WithValue<R> & Keyed<L>,
   ): KStream<L, R>;
   /** Replaces each record's value. The key is unchanged, so no repartitioning is needed. */
+  mapValues<Out, R = Out>(
+    mapper: (value: V, key: K) => Now<Out>,
+    options: ValuesOf<Out, R>,
+  ): KStream<K, R>;
   mapValues<R>(mapper: (value: V, key: K) => Now<R>, options?: WithValue<R>): KStream<K, R>;
   /**
    * Like `mapValues`, but awaits each result, as for a database lookup. Calls run concurrently, and
    * results keep their partition's order. A call can be repeated after a restart or rebalance, even
    * with exactly-once. `signal` aborts when the call times out or its task closes.
    */
+  mapValuesAsync<Out, R = Out>(
+    mapper: (value: V, key: K, call: { readonly signal: AbortSignal }) => PromiseLike<Now<Out>>,
+    options: ValuesOf<Out, R, AsyncMapped<R>>,
+  ): KStream<K, R>;
   mapValuesAsync<R>(
     mapper: (value: V, key: K, call: { readonly signal: AbortSignal }) => PromiseLike<R> | R,
     options?: AsyncMapped<R>,
   ): KStream<K, R>;
   /** Like `mapValues`, but replaces each record with any number of records. */
+  flatMapValues<Out, R = Out>(
+    mapper: (value: V, key: K) => Iterable<Now<Out>>,
+    options: ValuesOf<Out, R>,
+  ): KStream<K, R>;
   flatMapValues<R>(
     mapper: (value: V, key: K) => Iterable<Now<R>>,
     options?: WithValue<R>,
@@ -118,6 +160,10 @@ export interface KStream<K, V> {
     selector: (key: K, value: V) => TextKey,
     options?: WithValue<V> & WithKey<string>,
   ): KGroupedStream<string, Some<V>, V>;
+  groupBy<Out, R = Out>(
+    selector: (key: K, value: V) => Now<Out> | null,
+    options: WithValue<V> & KeysOf<Out, R>,
+  ): KGroupedStream<Some<R>, Some<V>, V>;
   groupBy<R>(
     selector: (key: K, value: V) => Now<R>,
     options: WithValue<V> & Keyed<R>,
@@ -126,18 +172,34 @@ export interface KStream<K, V> {
   groupByKey(options?: Grouped<K, V>): KGroupedStream<Some<K>, Some<V>, V>;
 
   /** Joins each pair of records with equal keys within the window. Nulls are dropped. */
+  join<L extends K | null, W, Out, R = Out>(
+    other: KStream<L, W>,
+    joiner: Joiner<Some<V>, Some<W>, Some<K>, Out>,
+    options: ValuesOf<Out, R, StreamJoined<K, V, NoInfer<W>, R>>,
+  ): KStream<Some<K>, R>;
   join<L extends K | null, W, R>(
     other: KStream<L, W>,
     joiner: Joiner<Some<V>, Some<W>, Some<K>, R>,
     options: StreamJoined<K, V, NoInfer<W>, R>,
   ): KStream<Some<K>, R>;
   /** Joins each record with the table's current row for its key, if there is one. */
+  join<W, Out, R = Out>(
+    table: KTable<Some<K>, W>,
+    joiner: Joiner<Some<V>, W, Some<K>, Out>,
+    options: ValuesOf<Out, R, Joined<K, V, R>>,
+  ): KStream<Some<K>, R>;
   join<W, R>(
     table: KTable<Some<K>, W>,
     joiner: Joiner<Some<V>, W, Some<K>, R>,
     options?: Joined<K, V, R>,
   ): KStream<Some<K>, R>;
   /** Joins with a global table by any lookup key, without repartitioning. */
+  join<L, W, Out, R = Out>(
+    table: GlobalKTable<L, W>,
+    keySelector: (key: K, value: Some<V>) => NoInfer<L> | null,
+    joiner: Joiner<Some<V>, W, K, Out>,
+    options: ValuesOf<Out, R>,
+  ): KStream<K, R>;
   join<L, W, R>(
     table: GlobalKTable<L, W>,
     keySelector: (key: K, value: Some<V>) => NoInfer<L> | null,
@@ -145,15 +207,31 @@ export interface KStream<K, V> {
     options?: WithValue<R>,
   ): KStream<K, R>;
   /** Like `join`, but also emits an unmatched record once stream time has closed its window. */
+  leftJoin<L extends K | null, W, Out, R = Out>(
+    other: KStream<L, W>,
+    joiner: Joiner<Some<V>, W | null, K, Out>,
+    options: ValuesOf<Out, R, StreamJoined<K, V, NoInfer<W>, R>>,
+  ): KStream<K, R>;
   leftJoin<L extends K | null, W, R>(
     other: KStream<L, W>,
     joiner: Joiner<Some<V>, W | null, K, R>,
     options: StreamJoined<K, V, NoInfer<W>, R>,
   ): KStream<K, R>;
+  leftJoin<W, Out, R = Out>(
+    table: KTable<Some<K>, W>,
+    joiner: Joiner<Some<V>, W | null, K, Out>,
+    options: ValuesOf<Out, R, Joined<K, V, R>>,
+  ): KStream<K, R>;
   leftJoin<W, R>(
     table: KTable<Some<K>, W>,
     joiner: Joiner<Some<V>, W | null, K, R>,
     options?: Joined<K, V, R>,
+  ): KStream<K, R>;
+  leftJoin<L, W, Out, R = Out>(
+    table: GlobalKTable<L, W>,
+    keySelector: (key: K, value: Some<V>) => NoInfer<L> | null,
+    joiner: Joiner<Some<V>, W | null, K, Out>,
+    options: ValuesOf<Out, R>,
   ): KStream<K, R>;
   leftJoin<L, W, R>(
     table: GlobalKTable<L, W>,
@@ -162,6 +240,11 @@ export interface KStream<K, V> {
     options?: WithValue<R>,
   ): KStream<K, R>;
   /** Like `join`, but also emits the unmatched records of both streams when their windows close. */
+  outerJoin<L extends K | null, W, Out, R = Out>(
+    other: KStream<L, W>,
+    joiner: Joiner<V | null, W | null, K | null, Out>,
+    options: ValuesOf<Out, R, StreamJoined<K, V, NoInfer<W>, R>>,
+  ): KStream<K | null, R>;
   outerJoin<L extends K | null, W, R>(
     other: KStream<L, W>,
     joiner: Joiner<V | null, W | null, K | null, R>,
@@ -197,30 +280,57 @@ export interface KTable<K, V> {
   /** Removes the rows for which the predicate is true. */
   filterNot(predicate: Predicate<K, V>, options?: Stored<K, V>): KTable<K, V>;
   /** Without a store, `mapper` also runs for old values and for each lookup of a join. */
+  mapValues<Out, R = Out>(
+    mapper: (value: V, key: K) => Now<Out> | null,
+    options: ValuesOf<Out, R, Stored<K, R>>,
+  ): KTable<K, Some<R>>;
   mapValues<R>(mapper: (value: V, key: K) => Now<R>, options?: Stored<K, R>): KTable<K, Some<R>>;
   toStream<R extends TextKey>(
     mapper: (key: K, value: V | null) => R,
     options?: WithKey<string>,
   ): KStream<Widened<R>, V | null>;
+  toStream<Out, R = Out>(
+    mapper: (key: K, value: V | null) => Now<Out>,
+    options: KeysOf<Out, R>,
+  ): KStream<R, V | null>;
   toStream<R>(mapper: (key: K, value: V | null) => Now<R>, options: Keyed<R>): KStream<R, V | null>;
   /** Returns the table's changes as a stream. A null value means that the row was deleted. */
   toStream(options?: Named): KStream<K, V | null>;
   /** Groups the rows by a new key for an aggregation, which repartitions them. */
+  groupBy<Out, R = Out>(
+    selector: (key: K, value: V) => Pair<TextKey, Now<Out>>,
+    options: ValuesOf<Out, R, WithKey<string>>,
+  ): KGroupedTable<string, Some<R>>;
   groupBy<R>(
     selector: (key: K, value: V) => Pair<TextKey, Now<R>>,
     options?: WithValue<R> & WithKey<string>,
   ): KGroupedTable<string, Some<R>>;
+  groupBy<L, Out, R = Out>(
+    selector: (key: K, value: V) => Pair<Now<L>, Now<Out>>,
+    options: KeysOf<L> & ValuesOf<Out, R>,
+  ): KGroupedTable<Some<L>, Some<R>>;
   groupBy<L, R>(
     selector: (key: K, value: V) => Pair<Now<L>, Now<R>>,
     options: WithValue<R> & Keyed<L>,
   ): KGroupedTable<Some<L>, Some<R>>;
   /** Joins the rows that both tables have. An update of either side updates the result. */
+  join<W, Out, R = Out>(
+    other: KTable<K, W>,
+    joiner: Joiner<V, W, K, Out>,
+    options: ValuesOf<Out, R, Stored<K, R>>,
+  ): KTable<K, Some<R>>;
   join<W, R>(
     other: KTable<K, W>,
     joiner: Joiner<V, W, K, R>,
     options?: Stored<K, R>,
   ): KTable<K, Some<R>>;
   /** Joins each row with the row that its foreign key refers to, without co-partitioning. */
+  join<F, W, Out, R = Out>(
+    other: KTable<F, W>,
+    foreignKeyExtractor: (value: V, key: K) => NoInfer<F> | null | undefined,
+    joiner: Joiner<V, W, K, Out>,
+    options: ValuesOf<Out, R, TableJoined<K, F, R>>,
+  ): KTable<K, Some<R>>;
   join<F, W, R>(
     other: KTable<F, W>,
     foreignKeyExtractor: (value: V, key: K) => NoInfer<F> | null | undefined,
@@ -228,12 +338,23 @@ export interface KTable<K, V> {
     options?: TableJoined<K, F, R>,
   ): KTable<K, Some<R>>;
   /** Like `join`, but keeps this table's rows that have no match. */
+  leftJoin<W, Out, R = Out>(
+    other: KTable<K, W>,
+    joiner: Joiner<V, W | null, K, Out>,
+    options: ValuesOf<Out, R, Stored<K, R>>,
+  ): KTable<K, Some<R>>;
   leftJoin<W, R>(
     other: KTable<K, W>,
     joiner: Joiner<V, W | null, K, R>,
     options?: Stored<K, R>,
   ): KTable<K, Some<R>>;
   /** Joins on a foreign key, and keeps the rows whose foreign key is null or has no match. */
+  leftJoin<F, W, Out, R = Out>(
+    other: KTable<F, W>,
+    foreignKeyExtractor: (value: V, key: K) => NoInfer<F> | null | undefined,
+    joiner: Joiner<V, W | null, K, Out>,
+    options: ValuesOf<Out, R, TableJoined<K, F, R>>,
+  ): KTable<K, Some<R>>;
   leftJoin<F, W, R>(
     other: KTable<F, W>,
     foreignKeyExtractor: (value: V, key: K) => NoInfer<F> | null | undefined,
@@ -241,6 +362,11 @@ export interface KTable<K, V> {
     options?: TableJoined<K, F, R>,
   ): KTable<K, Some<R>>;
   /** Like `join`, but keeps the rows of either table that have no match. */
+  outerJoin<W, Out, R = Out>(
+    other: KTable<K, W>,
+    joiner: Joiner<V | null, W | null, K, Out>,
+    options: ValuesOf<Out, R, Stored<K, R>>,
+  ): KTable<K, Some<R>>;
   outerJoin<W, R>(
     other: KTable<K, W>,
     joiner: Joiner<V | null, W | null, K, R>,
@@ -273,6 +399,11 @@ export interface Aggregates<K, V, T> {
     options?: Stored<K, V>,
   ): KTable<T, Some<V>>;
   /** Folds each key's values into an aggregate, which starts as the result of `initializer`. */
+  aggregate<In, Out, R = Out>(
+    initializer: () => Now<Out>,
+    aggregator: Aggregator<K, V, R, In>,
+    options: Aggregated<K, In, Out, R>,
+  ): KTable<T, Some<R>>;
   aggregate<R>(
     initializer: () => Now<R>,
     aggregator: Aggregator<K, V, R>,
@@ -298,6 +429,12 @@ export type TimeWindowedKStream<K, V> = Aggregates<K, V, Windowed<K>>;
 /** A grouped stream in session windows. */
 export interface SessionWindowedKStream<K, V> extends Omit<TimeWindowedKStream<K, V>, "aggregate"> {
   /** `merger` combines the aggregates of two sessions that a record has connected. */
+  aggregate<In, Out, R = Out>(
+    initializer: () => Now<Out>,
+    aggregator: Aggregator<K, V, R, In>,
+    merger: Aggregator<K, R, R, In>,
+    options: Aggregated<K, In, Out, R>,
+  ): KTable<Windowed<K>, Some<R>>;
   aggregate<R>(
     initializer: () => Now<R>,
     aggregator: Aggregator<K, V, R>,
@@ -319,6 +456,12 @@ export interface KGroupedTable<K, V> {
   /**
    * Like `reduce`, but the aggregate has its own type and starts as the result of `initializer`.
    */
+  aggregate<In, Out, R = Out>(
+    initializer: () => Now<Out>,
+    adder: Aggregator<K, V, R, In>,
+    subtractor: Aggregator<K, V, R, In>,
+    options: Aggregated<K, In, Out, R>,
+  ): KTable<K, Some<R>>;
   aggregate<R>(
     initializer: () => Now<R>,
     adder: Aggregator<K, V, R>,

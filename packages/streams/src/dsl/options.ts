@@ -19,6 +19,27 @@ export type TopicFor<T extends Topic, K, V> = T &
 /** A serde for a type. It never receives null. */
 export type SerdeFor<T> = Serde<NonNullable<T>>;
 
+/**
+ * A serde from which an operator infers only the output type, which must be known. The second
+ * member excludes null where a serde, such as `serdes.json()`, takes its type from the function.
+ */
+export type SerdeOf<Out> = Pick<Serde<Out>, "deserialize"> &
+  Pick<SerdeFor<Out>, "deserialize"> &
+  (unknown extends Out ? { readonly hasKnownOutput: true } : unknown);
+
+/** Options for new keys of type `K`, with a serde that deserializes to `Out`. */
+export type KeysOf<Out, K = Out> = NoInfer<Keyed<K>> & { readonly key: SerdeOf<Out> };
+
+/** Options for new values of type `V`, with a serde that deserializes to `Out`. */
+export type ValuesOf<Out, V, Options = Named> = NoInfer<Options & WithValue<V>> & {
+  readonly value: SerdeOf<Out>;
+};
+
+/** Options of `aggregate` with a value serde. An aggregator may also return its input type. */
+export type Aggregated<K, In, Out, V> = ValuesOf<Out, V, Stored<K, V>> & {
+  readonly value: Pick<Serde<In>, "serialize">;
+};
+
 /** Java's `Named`. */
 export interface Named {
   /** The node's name, instead of a generated one. Also used in the names of internal topics. */
