@@ -7,7 +7,8 @@ import { seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import type { Topology } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
-import { Loopback, loopedRecord } from "../src/driver/loopback.ts";
+import { bytesOrPlaceholder } from "../src/driver/driver-serdes.ts";
+import { Loopback } from "../src/driver/loopback.ts";
 import { streamsSettings } from "../src/options/streams-options.ts";
 import { MemoryStorage } from "../src/state/storage.ts";
 import { TaskMarks } from "../src/state/task-marks.ts";
@@ -99,7 +100,10 @@ test("with many records in flight, a task writes the same sequence as with mapVa
     for (let offset = 0; offset < log.length;) {
       for (; offset < log.length; offset += 1) {
         const { topic: name, timestamp = 0, ...pair } = log[offset]!;
-        const record = loopedRecord(pair, { ...pair, timestamp, headers: NO_HEADERS });
+        const [key = null, value = null] = [pair.key, pair.value].map((part) =>
+          bytesOrPlaceholder(part, part),
+        );
+        const record = { key, value, timestamp, headers: NO_HEADERS };
         if (queues.has(name)) task.add(name, [{ ...record, topic: name, partition: 0, offset }]);
       }
       while (task.process() !== undefined || !pipeline.isIdle) {

@@ -1,7 +1,7 @@
 import type { SerdeContext } from "@naru/client";
 import type { LookupCache } from "../client/lookup-cache.ts";
-import type { SchemaId } from "../client/schema-source.ts";
-import { compiled, serdeError, type Decode } from "./codec.ts";
+import type { SchemaId, SchemaSource } from "../client/schema-source.ts";
+import { compiled, serdeError, type Codec, type Decode } from "./codec.ts";
 import type { SerdeParts } from "./serializer.ts";
 import { subjectName } from "./subject-name.ts";
 import { readSchemaId, schemaHeaderName } from "./wire-format.ts";
@@ -58,13 +58,18 @@ export class Deserializer {
   readonly #load = async (id: SchemaId): Promise<Decode> => {
     const writer = await this.#parts.lookups.writerSchema(id, this.#subject);
     this.#parts.rules.warn(`Schema ${id}`, writer.ruleSet);
-    const decode = compiled(`schema ${id}`, () => this.#parts.codec.decoder(writer));
-    return (bytes, header) => {
-      try {
-        return decode(bytes, header);
-      } catch (cause) {
-        throw serdeError("INVALID_RECORD", `Cannot deserialize with schema ${id}`, cause);
-      }
-    };
+    return decoderFor(this.#parts.codec, id, writer);
+  };
+}
+
+/** Compiles the decoder of a writer schema, with errors that name its ID. */
+export function decoderFor(codec: Codec, id: SchemaId, writer: SchemaSource): Decode {
+  const decode = compiled(`schema ${id}`, () => codec.decoder(writer));
+  return (bytes, header) => {
+    try {
+      return decode(bytes, header);
+    } catch (cause) {
+      throw serdeError("INVALID_RECORD", `Cannot deserialize with schema ${id}`, cause);
+    }
   };
 }

@@ -4,6 +4,7 @@ import type { SchemaSource, SchemaType } from "../client/schema-source.ts";
 import { compiled, type Codec } from "./codec.ts";
 import { deserializersByTopic } from "./deserializer.ts";
 import { ownSchema, type Linking } from "./local-schema.ts";
+import { offlineSerde, withOfflineForms } from "./offline-serde.ts";
 import { RuleGuard } from "./rule-guard.ts";
 import { serdeSettings, type SchemaOptions, type SerdeSettings } from "./serde-options.ts";
 import { Serializer, type SerdeParts } from "./serializer.ts";
@@ -49,7 +50,7 @@ export function serdeOf<In, Out = In>(given: Omit<SerdeParts, "rules">): Serde<I
       (from.isKey ? keysOf : valuesOf)(from.topic).deserialize(bytes, from),
     ...(parts.own && { synchronous: (target) => synchronousSerde(parts, target) }),
   };
-  return serde as Serde<In, Out>;
+  return withOfflineForms(serde as Serde<In, Out>, () => offlineSerde(parts));
 }
 
 function onlyFor(type: SchemaType, codec: Codec): Codec {

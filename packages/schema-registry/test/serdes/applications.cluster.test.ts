@@ -210,6 +210,14 @@ for (const [name, form] of Object.entries({ prefix: {}, header: inHeaders })) {
         "the total",
         async () => (await streams.store(total).get("all"))?.cents === 5n * (2n ** 60n - spent),
       );
+
+      // The running instance has prepared the serdes of this builder for its own topics.
+      using driver = new TopologyTestDriver(builder);
+      driver.inputTopic(sales).pipeInput("a", { cents: 2n });
+      assert.equal(
+        driver.getKeyValueStore<object, { cents: bigint }>("spent").get({ id: "a" })?.cents,
+        2n,
+      );
     }
     const [first] = await read(shop(name, {}).left, 1);
     assert.deepEqual(

@@ -1,6 +1,7 @@
 import type { SerdeContext } from "@naru/client";
 import { assert } from "@naru/runtime";
 import type { AnySerde } from "./codec.ts";
+import { offlineForm, type OfflineContext } from "./offline-serde.ts";
 import { typedJson } from "./typed-json.ts";
 
 /** Where a serde is used. For a store restored from a source topic, `internalTopic` differs. */
@@ -14,18 +15,17 @@ const preparations = new WeakMap<AnySerde, Prepare>();
 
 /**
  * Adapts an asynchronous serde that has a synchronous form, which `prepareSerde` loads at startup.
- * The test driver prepares nothing, so that it needs no registry, and stores typed JSON instead.
+ * The test driver prepares nothing. It uses the serde's offline form, or else typed JSON.
  */
 export function preparedSerde(serde: AnySerde): AnySerde {
   const keys = new Map<string, AnySerde>();
   const values = new Map<string, AnySerde>();
-  const serdeFor = ({ topic, isKey }: SerdeContext): AnySerde => {
+  const serdeFor = ({ topic, isKey, isOffline }: OfflineContext): AnySerde => {
+    if (isOffline) return { ...jsonFallback, ...offlineForm(serde, "state") };
+
     const found = (isKey ? keys : values).get(topic);
-    assert(
-      found !== undefined || keys.size + values.size === 0,
-      "a serde is prepared for all its topics",
-    );
-    return found ?? offline;
+    assert(found !== undefined, "a serde is prepared for all its topics");
+    return found;
   };
   const adapter: AnySerde = {
     serialize: (value, to) => serdeFor(to).serialize(value, to),
@@ -48,8 +48,8 @@ export async function prepareSerde(serde: AnySerde, use: SerdeUse): Promise<void
   await preparations.get(serde)?.(use);
 }
 
-/** Used when unprepared. Returns bytes, so that the test driver's JSON check skips its output. */
-const offline: AnySerde = {
+/** Returns bytes, so that the test driver's JSON check skips its output. */
+const jsonFallback: AnySerde = {
   serialize: (value, to) => Buffer.from(typedJson.serialize(value, to) as string),
   deserialize: (bytes, from) => typedJson.deserialize(bytes, from),
 };

@@ -1,20 +1,19 @@
-import type { RecordHeaders } from "@naru/client";
-import { silentLogger } from "@naru/runtime";
+import type { RecordHeaders, Topic } from "@naru/client";
+import { silentLogger, toError } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
-import { asBuffer } from "../bytes/bytes.ts";
-import { isPromise } from "../bytes/codec.ts";
 import type { WaitingSteps } from "../state/steps.ts";
 import { MemoryStorage } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
 import { TaskMarks } from "../state/task-marks.ts";
-import { NO_HEADERS, type OutputRecord } from "../stream-record.ts";
+import { NO_HEADERS, type InputRecord, type OutputRecord } from "../stream-record.ts";
 import { CallSlots } from "../task/call-slots.ts";
 import { TaskErrorHandler } from "../task/error-handler.ts";
 import { SourceReader } from "../task/source-reader.ts";
 import { createStore, noMetrics, type TaskHost } from "../task/task-host.ts";
 import { Task } from "../task/task.ts";
-import { subTopologyOf, topicsOf } from "../topology/plan.ts";
+import { subTopologyOf, topicName } from "../topology/plan.ts";
+import { bytesOrPlaceholder, deserialized } from "./driver-serdes.ts";
 
 /** A record in a topic of the test driver. */
 export interface LoopedRecord {
@@ -22,8 +21,8 @@ export interface LoopedRecord {
   readonly value: Buffer | null;
   readonly timestamp: number;
   readonly headers: RecordHeaders;
-  /** The unserialized key and value, used for async serdes because the driver cannot await. */
-  readonly decoded?: { readonly key: unknown; readonly value: unknown };
+  /** Set if the record is already deserialized. */
+  readonly decoded?: InputRecord["decoded"];
 }
 
 /**
@@ -38,7 +37,7 @@ export class Loopback {
   /** Unread output records, by topic. */
   readonly written = new Map<string, LoopedRecord[]>();
   readonly #sent: OutputRecord[] = [];
-  readonly #nextOffsets = new Map<string, number>();
+  readonly #inputs = new Map<string, { readonly serdes: Topic; nextOffset: number }>();
   /** The work that waits for a `mapValuesAsync` call, oldest first. */
   readonly #unsettled: WaitingSteps[] = [];
   #awaitedCall: Promise<void> | undefined;
@@ -67,11 +66,13 @@ export class Loopback {
     };
     const all = plan.subTopologies();
     const globals = all.filter(({ isGlobal }) => isGlobal);
-    for (const topic of topicsOf(
-      settings.applicationId,
-      all.flatMap(({ sources }) => sources),
-    ))
-      this.#nextOffsets.set(topic, 0);
+    for (const source of all.flatMap(({ sources }) => sources)) {
+      for (const serdes of source.topics)
+        this.#inputs.set(topicName(settings.applicationId, source, serdes), {
+          serdes,
+          nextOffset: 0,
+        });
+    }
     for (const spec of globals.flatMap(({ stores }) => stores))
       this.host.globalStores.set(spec.name, open(spec));
     const subTopology = subTopologyOf(
@@ -88,9 +89,9 @@ export class Loopback {
 
   /** Processes a record and all records that result from it. */
   pipe(topic: string, record: LoopedRecord): void {
-    if (!this.#nextOffsets.has(topic)) {
+    if (!this.#inputs.has(topic)) {
       throw new RangeError(
-        `The topology does not read topic ${topic}. It reads ${[...this.#nextOffsets.keys()].join(", ")}.`,
+        `The topology does not read topic ${topic}. It reads ${[...this.#inputs.keys()].join(", ")}.`,
       );
     }
     this.settle(() => this.#append(topic, record));
@@ -163,20 +164,23 @@ export class Loopback {
     headers = NO_HEADERS,
     record,
   }: OutputRecord): LoopedRecord {
-    const looped = loopedRecord(
-      { key, value },
-      { key: record?.key, value: record?.value, timestamp, headers },
-    );
+    const looped = {
+      key: bytesOrPlaceholder(key, record?.key),
+      value: bytesOrPlaceholder(value, record?.value),
+      timestamp,
+      headers,
+    };
     this.written.set(topic, this.recordsOf(topic));
     this.recordsOf(topic).push(looped);
     return looped;
   }
 
   #append(topic: string, record: LoopedRecord): void {
-    const offset = this.#nextOffsets.get(topic);
-    if (offset === undefined) return;
-    this.#nextOffsets.set(topic, offset + 1);
-    const input = { ...record, topic, partition: 0, offset };
+    const target = this.#inputs.get(topic);
+    if (target === undefined) return;
+
+    const decoded = record.decoded ?? decodedOrError({ ...target.serdes, name: topic }, record);
+    const input = { ...record, topic, partition: 0, offset: target.nextOffset++, decoded };
     if (this.task.queues.has(topic)) return this.task.add(topic, [input]);
     const [name, source] = [...this.host.plan.restoredFrom].find(
       ([, { topics }]) => topics[0]!.name === topic,
@@ -189,19 +193,19 @@ export class Loopback {
   }
 }
 
-/**
- * Builds a record from its serialized key and value. Keeps the originals if either is a promise.
- */
-export function loopedRecord(
-  { key, value }: Pick<OutputRecord, "key" | "value">,
-  {
-    timestamp,
-    headers,
-    ...decoded
-  }: { key: unknown; value: unknown; timestamp: number; headers: RecordHeaders },
-): LoopedRecord {
-  const bytes = (part: OutputRecord["key"]): Buffer | null =>
-    part === null ? null : asBuffer(isPromise(part) ? "" : part);
-  const record = { key: bytes(key), value: bytes(value), timestamp, headers };
-  return isPromise(key) || isPromise(value) ? { ...record, decoded } : record;
+/** Deserializes the key and value of a record with a topic's serdes. */
+export function decodedBy(topic: Topic, record: LoopedRecord): { key: unknown; value: unknown } {
+  const from = { topic: topic.name, headers: record.headers };
+  return {
+    key: deserialized(topic.key, record.key, { ...from, isKey: true }) ?? null,
+    value: deserialized(topic.value, record.value, { ...from, isKey: false }) ?? null,
+  };
+}
+
+function decodedOrError(topic: Topic, record: LoopedRecord): NonNullable<InputRecord["decoded"]> {
+  try {
+    return decodedBy(topic, record);
+  } catch (error) {
+    return { error: toError(error) };
+  }
 }

@@ -1,9 +1,10 @@
+import { withOfflineContext } from "../bytes/offline-serde.ts";
 import { streamsSettings } from "../options/streams-options.ts";
 import type { InputRecord } from "../stream-record.ts";
 import { SourceReader } from "../task/source-reader.ts";
 import { topicsOf, type SourceNode } from "../topology/plan.ts";
 import type { Topology } from "../topology/topology.ts";
-import { Loopback, type LoopedRecord } from "./loopback.ts";
+import { Loopback } from "./loopback.ts";
 
 /** Returns the names of the source topics and repartition topics that a topology reads. */
 export function topicsRead({ plan }: Topology): { sources: string[]; repartitions: string[] } {
@@ -43,7 +44,7 @@ export async function repartitionBytes(
     processingExceptionHandler: "continue",
     productionExceptionHandler: "continue",
   });
-  const loopback = new Loopback({ plan, settings, nowMs: () => 0, wrapSerde: (serde) => serde });
+  const loopback = new Loopback({ plan, settings, nowMs: () => 0, wrapSerde: withOfflineContext });
   const readers = new Map(
     sources.flatMap((source) =>
       source.topics.map((topic) => [topic.name, new SourceReader({ source, topic })]),
@@ -56,7 +57,7 @@ export async function repartitionBytes(
     const { key, value, timestamp, headers, decoded } = (
       await readers.get(record.topic)!.prepare([record])
     )[0]!;
-    loopback.pipe(record.topic, { key, value, timestamp, headers, decoded } as LoopedRecord);
+    loopback.pipe(record.topic, { key, value, timestamp, headers, decoded });
   }
   return topicsOf(
     settings.applicationId,

@@ -1,8 +1,8 @@
 import type { HeadersInit, Topic } from "@naru/client";
 import { headersOf } from "../bytes/bytes.ts";
-import type { AnySerde } from "../bytes/codec.ts";
 import type { ProcessorRecord } from "../processors/user-processor.ts";
-import { loopedRecord, type Loopback, type LoopedRecord } from "./loopback.ts";
+import { bytesOrPlaceholder, identityOf } from "./driver-serdes.ts";
+import { decodedBy, type Loopback, type LoopedRecord } from "./loopback.ts";
 
 /** A record for an input topic. `timestamp` defaults to the input topic's current time. */
 export interface TestRecord<K, V> {
@@ -56,18 +56,12 @@ export class TestInputTopic<K, V> {
     const { name } = this.#topic;
     const serialize = (part: "key" | "value") => {
       const serde = this.#loopback.host.wrapSerde(this.#topic[part]);
+      const to = { topic: name, isKey: part === "key", headers: plain.headers };
       return plain[part] === null
         ? null
-        : serde.serialize(plain[part], {
-            topic: name,
-            isKey: part === "key",
-            headers: plain.headers,
-          });
+        : bytesOrPlaceholder(serde.serialize(plain[part], to), plain[part]);
     };
-    this.#loopback.pipe(
-      name,
-      loopedRecord({ key: serialize("key"), value: serialize("value") }, plain),
-    );
+    this.#loopback.pipe(name, { ...plain, key: serialize("key"), value: serialize("value") });
   }
 
   /** Processes each record through the topology, in order. */
@@ -151,10 +145,7 @@ export class TestOutputTopic<K, V> {
   readKeyValuesToMap(): Map<K | null, V | null> {
     const records = this.#queue.splice(0);
     const last = new Map(
-      records.map((record) => [
-        JSON.stringify(record.decoded?.key ?? record.key),
-        this.#deserialize(record),
-      ]),
+      records.map((record) => [identityOf(record.key), this.#deserialize(record)]),
     );
     return new Map(Array.from(last.values(), ({ key, value }) => [key, value]));
   }
@@ -174,17 +165,9 @@ export class TestOutputTopic<K, V> {
   }
 
   #deserialize(record: LoopedRecord): ProcessorRecord<K | null, V | null> {
-    const { timestamp, headers, decoded } = record;
-    const read = (part: "key" | "value"): unknown => {
-      const bytes = record[part];
-      const serde = this.#topic[part] as AnySerde;
-      return (
-        decoded?.[part] ??
-        (bytes &&
-          serde.deserialize(bytes, { topic: this.#topic.name, isKey: part === "key", headers }))
-      );
-    };
-    return { key: read("key") as K | null, value: read("value") as V | null, timestamp, headers };
+    const { timestamp, headers } = record;
+    const { key, value } = decodedBy(this.#topic, record);
+    return { key: key as K | null, value: value as V | null, timestamp, headers };
   }
 }
 

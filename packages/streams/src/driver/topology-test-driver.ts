@@ -1,5 +1,4 @@
 import type { Topic } from "@naru/client";
-import type { AnySerde } from "../bytes/codec.ts";
 import type { Windowed } from "../bytes/windowed-serdes.ts";
 import type { GlobalKTable, KTable } from "../dsl/kstream.ts";
 import type { Read, Written } from "../dsl/options.ts";
@@ -19,7 +18,7 @@ import { NO_HEADERS } from "../stream-record.ts";
 import { notYet, StreamsError } from "../streams-error.ts";
 import type { StreamsMetrics } from "../task/task-host.ts";
 import type { Topology } from "../topology/topology.ts";
-import { rejectingJsonLoss } from "./json-check.ts";
+import { driverSerde } from "./driver-serdes.ts";
 import { Loopback } from "./loopback.ts";
 import { forward, TestInputTopic, TestOutputTopic, type TestTimes } from "./test-topics.ts";
 
@@ -41,7 +40,8 @@ type WindowedHandle<K, V, S> = KTable<Windowed<K>, V> | StoreBuilder<S> | string
 /**
  * Runs a topology without a broker: synchronously, on virtual time, with one partition per topic
  * and all stores in memory. Rejects values that do not survive a round trip through their JSON
- * serde. Serdes with `async: true` are never called, and their values pass through unchanged.
+ * serde. Schema registry serdes run with their own `schema`, without a registry. Other serdes with
+ * `async: true` are never called, and their values pass through unchanged.
  *
  * @example
  * ```ts
@@ -72,7 +72,7 @@ export class TopologyTestDriver implements Disposable {
       settings: streamsSettings({ applicationId: "test", ...options }),
       plan: topologyOf(topology as StreamsBuilder | Topology, options).plan,
       nowMs: () => this.#nowMs,
-      wrapSerde: (serde) => (serde.async ? bypass : rejectingJsonLoss(serde)),
+      wrapSerde: driverSerde,
     });
   }
 
@@ -199,5 +199,3 @@ export class TopologyTestDriver implements Disposable {
     );
   }
 }
-
-const bypass: AnySerde = { serialize: () => Promise.resolve(null), deserialize: () => null };

@@ -74,7 +74,7 @@ export class Instance implements QueriedInstance {
       globalStores: new Map(),
       callSlots: new CallSlots(clock),
       nowMs: () => clock.nowMs(),
-      wrapSerde: (serde, use) => (use === "output" ? serde : warningOfJsonLoss(serde, logger)),
+      wrapSerde: (serde, use) => (use === undefined ? warningOfJsonLoss(serde, logger) : serde),
     };
     this.layout = new TopicLayout(this.host, kafka.admin());
     this.timeSlicer = new TimeSlicer(clock);

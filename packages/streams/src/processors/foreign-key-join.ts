@@ -10,7 +10,7 @@
  * stale if that value has changed.
  */
 import { bufferOf, partitionOf, sized, type Bytes } from "../bytes/bytes.ts";
-import { codecOf, type Codec, type EmbeddedSerde } from "../bytes/codec.ts";
+import type { Codec, EmbeddedSerde } from "../bytes/codec.ts";
 import { murmur3 } from "../bytes/murmur3.ts";
 import type {
   Instruction,
@@ -56,7 +56,7 @@ export class ForeignKeyJoin {
   /** Stores or deletes a subscription. */
   readonly register: NodeFactory = ({ task, forward }) => {
     const store = task.store(this.#options.storeName);
-    const foreignKeys = codecIn(task, this.#options.serdes.foreignKey);
+    const foreignKeys = task.codec(this.#options.serdes.foreignKey);
     return (record) => {
       const subscription = record.value as Subscription;
       if (record.key !== null) {
@@ -75,7 +75,7 @@ export class ForeignKeyJoin {
   readonly respond: NodeFactory = (context) => {
     // A row that is created and deleted within the record cache would never reach `notify`.
     const get = this.#options.right(context, "forwarded");
-    const primaryKeys = codecIn(context.task, this.#options.serdes.primaryKey);
+    const primaryKeys = context.task.codec(this.#options.serdes.primaryKey);
     return (record) => {
       const subscription = record.value as Subscription;
       const { instruction, primaryKey } = subscription;
@@ -103,8 +103,8 @@ export class ForeignKeyJoin {
   readonly notify: NodeFactory = ({ task, forward, inSteps }) => {
     const { storeName, serdes } = this.#options;
     const store = task.store(storeName);
-    const foreignKeys = codecIn(task, serdes.foreignKey);
-    const primaryKeys = codecIn(task, serdes.primaryKey);
+    const foreignKeys = task.codec(serdes.foreignKey);
+    const primaryKeys = task.codec(serdes.primaryKey);
 
     function* notifyAll(record: StreamRecord): Steps {
       const prefix = sized(foreignKeys.encode(record.key));
@@ -171,9 +171,9 @@ export class Subscriber {
   constructor(options: ForeignKeyJoinOptions, context: NodeContext) {
     this.#options = options;
     this.#context = context;
-    this.#primaryKeys = codecIn(context.task, options.serdes.primaryKey);
-    this.#foreignKeys = codecIn(context.task, options.serdes.foreignKey);
-    this.#values = codecIn(context.task, options.serdes.leftValue);
+    this.#primaryKeys = context.task.codec(options.serdes.primaryKey);
+    this.#foreignKeys = context.task.codec(options.serdes.foreignKey);
+    this.#values = context.task.codec(options.serdes.leftValue);
   }
 
   readonly process: Process = (record) => {
@@ -258,8 +258,4 @@ export class Subscriber {
         }),
       );
   }
-}
-
-function codecIn({ applicationId }: TaskContext, { serde, topic, isKey }: EmbeddedSerde): Codec {
-  return codecOf(serde, { topic: `${applicationId}-${topic}`, isKey });
 }

@@ -1,3 +1,4 @@
+import type { Codec, EmbeddedSerde } from "../bytes/codec.ts";
 import type { Steps } from "../state/steps.ts";
 import type { RowVersion, Store, Timestamped } from "../state/store.ts";
 import type { Mark } from "../state/task-marks.ts";
@@ -35,6 +36,7 @@ export interface TaskContext {
   readonly streamTime: number;
   nowMs(): number;
   store(name: string): Store;
+  codec(field: EmbeddedSerde): Codec;
   /** A number that is committed with the task's offsets. */
   mark(name: string, initial?: number): Mark;
   schedule(

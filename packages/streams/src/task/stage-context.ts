@@ -1,3 +1,4 @@
+import { codecOf, type Codec, type EmbeddedSerde } from "../bytes/codec.ts";
 import type { Cancellable, PunctuationType, TaskContext } from "../processors/node-context.ts";
 import type { Store } from "../state/store.ts";
 import type { Mark, TaskMarks } from "../state/task-marks.ts";
@@ -44,6 +45,11 @@ export class StageContext implements TaskContext {
 
   store(name: string): Store {
     return this.#task.store(name);
+  }
+
+  codec({ serde, topic, isKey }: EmbeddedSerde): Codec {
+    const context = { topic: `${this.applicationId}-${topic}`, isKey };
+    return codecOf(this.#host.wrapSerde(serde, "embedded"), context);
   }
 
   mark(name: string, initial?: number): Mark {

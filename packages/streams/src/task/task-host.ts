@@ -34,7 +34,7 @@ export interface TaskHost {
   readonly nowMs: () => number;
   readonly send: (record: OutputRecord) => void;
   /** Wraps a serde to check each written value. Values of an output topic are never read back. */
-  readonly wrapSerde: (serde: AnySerde, use?: "output") => AnySerde;
+  readonly wrapSerde: (serde: AnySerde, use?: "output" | "embedded") => AnySerde;
 }
 
 export function noMetrics(): StreamsMetrics {

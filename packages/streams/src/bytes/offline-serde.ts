@@ -1,0 +1,30 @@
+import type { SerdeContext } from "@naru/client";
+import type { AnySerde } from "./codec.ts";
+
+/** Set by the schema registry's serdes. */
+const OFFLINE_SERDE = Symbol.for("naru.serdes.offline");
+
+/** A synchronous form of a serde that needs no registry. It serializes only if it has a schema. */
+type OfflineForm = Pick<AnySerde, "deserialize"> & Partial<AnySerde>;
+type MaybeOffline = AnySerde & {
+  readonly [OFFLINE_SERDE]?: (use: "topic" | "state") => OfflineForm;
+};
+
+/** `isOffline` marks the calls of a test driver, which can share its topology with an instance. */
+export interface OfflineContext extends SerdeContext {
+  readonly isOffline?: true;
+}
+
+/** Returns the form of an asynchronous serde that the test driver can run, if there is one. */
+export function offlineForm(serde: MaybeOffline, use: "topic" | "state"): OfflineForm | undefined {
+  return serde[OFFLINE_SERDE]?.(use);
+}
+
+/** Wraps a serde so that the prepared serdes within it use their offline forms. */
+export function withOfflineContext(serde: AnySerde): AnySerde {
+  const offline = (context: SerdeContext): OfflineContext => ({ ...context, isOffline: true });
+  return {
+    serialize: (value, to) => serde.serialize(value, offline(to)),
+    deserialize: (bytes, from) => serde.deserialize(bytes, offline(from)),
+  };
+}

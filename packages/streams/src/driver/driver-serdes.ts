@@ -1,0 +1,47 @@
+import type { SerdeContext } from "@naru/client";
+import { asBuffer } from "../bytes/bytes.ts";
+import { isPromise, type AnySerde } from "../bytes/codec.ts";
+import { offlineForm, withOfflineContext } from "../bytes/offline-serde.ts";
+import type { OutputRecord } from "../stream-record.ts";
+import { rejectingJsonLoss } from "./json-check.ts";
+
+/** The values that asynchronous serdes were given, by their bytes or by an empty placeholder. */
+const originals = new WeakMap<Buffer, unknown>();
+
+/** Returns the serde that the test driver writes with, which cannot await or use a registry. */
+export function driverSerde(serde: AnySerde, use?: "output" | "embedded"): AnySerde {
+  if (!serde.async)
+    return withOfflineContext(use === "embedded" ? serde : rejectingJsonLoss(serde));
+
+  const form = offlineForm(serde, "topic");
+  return {
+    serialize: (value, to) =>
+      standingFor(value, form?.serialize?.(value, to) as Buffer | undefined),
+    deserialize: (bytes, from) => deserialized(serde, bytes, from),
+  };
+}
+
+/** Returns the bytes of a serialized key or value, or a placeholder if they are still pending. */
+export function bytesOrPlaceholder(payload: OutputRecord["key"], value: unknown): Buffer | null {
+  if (payload === null) return null;
+  return isPromise(payload) ? standingFor(value) : asBuffer(payload);
+}
+
+/** Reads a key or value. It passes through unchanged if its writer or reader cannot run offline. */
+export function deserialized(serde: AnySerde, bytes: Buffer | null, from: SerdeContext): unknown {
+  if (bytes === null) return null;
+
+  const reader = serde.async ? offlineForm(serde, "topic") : withOfflineContext(serde);
+  const passesThrough = originals.has(bytes) && (bytes.length === 0 || reader === undefined);
+  return passesThrough ? originals.get(bytes) : (reader ?? serde).deserialize(bytes, from);
+}
+
+/** Returns text that is equal for equal keys. */
+export function identityOf(key: Buffer | null): string {
+  return JSON.stringify(key?.length === 0 ? (originals.get(key) ?? key) : key);
+}
+
+function standingFor(value: unknown, bytes: Buffer = Buffer.alloc(0)): Buffer {
+  originals.set(bytes, value);
+  return bytes;
+}
