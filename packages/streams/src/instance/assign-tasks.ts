@@ -10,7 +10,7 @@
 import { groupBy } from "@naru/runtime";
 import { addFlow, Vertex, type Edge } from "./flow-network.ts";
 
-/** A member's relation to a task: it has files of it, acquired it last, or has run it for longer. */
+/** A member's relation to a task: has its files, acquired it last, or has run it for longer. */
 export type Affinity = "none" | "stored" | "acquired" | "owned";
 
 /** A task, as the group leader sees it. */

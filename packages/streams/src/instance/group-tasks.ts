@@ -67,8 +67,8 @@ export class TopologyVersion {
 }
 
 /**
- * Selects the tasks that the group runs. Where tasks of two versions share a partition, the one that
- * reads more partitions is selected, then the one that more members can run.
+ * Selects the tasks that the group runs. Where tasks of two versions share a partition, the
+ * one that reads more partitions is selected, then the one that more members can run.
  */
 export function groupTasks(members: readonly GroupMember[]): {
   tasks: GroupTask[];

@@ -198,8 +198,8 @@ function membersOf(group: GroupToAssign, leaderTasks: readonly TaskLayout[]): Gr
       topics: [...new Set(member.topics)].sort(),
     }));
 
-  // A member of an earlier release is assumed to match a member that reads the same topics. If there
-  // is none, its topics are kept together, because any of them may be joined.
+  // A member of an earlier release is assumed to match a member that reads the same topics. If
+  // there is none, its topics are kept together, because any of them may be joined.
   const assumed = (topics: readonly string[]): readonly SubTopologySummary[] =>
     subscriptions.find((other) => other.subTopologies && other.topics.join() === topics.join())
       ?.subTopologies ?? [{ id: 0, topics, stores: [] }];
