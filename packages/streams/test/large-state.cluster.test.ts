@@ -2,16 +2,21 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { after, test } from "node:test";
+import { topic, type Serde } from "@naru/client";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import { StreamsBuilder, StreamsError } from "@naru/streams";
 import { sqliteOpener } from "../src/node/sqlite-storage.ts";
 import type { Storage } from "../src/state/storage.ts";
-import { input, listOf, output, Stage } from "./test-cluster.ts";
+import { input, listOf, output, Stage, text } from "./test-cluster.ts";
 
 after(removeAllFolders);
 
-/** 20 rows of this size exceed the 8 MiB of one commit. */
-const PADDING = " ".repeat(500_000);
+/** Pads three letters in the store, so that 20 rows exceed the 8 MiB of one commit. */
+const padding: Serde<string> = {
+  serialize: (value) => Buffer.alloc(500_000, value),
+  deserialize: (bytes) => Buffer.from(bytes.subarray(0, 3)).toString(),
+};
+const padded = topic(input.name, { ...text, value: padding });
 const keys = Array.from({ length: 20 }, (_, index) => `k${(index * 7) % 20}`);
 
 /** The file of an application's only store. */
@@ -45,7 +50,7 @@ class StoreFile {
 test("a large restore writes each key once and in order, and survives an interrupted merge", () =>
   Stage.run(1, async (stage) => {
     const builder = new StreamsBuilder();
-    const table = builder.table(input, { store: "rows" });
+    const table = builder.table(padded, { store: "rows" });
     const commit = (offset: number) =>
       stage.kafka
         .admin()
@@ -59,10 +64,10 @@ test("a large restore writes each key once and in order, and survives an interru
     const restore = async (options: ReturnType<StoreFile["options"]>): Promise<string[]> => {
       await using streams = await stage.start(builder, { ...settings, ...options });
       const rows = await listOf(streams.store(table).all());
-      return rows.map(([key, value]) => `${key}=${value.trim()}`);
+      return rows.map(([key, value]) => `${key}=${value}`);
     };
 
-    for (const value of ["old", "new"]) await stage.send(keys.map((key) => [key, value + PADDING]));
+    for (const value of ["old", "new"]) await stage.send(keys.map((key) => [key, value]));
     await stage.send([["k0", null]]);
     await commit(41);
     const expected = keys
@@ -92,12 +97,12 @@ test("a store without a changelog keeps its windows when the disk fills during a
     const deploy = async (graceMs: number, commitCount?: number, sent: string[] = []) => {
       const builder = new StreamsBuilder();
       const table = builder
-        .stream(input)
+        .stream(padded)
         .groupByKey()
         .windowedBy({ sizeMs: 60_000, graceMs })
         .reduce((_, value) => value, { store: { name: "rows", logging: false } });
       await using streams = await stage.start(builder, file.options({ commitCount }));
-      await stage.send(sent.map((key) => [key, PADDING, timestamp]));
+      await stage.send(sent.map((key) => [key, "row", timestamp]));
 
       const store = streams.store(table);
       const found = keys.map((key) => listOf(store.fetch(key, timestamp - 60_000, timestamp)));
