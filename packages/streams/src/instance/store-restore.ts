@@ -99,10 +99,13 @@ export class StoreRestore {
 
     while (!this.isDone) {
       const before = { topicId: this.#topicId, offsets: this.#offsets, restoringTo };
+      const countBefore = this.remainingCount;
       await this.#readBatch(consumer);
       if (!this.#isBatchFull) return;
 
-      const file = this.isDone ? undefined : this.#store.logged.storage.openSpillFile?.();
+      // Sorting in a file pays off only if more than one further batch follows.
+      const isLarge = this.remainingCount > countBefore / 2;
+      const file = isLarge ? this.#store.logged.storage.openSpillFile?.() : undefined;
       if (file !== undefined) await this.#loadInBulk(consumer, file, before);
       await this.#checkpoint(restoringTo);
     }
