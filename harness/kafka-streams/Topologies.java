@@ -9,6 +9,7 @@ import java.util.function.BiFunction;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.*;
 import org.apache.kafka.streams.*;
+import org.apache.kafka.streams.errors.LogAndContinueProcessingExceptionHandler;
 import org.apache.kafka.streams.kstream.*;
 import org.apache.kafka.streams.processor.PunctuationType;
 import org.apache.kafka.streams.processor.api.*;
@@ -53,6 +54,9 @@ public class Topologies {
     settings.put("__emit.interval.ms.kstreams.outer.join.spurious.results.fix__", 0L);
     if (trial.get("isInMemory").asBoolean()) {
       settings.put("dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
+    }
+    if (trial.findValue("throws") != null) {
+      settings.put("processing.exception.handler", LogAndContinueProcessingExceptionHandler.class);
     }
     var builder = new StreamsBuilder(new TopologyConfig(new StreamsConfig(settings)));
     var made = new ArrayList<Object>();
@@ -114,7 +118,12 @@ public class Topologies {
     Grouped<Object, Object> grouped() { return Grouped.with(field("name"), key(), value()); }
     boolean isMaterialized() { return step.has("store") || step.path("namesValue").asBoolean(); }
 
-    int hash(Object a, Object b) { return (text(a) + text(b) + step.get("salt")).hashCode() >>> 1; }
+    int hash(Object a, Object b) {
+      int result = (text(a) + text(b) + step.get("salt")).hashCode() >>> 1;
+      if (step.path("throws").asBoolean() && result % 7 == 0) throw new IllegalArgumentException("injected");
+      return result;
+    }
+
     boolean passes(Object a, Object b) { return hash(a, b) % 3 != 0; }
     Object newKey(Object a, Object b) { return hash(a, b) % 11 == 0 ? null : "k" + hash(a, b) % 3; }
     Object newValue(Object a, Object b) { return hash(a, b) % 13 == 0 ? null : mix(a, b); }

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import * as path from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
   compiledProgram,
@@ -9,6 +10,7 @@ import { output } from "@naru/harness/processes";
 import { seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import type { Suite } from "../../runner/suite.ts";
+import { liveTopics } from "./live-topics.ts";
 import {
   KEY_CHANGES,
   losesTopicBelow,
@@ -18,17 +20,20 @@ import {
   comparable,
   ourOutcome,
   outcomeWithoutResubscribing,
+  withCachedLookups,
   type Outcome,
 } from "../../../../packages/streams/test/random-topologies/outcome.ts";
 import {
+  branchesMeet,
   randomTrial,
+  type Step,
   type Trial,
 } from "../../../../packages/streams/test/random-topologies/trial.ts";
 
 const LIMIT_MS = 3_000_000;
 const parts = ["reuse.ktable.source.topics", "merge.repartition.topics", "single.store.self.join"];
 
-/** Compares Naru's `TopologyTestDriver` with Java's on random topologies. */
+/** Compares the test driver and a running instance with Java's driver, on random topologies. */
 export const streamsTopologies: Suite = {
   name: "streams-topologies",
   about:
@@ -38,33 +43,51 @@ export const streamsTopologies: Suite = {
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run({ check, note, folder, isLong }) {
-    await check("random topologies match Java's with each optimization setting", async () => {
-      const words = [...QUICK_START, ...(await compiledProgram("Topologies", folder)), folder];
-      const seeds = seedsOfTest({ first: 0, count: isLong ? 2_000 : 100 });
+    const words = [...QUICK_START, ...(await compiledProgram("Topologies", folder)), folder];
+
+    const compare = async (
+      count: number,
+      comparisonsOf: (seed: number) => Comparison[],
+    ): Promise<void> => {
+      const seeds = seedsOfTest({ first: 0, count });
       const verdicts: (readonly [verdict: string, run: string])[] = [];
       while (seeds.length > 0) {
-        const runs = seeds
-          .splice(0, 500)
-          .flatMap((seed) => trialsOf(seed).flatMap((trial) => runsOf(seed, trial, { isLong })));
+        const runs = seeds.splice(0, 500).flatMap(comparisonsOf);
         const input = runs.map(({ trial }) => JSON.stringify(trial)).join("\n");
         const lines = (await output("java", words, { input, limitMs: LIMIT_MS })).split("\n");
-        for (const [at, run] of runs.entries())
-          verdicts.push([
-            verdictWithForeignKeys(run, JSON.parse(lines[at]!)),
-            `${run.seed} ${run.trial.optimization}`,
-          ]);
+        for (const [at, { seed, trial, verdict }] of runs.entries())
+          verdicts.push([await verdict(JSON.parse(lines[at]!)), `${seed} ${trial.optimization}`]);
       }
+
       for (const [verdict, { length }] of Map.groupBy(verdicts, ([each]) => each))
         note(`${length} runs: ${verdict}`);
+      const different = verdicts.filter(([verdict]) => verdict.startsWith("different"));
       assert.deepEqual(
-        verdicts
-          .filter(([verdict]) => verdict.startsWith("different"))
-          .map((each) => each.join(": seed ")),
+        different.map((each) => each.join(": seed ")),
         [],
       );
-    });
+    };
+
+    await check("random topologies match Java's with each optimization setting", () =>
+      compare(isLong ? 2_000 : 100, (seed) =>
+        trialsOf(seed).flatMap((trial) => runsOf(seed, trial, { isLong }).map(inDriver)),
+      ),
+    );
+    await check("they match with functions that throw, and in an instance that restarts", () =>
+      compare(isLong ? 450 : 24, (seed) => {
+        const trial = withFailures(seed);
+        const ours = ourOutcome(trial);
+        const run = { seed, trial, ours, none: ours };
+        return [inDriver(run), ...(seed % 3 === 0 ? inInstance(run, folder) : [])];
+      }),
+    );
   },
 };
+
+/** A trial for Java, and the function that classifies Java's result. */
+interface Comparison extends Pick<Run, "seed" | "trial"> {
+  readonly verdict: (java: Outcome | { error: string }) => string | Promise<string>;
+}
 
 interface Run {
   readonly seed: number;
@@ -72,6 +95,74 @@ interface Run {
   readonly ours: Outcome;
   /** Naru's outcome without optimization. A separate run compares it with Java's. */
   readonly none: Outcome;
+}
+
+function inDriver(run: Run): Comparison {
+  const verdict: Comparison["verdict"] = (java) => {
+    const first = verdictWithForeignKeys(run, java);
+    if (!first.startsWith("different")) return first;
+
+    const second = withCachedLookups(() =>
+      verdictWithForeignKeys({ ...run, ours: ourOutcome(run.trial) }, java),
+    );
+    return second.startsWith("equal")
+      ? "equal, but Java's table join reads a cached update"
+      : first;
+  };
+  return { ...run, verdict };
+}
+
+/**
+ * Compares a running instance with Java's driver, which runs all sub-topologies as one task and
+ * commits after each record. Skips the trials whose results depend on that, or differ by design.
+ */
+function inInstance({ seed, trial: given, ours }: Run, folder: string): Comparison[] {
+  const { steps } = given;
+  const repartitions = /-repartition|-topic/.test(ours.description);
+  const dependsOnTasks = steps.some(
+    ({ operator }, index) => operator === "process" || branchesMeet(steps, index),
+  );
+  if (repartitions && dependsOnTasks) return [];
+
+  const trial = { ...given, isInMemory: false, ...(repartitions && { cacheBytes: 0 }) };
+  const asInJava = withCachedLookups(() => outcomeWithoutResubscribing(trial));
+  if (!isDeepStrictEqual(ourOutcome(trial), asInJava)) return [];
+
+  const verdict: Comparison["verdict"] = async (java) => {
+    if ("error" in java) return `different: ${java.error.slice(0, 200)}`;
+
+    const topics = await liveTopics(trial, new SeededRandom(seed), path.join(folder, "sqlite"));
+    const isEqual = isDeepStrictEqual(withoutOffsets(topics), withoutOffsets(java.topics));
+    return `${isEqual ? "equal" : "different"} in a running instance`;
+  };
+  return [{ seed, trial, verdict }];
+}
+
+/** Removes the source offsets that `suppress` logs, which transaction markers shift. */
+function withoutOffsets(topics: Outcome["topics"]): object {
+  const entries = Object.entries(topics).map(([name, lines]) => [
+    name,
+    lines.map((line) => line.replace(/^(\w+ \w{16})\w{16}(?=.* v=03$)/, "$1")),
+  ]);
+  return comparable({ description: "", dropped: 0, topics: Object.fromEntries(entries) });
+}
+
+/** Returns a trial in which the functions of about half of the steps sometimes throw. */
+function withFailures(seed: number): Trial {
+  const dice = new SeededRandom(seed);
+  const trial = randomTrial(dice, { allowsForeignKeys: true });
+  const steps = trial.steps.map((step) => ({
+    ...step,
+    throws: dice.chance(0.5) && failsAsInJava(step),
+  }));
+  return { ...trial, steps };
+}
+
+/** Excludes the intended differences, where a failure in Java also affects other records. */
+function failsAsInJava({ operator, windows, hasForeignKey }: Step): boolean {
+  const emitsUnmatched = windows !== undefined && ["leftJoin", "outerJoin"].includes(operator);
+  const mergesSessions = windows !== undefined && "inactivityGapMs" in windows;
+  return !emitsUnmatched && !mergesSessions && !hasForeignKey;
 }
 
 /** Returns a trial without foreign-key joins, and for about one seed in six, a second with them. */

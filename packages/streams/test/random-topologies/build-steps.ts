@@ -108,9 +108,14 @@ function joinFunctions(step: Step, other: Step): unknown[] {
 
 function functionsOf({
   salt,
+  throws,
 }: Step): Record<"passes" | "newKey" | "newValue" | "mix", (a: unknown, b: unknown) => unknown> {
-  const hash = (a: unknown, b: unknown): number =>
-    Buffer.from(text(a) + text(b) + salt).reduce((sum, byte) => (sum * 31 + byte) | 0, 0) >>> 1;
+  const hash = (a: unknown, b: unknown): number => {
+    const result =
+      Buffer.from(text(a) + text(b) + salt).reduce((sum, byte) => (sum * 31 + byte) | 0, 0) >>> 1;
+    if (throws === true && result % 7 === 0) throw new Error("injected");
+    return result;
+  };
   const mix = (a: unknown, b: unknown): string => `v${hash(a, b) % 9973}`;
   return {
     mix,

@@ -1,7 +1,9 @@
 import { mock } from "node:test";
-import { serdes, topic } from "@naru/client";
+import { serdes, topic, type RecordHeaders } from "@naru/client";
+import type { StreamsOptions } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
 import { Subscriber } from "../../src/processors/foreign-key-join.ts";
+import { Store } from "../../src/state/store.ts";
 import { buildSteps } from "./build-steps.ts";
 import type { Trial } from "./trial.ts";
 
@@ -12,35 +14,43 @@ export interface Outcome {
   readonly dropped: number;
 }
 
-export function ourOutcome({
-  steps,
-  inputs,
-  optimization,
-  cacheBytes,
-  isInMemory,
-}: Trial): Outcome {
-  const topology = buildSteps(steps).build({ topologyOptimization: optimization });
-  using driver = new TopologyTestDriver(topology, {
+/** Returns the application's options in a trial. */
+export function optionsOf({ steps, optimization, cacheBytes, isInMemory }: Trial): StreamsOptions {
+  return {
     applicationId: "app",
+    topologyOptimization: optimization,
     statestoreCacheMaxBytes: cacheBytes,
     defaultDslStore: isInMemory ? "in_memory" : "sqlite",
-  });
+    processingExceptionHandler: steps.some(({ throws }) => throws) ? "continue" : "fail",
+  };
+}
+
+/** Formats a record as `Topologies.java` does. */
+export function lineOf({
+  key,
+  value,
+  timestamp,
+  headers,
+}: {
+  key: Buffer | null;
+  value: Buffer | null;
+  timestamp: number;
+  headers: RecordHeaders;
+}): string {
+  const pairs = headers.map(([header, bytes]) => `${header}=${hex(bytes)}`);
+  return [hex(key), hex(value), timestamp, ...pairs].join(" ");
+}
+
+export function ourOutcome(trial: Trial): Outcome {
+  const { steps, inputs, optimization } = trial;
+  const topology = buildSteps(steps).build({ topologyOptimization: optimization });
+  using driver = new TopologyTestDriver(topology, optionsOf(trial));
   for (const { topic: name, header, ...record } of inputs) {
     const input = driver.inputTopic(topic(name, { key: serdes.string, value: serdes.string }));
     input.pipeRecord({ ...record, headers: header === undefined ? {} : { h: header } });
   }
   const linesOf = (name: string): string[] =>
-    driver
-      .outputTopic(topic(name))
-      .readRecordsToList()
-      .map(({ key, value, timestamp, headers }) =>
-        [
-          hex(key),
-          hex(value),
-          timestamp,
-          ...headers.map(([header, bytes]) => `${header}=${hex(bytes)}`),
-        ].join(" "),
-      );
+    driver.outputTopic(topic(name)).readRecordsToList().map(lineOf);
   const topics = Object.fromEntries(
     Array.from(driver.producedTopicNames(), (name) => [name, linesOf(name)]),
   );
@@ -58,6 +68,19 @@ export function outcomeWithoutResubscribing(trial: Trial): Outcome {
     return ourOutcome(trial);
   } finally {
     disabled.mock.restore();
+  }
+}
+
+/** Runs `work` with table joins that read updates from the other table's cache, as Java's do. */
+export function withCachedLookups<Result>(work: () => Result): Result {
+  const get: Store["get"] = Reflect.get(Store.prototype, "get");
+  const latest = mock.method(Store.prototype, "get", function (this: Store, key: unknown) {
+    return get.call(this, key, "latest");
+  });
+  try {
+    return work();
+  } finally {
+    latest.mock.restore();
   }
 }
 

@@ -23,6 +23,8 @@ export interface Step {
   readonly store?: string | undefined;
   readonly namesValue?: boolean;
   readonly hasForeignKey?: true;
+  /** Whether its functions throw for some arguments. The exception handler continues. */
+  readonly throws?: boolean;
   readonly topic?: string;
   readonly windows?: Readonly<Record<string, number>> | undefined;
 }
