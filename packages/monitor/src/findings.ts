@@ -24,7 +24,7 @@ export interface LagFigures {
   readonly lag: number | null;
   /**
    * Lag used to determine health. Counts from the first readable record, in topics that the group
-   * still consumes.
+   * has not abandoned. Without a committed offset, counts the records since the assignment.
    */
   readonly unread: number | null;
   /** Age of the oldest unconsumed record. */
@@ -77,9 +77,12 @@ export interface GroupSummary extends LagFigures {
   readonly memberCount: number;
   /** Time at which the monitor first observed the current health state, in epoch milliseconds. */
   readonly sinceMs: number;
-  /** English description of `cause` and the forecast. */
+  /** English description of `cause`, `suspects` and the forecast. */
   readonly reason: string;
+  /** What the monitor observed. */
   readonly cause: Cause;
+  /** The explanations that fit `cause`, most likely first. Absent if it needs none. */
+  readonly suspects?: readonly Suspect[];
   /** Number of records that this monitor observed being deleted before they were consumed. */
   readonly lostRecords: number;
   /** Lag at each of the last 30 polls, oldest first. */
@@ -97,7 +100,9 @@ export interface GroupLag extends GroupSummary {
 /** The details for each kind of cause. A `partition` has the form `orders-3`. */
 export interface CauseFacts {
   recordsLost: { partition: string; records: number };
-  noMembers: { waitingMs: number };
+  /** `leftAfterMs` is present if the members had stopped committing well before they left. */
+  noMembers: { waitingMs: number; leftAfterMs?: number };
+  unassigned: { partition: string; waitingMs: number };
   otherTopics: { topic: string };
   openTransaction: { partition: string; offset: number; owner: string | null };
   rebalances: { count: number; withinMs: number };
@@ -108,6 +113,16 @@ export interface CauseFacts {
     forMs: number;
     member: string | null;
     commits: boolean | null;
+    /** The partition has no commit, so the stuck record may precede `offset`. */
+    isUncommitted?: boolean;
+    /** Only the end of the log is uncommitted: one record, or two offsets. */
+    isLastRecord?: boolean;
+    /** The member's other partitions advance. */
+    othersAdvance?: boolean;
+    /** The number of other partitions that are stuck. */
+    alsoStuck?: number;
+    /** The number of rebalances since the partition got stuck, if there were several. */
+    rebalances?: number;
   };
   hotPartition: { partition: string; percent: number };
   slowMember: { member: string; out: number; othersOut: number };
@@ -120,6 +135,7 @@ export interface CauseFacts {
   topicRecreated: { topic: string };
   beyondEnd: { partition: string };
   noCommit: object;
+  uncommitted: { partition: string };
   onlyMarkers: object;
   keepsUp: object;
 }
@@ -128,6 +144,25 @@ export interface CauseFacts {
 export type Cause = {
   [Kind in keyof CauseFacts]: Readonly<{ kind: Kind } & CauseFacts[Kind]>;
 }[keyof CauseFacts];
+
+/** A problem inside the consumers, which the monitor can only infer. See docs/guides/lag.md. */
+export type Suspect =
+  | "failingHandler"
+  | "paused"
+  | "slowBatch"
+  | "timeout"
+  | "offByOne"
+  | "stopped"
+  | "evicted"
+  | "rareCheckpoints"
+  | "skewedKeys"
+  | "slowHost"
+  | "unsubscribed"
+  | "restarts"
+  | "overloaded"
+  | "tooFewMembers"
+  | "tooFewPartitions"
+  | "unevenAssignment";
 
 /**
  * A problem that limits what the monitor can read or store. `subject` is typically a permission

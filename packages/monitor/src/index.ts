@@ -12,6 +12,7 @@ export type {
   MonitorStatus,
   Notice,
   PartitionLag,
+  Suspect,
   TopicLag,
 } from "./findings.ts";
 export type { HistoryQuery } from "./history.ts";

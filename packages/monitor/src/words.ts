@@ -4,13 +4,16 @@ import type {
   Cause,
   CauseFacts,
   GroupLimitWarning,
+  GroupSummary,
   LagFigures,
   MonitorStatus,
   Notice,
 } from "./findings.ts";
+import { englishSuspects, type SuspectWords } from "./suspect-words.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from "./time-units.ts";
 
 export * from "./findings.ts";
+export type { SuspectWords } from "./suspect-words.ts";
 export {
   /** @deprecated Internal to Naru, and exported by mistake. */
   DAY_MS,
@@ -22,10 +25,15 @@ export {
   SECOND_MS,
 } from "./time-units.ts";
 
+type CauseTexts = { readonly [Kind in keyof CauseFacts]: (facts: CauseFacts[Kind]) => string };
+
 /** The lag messages for one language. */
 export interface LagWords {
-  readonly causes: { readonly [Kind in keyof CauseFacts]: (facts: CauseFacts[Kind]) => string };
-  /** Suggested next step for each cause that has one. */
+  /** The optional causes default to the English message. */
+  readonly causes: Omit<CauseTexts, "unassigned" | "uncommitted"> & Partial<CauseTexts>;
+  /** Without these, only the cause and its step are described. */
+  readonly suspects?: SuspectWords;
+  /** Suggested next step for a cause without suspects. */
   readonly firstSteps: Readonly<Partial<Record<keyof CauseFacts, string>>>;
   readonly notices: Readonly<Record<Notice["kind"], (subject: string) => string>>;
   /** Returns the warning that retention will delete unconsumed records in `inMs`. */
@@ -72,13 +80,20 @@ export function waitingText(
 const CHECK_BROKERS = "Check that all brokers are running and reachable.";
 
 /** The lag messages in English. */
-export const english: LagWords = {
+export const english: LagWords & { readonly causes: CauseTexts } = {
+  suspects: englishSuspects,
   causes: {
     recordsLost: ({ partition, records }) =>
       `Records in ${partition} were deleted before they were consumed. The log start ` +
       `offset is ${countText(records)} past the committed offset.`,
-    noMembers: ({ waitingMs }) =>
+    noMembers: ({ waitingMs, leftAfterMs }) =>
       "The group has no members and is not committing. The oldest unconsumed record is " +
+      `${durationText(waitingMs)} old.` +
+      (leftAfterMs === undefined
+        ? ""
+        : ` The last member left after ${durationText(leftAfterMs)} without progress.`),
+    unassigned: ({ partition, waitingMs }) =>
+      `The group has members, but none is assigned ${partition}. Its oldest unconsumed record is ` +
       `${durationText(waitingMs)} old.`,
     otherTopics: ({ topic }) =>
       `The group no longer consumes ${topic} but still has committed offsets for it.`,
@@ -87,18 +102,7 @@ export const english: LagWords = {
       `${partition} at offset ${offset}.`,
     rebalances: ({ count, withinMs }) =>
       `The group has rebalanced ${count} times in ${durationText(withinMs)}.`,
-    standsStill: ({ partition, offset, forMs, member, commits }) => {
-      const does =
-        commits === null
-          ? "is assigned to it"
-          : commits
-            ? "keeps committing the same offset"
-            : "is not committing";
-      return (
-        `${partition} has been stuck at offset ${offset} for ${durationText(forMs)}; ` +
-        `${member ?? "the group"} ${does}.`
-      );
-    },
+    standsStill: standstillText,
     hotPartition: ({ partition, percent }) =>
       `${partition} is a hot partition: it receives ${percent}% of the topic's records.`,
     slowMember: ({ member, out, othersOut }) =>
@@ -119,26 +123,33 @@ export const english: LagWords = {
     beyondEnd: ({ partition }) =>
       `The committed offset is past the end of ${partition}. The topic was recreated or truncated.`,
     noCommit: () => "The group has no committed offsets, so its lag is unknown.",
+    uncommitted: ({ partition }) =>
+      `No recent record is late. ${partition} has older records and no committed offset, so its lag is unknown.`,
     onlyMarkers: () =>
       "All records are consumed. The remaining lag is transaction markers, aborted records or compacted offsets.",
     keepsUp: () => "The group is keeping up.",
   },
   firstSteps: {
     recordsLost:
-      "Increase the topic's retention to stop the data loss, then start or speed up the consumers.",
+      "Increase the topic's retention to stop the data loss, then start or speed up the consumers. " +
+      "If the records were deleted on purpose, reset the group's offsets.",
     noMembers: "Start the consumers, and check their logs to find out why they stopped.",
     otherTopics: "Delete the group's offsets for that topic.",
     openTransaction:
       "Check that producer. Run 'naru transaction find-hanging' to detect a hanging transaction.",
     rebalances: "Check for members that crash or exceed max.poll.interval.ms between polls.",
     standsStill:
-      "Inspect the record at that offset and the member's log. The handler is hanging or " +
+      "Inspect the record at that offset and the member's log. The handler may be hanging or " +
       "failing on it repeatedly (a poison pill).",
     hotPartition: "Check for a key shared by most records. Adding members will not help.",
-    slowMember: "Check that member's host, or restart the member.",
+    slowMember:
+      "Check that member's host, or restart the member. If the lag stays with its partitions, " +
+      "their records take longer to process.",
     idleMembers: "Add partitions, or process records concurrently in each member.",
     rates:
       "Add members (in a consumer group, up to one per partition), or make the handler faster.",
+    noCommit:
+      "Check whether the consumers commit (enable.auto.commit), and whether they fail on their first record.",
     noLeader: CHECK_BROKERS,
     noAnswer: CHECK_BROKERS,
     fewInSync: CHECK_BROKERS,
@@ -169,6 +180,25 @@ export const english: LagWords = {
   caughtUp: (inMs) => `At this rate, the group will catch up in ${durationText(inMs)}.`,
 };
 
+function standstillText(facts: CauseFacts["standsStill"]): string {
+  const { partition, offset, forMs, member, commits, alsoStuck, rebalances } = facts;
+  const state = facts.isUncommitted
+    ? `has had records but no commit for at least ${durationText(forMs)}`
+    : `has been stuck at offset ${offset} for ${durationText(forMs)}`;
+  const committing = commits ? "keeps committing the same offset" : "is not committing";
+  const does = commits === null || facts.isUncommitted ? "is assigned to it" : committing;
+
+  return [
+    `${partition} ${state}; ${member ?? "the group"} ${does}.`,
+    facts.isLastRecord && "Only the end of the partition is uncommitted.",
+    facts.othersAdvance && "Its other partitions advance.",
+    alsoStuck && `In all, ${alsoStuck + 1} partitions are stuck.`,
+    rebalances && `The group has rebalanced at least ${rebalances} times since then.`,
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
+
 function englishGroupLimit({ limit, isReached }: GroupLimitWarning): string {
   const problem = isReached
     ? `The monitor has reached its group limit of ${limit}, and skips the least active groups.`
@@ -177,16 +207,37 @@ function englishGroupLimit({ limit, isReached }: GroupLimitWarning): string {
 }
 
 /** Returns the group limit warning, if there is one, followed by the message of each notice. */
-export function warningTexts(status: MonitorStatus, words = english): string[] {
+export function warningTexts(status: MonitorStatus, words: LagWords = english): string[] {
   const { notices, groupLimit = englishGroupLimit } = words;
   const texts = status.notices.map(({ kind, subject }) => notices[kind](subject));
   return status.groupLimit === undefined ? texts : [groupLimit(status.groupLimit), ...texts];
 }
 
-/** Returns the cause as a sentence, followed by the forecast if there is one. */
-export function reasonText(found: LagFigures & { readonly cause: Cause }, words = english): string {
+type Diagnosis = Pick<GroupSummary, "health" | "cause" | "suspects">;
+
+/** Returns the suggested next step, or undefined if there is none. */
+export function nextStepText(
+  { health, cause, suspects }: Diagnosis,
+  words: LagWords = english,
+): string | undefined {
+  if (health === "catchingUp") return undefined;
+  if (suspects === undefined || words.suspects === undefined) return words.firstSteps[cause.kind];
+  return suspects.map((suspect) => words.suspects!.each[suspect].step).join(" ");
+}
+
+function causeText({ cause, suspects }: Diagnosis, words: LagWords): string {
+  const describe = words.causes[cause.kind] ?? english.causes[cause.kind];
+  const evidence = (describe as (facts: Cause) => string)(cause);
+  if (suspects === undefined || words.suspects === undefined) return evidence;
+
+  const { sentence, each } = words.suspects;
+  return `${evidence} ${sentence(suspects.map((suspect) => each[suspect].explanation))}`;
+}
+
+/** Returns the cause as a sentence, followed by the suspects and the forecast if there are any. */
+export function reasonText(found: LagFigures & Diagnosis, words: LagWords = english): string {
   const { cause, health, firstLossInMs, caughtUpInMs } = found;
-  const why = (words.causes[cause.kind] as (facts: Cause) => string)(cause);
+  const why = causeText(found, words);
   if (cause.kind === "recordsLost") return why;
   if (firstLossInMs !== null) return `${why} ${words.firstLoss(firstLossInMs)}`;
   return health === "catchingUp" && caughtUpInMs !== null

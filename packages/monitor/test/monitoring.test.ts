@@ -41,17 +41,20 @@ test("on the first poll, record age determines whether an empty group is down or
     );
   }));
 
-test("a topic that the members no longer consume is abandoned", () =>
-  withSimulatedFixture(async (fixture) => {
+test("a backlog that no member is assigned is down, and abandoned after three days", () =>
+  withSimulatedFixture(async (fixture, { clock }) => {
     await fixture.create();
-    await fixture.write(5);
+    await fixture.write(5, { ageMs: 3 * DAY_MS - 13 * MINUTE_MS });
     await fixture.commit(1);
+    await clock.after(11 * MINUTE_MS);
     await fixture.admin.createTopic({ name: "others" });
     await fixture.admin.alterConsumerGroupOffsets("orders", [
       { topic: "others", partition: 0, offset: 0 },
     ]);
     await fixture.join({}, "others");
-    await fixture.watch();
+    const { health, cause, unread } = await fixture.watch();
+    assert.deepEqual([health, cause.kind, unread], ["down", "unassigned", 4]);
+
     const group = await fixture.until(({ partitions }) => partitions[0]!.health === "abandoned");
     assert.deepEqual([group.health, group.lag, group.unread, group.waitingMs], ["ok", 4, 0, 0]);
   }));

@@ -1,6 +1,6 @@
 import {
   countText,
-  english,
+  nextStepText,
   sparklineOf,
   waitingText,
   type GroupLag,
@@ -65,9 +65,8 @@ export function partitionsTable(partitions: readonly PartitionLag[]): string[] {
 
 /** Returns the summary lines that are printed above a group's partition table. */
 export function groupHead(group: GroupLag): string[] {
-  const { health, lag, memberCount, reason, cause } = group;
-  const firstStep =
-    health === "ok" || health === "catchingUp" ? undefined : english.firstSteps[cause.kind];
+  const { health, lag, memberCount, reason } = group;
+  const firstStep = health === "ok" ? undefined : nextStepText(group);
   const head = `${labelOf(group)}: ${health}. Lag: ${count(lag)}, waiting: ${waitingText(group)}, members: ${memberCount}.`;
   return [head, reason, ...(firstStep === undefined ? [] : [`Next step: ${firstStep}`]), ""].map(
     escapeControls,

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Kafka } from "@naru/client";
 import type { GroupLag } from "@naru/monitor";
 import { CommandRig } from "../command.fixture.ts";
 import { ESCAPE, LagScreen } from "./lag-screen.ts";
@@ -38,6 +39,26 @@ test("lag prints one snapshot without a terminal, and --fail-above sets the exit
   );
   const { code, err } = await rig.line("lag --fail-above 3");
   assert.deepEqual([code, err], [1, "The lag is unknown for: audit."]);
+});
+
+test("--fail-above fails for a partition that is stuck before its first commit", async () => {
+  const rig = await CommandRig.start();
+  await rig.line("topic create orders --partitions 2");
+  const kafka = new Kafka({ bootstrapServers: "localhost:9092", runtime: rig.sim });
+  await rig.sim.run(async () => {
+    const groupId = "billing";
+    const offsets = [{ topic: "orders", partition: 0, offset: 0 }];
+    await kafka.admin().alterConsumerGroupOffsets(groupId, offsets);
+    const consumer = kafka.consumer({ groupId, topics: ["orders"], enableAutoCommit: false });
+    await consumer.poll({ timeoutMs: 10_000 });
+    await kafka.producer().send({ topic: "orders", partition: 1, value: "x" });
+    await rig.sim.clock.after(180_000);
+  });
+
+  const { code, out } = await rig.line("lag billing --fail-above 1m");
+  assert.equal(code, 2);
+  assert.match(out, /stalled.*\norders-1 has had records but no commit.*\nNext step: Check/);
+  assert.equal((await rig.line("lag --fail-above 1h")).code, 1);
 });
 
 test("--fail-above ignores excluded groups, but fails if --max-groups skips any", async () => {

@@ -1,7 +1,7 @@
 import { clusterBehind } from "@naru/client/tools";
 import { nearestKey } from "@naru/config";
-import { startMonitor, type GroupSummary, type Monitor } from "@naru/monitor";
-import { english, warningTexts } from "@naru/monitor/words";
+import { startMonitor, type GroupSummary, type Monitor, type PartitionLag } from "@naru/monitor";
+import { english, isTrouble, warningTexts } from "@naru/monitor/words";
 import { escapeControls, silentLogger, waitAtMost } from "@naru/runtime";
 import { plainLines, printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
@@ -132,6 +132,11 @@ async function printJsonArray(
   await io.write(Buffer.from("\n]\n"));
 }
 
+/** A late partition without a commit may be further behind than the monitor can establish. */
+function isLagUnknown({ committedOffset, lag, health }: PartitionLag): boolean {
+  return committedOffset === null ? isTrouble(health) : lag === null;
+}
+
 /** Returns 2 if a group exceeds the limit, 1 if any group's lag is unknown, and otherwise 0. */
 function checkLimit(
   monitor: Monitor,
@@ -144,11 +149,7 @@ function checkLimit(
     escapeControls(some.map(({ groupId }) => groupId).join(", "));
   const above = groups.filter((group) => group.unread !== 0 && (group[figure] ?? 0) > most);
   const unknown = groups.filter(
-    ({ lag, groupId }) =>
-      lag === null ||
-      monitor
-        .group(groupId)!
-        .partitions.some((each) => each.committedOffset !== null && each.lag === null),
+    ({ lag, groupId }) => lag === null || monitor.group(groupId)!.partitions.some(isLagUnknown),
   );
   if (above.length > 0) io.err(`Above ${text}: ${names(above)}.`);
   if (unknown.length > 0) io.err(`The lag is unknown for: ${names(unknown)}.`);

@@ -1,4 +1,5 @@
 import { countText, durationText, SECOND_MS, type LagWords } from "@naru/monitor/words";
+import { koreanSuspects } from "./korean-suspects.ts";
 
 export function koreanDuration(ms: number): string {
   return durationText(ms, ["일", "시간", "분", "초"]);
@@ -7,18 +8,26 @@ export function koreanDuration(ms: number): string {
 const CHECK_BROKERS = "모든 브로커가 실행 중이고 접속 가능한지 확인하세요.";
 
 export const koreanLagWords: LagWords = {
+  suspects: koreanSuspects,
   causes: {
     recordsLost: ({ partition, records }) =>
       `${partition}에서 읽지 않은 레코드 ${countText(records)}건이 삭제되었습니다.`,
-    noMembers: ({ waitingMs }) =>
-      `그룹에 멤버도 커밋도 없어 레코드가 ${koreanDuration(waitingMs)}째 대기 중입니다.`,
+    noMembers: ({ waitingMs, leftAfterMs }) =>
+      `그룹에 멤버도 커밋도 없어 레코드가 ${koreanDuration(waitingMs)}째 대기 중입니다.` +
+      (leftAfterMs === undefined
+        ? ""
+        : ` 마지막 멤버는 ${koreanDuration(leftAfterMs)} 동안 진행이 없다가 그룹을 떠났습니다.`),
+    unassigned: ({ partition, waitingMs }) =>
+      `${partition} 파티션을 맡은 멤버가 없어 레코드가 ${koreanDuration(waitingMs)}째 대기 중입니다.`,
+    uncommitted: ({ partition }) =>
+      `최근 레코드는 밀리지 않았습니다. ${partition}에는 이전 레코드가 있지만 커밋이 없어 랙을 알 수 없습니다.`,
     otherTopics: ({ topic }) => `멤버가 더 이상 ${topic} 토픽을 읽지 않아 오프셋만 남아 있습니다.`,
     openTransaction: ({ partition, offset, owner }) =>
       `끝나지 않은 트랜잭션${owner === null ? "" : `(${owner})`} 때문에 ` +
       `${partition} 읽기가 오프셋 ${offset}에서 막혀 있습니다.`,
     rebalances: ({ count, withinMs }) =>
       `${koreanDuration(withinMs)} 동안 리밸런스가 ${count}번 일어났습니다.`,
-    standsStill: ({ partition, offset, forMs, member, commits }) => {
+    standsStill: ({ partition, offset, forMs, member, commits, ...more }) => {
       const does =
         commits === null
           ? ""
@@ -26,7 +35,16 @@ export const koreanLagWords: LagWords = {
             ? " 같은 오프셋만 반복해서 커밋합니다."
             : " 커밋이 없습니다.";
       const who = member === null ? "" : ` 담당 멤버: ${member}.`;
-      return `${partition} 파티션이 오프셋 ${offset}에서 ${koreanDuration(forMs)}째 멈춰 있습니다.${does}${who}`;
+      const where = more.isUncommitted ? "첫 커밋 전에" : `오프셋 ${offset}에서`;
+      return [
+        `${partition} 파티션이 ${where} ${koreanDuration(forMs)}째 멈춰 있습니다.${does}${who}`,
+        more.isLastRecord && "파티션의 끝부분만 커밋되지 않았습니다.",
+        more.othersAdvance && "이 멤버의 다른 파티션은 진행 중입니다.",
+        more.alsoStuck && `멈춘 파티션은 모두 ${more.alsoStuck + 1}개입니다.`,
+        more.rebalances && `그동안 리밸런스가 ${more.rebalances}번 이상 일어났습니다.`,
+      ]
+        .filter(Boolean)
+        .join(" ");
     },
     hotPartition: ({ partition, percent }) =>
       `토픽 레코드의 ${percent}%가 ${partition} 파티션에 몰립니다.`,
@@ -53,18 +71,20 @@ export const koreanLagWords: LagWords = {
   },
   firstSteps: {
     recordsLost:
-      "토픽의 보존 기간을 늘려 유실을 막은 다음, 컨슈머를 시작하거나 처리 속도를 높이세요.",
+      "토픽의 보존 기간을 늘려 유실을 막은 다음, 컨슈머를 시작하거나 처리 속도를 높이세요. 의도적으로 삭제했다면 오프셋을 재설정하세요.",
     noMembers: "컨슈머를 시작하세요. 종료된 이유는 마지막 로그에 있습니다.",
     otherTopics: "그룹에서 해당 토픽의 오프셋을 삭제하세요.",
     openTransaction:
       "해당 프로듀서를 확인하세요. 방치된 트랜잭션은 'naru transaction find-hanging'으로 찾습니다.",
     rebalances: "비정상 종료되거나 poll 간격이 max.poll.interval.ms를 넘는 멤버를 찾으세요.",
     standsStill:
-      "해당 오프셋의 레코드와 멤버의 로그를 확인하세요. 핸들러가 멈췄거나 매번 실패하고 있습니다.",
+      "해당 오프셋의 레코드와 멤버의 로그를 확인하세요. 핸들러가 멈췄거나 매번 실패하고 있을 수 있습니다.",
     hotPartition: "레코드 대부분이 같은 키를 쓰는지 확인하세요. 멤버를 늘려도 해결되지 않습니다.",
-    slowMember: "해당 멤버의 서버를 확인하거나 멤버를 재시작하세요.",
+    slowMember:
+      "해당 멤버의 서버를 확인하거나 멤버를 재시작하세요. 같은 파티션이 계속 밀리면 그 레코드의 처리가 더 오래 걸리는 것입니다.",
     idleMembers: "파티션을 늘리거나, 멤버마다 여러 레코드를 동시에 처리하세요.",
     rates: "멤버를 늘리거나(컨슈머 그룹은 파티션 수까지) 핸들러의 처리 속도를 높이세요.",
+    noCommit: "컨슈머가 커밋하는지(enable.auto.commit), 첫 레코드에서 실패하는지 확인하세요.",
     noLeader: CHECK_BROKERS,
     noAnswer: CHECK_BROKERS,
     fewInSync: CHECK_BROKERS,

@@ -1,4 +1,4 @@
-import { reasonText } from "@naru/monitor/words";
+import { nextStepText, reasonText } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import type { GroupRow } from "../../src/api.ts";
 import { lagWords, t, time, waiting } from "../language/language.ts";
@@ -92,8 +92,8 @@ export function GroupHealth({
   group: GroupRow;
   isNamed?: boolean;
 }): VNode {
-  const { health, cause } = group;
-  const firstStep = health === "catchingUp" ? undefined : lagWords.firstSteps[cause.kind];
+  const { health } = group;
+  const firstStep = nextStepText(group, lagWords);
   return (
     <div class="verdict">
       <div>

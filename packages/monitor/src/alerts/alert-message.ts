@@ -2,7 +2,7 @@ import { murmur2 } from "@naru/protocol";
 import { escapeControls, TextEncoder } from "@naru/runtime";
 import type { GroupSummary } from "../findings.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
-import { countText, durationText, english, waitingText } from "../words.ts";
+import { countText, durationText, english, nextStepText, waitingText } from "../words.ts";
 import type { Alert } from "./alert-rules.ts";
 
 /** Maximum alerts per Slack message. Slack truncates messages at 40,000 characters. */
@@ -74,7 +74,7 @@ function groupText(
     health,
     title: `${groupId} is ${adverb}${word}`,
     why: `${reason} Lag: ${countText(lag ?? 0)}, waiting: ${waitingText(summary)}.`,
-    firstStep: change === "over" ? "" : (english.firstSteps[cause.kind] ?? ""),
+    firstStep: change === "over" ? "" : (nextStepText(summary) ?? ""),
   };
 }
 

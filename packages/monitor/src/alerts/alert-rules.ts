@@ -185,5 +185,6 @@ function mayAlert(health: UnhealthyState, life: Life | undefined): boolean {
 /** Whether a group is `losing` because it is stalled or down. */
 function standsStill({ health, cause }: GroupSummary, life: Life | undefined): boolean {
   if (health !== "losing") return false;
-  return cause.kind === "standsStill" || (cause.kind === "noMembers" && mayAlert("down", life));
+  const isDown = cause.kind === "noMembers" || cause.kind === "unassigned";
+  return cause.kind === "standsStill" || (isDown && mayAlert("down", life));
 }

@@ -94,7 +94,7 @@ test("a Slack message has the group, start time, reason, next step and link, and
     /<https:\/\/lag.example\/#\/groups\/billing\|billing is stalled>\* since .*2027-01-15T08:04:00/,
   );
   assert.match(why!, /^orders-0 has been stuck at offset 6000 .* Lag: 18,000, waiting: /);
-  assert.match(first!, /^Next step: Inspect the record at that offset/);
+  assert.match(first!, /^Next step: Check the consumer's log/);
   const hostile = {
     ...message,
     alerts: [{ ...message.alerts[0]!, title: "<!channel>", why: "<!channel>" }],

@@ -5,6 +5,7 @@ import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
 import type { PartitionState, TopicState } from "../state/topic-state.ts";
+import { readAssumedOffsets } from "./assumed-offsets.ts";
 import { CommitLog } from "./commit-log.ts";
 import { readCommittedOffsets } from "./committed-offsets.ts";
 import { selectGroups, type GroupLimits } from "./group-limit.ts";
@@ -95,6 +96,7 @@ export class Collector {
       poll,
       [...watched.groups.values()].filter(({ hasChanged }) => isFullRefresh || hasChanged),
     );
+    await readAssumedOffsets(poll, this.#pollCount === 0);
     await this.#pollDetails(poll);
     this.#pollCount += 1;
     this.#isFullRefreshDue ||= poll.isMetadataStale;
@@ -170,7 +172,7 @@ async function neededLookups(poll: Poll): Promise<Lookups> {
     const { context } = poll;
     for (const position of positions.values()) {
       lookups.topics.add(position.log.topic);
-      if (position.offset !== null && position.log.endOffset !== null)
+      if (position.consumedOffset !== null && position.log.endOffset !== null)
         addLookups(lookups, position, context);
     }
     await poll.yieldIfBusy(positions.size);

@@ -151,7 +151,14 @@ function replay(
       ?.positionIn(log)
       .committed({ offset, metadata, timeMs }, nowMs);
   } else if (record.type === "GroupMetadata") {
-    applyEpoch(watched.groups.get(record.key.group), { epoch: record.value!.generation, timeMs });
+    const { generation, members } = record.value!;
+    const group = watched.groups.get(record.key.group);
+    applyEpoch(group, { epoch: generation, timeMs, memberCount: members.length });
+    if (group === undefined || members.length === 0) return;
+    group.timeoutMs = members.reduce(
+      (shortest, member) => Math.min(shortest, member.sessionTimeout, member.rebalanceTimeout),
+      Infinity,
+    );
   } else if (record.type === "ConsumerGroupMetadata") {
     applyEpoch(watched.groups.get(record.key.groupId), { epoch: record.value!.epoch, timeMs });
   }
@@ -159,10 +166,10 @@ function replay(
 
 function applyEpoch(
   group: GroupState | undefined,
-  { epoch, timeMs }: { epoch: number; timeMs: number },
+  { epoch, timeMs, memberCount }: { epoch: number; timeMs: number; memberCount?: number },
 ): void {
   if (group === undefined) return;
-  if (epoch > 0 && epoch !== group.epoch) group.rebalanced(timeMs);
+  if (epoch > 0 && epoch !== group.epoch) group.rebalanced(timeMs, memberCount);
   group.epoch = epoch;
   group.hasChanged = true;
 }

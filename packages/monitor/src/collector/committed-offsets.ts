@@ -64,7 +64,9 @@ export function dropOthers(
   for (const [log, position] of group.positions) {
     if (kept.has(position)) continue;
     position.offset = null;
-    if (position.member === null || watched.topics.get(log.topic.name) !== log.topic)
-      group.positions.delete(log);
+    // A member that crashes before its first commit must not take the backlog with it.
+    const awaitsMember = position.uncommitted !== undefined && !group.isAssigned;
+    const isNeeded = position.member !== null || (awaitsMember && (position.found.unread ?? 0) > 0);
+    if (!isNeeded || watched.topics.get(log.topic.name) !== log.topic) group.positions.delete(log);
   }
 }

@@ -121,20 +121,29 @@ async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<vo
 }
 
 function admit({ groups, skipped }: ClusterState, group: SkippedGroup, nowMs: number): void {
-  const { groupId, coordinatorId, state, type, life, sizeBytes: reservedBytes = 0 } = group;
+  const {
+    groupId,
+    coordinatorId,
+    state,
+    type,
+    isSimple,
+    life,
+    sizeBytes: reservedBytes = 0,
+  } = group;
   if (!skipped.delete(groupId)) return;
-  const known = { coordinatorId, state, type, life, reservedBytes };
+  const known = { coordinatorId, state, type, isSimple, life, reservedBytes };
   groups.set(groupId, Object.assign(new GroupState(groupId, nowMs), known));
 }
 
 function skip({ groups, skipped }: ClusterState, group: GroupState): void {
-  const { groupId, coordinatorId, state, type, life, missedCount } = group;
+  const { groupId, coordinatorId, state, type, isSimple, life, missedCount } = group;
   groups.delete(groupId);
   skipped.set(groupId, {
     groupId,
     coordinatorId,
     state,
     type,
+    isSimple,
     life,
     missedCount,
     sizeBytes: monitoredBytes(group),

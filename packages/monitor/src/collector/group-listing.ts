@@ -52,7 +52,8 @@ function take({ groups, skipped }: ClusterState, listed: ListedGroup, nodeId: nu
   // `naru dlt` uses these groups only to track which dead letters are handled.
   if (!readingProtocols.has(listed.protocolType) || groupId.endsWith("dlt.redrive")) return;
   const type = listed.groupType.toLowerCase();
-  const listing = { coordinatorId: nodeId, state: groupState, type, missedCount: 0 };
+  const isSimple = listed.protocolType === "";
+  const listing = { coordinatorId: nodeId, state: groupState, type, isSimple, missedCount: 0 };
   const group = groups.get(groupId) ?? skipped.get(groupId);
   if (group instanceof GroupState) group.hasChanged ||= group.state !== groupState;
   if (group !== undefined) Object.assign(group, listing);

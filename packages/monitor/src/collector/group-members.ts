@@ -85,7 +85,7 @@ function assign(poll: Poll, group: GroupState, described: readonly AssignedMembe
     described.length === before.size && described.every(({ memberId }) => before.has(memberId));
   // Without access to `__consumer_offsets`, infer a rebalance from a change of members.
   if (!isSame && group.followedSinceMs === undefined && group.summary !== undefined)
-    group.rebalanced(poll.context.nowMs);
+    group.rebalanced(poll.context.nowMs, described.length);
   for (const position of group.positions.values()) position.member = null;
   group.hasChanged = false;
   group.isAssigned =

@@ -120,7 +120,7 @@ function take(
   for (const position of positions) {
     if (oldestUnreadOffset(position) !== offset) continue;
     // Extend the known range of markers, unless records were deleted in between.
-    const from = position.nextRecordOffset === offset ? position.offset! : log.startOffset;
+    const from = position.nextRecordOffset === offset ? position.consumedOffset! : log.startOffset;
     const shareFrom = position.shareFinishedOffset;
     position.probe = {
       offset: shareFrom === undefined ? from : Math.max(shareFrom, log.startOffset),

@@ -1,9 +1,19 @@
 import { groupBy } from "@naru/runtime";
-import { isTrouble, worstFirst, type Cause, type LagFigures, type Member } from "../findings.ts";
+import { isTrouble, type Cause, type CauseFacts, type Member } from "../findings.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import type { Position } from "../state/position.ts";
-import type { GroupState } from "../state/group-state.ts";
-import { isLeftOver, lostRecordsOf, graceMs } from "./health.ts";
+import {
+  isLeftOver,
+  lostRecordsOf,
+  graceMs,
+  isRejoining,
+  isStuck,
+  rebalancesSince,
+  standstillMs,
+} from "./health.ts";
+import { hasOnlyLastRecords } from "./suspects.ts";
+import { hasCurrentRates } from "./trend.ts";
+import type { Case } from "./evaluation-context.ts";
 
 const REBALANCES_WITHIN_MS = 10 * MINUTE_MS;
 const REBALANCES_MANY = 5;
@@ -13,24 +23,17 @@ const HOT_FACTOR = 3;
 const SLOW_SHARE = 0.8;
 const RECREATED_REPORTED_MS = HOUR_MS;
 
-interface Case {
-  readonly group: GroupState;
-  readonly figures: LagFigures;
-  /** The positions that determine the group's health. */
-  readonly positions: readonly Position[];
-  readonly nowMs: number;
-}
-
 type Rule = (facts: Case, worst: Position) => Cause | undefined;
 
 /** Returns the cause of a group's health state, from the first matching rule for that state. */
 export function causeOf(facts: Case): Cause {
-  const { group, positions, figures } = facts;
+  const { group, worst, figures } = facts;
   if (!group.isAnswered) return { kind: "noAnswer", partition: null };
-  if (positions.length === 0) return { kind: "noCommit" };
-  const worst = positions.reduce((a, b) => (worstFirst(a.found, b.found) <= 0 ? a : b));
+  if (worst === undefined) return { kind: "noCommit" };
+
   for (const rule of rules[isTrouble(figures.health) ? "trouble" : figures.health]) {
     if (group.isShareGroup && ownershipRules.has(rule)) continue;
+    if (rateComparisons.has(rule) && !hasCurrentRates(worst, group)) continue;
     const cause = rule(facts, worst);
     if (cause !== undefined) return cause;
   }
@@ -42,18 +45,38 @@ const recordsLost: Rule = ({ positions }) => {
   return lost && { kind: "recordsLost", partition: lost.log.name, records: lostRecordsOf(lost) };
 };
 
-const noMembers: Rule = ({ group, figures, nowMs }, worst) =>
-  !group.hasMembers && nowMs - worst.committedMs > pauseMsMax(worst)
-    ? { kind: "noMembers", waitingMs: figures.waitingMs ?? 0 }
-    : undefined;
+const noMembers: Rule = (facts, worst) => {
+  const { group, nowMs } = facts;
+  if (group.hasMembers || isRejoining(worst, group, nowMs)) return undefined;
+  return nowMs - worst.committedMs > pauseMsMax(worst) ? emptyGroup(facts, worst) : undefined;
+};
+
+function emptyGroup({ group, figures, nowMs }: Case, worst: Position): Cause {
+  const leftAfterMs = (group.rebalancesMs.at(-1) ?? 0) - (nowMs - standstillMs(worst, nowMs));
+  const mayHaveTimedOut = leftAfterMs > (group.timeoutMs || MINUTE_MS) / 2;
+  return {
+    kind: "noMembers",
+    waitingMs: figures.waitingMs ?? 0,
+    ...(mayHaveTimedOut && { leftAfterMs }),
+  };
+}
 
 /** Detects a group that has just stopped. It is still `ok`, but it is not keeping up. */
-const justStopped: Rule = ({ group, figures, positions, nowMs }) =>
-  !group.hasMembers &&
-  (figures.unread ?? 0) > 0 &&
-  positions.every((each) => nowMs - each.committedMs > graceMs(each, 0))
-    ? { kind: "noMembers", waitingMs: figures.waitingMs ?? 0 }
+const justStopped: Rule = (facts, worst) =>
+  !facts.group.hasMembers &&
+  (facts.figures.unread ?? 0) > 0 &&
+  facts.positions.every((each) => facts.nowMs - each.committedMs > graceMs(each, 0))
+    ? emptyGroup(facts, worst)
     : undefined;
+
+const unassigned: Rule = ({ group, nowMs }, worst) => {
+  // A caller's view may hide the member, so check the group's own position.
+  const { member, found, log, committedMs } = group.positions.get(worst.log)!;
+  if (!group.isAssigned || member !== null || found.unread === 0) return undefined;
+  // A consumer with a manual assignment commits without being a member.
+  if (nowMs - committedMs <= graceMs(worst, 0)) return undefined;
+  return { kind: "unassigned", partition: log.name, waitingMs: found.waitingMs ?? 0 };
+};
 
 const otherTopics: Rule = ({ group, nowMs }, worst) =>
   isLeftOver(worst, group, nowMs)
@@ -74,21 +97,42 @@ const rebalances: Rule = ({ group, nowMs }) => {
     : { kind: "rebalances", count, withinMs: REBALANCES_WITHIN_MS };
 };
 
-const standsStill: Rule = ({ group, nowMs }, worst) => {
-  const forMs = Math.min(nowMs - worst.movedMs, worst.found.waitingMs ?? 0);
-  if (forMs <= pauseMsMax(worst)) return undefined;
+const standsStill: Rule = (facts, worst) => {
+  const { group, nowMs } = facts;
+  if (!isStuck(worst, nowMs, pauseMsMax(worst))) return undefined;
+
+  const recentMs = nowMs - standstillMs(worst, nowMs) / 2;
   return {
     kind: "standsStill",
     partition: worst.log.name,
-    offset: worst.shareStartOffset ?? worst.offset ?? 0,
-    forMs,
+    offset: worst.shareStartOffset ?? worst.consumedOffset ?? 0,
+    forMs: Math.min(nowMs - worst.movedMs, worst.found.waitingMs ?? 0),
     member: worst.found.member && nameOf(worst.found.member),
-    commits:
-      group.followedSinceMs === undefined
-        ? null
-        : nowMs - worst.committedMs <= graceMs(worst, MINUTE_MS),
+    commits: group.followedSinceMs === undefined ? null : worst.committedMs > recentMs,
+    ...(!group.isShareGroup && standstillEvidence(facts, worst, recentMs)),
   };
 };
+
+function standstillEvidence(
+  facts: Case,
+  worst: Position,
+  recentMs: number,
+): Partial<CauseFacts["standsStill"]> {
+  const { group, positions, nowMs } = facts;
+  const othersAdvance =
+    worst.member !== null &&
+    positions.some(({ member, advancedMs }) => member === worst.member && advancedMs > recentMs);
+  const alsoStuck = positions.filter((each) => isStuck(each, nowMs, pauseMsMax(each))).length - 1;
+  const rebalanceCount = rebalancesSince(worst, group, nowMs);
+
+  return {
+    ...(worst.offset === null && { isUncommitted: true }),
+    ...(hasOnlyLastRecords(facts) && { isLastRecord: true }),
+    ...(othersAdvance && { othersAdvance }),
+    ...(alsoStuck > 0 && { alsoStuck }),
+    ...(rebalanceCount > 1 && { rebalances: rebalanceCount }),
+  };
+}
 
 const hotPartition: Rule = ({ positions }, worst) => {
   const { topic, name } = worst.log;
@@ -99,6 +143,10 @@ const hotPartition: Rule = ({ positions }, worst) => {
   const own = sum([worst], "in");
   const others = topic.logs.length - 1;
   if (others === 0 || own <= (HOT_FACTOR * (all - own)) / others) return undefined;
+
+  // More members do help if the member could keep up with this partition alone.
+  const shared = positions.filter(({ member }) => member === worst.member);
+  if (worst.member !== null && own <= sum(shared, "out")) return undefined;
   return { kind: "hotPartition", partition: name, percent: Math.round((100 * own) / all) };
 };
 
@@ -114,7 +162,14 @@ const slowMember: Rule = ({ positions }, { member, log }) => {
     return undefined;
   const out = sum(own, "out") / own.length;
   const othersOut = sum(others, "out") / others.length;
-  return out < SLOW_SHARE * othersOut
+
+  // A member with more partitions than the others is overloaded rather than slow.
+  const total = sum(
+    positions.filter((each) => each.member === member),
+    "out",
+  );
+  const othersTotal = sum(others, "out") / new Set(others.map((each) => each.member)).size;
+  return out < SLOW_SHARE * othersOut && total < SLOW_SHARE * othersTotal
     ? { kind: "slowMember", member: nameOf(member), out, othersOut }
     : undefined;
 };
@@ -162,6 +217,11 @@ const beyondEnd: Rule = ({ positions }) => {
   return beyond && { kind: "beyondEnd", partition: beyond.log.name };
 };
 
+const uncommitted: Rule = ({ visible }) => {
+  const found = visible.find((each) => each.log.startOffset < (each.uncommitted?.offset ?? 0));
+  return found && { kind: "uncommitted", partition: found.log.name };
+};
+
 const onlyMarkers: Rule = ({ figures, positions }) =>
   figures.unread === 0 && positions.some(({ found }) => found.lag !== 0)
     ? { kind: "onlyMarkers" }
@@ -169,15 +229,18 @@ const onlyMarkers: Rule = ({ figures, positions }) =>
 
 /** Rules that apply only if each partition has a single owner. */
 const ownershipRules = new Set([rebalances, hotPartition, slowMember, idleMembers]);
+/** Rules that would mislead with rates from before a rebalance. */
+const rateComparisons = new Set([hotPartition, slowMember]);
 
 const rules = {
   trouble: [
+    unassigned,
     recordsLost,
     noMembers,
     openTransaction,
-    rebalances,
     topicRecreated,
     standsStill,
+    rebalances,
     hotPartition,
     slowMember,
     idleMembers,
@@ -185,7 +248,17 @@ const rules = {
   ],
   unknown: [unanswered, topicRecreated, rebalances, noCommit],
   catchingUp: [rates],
-  ok: [fewInSync, topicRecreated, beyondEnd, justStopped, rebalances, idleMembers, onlyMarkers],
+  ok: [
+    fewInSync,
+    topicRecreated,
+    beyondEnd,
+    justStopped,
+    unassigned,
+    rebalances,
+    uncommitted,
+    idleMembers,
+    onlyMarkers,
+  ],
   abandoned: [otherTopics, noMembers],
 } as const satisfies Record<string, readonly Rule[]>;
 
@@ -194,7 +267,9 @@ const rules = {
  * zero, where the advice to add members would be wrong.
  */
 function pauseMsMax(position: Position): number {
-  return graceMs(position, position.found.recordsPerSecond?.out === 0 ? 0 : MINUTE_MS);
+  const { found, progressMs, movedMs } = position;
+  const isIdle = found.recordsPerSecond?.out === 0 && progressMs <= movedMs;
+  return graceMs(position, isIdle ? 0 : MINUTE_MS);
 }
 
 function sum(positions: readonly Position[], rate: "in" | "out"): number {

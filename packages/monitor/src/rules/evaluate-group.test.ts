@@ -70,7 +70,7 @@ test("the reason for a stalled group says whether it still commits, if the monit
       commitEverySeconds,
     });
     assert.deepEqual([health, recordsPerSecond], ["stalled", { in: 100, out: 0 }]);
-    return reason.split("; ")[1]!;
+    return /; (.*?) Possible causes/.exec(reason)![1]!;
   };
   assert.equal(reasonOf(true, 5), "c0 (10.0.0.1) keeps committing the same offset.");
   assert.equal(reasonOf(true, Infinity), "c0 (10.0.0.1) is not committing.");

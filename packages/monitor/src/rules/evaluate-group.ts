@@ -1,8 +1,9 @@
 import { HOUR_MS } from "../time-units.ts";
-import type { Position } from "../state/position.ts";
+import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { evaluatePosition, lostRecordsOf, graceMs } from "./health.ts";
+import { judgePosition, measurePosition, lostRecordsOf, graceMs } from "./health.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
+import { trackMembers } from "./member-progress.ts";
 import { summarize } from "./summary.ts";
 
 const RECENT_LAGS = 30;
@@ -19,17 +20,17 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
     return progress;
   }
   noteLife(group, positions, context);
+
+  // A group without any commit may store its offsets elsewhere.
+  const isKnown = group.isAnswered && positions.some(({ offset }) => offset !== null);
   for (const position of positions) {
-    const { found, log } = position;
     addProgress(progress, position);
-    position.judged(evaluatePosition(position, group, context));
-    if (group.isShareGroup) found.member = null;
-    if (found.unread === 0) position.caughtUpMs = context.nowMs;
-    if (found.health === "losing" && log.startOffset > position.lostBelow) {
-      group.lostRecords += Math.min(lostRecordsOf(position), log.startOffset - position.lostBelow);
-      position.lostBelow = log.startOffset;
-    }
+    if (isKnown) measurePosition(position, context);
+    else position.store(unknownFigures);
   }
+
+  judgePositions(group, positions, context);
+
   const summary = summarize(group, positions, context.nowMs);
   const before = group.summary?.recentLags ?? [];
   const recentLags =
@@ -38,12 +39,37 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
   return progress;
 }
 
+function judgePositions(
+  group: GroupState,
+  positions: readonly Position[],
+  context: EvaluationContext,
+): void {
+  const forecastRates = trackMembers(group, positions, context);
+  for (const position of positions) {
+    const { found } = position;
+    // Without a commit, only a backlog shows the health of a partition.
+    if (found.lag !== null || (found.unread ?? 0) > 0)
+      judgePosition(position, group, context, forecastRates?.get(position));
+    if (group.isShareGroup) found.member = null;
+    if (found.unread === 0) position.caughtUpMs = context.nowMs;
+    countLoss(group, position);
+  }
+}
+
+function countLoss(group: GroupState, position: Position): void {
+  const { found, log } = position;
+  if (found.health !== "losing" || log.startOffset <= position.lostBelow) return;
+  group.lostRecords += Math.min(lostRecordsOf(position), log.startOffset - position.lostBelow);
+  position.lostBelow = log.startOffset;
+}
+
 function noteLife(
   group: GroupState,
   positions: readonly Position[],
   { nowMs, intervalMs }: EvaluationContext,
 ): void {
   if (group.isAnswered && group.hasMembers) group.wasAlive(nowMs, 3 * intervalMs);
+  if (group.rejoinedMs > 0) group.wasAlive(group.rejoinedMs, 0);
   for (const position of positions) {
     // The one-hour cap keeps the runs of a nightly job from merging into one active period.
     if (position.committedMs > 0)

@@ -1,3 +1,19 @@
+import type { LagFigures } from "../findings.ts";
+import type { GroupState } from "../state/group-state.ts";
+import type { Position } from "../state/position.ts";
+
+/** A group whose health is known, and whose cause is to be found. */
+export interface Case {
+  readonly group: GroupState;
+  readonly figures: LagFigures;
+  /** The positions that the caller may see. */
+  readonly visible: readonly Position[];
+  /** The visible positions that determine the group's health. */
+  readonly positions: readonly Position[];
+  readonly worst: Position | undefined;
+  readonly nowMs: number;
+}
+
 /** The time of a poll, and the settings that the rules use. */
 export interface EvaluationContext {
   readonly nowMs: number;

@@ -9,7 +9,7 @@ const RATE_NOISE = 0.01;
 /** The forecast horizon. Rates measured over ten minutes are meaningless beyond it. */
 const HORIZON_MS = 365 * DAY_MS;
 
-type Rates = NonNullable<LagFigures["recordsPerSecond"]>;
+export type Rates = NonNullable<LagFigures["recordsPerSecond"]>;
 
 interface Backlog {
   readonly unread: number;

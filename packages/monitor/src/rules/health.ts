@@ -1,8 +1,8 @@
-import type { Health, LagFigures } from "../findings.ts";
+import type { Health } from "../findings.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { caughtUpInMs, firstLossInMs } from "./forecast.ts";
+import { caughtUpInMs, firstLossInMs, type Rates } from "./forecast.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
 import { ratesOf } from "./trend.ts";
 import { oldestUnreadOffset, timeLag } from "./time-lag.ts";
@@ -10,6 +10,8 @@ import { oldestUnreadOffset, timeLag } from "./time-lag.ts";
 export const STANDSTILL_AFTER_MS = 2 * MINUTE_MS;
 export const ABANDONED_AFTER_MS = 3 * DAY_MS;
 const LOSING_WITHIN_MS = 6 * HOUR_MS;
+/** A backlog is steady if the rates differ by at most this fraction of the produce rate. */
+const STEADY_SHARE = 0.1;
 const STANDING = { in: 0, out: 0 };
 
 /** Returns `limitMs`, or three typical commit intervals if that is longer. */
@@ -19,10 +21,12 @@ export function graceMs(position: Position, limitMs = STANDSTILL_AFTER_MS): numb
 
 /**
  * Returns the number of records deleted before they were consumed. Compaction also advances the log
- * start offset, but is not a loss.
+ * start offset, but is not a loss. Without a commit, a loss cannot be established.
  */
-export function lostRecordsOf({ log, nextRecordOffset }: Position): number {
-  return log.topic.limits.deletes ? Math.max(0, log.startOffset - nextRecordOffset) : 0;
+export function lostRecordsOf({ log, offset, nextRecordOffset }: Position): number {
+  return offset !== null && log.topic.limits.deletes
+    ? Math.max(0, log.startOffset - nextRecordOffset)
+    : 0;
 }
 
 /** Whether the partition is no longer assigned to any member, and receives no commits. */
@@ -37,75 +41,125 @@ export function isSilent(position: Position, group: GroupState, nowMs: number): 
   return !group.hasMembers && nowMs - (group.life?.untilMs ?? 0) > graceMs(position);
 }
 
-/** Computes a group's lag, waiting time, trend, forecast and health for one partition. */
-export function evaluatePosition(
+/** Returns how long a measured position has had unconsumed records but no progress. */
+export function standstillMs({ found, movedMs, progressMs }: Position, nowMs: number): number {
+  return Math.min(found.waitingMs ?? 0, nowMs - Math.max(movedMs, progressMs));
+}
+
+/** Whether a standstill is longer than `limitMs`, and than the member's recent commits explain. */
+export function isStuck(position: Position, nowMs: number, limitMs = STANDSTILL_AFTER_MS): boolean {
+  return standstillMs(position, nowMs) > Math.max(graceMs(position, limitMs), 2 * position.batchMs);
+}
+
+/** Returns the number of rebalances since a position last made progress. */
+export function rebalancesSince(position: Position, group: GroupState, nowMs: number): number {
+  const sinceMs = nowMs - standstillMs(position, nowMs);
+  return group.rebalancesMs.filter((timeMs) => timeMs > sinceMs).length;
+}
+
+/** Whether members keep joining, even if the group is empty at this moment. */
+export function isRejoining(position: Position, group: GroupState, nowMs: number): boolean {
+  const sinceMs = nowMs - Math.max(standstillMs(position, nowMs), STANDSTILL_AFTER_MS);
+  return group.rejoinedMs > Math.max(0, sinceMs) && !isSilent(position, group, nowMs);
+}
+
+/** Stores a position's lag, waiting time and rates. Its health is unknown until it is judged. */
+export function measurePosition(position: Position, context: EvaluationContext): void {
+  const { offset, consumedOffset, log, found } = position;
+  if (consumedOffset === null || log.endOffset === null) return position.store(unknownFigures);
+
+  position.batchMs = 0;
+  const waiting = timeLag(position, context.nowMs);
+  if (offset !== found.committedOffset)
+    position.committedAgeMs = found.waitingMs ?? waitingAtCommitMs(position, waiting.ms, context);
+
+  position.store({
+    health: "unknown",
+    lag: offset === null ? null : Math.max(0, log.endOffset - offset),
+    unread: Math.max(0, log.endOffset - Math.max(consumedOffset, oldestUnreadOffset(position))),
+    waitingMs: waiting.ms,
+    isWaitingLonger: waiting.isLonger,
+    recordsPerSecond: ratesOf(position, context),
+    caughtUpInMs: null,
+    firstLossInMs: null,
+  });
+}
+
+/** Stores the health and the forecasts of a measured position. */
+export function judgePosition(
   position: Position,
   group: GroupState,
   context: EvaluationContext,
-): LagFigures {
-  const { offset, log } = position;
-  if (offset === null || log.endOffset === null || !group.isAnswered) return unknownFigures;
-  const waiting = timeLag(position, context.nowMs);
-  const unread = Math.max(0, log.endOffset - Math.max(offset, oldestUnreadOffset(position)));
-  const rates = ratesOf(position, context);
-  const found = {
-    health: "ok" as Health,
-    lag: Math.max(0, log.endOffset - offset),
-    unread,
-    waitingMs: waiting.ms,
-    isWaitingLonger: waiting.isLonger,
-    recordsPerSecond: rates,
-    caughtUpInMs: caughtUpInMs(unread, rates),
-    firstLossInMs: null as number | null,
-  };
-  if (isLeftOver(position, group, context.nowMs))
-    return { ...found, health: "abandoned", unread: 0 };
-  if (isAbandoned(position, group, { ...context, waitingMs: waiting.ms }))
-    return { ...found, health: "abandoned" };
-  if (lostRecordsOf(position) > 0) return { ...found, health: "losing", firstLossInMs: 0 };
-  found.health = paceOf(position, group, found, context);
-  return waiting.ms > graceMs(position, context.lateAfterMs)
-    ? withForecast(found, position)
-    : found;
-}
+  rates: Rates | null = position.found.recordsPerSecond,
+): void {
+  const { found } = position;
+  found.caughtUpInMs = caughtUpInMs(found.unread!, rates);
 
-type Known = LagFigures & { readonly unread: number; readonly waitingMs: number };
-
-function paceOf(
-  position: Position,
-  group: GroupState,
-  found: Known,
-  { nowMs, lateAfterMs }: EvaluationContext,
-): Health {
-  const limitMs = graceMs(position);
-  if (found.waitingMs > limitMs) {
-    if (isSilent(position, group, nowMs)) return "down";
-    if (nowMs - position.movedMs > limitMs) return standstillOf(position, group, nowMs);
+  if (isAbandoned(position, group, context.nowMs)) {
+    found.health = "abandoned";
+    if (group.hasMembers) found.unread = 0;
+    return;
   }
-  if (found.waitingMs <= graceMs(position, lateAfterMs)) return "ok";
-  return found.caughtUpInMs === null ? "behind" : "catchingUp";
+
+  const isBehind = isLate(position, group, rates, context);
+  const pace = found.caughtUpInMs === null ? "behind" : "catchingUp";
+  found.health = standstillOf(position, group, context.nowMs) ?? (isBehind ? pace : "ok");
+
+  if (lostRecordsOf(position) > 0) found.firstLossInMs = 0;
+  else if (isBehind) found.firstLossInMs = lossForecastMs(position, rates);
+  if ((found.firstLossInMs ?? Infinity) <= LOSING_WITHIN_MS) found.health = "losing";
 }
 
-/** A group without members, such as a Flink job, is stalled rather than down while it commits. */
-function standstillOf(position: Position, group: GroupState, nowMs: number): Health {
-  return group.hasMembers || nowMs - position.committedMs <= graceMs(position) ? "stalled" : "down";
+function lossForecastMs({ found, log }: Position, measured: Rates | null): number | null {
+  const rates = measured ?? (found.health === "behind" ? null : STANDING);
+  return rates && firstLossInMs({ unread: found.unread!, waitingMs: found.waitingMs!, rates }, log);
 }
 
-function withForecast(found: Known, { log }: Position): LagFigures {
-  const { health, unread, waitingMs } = found;
-  const rates = found.recordsPerSecond ?? (health === "behind" ? null : STANDING);
-  const inMs = rates === null ? null : firstLossInMs({ unread, waitingMs, rates }, log);
-  const isLosing = inMs !== null && inMs <= LOSING_WITHIN_MS;
-  return { ...found, health: isLosing ? "losing" : health, firstLossInMs: inMs };
+/** Returns how old the oldest unconsumed record was at the member's last progress. */
+function waitingAtCommitMs(
+  { movedMs, progressMs }: Position,
+  waitingMs: number,
+  { nowMs }: EvaluationContext,
+): number {
+  return Math.max(0, waitingMs - (nowMs - Math.max(movedMs, progressMs)));
 }
 
-function isAbandoned(
+/**
+ * Whether a record has waited too long. A slow member commits rarely because it is slow, so a long
+ * commit interval excuses commits that leave late records only while the backlog is steady.
+ */
+function isLate(
   position: Position,
   group: GroupState,
-  { nowMs, waitingMs }: EvaluationContext & { waitingMs: number },
+  rates: Rates | null,
+  context: EvaluationContext,
 ): boolean {
+  const waitingMs = position.found.waitingMs!;
+  if (waitingMs > graceMs(position, context.lateAfterMs)) return true;
+
+  const isSteady = rates !== null && Math.abs(rates.in - rates.out) <= STEADY_SHARE * rates.in;
+  if (group.isSimple || group.isShareGroup || isSteady) return false;
+  return waitingAtCommitMs(position, waitingMs, context) > context.lateAfterMs;
+}
+
+function standstillOf(position: Position, group: GroupState, nowMs: number): Health | undefined {
+  const limitMs = graceMs(position);
+  if (position.found.waitingMs! <= limitMs) return undefined;
+  if (isSilent(position, group, nowMs) || isLeftOver(position, group, nowMs)) return "down";
+  if (!isStuck(position, nowMs)) return undefined;
+
+  // A group without members, such as a Flink job, is stalled rather than down while it commits.
+  const isActive = group.hasMembers || nowMs - position.committedMs <= limitMs;
+  return isActive || isRejoining(position, group, nowMs) ? "stalled" : "down";
+}
+
+function isAbandoned(position: Position, group: GroupState, nowMs: number): boolean {
+  const { unread, waitingMs } = position.found;
+  const firstWaitMs = Math.min(group.firstSeenMs, nowMs - waitingMs!);
+  if (isLeftOver(position, group, nowMs))
+    return unread === 0 || nowMs - (position.committedMs || firstWaitMs) >= ABANDONED_AFTER_MS;
+
   if (!isSilent(position, group, nowMs)) return false;
-  if (waitingMs <= STANDSTILL_AFTER_MS && lostRecordsOf(position) === 0) return false;
-  const silentSinceMs = group.life?.untilMs ?? Math.min(group.firstSeenMs, nowMs - waitingMs);
-  return nowMs - silentSinceMs >= ABANDONED_AFTER_MS;
+  if (waitingMs! <= STANDSTILL_AFTER_MS && lostRecordsOf(position) === 0) return false;
+  return nowMs - (group.life?.untilMs ?? firstWaitMs) >= ABANDONED_AFTER_MS;
 }

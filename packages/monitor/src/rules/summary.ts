@@ -1,10 +1,11 @@
 import { groupBy } from "@naru/runtime";
-import { healths, type GroupSummary, type LagFigures } from "../findings.ts";
+import { healths, worstFirst, type GroupSummary, type LagFigures } from "../findings.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
 import { reasonText } from "../words.ts";
 import { causeOf } from "./cause.ts";
 import { caughtUpInMs } from "./forecast.ts";
+import { suspectsOf } from "./suspects.ts";
 
 /** Summarizes the results of a group's positions. The caller fills in `recentLags`. */
 export function summarize(
@@ -13,7 +14,14 @@ export function summarize(
   nowMs: number,
 ): GroupSummary {
   const figures = figuresOf(group, positions);
-  const cause = causeOf({ group, figures, positions: counting(group, positions), nowMs });
+  const counted = counting(group, positions);
+  const worst = counted.length === 0 ? undefined : counted.reduce(worse);
+
+  const facts = { group, figures, visible: positions, positions: counted, worst, nowMs };
+  const cause = causeOf(facts);
+  const suspects = suspectsOf(cause, facts);
+  const diagnosis = { cause, ...(suspects.length > 0 && { suspects }) };
+
   const topics = Array.from(
     groupBy(positions, ({ found }) => found.topic),
     ([topic, own]) => ({ topic, ...figuresOf(group, own) }),
@@ -22,8 +30,8 @@ export function summarize(
     groupId: group.groupId,
     ...(group.isShareGroup && { isShareGroup: true }),
     ...figures,
-    reason: reasonText({ ...figures, cause }),
-    cause,
+    reason: reasonText({ ...figures, ...diagnosis }),
+    ...diagnosis,
     sinceMs: group.summary?.health === figures.health ? group.summary.sinceMs : nowMs,
     state: group.state,
     memberCount: group.members.length,
@@ -33,9 +41,15 @@ export function summarize(
   };
 }
 
-/** Excludes partitions that have no commit or are abandoned, unless no others remain. */
+function worse(a: Position, b: Position): Position {
+  return worstFirst(a.found, b.found) <= 0 ? a : b;
+}
+
+/** Excludes idle partitions without a commit, and abandoned ones, unless no others remain. */
 function counting(group: GroupState, positions: readonly Position[]): readonly Position[] {
-  const committed = positions.filter(({ found }) => found.committedOffset !== null);
+  const committed = positions.filter(
+    ({ found }) => found.committedOffset !== null || found.health !== "unknown",
+  );
   if (committed.length === 0) return positions;
   const abandoned = committed.filter(({ found }) => found.health === "abandoned");
   if (abandoned.length === 0) return committed;

@@ -1,8 +1,9 @@
 import type { Position } from "../state/position.ts";
 
 /** Returns the offset of the oldest unconsumed record that is still in the log. */
-export function oldestUnreadOffset({ offset, shareFinishedOffset, probe, log }: Position): number {
-  const from = Math.max(shareFinishedOffset ?? offset ?? 0, log.startOffset);
+export function oldestUnreadOffset(position: Position): number {
+  const { consumedOffset, shareFinishedOffset, probe, log } = position;
+  const from = Math.max(shareFinishedOffset ?? consumedOffset ?? 0, log.startOffset);
   return probe !== undefined && probe.offset <= from ? Math.max(from, probe.recordOffset) : from;
 }
 

@@ -1,4 +1,5 @@
 import type { LagFigures } from "../findings.ts";
+import type { GroupState } from "../state/group-state.ts";
 import { OFFSET, TIME, TREND_STEPS, type Position } from "../state/position.ts";
 import { trendStepMs, type EvaluationContext } from "./evaluation-context.ts";
 
@@ -19,10 +20,16 @@ export function ratesOf(
 ): LagFigures["recordsPerSecond"] {
   const { moves, log, usualGapMs } = position;
   const { nowMs, intervalMs } = context;
-  const isFirstPoll = position.found.committedOffset === null;
-  if (isFirstPoll || nowMs - moves.at(0, TIME) < intervalMs / 2) return null;
   const stepMs = trendStepMs(context);
   const windowMs = (TREND_STEPS + 0.5) * Math.max(stepMs, usualGapMs);
+  if (position.offset === null) {
+    const isFirstPoll = position.found.unread === null;
+    return isFirstPoll ? null : { in: log.ends.perSecond(nowMs - windowMs, nowMs), out: 0 };
+  }
+
+  const isFirstPoll = position.found.committedOffset === null;
+  if (isFirstPoll || nowMs - moves.at(0, TIME) < intervalMs / 2) return null;
+
   const lastMs = moves.at(-1, TIME);
   if (moves.length === 1 || nowMs - lastMs > Math.max(stepMs, 3 * usualGapMs)) {
     return { in: log.ends.perSecond(Math.max(lastMs, nowMs - windowMs), nowMs), out: 0 };
@@ -34,6 +41,12 @@ export function ratesOf(
     in: log.ends.perSecond(firstMs, lastMs),
     out: ((moves.at(-1, OFFSET) - moves.at(first, OFFSET)) * 1_000) / (lastMs - firstMs),
   };
+}
+
+/** Whether a position has rates, and they were measured entirely under the current assignment. */
+export function hasCurrentRates({ found, moves }: Position, group: GroupState): boolean {
+  if (found.recordsPerSecond === null) return false;
+  return moves.length === 0 || moves.at(0, TIME) >= (group.rebalancesMs.at(-1) ?? 0);
 }
 
 /** Returns the row since which the lag has only fallen, if it has fallen for enough steps. */

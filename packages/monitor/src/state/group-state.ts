@@ -13,6 +13,9 @@ export interface Life {
   readonly untilMs: number;
 }
 
+/** The offsets of a member's partitions at some of its commits, oldest first. */
+export type MemberTrend = { timeMs: number; offsets: ReadonlyMap<Position, number> }[];
+
 /** Returns whether a group was active for at least an hour, which rules out one-off jobs. */
 export function isLongLived({ fromMs, untilMs }: Life): boolean {
   return untilMs - fromMs >= HOUR_MS;
@@ -39,6 +42,8 @@ export class GroupState {
   coordinatorId: number | undefined;
   /** `classic`, `consumer`, `share` or `streams`; empty from brokers before Kafka 3.8. */
   type = "";
+  /** Whether the group only stores offsets for consumers that never join, such as Flink. */
+  isSimple = false;
   state = "";
   members: readonly Member[] = [];
   /** Whether the members have changed and must be fetched ahead of schedule. */
@@ -53,6 +58,12 @@ export class GroupState {
   missedCount = 0;
   /** The group's generation or epoch, from `__consumer_offsets`. */
   epoch: number | undefined;
+  /** The shortest session or rebalance timeout of the last members, or 0 if it is unknown. */
+  timeoutMs = 0;
+  /** When the group last got members after being empty, or 0 if that was not observed. */
+  rejoinedMs = 0;
+  /** Only for members that are working through a backlog. Null stands for manual assignment. */
+  memberTrends: Map<Member | null, MemberTrend> | undefined;
   /** The times of the last rebalances. */
   readonly rebalancesMs: number[] = [];
   /** Rebalances that are not yet recorded in the history. */
@@ -64,6 +75,7 @@ export class GroupState {
   reservedBytes = 0;
   /** The result of the last poll. Undefined before the first, and while the group is forgotten. */
   summary: GroupSummary | undefined;
+  #wasEmpty = false;
 
   constructor(groupId: string, nowMs: number) {
     this.groupId = groupId;
@@ -96,7 +108,10 @@ export class GroupState {
     return position;
   }
 
-  rebalanced(timeMs: number): void {
+  /** Records a rebalance. `memberCount` is undefined if the resulting members are unknown. */
+  rebalanced(timeMs: number, memberCount?: number): void {
+    if (this.#wasEmpty && memberCount !== 0) this.rejoinedMs = timeMs;
+    this.#wasEmpty = memberCount === 0;
     if (this.rebalancesMs.push(timeMs) > REBALANCES_KEPT) this.rebalancesMs.shift();
     if (this.summary !== undefined) this.newRebalances += 1;
   }

@@ -42,6 +42,16 @@ export interface Probe {
   readonly goodUntilMs?: number;
 }
 
+/** What is known about an assigned partition that has no committed offset. */
+interface Uncommitted {
+  /** The time of the monitor's first poll if the assignment already existed then, or else 0. */
+  readonly assignedByMs: number;
+  /** The end offset when the assignment was first seen. */
+  readonly endOffset: number;
+  /** The first offset that the group is assumed to need. */
+  offset: number;
+}
+
 export const unknownFigures: LagFigures = {
   health: "unknown",
   lag: null,
@@ -62,6 +72,7 @@ export class Position {
   readonly moves = new Rows(MOVES);
   /** The committed offset that the coordinator returned, or null without a commit. */
   offset: number | null = null;
+  uncommitted: Uncommitted | undefined;
   /** The start offset of a share group at the last poll. */
   shareStartOffset: number | undefined;
   /** A share group has finished all records below this offset. Undefined until that is known. */
@@ -70,6 +81,12 @@ export class Position {
   member: Member | null = null;
   /** When the offset or its metadata last changed. */
   movedMs = 0;
+  /** When the member last advanced another partition while this one waited for its turn. */
+  progressMs = 0;
+  /** How long the member needed for its last batch of late records, or 0. */
+  batchMs = 0;
+  /** How long the records of the last commit had waited, at least. */
+  committedAgeMs = 0;
   /** The time of the last observed commit, or 0 if there was none. */
   committedMs = 0;
   /** The time of the last poll that found no lag. */
@@ -115,12 +132,27 @@ export class Position {
     return Math.max(Math.min(a, b), Math.min(Math.max(a, b), c));
   }
 
+  /** The interval between the last two commits, or 0 if it is unknown. */
+  get lastGapMs(): number {
+    return this.#lastGapMs;
+  }
+
+  /** The offset from which unconsumed records are counted, or null if it is unknown. */
+  get consumedOffset(): number | null {
+    return this.offset ?? this.uncommitted?.offset ?? null;
+  }
+
+  /** When the offset was last seen to change, or 0 if no commit was observed. */
+  get advancedMs(): number {
+    return this.committedMs > 0 ? this.movedMs : 0;
+  }
+
   /**
    * The committed offset, or the next record's offset if markers or a gap are known to follow it.
    */
   get nextRecordOffset(): number {
     const { probe } = this;
-    const offset = this.offset ?? 0;
+    const offset = this.consumedOffset ?? 0;
     return probe !== undefined && probe.offset <= offset
       ? Math.max(offset, probe.recordOffset)
       : offset;
@@ -179,6 +211,7 @@ export class Position {
     if (offset === this.offset) return;
     if (this.offset === null) {
       this.#addMove({ offset, timeMs }, poll.stepMs);
+      this.uncommitted = undefined;
       this.#presumeMarker(offset);
     } else {
       // Prefer the commit's timestamp to the poll's, but bound it in case of broker clock skew.
@@ -199,7 +232,7 @@ export class Position {
   }
 
   /** Stores a poll's result in place, because old-generation garbage is collected late. */
-  judged(figures: LagFigures): void {
+  store(figures: LagFigures): void {
     const { found } = this;
     const [kept, rates] = [found.recordsPerSecond, figures.recordsPerSecond];
     Object.assign(found, figures);

@@ -1,0 +1,60 @@
+// Replays traces of real clients on Apache Kafka through the monitor. record.ts records them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { backlogOf, claimsOf, rightClaims } from "./diagnoses.ts";
+import { replay, type Report } from "./replay.ts";
+import { stagedGroups } from "./staged-groups.ts";
+import { END_MINUTE, FIX_MINUTE, readTrace } from "./trace.ts";
+
+/** A faulty group has an outage while a record has waited this long. */
+const OUTAGE_MS = 150_000;
+
+const traces = stagedGroups.map(({ groupId }) => readTrace(groupId));
+const { reports, alerted } = await replay(traces);
+
+function assertNone(wrong: Report[]) {
+  const lines = wrong.map(
+    ({ minute, isOnce, isRestricted, health, reason }) =>
+      `${minute.toFixed(1)} min${isOnce ? ", once" : ""}${isRestricted ? ", restricted" : ""}: ${health}. ${reason}`,
+  );
+  assert.deepEqual(lines, []);
+}
+
+for (const [index, { groupId, truth }] of stagedGroups.entries()) {
+  const trace = traces[index]!;
+  const all = reports.filter((each) => each.groupId === groupId);
+  const unfixed = all.filter(({ minute }) => minute < FIX_MINUTE);
+  const { exact, vague = [] } = rightClaims[truth];
+
+  test(`${groupId}: every diagnosis includes a true cause`, () => {
+    const isWrong = (claim: (typeof exact)[number]) =>
+      !exact.includes(claim) && !vague.includes(claim);
+    assert.ok(unfixed.length > 100);
+    assertNone(
+      unfixed.filter((each) => claimsOf(each).length > 0 && claimsOf(each).every(isWrong)),
+    );
+  });
+
+  if (truth === "healthy") {
+    test(`${groupId}: raises no alert, and ends as ok`, () => {
+      assert.deepEqual([alerted.has(groupId), all.at(-1)!.health], [false, "ok"]);
+    });
+    continue;
+  }
+
+  test(`${groupId}: is never ok during the outage`, () => {
+    const outage = unfixed.filter(({ minute }) => backlogOf(trace, minute, OUTAGE_MS) > 0);
+    assert.ok(outage.length > 0);
+    assertNone(outage.filter(({ health }) => health === "ok"));
+  });
+
+  test(`${groupId}: the fault is named at most polls of the five minutes before its fix`, () => {
+    const last = unfixed.filter(({ minute, isOnce }) => !isOnce && minute > FIX_MINUTE - 5);
+    const missed = last.filter((each) => !claimsOf(each).some((claim) => exact.includes(claim)));
+    assert.ok(missed.length < last.length / 2, missed[0]?.reason);
+  });
+
+  test(`${groupId}: the suggested step reduced the lag`, () => {
+    assert.ok(backlogOf(trace, END_MINUTE) < backlogOf(trace, FIX_MINUTE));
+  });
+}

@@ -1,0 +1,5 @@
+import { faultySituations } from "./faulty-situations.ts";
+import { healthySituations } from "./healthy-situations.ts";
+import { groupsOf } from "./situation.ts";
+
+export const stagedGroups = groupsOf({ ...healthySituations, ...faultySituations });

@@ -1,0 +1,80 @@
+import type { SuspectWords } from "@naru/monitor/words";
+
+const SPEED_UP = "핸들러의 처리 속도를 높이거나 여러 레코드를 동시에 처리하세요.";
+const EXTEND =
+  "max.poll.records를 줄이거나 max.poll.interval.ms(KafkaJS는 sessionTimeout)를 늘리세요.";
+
+export const koreanSuspects: SuspectWords = {
+  sentence: (explanations) =>
+    `${explanations.length > 1 ? "가능한" : "유력한"} 원인: ${explanations.join(", 또는 ")}.`,
+  each: {
+    failingHandler: {
+      explanation: "핸들러가 멈췄거나 계속 실패함(포이즌 필 또는 의존 서비스 장애)",
+      step:
+        "컨슈머 로그와 커밋된 오프셋 주변의 레코드를 확인하세요. " +
+        "특정 레코드가 실패하면 핸들러를 고치거나 데드 레터 토픽으로 보내세요.",
+    },
+    paused: {
+      explanation: "애플리케이션이 파티션을 일시 중지함",
+      step: "파티션이 일시 중지되어 있으면 재개하세요.",
+    },
+    slowBatch: {
+      explanation: "멤버가 오래 걸리는 배치를 처리 중이거나 드물게 커밋함",
+      step:
+        "아직 처리 중이면 더 자주 커밋하고(max.poll.records, KafkaJS는 autoCommitInterval) " +
+        "멤버나 동시성을 늘리세요.",
+    },
+    timeout: {
+      explanation: "처리 시간이 max.poll.interval.ms를 넘어 커밋이 거부됨",
+      step: `멤버가 타임아웃되면 ${EXTEND}`,
+    },
+    offByOne: {
+      explanation: "레코드의 오프셋에 1을 더하지 않고 커밋함",
+      step: "다음 레코드의 오프셋(처리한 오프셋 + 1)을 커밋하세요.",
+    },
+    stopped: {
+      explanation: "컨슈머가 종료됨",
+      step: "컨슈머가 실행 중이 아니면 로그에서 원인을 찾고 다시 시작하세요.",
+    },
+    evicted: {
+      explanation: "핸들러가 멈추거나 max.poll.interval.ms를 넘어 그룹에서 제외됨",
+      step: `컨슈머가 실행 중이면 멈춘 핸들러를 고치거나 ${EXTEND}`,
+    },
+    rareCheckpoints: {
+      explanation: "그룹에 가입하지 않고 실행되며 드물게 커밋함",
+      step: "실행 중이면 체크포인트나 커밋이 완료되는지 확인하세요.",
+    },
+    skewedKeys: {
+      explanation: "레코드가 일부 파티션에 몰림",
+      step: "파티션별 유입 속도를 비교하고, 고르지 않으면 다른 키를 선택하세요.",
+    },
+    slowHost: {
+      explanation: "한 멤버가 다른 멤버보다 느림",
+      step: "한 멤버의 커밋이 더 느리면 그 서버를 확인하거나 재시작하세요.",
+    },
+    unsubscribed: {
+      explanation: "그룹이 이 토픽을 더 이상 사용하지 않음",
+      step: "의도적으로 구독을 중단했다면 kafka-consumer-groups.sh --delete-offsets를 실행하세요.",
+    },
+    restarts: {
+      explanation: "멤버가 계속 재시작됨",
+      step: "멤버의 비정상 종료, 헬스 체크 실패, 배포 여부를 확인하세요.",
+    },
+    overloaded: {
+      explanation: "컨슈머가 동작하지만 밀린 레코드에 비해 느림",
+      step: `랙이 계속 늘면 멤버를 파티션 수까지 늘리거나, ${SPEED_UP}`,
+    },
+    tooFewMembers: {
+      explanation: "멤버가 담당 파티션들을 감당하지 못함",
+      step: `멤버를 파티션 수까지 늘리거나, ${SPEED_UP}`,
+    },
+    tooFewPartitions: {
+      explanation: "멤버가 파티션 하나도 감당하지 못함",
+      step: `멤버만 늘려서는 해결되지 않습니다. 파티션과 멤버를 함께 늘리거나, ${SPEED_UP}`,
+    },
+    unevenAssignment: {
+      explanation: "한 멤버가 여러 토픽의 파티션을 맡고 다른 멤버는 유휴 상태임",
+      step: "토픽 전체에 걸쳐 분배하는 round-robin 또는 sticky 할당 전략을 사용하세요.",
+    },
+  },
+};

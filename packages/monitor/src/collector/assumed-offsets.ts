@@ -1,0 +1,76 @@
+import { groupBy } from "@naru/runtime";
+import type { GroupState } from "../state/group-state.ts";
+import type { Position } from "../state/position.ts";
+import { MINUTE_MS } from "../time-units.ts";
+import { listOffsets } from "./log-offsets.ts";
+import type { Poll } from "./poll.ts";
+
+/**
+ * How long an assignment is assumed to have existed before the first poll. This is long enough for
+ * a single poll to find a stalled partition, and too short for a wrong assumption to send an alert.
+ */
+const LOOKBACK_MS = 5 * MINUTE_MS;
+/** Times are rounded up to this, so that groups share their requests. */
+const RESOLUTION_MS = 5_000;
+
+interface Lookup {
+  readonly position: Position;
+  readonly timestamp: number;
+}
+
+/**
+ * Finds the backlog of assigned partitions that have no committed offset. A broker does not know a
+ * consumer's `auto.offset.reset`, so only the records that arrived after the assignment count.
+ */
+export async function readAssumedOffsets(poll: Poll, isFirstPoll: boolean): Promise<void> {
+  const { nowMs } = poll.context;
+  const lookups: Lookup[] = [];
+
+  for (const group of poll.watched.groups.values()) {
+    if (group.isShareGroup || !group.isAnswered) continue;
+    if (isFirstPoll) addRebalancingPartitions(group);
+
+    for (const position of group.positions.values()) {
+      const { startOffset, endOffset } = position.log;
+      if (position.offset !== null || endOffset === null) continue;
+
+      const seen = (position.uncommitted ??= {
+        assignedByMs: isFirstPoll ? nowMs : 0,
+        endOffset,
+        offset: endOffset,
+      });
+      const timestamp = Math.ceil(assignedMs(group, nowMs) / RESOLUTION_MS) * RESOLUTION_MS;
+      const mayBeEarlier = timestamp < seen.assignedByMs;
+      if (mayBeEarlier && startOffset < seen.endOffset) lookups.push({ position, timestamp });
+      else seen.offset = seen.endOffset;
+    }
+  }
+
+  await lookUp(poll, lookups);
+}
+
+async function lookUp(poll: Poll, lookups: readonly Lookup[]): Promise<void> {
+  for (const [timestamp, own] of groupBy(lookups, (each) => each.timestamp)) {
+    const byLog = groupBy(own, ({ position }) => position.log);
+    await listOffsets(poll, byLog.keys(), { timestamp }, (log, offset) => {
+      for (const { position } of byLog.get(log)!) {
+        const seen = position.uncommitted!;
+        seen.offset = offset < 0 ? seen.endOffset : Math.min(offset, seen.endOffset);
+      }
+    });
+  }
+}
+
+/** A rebalancing group reports no assignment, so assumes that it consumes its topics in full. */
+function addRebalancingPartitions(group: GroupState): void {
+  if (group.state === "Stable" || (!group.hasMembers && group.rejoinedMs === 0)) return;
+
+  const topics = new Set(Array.from(group.positions.keys(), ({ topic }) => topic));
+  for (const { logs } of topics) for (const log of logs) group.positionIn(log);
+}
+
+/** Returns the start of the lookback period, or the first rebalance within it. */
+function assignedMs({ rebalancesMs }: GroupState, nowMs: number): number {
+  const fromMs = Math.max(0, nowMs - LOOKBACK_MS);
+  return rebalancesMs.find((timeMs) => timeMs >= fromMs) ?? fromMs;
+}

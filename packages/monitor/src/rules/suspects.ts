@@ -1,0 +1,108 @@
+import { isTrouble, type Cause, type CauseFacts, type Suspect } from "../findings.ts";
+import type { Position } from "../state/position.ts";
+import { MINUTE_MS } from "../time-units.ts";
+import type { Case } from "./evaluation-context.ts";
+import { standstillMs } from "./health.ts";
+import { hasCurrentRates } from "./trend.ts";
+
+/** A record, and the transaction marker that may follow it. */
+const LAST_RECORD_OFFSETS = 2;
+
+/**
+ * Returns every explanation that fits the evidence in `cause`, most likely first. A broker cannot
+ * see into a consumer, so there is often more than one.
+ */
+export function suspectsOf(cause: Cause, facts: Case): Suspect[] {
+  const { group, worst, figures } = facts;
+  if (worst === undefined || group.isShareGroup || !isTrouble(figures.health)) return [];
+
+  switch (cause.kind) {
+    case "standsStill":
+      return ofStandstill(cause, facts, worst);
+    case "noMembers":
+      return ofEmptyGroup(cause, facts);
+    case "unassigned":
+      return ["stopped", "evicted", "unsubscribed"];
+    case "rebalances":
+      return ["restarts", "timeout", "overloaded"];
+    case "rates":
+    case "late":
+      return ofBacklog(facts, worst);
+    default:
+      return [];
+  }
+}
+
+function ofStandstill(cause: CauseFacts["standsStill"], facts: Case, worst: Position): Suspect[] {
+  const { group, nowMs, positions } = facts;
+  const sinceMs = nowMs - standstillMs(worst, nowMs);
+
+  if (cause.isLastRecord === true) {
+    // A failing handler does not commit the record that it fails on, and seldom fails on several.
+    const lastRecords = positions.filter(
+      ({ found, advancedMs, probe }) =>
+        found.unread === 1 && advancedMs >= (probe?.timestampMs ?? Infinity),
+    );
+    return lastRecords.length > 1 ? ["offByOne"] : ["offByOne", "failingHandler"];
+  }
+
+  if (cause.rebalances !== undefined) {
+    const timesMs = [...group.rebalancesMs.filter((timeMs) => timeMs > sinceMs), nowMs];
+    const longestMs = Math.max(...timesMs.slice(1).map((timeMs, at) => timeMs - timesMs[at]!));
+    // Members that leave before any timeout can expire are not timing out.
+    const isCrashLoop = timesMs.length > 3 && longestMs < group.timeoutMs;
+    return isCrashLoop ? ["failingHandler", "restarts"] : ["timeout", "failingHandler", "restarts"];
+  }
+
+  if (!group.hasMembers && !group.isSimple) return ["stopped", "evicted"];
+
+  const wasLate = positions.some(
+    ({ member, committedAgeMs }) => member === worst.member && committedAgeMs > MINUTE_MS,
+  );
+  if (wasLate) return ["slowBatch", "failingHandler"];
+
+  const isPolling = cause.commits === true || cause.othersAdvance === true;
+  return isPolling ? ["failingHandler", "paused"] : ["failingHandler", "slowBatch"];
+}
+
+function ofEmptyGroup({ leftAfterMs }: CauseFacts["noMembers"], { group }: Case): Suspect[] {
+  if (group.isSimple) return ["stopped", "rareCheckpoints"];
+  if (leftAfterMs !== undefined) return ["evicted", "stopped"];
+  return group.timeoutMs > 0 ? ["stopped"] : ["stopped", "evicted"];
+}
+
+/** Finds out whether another member would take any work from the member that is behind. */
+function ofBacklog(facts: Case, worst: Position): Suspect[] {
+  const { group, positions } = facts;
+  if (hasOnlyLastRecords(facts)) return ["offByOne", "failingHandler"];
+  if (Math.max(worst.advancedMs, worst.progressMs) === 0) return [];
+  if (worst.member === null) return group.isSimple ? ["overloaded"] : [];
+
+  const lateMembers = new Set(
+    positions.filter(({ found }) => found.health !== "ok").map(({ member }) => member),
+  );
+  const othersKeepUp = positions.some(
+    ({ member, log }) => log.topic === worst.log.topic && !lateMembers.has(member),
+  );
+  if (!hasCurrentRates(worst, group))
+    return othersKeepUp ? ["skewedKeys", "slowHost", "overloaded"] : ["overloaded"];
+
+  const own = positions.filter(({ member }) => member === worst.member);
+  if (own.length === 1) return ["tooFewPartitions"];
+  if (new Set(own.map(({ log }) => log.topic)).size < own.length) return ["tooFewMembers"];
+
+  // The range assignor gives the same member the first partition of every topic.
+  const owners = new Set([...group.positions.values()].map(({ member }) => member));
+  return group.members.some((member) => !owners.has(member))
+    ? ["unevenAssignment"]
+    : ["overloaded"];
+}
+
+/** Whether the late partitions lack only their last record, and no commit has reached a log end. */
+export function hasOnlyLastRecords({ positions }: Case): boolean {
+  return positions.every(({ found, advancedMs }) =>
+    found.health === "ok"
+      ? found.unread !== 0 || advancedMs === 0 || found.endOffset === 0
+      : found.committedOffset !== null && (found.unread ?? 0) <= LAST_RECORD_OFFSETS,
+  );
+}

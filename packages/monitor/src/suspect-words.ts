@@ -1,0 +1,90 @@
+import type { Suspect } from "./findings.ts";
+
+/** The messages for the suspects in one language. */
+export interface SuspectWords {
+  /** Returns a sentence that offers these explanations as alternatives. */
+  readonly sentence: (explanations: readonly string[]) => string;
+  readonly each: Readonly<Record<Suspect, { readonly explanation: string; readonly step: string }>>;
+}
+
+const SPEED_UP = "make the handler faster or process records concurrently";
+
+export const englishSuspects: SuspectWords = {
+  sentence: (explanations) =>
+    `${explanations.length > 1 ? "Possible causes" : "Likely cause"}: ${explanations.join("; or ")}.`,
+  each: {
+    failingHandler: {
+      explanation: "the handler hangs or keeps failing (a poison pill, or a dependency is down)",
+      step:
+        "Check the consumer's log and the records around the committed offsets. If one record " +
+        "fails, fix the handler or send the record to a dead-letter topic.",
+    },
+    paused: {
+      explanation: "the application has paused the partition",
+      step: "If the partition is paused, resume it.",
+    },
+    slowBatch: {
+      explanation: "the member is in a long batch or commits rarely",
+      step:
+        "If it is still processing, commit more often (max.poll.records, or autoCommitInterval " +
+        "in KafkaJS) and add members or concurrency.",
+    },
+    timeout: {
+      explanation: "processing exceeds max.poll.interval.ms, so commits are rejected",
+      step:
+        "If members time out, lower max.poll.records or raise max.poll.interval.ms " +
+        "(sessionTimeout in KafkaJS).",
+    },
+    offByOne: {
+      explanation: "the consumer commits a record's offset without adding 1",
+      step: "Commit the offset of the next record: the processed offset plus 1.",
+    },
+    stopped: {
+      explanation: "the consumers have stopped",
+      step: "If the consumers are not running, find the reason in their logs and start them.",
+    },
+    evicted: {
+      explanation:
+        "the consumers were removed because a handler hangs or exceeds max.poll.interval.ms",
+      step:
+        "If the consumers are running, fix the handler that hangs, or lower max.poll.records or " +
+        "raise max.poll.interval.ms (sessionTimeout in KafkaJS).",
+    },
+    rareCheckpoints: {
+      explanation: "they run without joining the group and commit rarely",
+      step: "If they are running, check that their checkpoints or commits complete.",
+    },
+    skewedKeys: {
+      explanation: "a few partitions receive most records",
+      step: "Compare the partitions' rates in the live view. If they are uneven, choose another key.",
+    },
+    slowHost: {
+      explanation: "one member is slower than the others",
+      step: "If one member commits more slowly, check its host or restart it.",
+    },
+    unsubscribed: {
+      explanation: "the group no longer needs the topic",
+      step: "If the topic was dropped on purpose, run kafka-consumer-groups.sh --delete-offsets.",
+    },
+    restarts: {
+      explanation: "members keep restarting",
+      step: "Check the members for crashes, failed health checks and deployments.",
+    },
+    overloaded: {
+      explanation: "the consumers are working, but too slowly for the backlog",
+      step: `If the lag keeps growing, add members (up to one per partition), ${SPEED_UP}.`,
+    },
+    tooFewMembers: {
+      explanation: "a member is too slow for its partitions",
+      step: `Add members (up to one per partition), ${SPEED_UP}.`,
+    },
+    tooFewPartitions: {
+      explanation: "a member is too slow for its only partition",
+      step: `More members alone will not help. Add partitions and members, ${SPEED_UP}.`,
+    },
+    unevenAssignment: {
+      explanation: "one member has partitions of several topics while others are idle",
+      step: "Use the round-robin or a sticky assignor, which balance across topics.",
+    },
+  },
+};
