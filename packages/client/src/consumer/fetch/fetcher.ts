@@ -219,6 +219,12 @@ export class Fetcher {
     if (response === undefined) source.session.reset();
     else if (errorByCode(response.errorCode) === "NONE") source.session.answered(response);
     else source.session.reset();
+
+    // A session omits an idle partition that it still has from an earlier assignment. Only a full
+    // fetch returns that partition's high watermark.
+    if (partitions.some(({ highWatermark, attempts }) => highWatermark === -1 && attempts === 0))
+      source.session.reset();
+
     source.isWaiting = false;
     if (response?.responses.length === 0) this.wake();
     else this.#onFetchCompleted();
