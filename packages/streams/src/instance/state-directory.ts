@@ -70,7 +70,8 @@ export class StateDirectory {
     kept?.close();
     await this.#removals.get(taskId);
     this.#disk.makeFolder(`${this.#path}/${taskId}`);
-    return this.#openFile(`${this.#path}/${taskId}/${store.name}.sqlite`);
+    if (store.logging === false) this.#followRenumbering(taskId, store);
+    return this.#openFile(this.#fileOf(taskId, store));
   }
 
   async remove(taskId: string): Promise<void> {
@@ -81,6 +82,27 @@ export class StateDirectory {
 
   release(): void {
     this.#lock.release();
+  }
+
+  /** Moves a store that cannot be restored, if a deployment has renumbered its sub-topology. */
+  #followRenumbering(taskId: string, store: StoreSpec): void {
+    const exists = (path: string): boolean => this.#disk.stat(path) !== undefined;
+    const target = this.#fileOf(taskId, store);
+    if (exists(target)) return;
+
+    const source = this.storedTasks()
+      .filter((id) => id.split("_")[1] === taskId.split("_")[1] && !this.#removals.has(id))
+      .map((id) => this.#fileOf(id, store))
+      .find(exists);
+    if (source === undefined) return;
+
+    // The database moves last, so that the next start completes an interrupted move.
+    if (exists(`${source}-wal`)) this.#disk.rename(`${source}-wal`, `${target}-wal`);
+    this.#disk.rename(source, target);
+  }
+
+  #fileOf(taskId: string, { name }: StoreSpec): string {
+    return `${this.#path}/${taskId}/${name}.sqlite`;
   }
 }
 
