@@ -12,7 +12,7 @@ for (const kind of ["join", "leftJoin", "outerJoin"] as const) {
       const builder = new StreamsBuilder();
       const left = builder.table(input, { store: "left" }).mapValues((value) => `${value}+`);
       const right = builder.table(other, { store: "right" }).filter(() => true);
-      const counts = left[kind as "outerJoin"](right, (a, b) => `${a}${b}`)
+      const counts = left[kind](right, (a, b) => `${a}${b}`)
         .groupBy((_key, value) => [value, value])
         .count({ store: "counts" });
       for (const [value, expected] of [

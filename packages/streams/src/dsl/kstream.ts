@@ -324,6 +324,17 @@ export interface KTable<K, V> {
     joiner: Joiner<V, W, K, R>,
     options?: Stored<K, R>,
   ): KTable<K, Some<R>>;
+  // A call such as `table[kind](...)` compiles only if its methods have an identical overload.
+  join<W, R>(
+    other: KTable<K, W>,
+    joiner: Joiner<V, W | null, K, R>,
+    options?: Stored<K, R>,
+  ): KTable<K, Some<R>>;
+  join<W, R>(
+    other: KTable<K, W>,
+    joiner: Joiner<V | null, W | null, K, R>,
+    options?: Stored<K, R>,
+  ): KTable<K, Some<R>>;
   /** Joins each row with the row that its foreign key refers to, without co-partitioning. */
   join<F, W, Out, R = Out>(
     other: KTable<F, W>,
@@ -346,6 +357,11 @@ export interface KTable<K, V> {
   leftJoin<W, R>(
     other: KTable<K, W>,
     joiner: Joiner<V, W | null, K, R>,
+    options?: Stored<K, R>,
+  ): KTable<K, Some<R>>;
+  leftJoin<W, R>(
+    other: KTable<K, W>,
+    joiner: Joiner<V | null, W | null, K, R>,
     options?: Stored<K, R>,
   ): KTable<K, Some<R>>;
   /** Joins on a foreign key, and keeps the rows whose foreign key is null or has no match. */
