@@ -45,8 +45,10 @@ export const install: Suite = {
       tarball: [tarball],
       "git URL": ["--allow-git=root", `git+${pathToFileURL(repository).href}`],
     };
+    if (!context.isLong) context.note("--all adds: the git URL with the oldest npm");
     for (const environment of environments) {
       for (const [source, args] of Object.entries(sources)) {
+        if (source === "git URL" && environment === environments[0] && !context.isLong) continue;
         await checkNpmInstall(context, environment, source, args);
       }
     }
