@@ -9,7 +9,7 @@ from confluent_kafka import Consumer, TopicPartition
 
 def consume(consumer, spec, stopped):
     """Returns when the member stops or crashes."""
-    consumer.subscribe([spec["topic"]])
+    consumer.subscribe(spec["topic"].split(","))
     while not stopped.is_set():
         record = consumer.poll(1)
         if record is None or record.error():

@@ -12,9 +12,10 @@ export type Client = (typeof clients)[number];
 
 /** How a member differs from a fast consumer with its client's default settings. */
 export interface Behaviour {
+  /** librdkafka also takes several topics, separated by commas. */
   readonly topic?: string;
   readonly handlerMs?: number;
-  /** What the handler does with a bad record. Default: processes it. KafkaJS cannot `retry`. */
+  /** What the handler does with a bad record. Default: processes it. KafkaJS throws to `retry`. */
   readonly onBad?: "hang" | "crash" | "retry";
   /** Disables automatic commits, and commits each record's offset plus this number. */
   readonly commitPlus?: 0 | 1;

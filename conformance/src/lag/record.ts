@@ -53,7 +53,8 @@ const runs = chosen.map(async ({ groupId, client, run }) => {
 for (let minute = 1; minute <= END_MINUTE; minute += 1) {
   while (recorder.elapsedMs < minute * 60_000) {
     await kafka.runtime.clock.after(SAMPLE_INTERVAL_MS);
-    await recorder.sample().catch(console.error);
+    // A sample fails while topics are being created. The next one includes its changes.
+    await recorder.sample().catch((error: unknown) => console.error(String(error)));
   }
   for (const trace of recorder.traces.values()) writeTrace(trace);
 }

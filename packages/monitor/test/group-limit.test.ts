@@ -84,7 +84,7 @@ test("groups that have members or that commit displace abandoned groups", () =>
 
 for (const [partitionCount, groupCount] of [
   [1, 20],
-  [10, 7],
+  [10, 6],
 ])
   test(`a fixed heap size admits ${groupCount} groups of ${partitionCount} partitions, from the first poll`, () =>
     withSimulatedFixture(async (fixture) => {

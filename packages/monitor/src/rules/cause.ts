@@ -2,6 +2,7 @@ import { groupBy } from "@naru/runtime";
 import { isTrouble, type Cause, type CauseFacts, type Member } from "../findings.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import type { Position } from "../state/position.ts";
+import type { PartitionState } from "../state/topic-state.ts";
 import {
   isLeftOver,
   lostRecordsOf,
@@ -21,6 +22,8 @@ const REBALANCES_MANY = 5;
 const HOT_FACTOR = 3;
 /** A slow member commits at less than this fraction of the other members' rate. */
 const SLOW_SHARE = 0.8;
+/** Members keep up if they commit at least this fraction of the arriving records. */
+const KEEPING_UP_SHARE = 0.95;
 const RECREATED_REPORTED_MS = HOUR_MS;
 
 type Rule = (facts: Case, worst: Position) => Cause | undefined;
@@ -134,20 +137,24 @@ function standstillEvidence(
   };
 }
 
-const hotPartition: Rule = ({ positions }, worst) => {
-  const { topic, name } = worst.log;
-  const all = sum(
-    positions.filter(({ log }) => log.topic === topic),
-    "in",
-  );
-  const own = sum([worst], "in");
-  const others = topic.logs.length - 1;
+const hotPartition: Rule = ({ positions, nowMs }, worst) => {
+  // The positions' own rates cover different spans, so a burst may be in only one of them.
+  const fromMs = nowMs - worst.found.waitingMs! - MINUTE_MS;
+  const rateOf = ({ ends }: PartitionState): number => ends.perSecond(fromMs, nowMs);
+
+  // A hot partition also delays the other partitions of its member.
+  const { member } = worst;
+  const shared = member === null ? [worst] : positions.filter((each) => each.member === member);
+  const { log } = shared.reduce((a, b) => (rateOf(a.log) >= rateOf(b.log) ? a : b));
+
+  const own = rateOf(log);
+  const all = log.topic.logs.reduce((total, each) => total + rateOf(each), 0);
+  const others = log.topic.logs.length - 1;
   if (others === 0 || own <= (HOT_FACTOR * (all - own)) / others) return undefined;
 
   // More members do help if the member could keep up with this partition alone.
-  const shared = positions.filter(({ member }) => member === worst.member);
-  if (worst.member !== null && own <= sum(shared, "out")) return undefined;
-  return { kind: "hotPartition", partition: name, percent: Math.round((100 * own) / all) };
+  if (shared.length > 1 && own <= sum(shared, "out")) return undefined;
+  return { kind: "hotPartition", partition: log.name, percent: Math.round((100 * own) / all) };
 };
 
 const slowMember: Rule = ({ positions }, { member, log }) => {
@@ -157,7 +164,8 @@ const slowMember: Rule = ({ positions }, { member, log }) => {
   if (
     member === null ||
     others === undefined ||
-    others.some(({ found }) => isTrouble(found.health))
+    others.some(({ found }) => isTrouble(found.health)) ||
+    sum(others, "out") < KEEPING_UP_SHARE * sum(others, "in")
   )
     return undefined;
   const out = sum(own, "out") / own.length;

@@ -71,7 +71,9 @@ export function measurePosition(position: Position, context: EvaluationContext):
   position.batchMs = 0;
   const waiting = timeLag(position, context.nowMs);
   if (offset !== found.committedOffset)
-    position.committedAgeMs = found.waitingMs ?? waitingAtCommitMs(position, waiting.ms, context);
+    position.committedAgeMs =
+      found.waitingMs ??
+      Math.max(position.committedAgeMs, waitingAtCommitMs(position, waiting.ms, context));
 
   position.store({
     health: "unknown",

@@ -96,8 +96,13 @@ function trendOf(
   const { offsets } = previous.at(-1)!;
   const isValid =
     offsets.size === own.length &&
-    own.every((each) => each.consumedOffset! >= (offsets.get(each) ?? Infinity));
+    own.every((each) => trendOffset(each) >= (offsets.get(each) ?? Infinity));
   return isValid ? previous : [];
+}
+
+/** A first commit counts from the log start, because a new group may be reading all history. */
+function trendOffset({ offset, log }: Position): number {
+  return offset ?? log.startOffset;
 }
 
 /** Keeps the member's last commit, and earlier ones that are at least a trend step apart. */
@@ -112,7 +117,7 @@ function addSample(
   if (trend.length > TREND_STEPS) trend.shift();
   trend.push({
     timeMs: movedMs,
-    offsets: new Map(own.map((each) => [each, each.consumedOffset!])),
+    offsets: new Map(own.map((each) => [each, trendOffset(each)])),
   });
 }
 
@@ -135,7 +140,7 @@ function applyTrend(
     };
     position.found.recordsPerSecond = rates;
     surplus += rates.out - rates.in;
-    unread += position.found.unread!;
+    unread += Math.max(0, position.log.endOffset! - trendOffset(position));
   }
 
   for (const position of own) {

@@ -56,13 +56,15 @@ function ofStandstill(cause: CauseFacts["standsStill"], facts: Case, worst: Posi
 
   if (!group.hasMembers && !group.isSimple) return ["stopped", "evicted"];
 
+  if (cause.commits === true && cause.othersAdvance !== true) return ["failingHandler", "paused"];
+
   const wasLate = positions.some(
     ({ member, committedAgeMs }) => member === worst.member && committedAgeMs > MINUTE_MS,
   );
   if (wasLate) return ["slowBatch", "failingHandler"];
-
-  const isPolling = cause.commits === true || cause.othersAdvance === true;
-  return isPolling ? ["failingHandler", "paused"] : ["failingHandler", "slowBatch"];
+  return cause.othersAdvance === true
+    ? ["failingHandler", "paused"]
+    : ["failingHandler", "slowBatch"];
 }
 
 function ofEmptyGroup({ leftAfterMs }: CauseFacts["noMembers"], { group }: Case): Suspect[] {

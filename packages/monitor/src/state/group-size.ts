@@ -4,7 +4,7 @@ import type { GroupState } from "./group-state.ts";
 export const sizeBytes = {
   group: 1_400,
   groupTopic: 400,
-  position: 600,
+  position: 640,
   member: 300,
   /** Per listed group, even a skipped one. */
   listing: 400,

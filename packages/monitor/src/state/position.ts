@@ -202,7 +202,9 @@ export class Position {
     poll: { stepMs: number; intervalMs: number; followedSinceMs: number | undefined },
   ): void {
     const { offset, timeMs } = now;
-    if (this.#commits.length === 0) {
+    if (this.#commits.length === 0 && this.uncommitted !== undefined) {
+      this.committed(now, timeMs);
+    } else if (this.#commits.length === 0) {
       this.movedMs = poll.followedSinceMs ?? timeMs;
       this.#remember({ ...now, timeMs: this.movedMs }, timeMs);
     } else if (poll.followedSinceMs === undefined && this.#differs(now)) {
@@ -211,7 +213,7 @@ export class Position {
     if (offset === this.offset) return;
     if (this.offset === null) {
       this.#addMove({ offset, timeMs }, poll.stepMs);
-      this.uncommitted = undefined;
+      this.#endUncommitted(timeMs);
       this.#presumeMarker(offset);
     } else {
       // Prefer the commit's timestamp to the poll's, but bound it in case of broker clock skew.
@@ -219,6 +221,12 @@ export class Position {
       this.#addMove({ offset, timeMs: this.movedMs }, poll.stepMs);
     }
     this.offset = offset;
+  }
+
+  #endUncommitted(timeMs: number): void {
+    if (this.uncommitted === undefined) return;
+    this.committedAgeMs = timeMs - (this.log.ends.arrivalMs(this.uncommitted.offset) ?? timeMs);
+    this.uncommitted = undefined;
   }
 
   /**
