@@ -32,15 +32,41 @@ export class FetchSession {
   #sessionId = 0;
   #epoch = 0;
   /** The partitions in the broker's session cache. */
-  #cached: readonly FetchedFrom[] = [];
+  readonly #cached = new Map<string, FetchedFrom>();
 
-  /** Returns the session fields and partitions of the next fetch request. */
+  /** Whether the broker has a session, so that the next request lists only the changes. */
+  get isIncremental(): boolean {
+    return this.#epoch !== 0;
+  }
+
+  /** Returns the session fields and partitions of a request that fetches exactly `partitions`. */
   next(partitions: readonly FetchedFrom[]): SessionPart {
-    const before = this.#cached;
-    this.#cached = [...partitions];
+    if (!this.isIncremental) this.#cached.clear();
+    return this.update({ put: partitions, removed: [...this.#cached.values()] });
+  }
+
+  /**
+   * Like `next`, for a caller that tracks its changes. Other partitions are fetched as before, and
+   * a partition in both lists stays.
+   */
+  update(changes: {
+    readonly put: readonly FetchedFrom[];
+    readonly removed: readonly FetchedFrom[];
+  }): SessionPart {
+    const removed = new Map(changes.removed.map((each) => [keyOf(each), each]));
+    const changed: FetchedFrom[] = [];
+    for (const each of changes.put) {
+      const key = keyOf(each);
+      if (!isSame(each, this.#cached.get(key))) changed.push(each);
+      this.#cached.set(key, each);
+      removed.delete(key);
+    }
+
+    const forgotten: FetchedFrom[] = [];
+    for (const [key, each] of removed) if (this.#cached.delete(key)) forgotten.push(each);
+
     const session = { sessionId: this.#sessionId, sessionEpoch: this.#epoch };
-    if (this.#epoch === 0) return { ...session, topics: byTopic(partitions) };
-    const { changed, forgotten } = difference(before, partitions);
+    if (!this.isIncremental) return { ...session, topics: byTopic([...this.#cached.values()]) };
     return {
       ...session,
       topics: byTopic(changed),
@@ -74,28 +100,6 @@ export class FetchSession {
 /** Builds a sessionless fetch request, which leaves no state on the broker. */
 export function singleRequest(partitions: readonly FetchedFrom[]): SessionPart {
   return { sessionId: 0, sessionEpoch: -1, topics: byTopic(partitions) };
-}
-
-function difference(
-  before: readonly FetchedFrom[],
-  after: readonly FetchedFrom[],
-): { changed: FetchedFrom[]; forgotten: FetchedFrom[] } {
-  const isAligned = ({ topic, topicId, draft }: FetchedFrom, index: number): boolean =>
-    topic === before[index]!.topic &&
-    topicId === before[index]!.topicId &&
-    draft.partition === before[index]!.draft.partition;
-  // A follower lists the same partitions in the same order in almost every request.
-  if (before.length === after.length && after.every(isAligned)) {
-    return { changed: after.filter((each, index) => !isSame(each, before[index])), forgotten: [] };
-  }
-  const remaining = new Map(before.map((each) => [keyOf(each), each]));
-  const changed = after.filter((each) => {
-    const key = keyOf(each);
-    const previous = remaining.get(key);
-    remaining.delete(key);
-    return !isSame(each, previous);
-  });
-  return { changed, forgotten: [...remaining.values()] };
 }
 
 /** Includes the name, because all topic ids are zero before Kafka 2.8. */
