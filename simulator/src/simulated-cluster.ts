@@ -84,6 +84,8 @@ export class SimulatedCluster {
       isFast: true,
       diskLatencyMsMax: isSlow ? 200 : 5,
       networkLatencyMsMax: isSlow ? 50 : 2,
+      // Two of seven seeds have the rules of Windows for open files, and a virus scanner.
+      diskOpenFileRules: seed % 7 >= 5 ? { scanMsMax: 1_000 } : undefined,
       ...latencies,
       ...(diskCapacityBytes === undefined ? {} : { diskCapacityBytes }),
     });

@@ -1,46 +1,32 @@
-// The broker on a simulated disk with the rules of Windows and macOS, where Naru cannot be tested.
+// The broker on a simulated disk with the rules of Windows and macOS.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { RecordBatchBuilder } from "@naru/protocol";
-import { DiskError, type DiskEntry, type DiskFile, type OpenOptions } from "@naru/runtime";
+import type { Clock, DiskEntry } from "@naru/runtime";
 import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 
+import { readOffsetCheckpoint } from "../src/log/checkpoint-file.ts";
 import { DATA_DIR, Guarantees, runWorkload, machineOf } from "./crash-workload.ts";
-import { inWorld } from "./world.ts";
+import { inWorld, type World } from "./world.ts";
 
-/** Windows cannot replace an open file, or rename or remove a directory that contains one. */
-class WindowsDisk extends SimulatedDisk {
-  readonly refused: string[] = [];
-  readonly #open = new Set<DiskFile>();
+const ORDERS = { topic: "orders", partition: 0 };
 
-  override open(path: string, options: OpenOptions): DiskFile {
-    const file = super.open(path, options);
-    const close = file.close.bind(file);
-    this.#open.add(file);
-    file.close = () => {
-      this.#open.delete(file);
-      close();
-    };
-    return file;
-  }
+function windowsDisk(clock: Clock, scanMsMax = 0): SimulatedDisk {
+  return new SimulatedDisk({ clock, latencyMsMax: 5, openFileRules: { scanMsMax } });
+}
 
-  override rename(from: string, to: string): void {
-    this.#refuseIfOpen((path) => path.startsWith(`${from}/`) || path === to);
-    super.rename(from, to);
-  }
+/** Runs `script` against a broker on Windows that has the topic `orders`. */
+function onWindows(script: (world: World) => Promise<void>): Promise<void> {
+  return inWorld(async (first) => {
+    await first.broker.close();
+    const world = await first.restart(windowsDisk(first.sim.clock));
+    await world.client.createTopic("orders");
+    await world.send(ORDERS, "first");
 
-  override async removeFolder(folder: string): Promise<void> {
-    this.#refuseIfOpen((path) => path.startsWith(`${folder}/`));
-    await super.removeFolder(folder);
-  }
-
-  #refuseIfOpen(isAffected: (path: string) => boolean): void {
-    const path = [...this.#open].map((file) => file.path).find(isAffected);
-    if (path === undefined) return;
-    this.refused.push(path);
-    throw new DiskError(`${path} is open.`, { code: "EACCES", path });
-  }
+    await script(world);
+    await world.broker.close();
+  });
 }
 
 /** Resolves file names case-insensitively, as Windows and macOS do by default. */
@@ -52,17 +38,17 @@ class CaseInsensitiveDisk extends SimulatedDisk {
 
 test("retention, topic deletion and a restart obey the rules of Windows for open files", async () => {
   const sim = simulatedRuntime({ seed: 1 });
-  const disk = new WindowsDisk({ clock: sim.clock });
+  const disk = windowsDisk(sim.clock, 500);
   await sim.run(runWorkload(sim, machineOf(sim, disk, "life 0"), new Guarantees()));
   assert.notEqual(disk.stat(`${DATA_DIR}/orders-0`), undefined);
-  assert.deepEqual(disk.refused, []);
+  assert.equal(disk.openFileCount, 0);
 });
 
 test("compaction obeys the rules of Windows for open files", () =>
   inWorld(
     async (first) => {
       await first.broker.close();
-      const disk = new WindowsDisk({ clock: first.sim.clock });
+      const disk = windowsDisk(first.sim.clock, 500);
       const { client, sim, broker } = await first.restart(disk);
       const place = { topic: "balances", partition: 0 };
       const configs = { "cleanup.policy": "compact", "internal.segment.bytes": "1000" };
@@ -79,10 +65,41 @@ test("compaction obeys the rules of Windows for open files", () =>
       }
       assert.ok((await client.fetchAll(place)).records.size < 100);
       await broker.close();
-      assert.deepEqual(disk.refused, []);
+      assert.equal(disk.openFileCount, 0);
     },
     { config: { "log.cleaner.backoff.ms": "1000" } },
   ));
+
+test("deleting a topic waits for a sync that keeps its segment open", () =>
+  onWindows(async ({ client, sim, machine: { disk } }) => {
+    const segment = disk.open(`${DATA_DIR}/orders-0/${"0".repeat(20)}.log`, { mode: "existing" });
+    const speedUp = disk.slowBy(1_000);
+    void segment.sync();
+    speedUp();
+    segment.close();
+
+    assert.equal(await client.deleteTopic("orders"), "NONE");
+    await sim.clock.after(2_000);
+    assert.equal(disk.stat(`${DATA_DIR}/orders-0`), undefined);
+  }));
+
+for (const { heldMs, warningCount } of [
+  { heldMs: 10_000, warningCount: 0 },
+  { heldMs: 45_000, warningCount: 1 },
+]) {
+  test(`a checkpoint that another program holds for ${heldMs} ms is written afterwards`, () =>
+    onWindows(async ({ send, sim, lines, machine: { disk } }) => {
+      const path = `${DATA_DIR}/replication-offset-checkpoint`;
+      const held = disk.open(path, { mode: "any" });
+      await sim.clock.after(heldMs);
+      assert.equal((await send(ORDERS, "second")).error, "NONE");
+
+      held.close();
+      await sim.clock.after(6_000);
+      assert.deepEqual(readOffsetCheckpoint(disk, path).offsets, [{ ...ORDERS, offset: 2 }]);
+      assert.equal(lines.filter((line) => line.includes("in use")).length, warningCount);
+    }));
+}
 
 test("topics that would share a directory on a case-insensitive disk are rejected", () =>
   inWorld(async (first) => {

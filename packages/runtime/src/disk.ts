@@ -24,6 +24,11 @@ export interface Disk {
   makeFolder(path: string): void;
   /** Renames an entry, replacing `to` if it exists. Durable once the directory is synced. */
   rename(from: string, to: string): void;
+  /**
+   * Like `rename`, but waits while an open file prevents the rename, as it does on Windows. Calls
+   * `onRenamed` synchronously with the rename. Optional: callers fall back to `rename`.
+   */
+  renameWhenFree?(from: string, to: string, onRenamed?: () => void): Promise<void>;
   /** Removes a file off the event loop, because a 256 MiB segment takes about 20 ms. */
   unlink(path: string): Promise<void>;
   /** Removes a directory recursively. */
@@ -133,15 +138,24 @@ export class DiskError extends Error {
   readonly path: string;
   /** A suggested fix for the operator, if there is one. */
   readonly hint: string | undefined;
+  /** True if an open file prevented a rename or removal. Nothing is wrong with the disk. */
+  readonly isInUse?: boolean | undefined;
 
   constructor(
     message: string,
-    options: { code: DiskErrorCode; path: string; hint?: string; cause?: unknown },
+    options: {
+      code: DiskErrorCode;
+      path: string;
+      hint?: string;
+      cause?: unknown;
+      isInUse?: boolean;
+    },
   ) {
     super(message, { cause: options.cause });
     this.code = options.code;
     this.path = options.path;
     this.hint = options.hint;
+    this.isInUse = options.isInUse;
   }
 }
 

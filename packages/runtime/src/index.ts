@@ -28,6 +28,7 @@ export type {
   OpenOptions,
 } from "./disk.ts";
 export { Fifo } from "./fifo.ts";
+export { isFileInUse, renameWhenFree } from "./file-in-use.ts";
 export { Histogram, type HistogramData } from "./histogram.ts";
 export { groupBy } from "./group-by.ts";
 export {

@@ -11,7 +11,7 @@
  * Every step can be repeated safely after a crash.
  */
 import { batchBaseOffset, batchLastOffset } from "@naru/protocol";
-import type { Disk } from "@naru/runtime";
+import { renameWhenFree, type Disk } from "@naru/runtime";
 
 import {
   CLEANED_SUFFIX,
@@ -38,7 +38,11 @@ export async function tidyLeftovers(disk: Disk, folder: string): Promise<string[
   for (const name of replaced(disk, folder, swaps)) await remove(name);
   for (const name of swaps) {
     touched.push(name);
-    disk.rename(`${folder}/${name}`, `${folder}/${name.slice(0, -SWAP_SUFFIX.length)}`);
+    await renameWhenFree(
+      disk,
+      `${folder}/${name}`,
+      `${folder}/${name.slice(0, -SWAP_SUFFIX.length)}`,
+    );
   }
   for (const name of orphans(names(disk, folder))) await remove(name);
   if (touched.length > 0) await disk.syncFolder(folder);

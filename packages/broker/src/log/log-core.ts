@@ -76,8 +76,8 @@ export class LogCore {
   keepsTombstones = false;
   /** The fatal error, if any. A failed log accepts no more appends. */
   failure: DiskError | undefined;
-  /** Timers for delayed file deletions. */
-  readonly removals = new Set<Timer>();
+  /** Timers for delayed file deletions, with their segments, which a read may have reopened. */
+  readonly removals = new Map<Timer, readonly Segment[]>();
   isTruncating = false;
   /** Incremented on each truncation, so that asynchronous work can detect one across an await. */
   truncationCount = 0;

@@ -53,7 +53,13 @@ interface FoundSegment {
 }
 
 export async function loadLog(options: LoadOptions): Promise<LoadedLog> {
-  return await new LogLoader(options).load();
+  const loader = new LogLoader(options);
+  try {
+    return await loader.load();
+  } catch (error) {
+    loader.closeSegments();
+    throw error;
+  }
 }
 
 class LogLoader {
@@ -106,6 +112,10 @@ class LogLoader {
       elapsedMs: context.clock.monotonicMs() - startedMs,
     };
     return { segments, logStartOffset, logEndOffset, recovery };
+  }
+
+  closeSegments(): void {
+    for (const { segment } of this.#found) segment.close();
   }
 
   /** Loads the indexes. Returns the index of the first segment to verify, or the segment count. */

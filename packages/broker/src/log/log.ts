@@ -405,7 +405,6 @@ export class Log {
     this.#writer.writeStaged();
     this.#isClosed = true;
     core.parts.producers.setLimit(undefined);
-    for (const timer of core.removals) timer.cancel();
     await core.exclusively(async () => {
       await this.#writer.backgroundEnded();
       if (options.clean && core.failure === undefined) await this.#finish();
@@ -414,7 +413,8 @@ export class Log {
       core.isClosed = true;
       await epochCheckpoint.settled();
       core.tail.clear();
-      for (const segment of core.segments.all) segment.close();
+      for (const timer of core.removals.keys()) timer.cancel();
+      for (const segment of [core.segments.all, ...core.removals.values()].flat()) segment.close();
     });
   }
 
@@ -426,7 +426,7 @@ export class Log {
     const { runtime, folder, logger, fileLimits, syncParent } = this.#options;
     const { disk, clock } = runtime;
     await this.close({ clean: false });
-    const gone = markFolderDeleted(runtime, folder, this.#options);
+    const gone = await markFolderDeleted(runtime, folder, this.#options);
     await syncParent();
     const remove = async (): Promise<void> => {
       if (removals.delete(timer)) await disk.removeFolder(gone);

@@ -11,7 +11,7 @@
  *   detached      a segment after a gap in the only replica; never counted or deleted
  */
 import { batchesIn } from "@naru/protocol";
-import type { Runtime } from "@naru/runtime";
+import { renameWhenFree, type Runtime } from "@naru/runtime";
 
 import type { DiskReserve } from "./disk-reserve.ts";
 import { offsetFileName } from "./file-names.ts";
@@ -98,7 +98,11 @@ export class SavedRecords {
     kind: "damaged" | "detached" = "damaged",
   ): Promise<void> {
     const { runtime, path } = this.#options;
-    runtime.disk.rename(segment.path, this.#newPath(logName, segment.baseOffset, kind));
+    await renameWhenFree(
+      runtime.disk,
+      segment.path,
+      this.#newPath(logName, segment.baseOffset, kind),
+    );
     await runtime.disk.syncFolder(path);
   }
 

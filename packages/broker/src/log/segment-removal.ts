@@ -1,6 +1,7 @@
-import { isDiskError } from "@naru/runtime";
+import { isDiskError, renameWhenFree } from "@naru/runtime";
 import type { Disk, Runtime, Timer } from "@naru/runtime";
 
+import { deferIfInUse } from "./defer-if-in-use.ts";
 import { deletedFolderName, parentOf } from "./file-names.ts";
 import type { LogCore } from "./log-core.ts";
 import type { Segment } from "./segment.ts";
@@ -8,15 +9,15 @@ import type { Segment } from "./segment.ts";
 const RANDOM_ID_BYTES = 16;
 
 /** Renames the directory of a log to `*-delete`, and returns the new path. This does not sync. */
-export function markFolderDeleted(
+export async function markFolderDeleted(
   { disk, random }: Runtime,
   folder: string,
   { topic, partition }: { readonly topic: string; readonly partition: number },
-): string {
+): Promise<string> {
   const uniqueId = Buffer.from(random.bytes(new Uint8Array(RANDOM_ID_BYTES))).toString("hex");
   const parent = parentOf(folder);
   const renamed = `${parent}/${deletedFolderName(topic, partition, uniqueId)}`;
-  disk.rename(folder, renamed);
+  await renameWhenFree(disk, folder, renamed);
   return renamed;
 }
 
@@ -45,7 +46,7 @@ export function removeLater(
   const timer: Timer = clock.schedule(core.config.fileDeleteDelayMs, () => {
     core.removals.delete(timer);
     for (const segment of segments) segment.close();
-    core.inBackground(() => removeFiles(disk, paths));
+    core.inBackground(() => deferIfInUse(core.parts.logger, removeFiles(disk, paths)));
   });
-  core.removals.add(timer);
+  core.removals.set(timer, segments);
 }

@@ -35,7 +35,7 @@ test("a segment whose file is closed does not append in the background", () => {
 test("a deleted segment replaces no earlier deleted file, and is not synced", async () => {
   const { disk, clock, segment } = sealedSegment();
   for (const ending of [".deleted", ".1.deleted"]) putFile(disk, `${FIRST}.log${ending}`);
-  assert.deepEqual(segment.markLogDeleted(), [`${FIRST}.log.2.deleted`]);
+  assert.deepEqual(await segment.markLogDeleted(), [`${FIRST}.log.2.deleted`]);
 
   const syncs = recordCalls(disk, "sync");
   await clock.run(segment.sync({ indexes: true }));

@@ -17,10 +17,12 @@ import {
   offsetFileName,
 } from "./file-names.ts";
 import type { FileLimits } from "./file-limits.ts";
+import type { IndexFile } from "./index-file.ts";
 import { OffsetIndex, RELATIVE_OFFSET_MAX } from "./offset-index.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { OpenSegments } from "./open-segments.ts";
 import type { OffsetPosition } from "./offset-index.ts";
+import { renameSegmentFiles } from "./rename-segment-files.ts";
 import { findBatch, scanBatches, walkHeaders } from "./segment-scan.ts";
 import type { FoundBatch } from "./segment-scan.ts";
 import { TimeIndex } from "./time-index.ts";
@@ -156,10 +158,7 @@ export class Segment {
   }
 
   get file(): DiskFile {
-    if (this.#isClosed) {
-      const message = `${this.#path}: the segment was used after it had been closed.`;
-      throw new DiskError(message, { code: "CLOSED", path: this.#path });
-    }
+    this.#checkOpen();
     this.#cache?.used(this);
     this.#file ??= this.#context.disk.open(this.#path, { mode: "existing" });
     return this.#file;
@@ -265,6 +264,7 @@ export class Segment {
 
   /** Returns the batch that contains `offset`, or else the next batch in this segment, if any. */
   locate(offset: number): FoundBatch | undefined {
+    this.#checkOpen();
     let entry = this.offsetIndex.lookup(offset);
     if (!this.#isPlausible(entry)) {
       this.#context.warn(
@@ -282,6 +282,7 @@ export class Segment {
    * older.
    */
   searchStart(timestamp: number): number {
+    this.#checkOpen();
     const entry = this.timeIndex.lookup(timestamp);
     if (entry.timestamp === -1) return 0;
     const batch = this.locate(entry.offset);
@@ -363,14 +364,19 @@ export class Segment {
       const sync = this.file.sync();
       this.#context.onSync?.("segment", sync);
       await sync;
-      if (!options.indexes || this.isDeleted) return;
-      await this.transactionIndex.sync();
-      await this.offsetIndex.file.sync();
-      await this.timeIndex.file.sync();
-      this.#mayClose();
+      if (options.indexes) await this.syncIndexes();
     } catch (error) {
       if (!this.isDeleted) throw error;
     }
+  }
+
+  async syncIndexes(): Promise<void> {
+    for (const index of this.#indexFiles) {
+      if (this.isDeleted) return;
+      this.#checkOpen();
+      await index.sync();
+    }
+    this.#mayClose();
   }
 
   /** Closes the segment permanently. Reads in progress fail instead of reopening its files. */
@@ -384,24 +390,22 @@ export class Segment {
     this.#cache?.forget(this);
     this.#file?.close();
     this.#file = undefined;
-    this.offsetIndex.file.close();
-    this.timeIndex.file.close();
-    this.transactionIndex.close();
+    for (const index of this.#indexFiles) index.close();
   }
 
   /**
    * Renames the files to `.deleted`, so that a restart does not load them. Returns the new paths.
    */
   async markDeleted(syncFolder: () => Promise<void>): Promise<string[]> {
-    const paths = this.markLogDeleted();
+    const paths = await this.markLogDeleted();
     // Sync in between, so that a crash cannot keep the log but lose its transaction index
     // undetected.
     if (!this.transactionIndex.isEmpty) await syncFolder();
-    return [...paths, ...this.renameIndexes(DELETED_SUFFIX)];
+    return [...paths, ...(await this.renameIndexes(DELETED_SUFFIX))];
   }
 
   /** The first step of `markDeleted`. Index files without a log file are ignored at startup. */
-  markLogDeleted(): string[] {
+  markLogDeleted(): Promise<string[]> {
     this.isDeleted = true;
     this.#moveTo(undefined);
     return this.renameLog(DELETED_SUFFIX);
@@ -411,27 +415,29 @@ export class Segment {
    * Sets the log file's temporary suffix, or removes it if `ending` is empty. Returns the new path
    * in an array, which is empty if nothing was renamed. Current readers keep the open file.
    */
-  renameLog(ending: string): string[] {
-    const path = this.#renamedPath(LOG_SUFFIX, ending);
-    if (!this.#rename(this.#path, path)) return [];
-    this.#path = path;
-    this.#file?.renamed(path);
-    return [path];
+  renameLog(ending: string): Promise<string[]> {
+    return renameSegmentFiles(this.#context.disk, [this], ending);
   }
 
   /** Sets the temporary suffix of the index files that exist, and returns their new paths. */
-  renameIndexes(ending: string): string[] {
-    const renamed: string[] = [];
-    for (const [index, suffix] of [
-      [this.transactionIndex, TRANSACTION_INDEX_SUFFIX],
-      [this.timeIndex.file, TIME_INDEX_SUFFIX],
-      [this.offsetIndex.file, INDEX_SUFFIX],
-    ] as const) {
-      const path = this.#renamedPath(suffix, ending);
-      if (this.#rename(index.path, path)) renamed.push(path);
-      index.renamed(path);
-    }
-    return renamed;
+  renameIndexes(ending: string): Promise<string[]> {
+    return renameSegmentFiles(this.#context.disk, this.#indexFiles, ending);
+  }
+
+  renamed(path: string): void {
+    this.#path = path;
+    this.#file?.renamed(path);
+  }
+
+  get #indexFiles(): (IndexFile | TransactionIndex)[] {
+    return [this.transactionIndex, this.offsetIndex.file, this.timeIndex.file];
+  }
+
+  /** A file that is reopened after `close` would stay open, and block its directory on Windows. */
+  #checkOpen(): void {
+    if (!this.#isClosed) return;
+    const message = `${this.#path}: the segment was used after it had been closed.`;
+    throw new DiskError(message, { code: "CLOSED", path: this.#path });
   }
 
   #moveTo(cache: OpenSegments | undefined): void {
@@ -445,27 +451,6 @@ export class Segment {
     // it.
     if (this.isDeleted || !this.offsetIndex.file.isSealed) return;
     this.#moveTo(this.#context.fileLimits.readSegments);
-  }
-
-  #pathOf(suffix: string, ending: string): string {
-    return `${this.#context.folder}/${offsetFileName(this.baseOffset, suffix)}${ending}`;
-  }
-
-  /** The `.deleted` file of an earlier compaction may be open, and Windows cannot replace it. */
-  #renamedPath(suffix: string, ending: string): string {
-    let path = this.#pathOf(suffix, ending);
-    if (ending !== DELETED_SUFFIX) return path;
-    for (let copy = 1; this.#context.disk.stat(path) !== undefined; copy += 1) {
-      path = this.#pathOf(suffix, `.${copy}${ending}`);
-    }
-    return path;
-  }
-
-  #rename(from: string, to: string): boolean {
-    const { disk } = this.#context;
-    if (disk.stat(from) === undefined) return false;
-    disk.rename(from, to);
-    return true;
   }
 
   #isPlausible(entry: OffsetPosition): boolean {

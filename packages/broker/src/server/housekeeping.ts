@@ -1,6 +1,7 @@
 import { isDiskError } from "@naru/runtime";
 import type { Clock, Logger, Timer } from "@naru/runtime";
 import { LogCleaner } from "../log/cleaner/log-cleaner.ts";
+import { deferIfInUse } from "../log/defer-if-in-use.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";
 import { cleanerConfigOf } from "./log-settings.ts";
@@ -28,6 +29,7 @@ export interface HousekeepingOptions {
 /** Runs the broker's periodic tasks: retention, compaction, time-based flushes and checkpoints. */
 export class Housekeeping {
   readonly #clock: Clock;
+  readonly #logger: Logger;
   readonly #timers = new Set<Timer>();
   readonly cleaner: LogCleaner;
   #isStopped = false;
@@ -35,6 +37,7 @@ export class Housekeeping {
 
   constructor(options: HousekeepingOptions) {
     this.#clock = options.clock;
+    this.#logger = options.logger;
     const { logs, publisher, config, logger } = options;
     this.cleaner = new LogCleaner({
       clock: this.#clock,
@@ -49,7 +52,7 @@ export class Housekeeping {
         options.onFailure(error);
         return "stop";
       }
-      this.#diskFull(logger, error);
+      this.#diskFull(error);
       return "go on";
     };
     const every = (
@@ -101,11 +104,13 @@ export class Housekeeping {
   }
 
   /** Logs a rate-limited warning, because every task keeps failing while the disk is full. */
-  #diskFull(logger: Logger, error: Error): void {
+  #diskFull(error: Error): void {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
     this.#warnedMs = nowMs;
-    logger.warn(`${error.message} Checkpoints and compaction are postponed. Free disk space.`);
+    this.#logger.warn(
+      `${error.message} Checkpoints and compaction are postponed. Free disk space.`,
+    );
   }
 
   /** Stops all periodic work. Resolves when no log is being cleaned. */
@@ -133,7 +138,7 @@ export class Housekeeping {
         if (!this.#isStopped) this.#arm(task.intervalMs(), task);
       };
       Promise.resolve()
-        .then(() => task.work())
+        .then(() => deferIfInUse(this.#logger, task.work()))
         .then(again, (error: unknown) => {
           if (!this.#isStopped && task.failed(error) === "go on") again();
         });

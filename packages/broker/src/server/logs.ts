@@ -1,4 +1,4 @@
-import { isDiskError } from "@naru/runtime";
+import { isDiskError, renameWhenFree } from "@naru/runtime";
 import type { Disk, Logger, Runtime, Timer, Workers } from "@naru/runtime";
 import type { DiskReserve } from "../log/disk-reserve.ts";
 import type { HotTail } from "../log/hot-tail.ts";
@@ -170,7 +170,7 @@ export class Logs {
         logger.info(`${found.path}: ${reason} and no records. The directory was removed.`);
       } else {
         const path = folder.strayPath(found);
-        disk.rename(found.path, path);
+        await renameWhenFree(disk, found.path, path);
         logger.warn(
           `${found.path}: ${reason}. The directory was renamed to ${path} and will not be loaded.`,
         );
@@ -348,7 +348,7 @@ export class Logs {
     const path = `${folder.path}/${nameOf(replica)}`;
     this.#checks.delete(keyOf(replica));
     if (runtime.disk.stat(path) === undefined) return;
-    const renamed = markFolderDeleted(runtime, path, replica);
+    const renamed = await markFolderDeleted(runtime, path, replica);
     await this.#syncFolder();
     await runtime.disk.removeFolder(renamed);
   }

@@ -1,6 +1,7 @@
 import type { Clock, Disk, Logger, Timer } from "@naru/runtime";
 import { readOffsetCheckpoint, writeOffsetCheckpoint } from "../log/checkpoint-file.ts";
 import type { PartitionOffset } from "../log/checkpoint-file.ts";
+import { deferIfInUse } from "../log/defer-if-in-use.ts";
 import { unlessDiskFull } from "../log/disk-full.ts";
 import type { Log } from "../log/log.ts";
 import { removeFiles } from "../log/segment-removal.ts";
@@ -112,7 +113,7 @@ export class OffsetCheckpoints {
       return;
     }
     for (const checkpoint of ["recoveryPoint", "logStart"] as const) {
-      this.writeIfSpace([checkpoint]).catch(onFailure);
+      deferIfInUse(this.#options.logger, this.writeIfSpace([checkpoint])).catch(onFailure);
     }
     const { clock, logs } = this.#options;
     const pauseMs = logs.size * PAUSE_MS_PER_LOG;

@@ -24,7 +24,7 @@ import {
   type Voter,
 } from "@naru/broker/tools";
 import { randomUuid } from "@naru/protocol";
-import type { Disk, Runtime } from "@naru/runtime";
+import { renameWhenFree, type Disk, type Runtime } from "@naru/runtime";
 import { KafkaControllers, voterOf, type QuorumContext } from "./kafka-controllers.ts";
 import { freePort, placeControllers, type ExistingCluster } from "./place-controllers.ts";
 import type { LocalController } from "./quorum-directory.ts";
@@ -87,9 +87,10 @@ export async function takeOver(
     const retired = `${old.path}/${METADATA_FOLDER}.${unique}-delete`;
     await folder.save({ retired });
     // With a bootstrap checkpoint but no metadata log, the directory would look newly formatted.
-    fs.rmSync(`${old.path}/${BOOTSTRAP_CHECKPOINT}`, { force: true });
+    const bootstrap = `${old.path}/${BOOTSTRAP_CHECKPOINT}`;
+    if (disk.stat(bootstrap) !== undefined) await disk.unlink(bootstrap);
     await disk.syncFolder(old.path);
-    disk.rename(`${old.path}/${METADATA_FOLDER}`, retired);
+    await renameWhenFree(disk, `${old.path}/${METADATA_FOLDER}`, retired);
   } finally {
     lock.release();
   }

@@ -106,6 +106,21 @@ test("a corrupt file is renamed, whether its header or a later page is corrupt",
   }
 });
 
+test("a corrupt file that cannot be renamed at first is renamed later", () => {
+  const file = path.join(folder, "held");
+  fs.writeFileSync(file, Buffer.alloc(4_096, 0x55));
+  fs.mkdirSync(`${file}.damaged`);
+  const history = open("held");
+  history.add(0, [ROW]);
+  trim(history, 0);
+  assert.deepEqual([kindsOf(history), lagsOf(history)], [["historyInMemory"], [5]]);
+
+  fs.rmdirSync(`${file}.damaged`);
+  trim(history, 0);
+  assert.deepEqual(kindsOf(history), ["historyDamaged"]);
+  history.close();
+});
+
 test("history falls back to memory if its file is not writable or is in a data directory", () => {
   fs.mkdirSync(path.join(folder, "data"));
   for (const name of ["data/meta.properties", "plain"])

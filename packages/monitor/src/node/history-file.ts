@@ -24,6 +24,8 @@ export class HistoryFile implements History {
   #tables: HistoryTables | undefined;
   /** An exclusive transaction on a `.lock` file. The OS releases it when the process exits. */
   #lock: DatabaseSync | undefined;
+  /** Whether a corrupt file could not be renamed, as on Windows while another program reads it. */
+  #isQuarantineDue = false;
 
   constructor(file: string, limits: Pick<HistoryLimits, "intervalMs"> & Partial<HistoryLimits>) {
     this.#file = file;
@@ -44,6 +46,7 @@ export class HistoryFile implements History {
   trim(nowMs: number): boolean {
     // The other monitor may have exited.
     if (this.#isShared) this.#open();
+    else if (this.#isQuarantineDue) this.#retryQuarantine();
     return this.#asWriter((tables) => tables.trim(nowMs)) ?? false;
   }
 
@@ -123,9 +126,23 @@ export class HistoryFile implements History {
 
   #quarantine(): void {
     const aside = `${this.#file}.damaged`;
-    fs.renameSync(this.#file, aside);
+    this.#isQuarantineDue = true;
     for (const ending of ["-wal", "-shm"]) fs.rmSync(this.#file + ending, { force: true });
+    fs.renameSync(this.#file, aside);
+    this.#isQuarantineDue = false;
     this.#notices.set("historyDamaged", aside);
+  }
+
+  #retryQuarantine(): void {
+    try {
+      this.#quarantine();
+    } catch {
+      // The notice of the first failure still applies.
+      return;
+    }
+
+    this.#notices.delete("historyInMemory");
+    this.#open();
   }
 
   #tablesIn(file: string): HistoryTables {

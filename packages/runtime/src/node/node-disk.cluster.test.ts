@@ -213,6 +213,30 @@ test("on Windows a rename is retried while another program has the file open, up
   }
 });
 
+test("renames and removals are retried on any platform, unless a permission is missing", async (t) => {
+  let isHeld = true;
+  const refuseIfHeld = (): void => {
+    if (isHeld) throw osError("EACCES");
+  };
+  t.mock.method(mutableFs, "renameSync", refuseIfHeld);
+  for (const name of ["unlink", "rm"] as const) t.mock.method(fs.promises, name, refuseIfHeld);
+  const access = t.mock.method(mutableFs, "accessSync", refuseIfHeld);
+  syncBuiltinESMExports();
+  t.after(() => {
+    t.mock.restoreAll();
+    syncBuiltinESMExports();
+  });
+  await assert.rejects(disk.unlink(at("a")), { code: "EACCES", isInUse: undefined });
+
+  access.mock.mockImplementation(() => {});
+  const onRenamed = t.mock.fn();
+  const renaming = disk.renameWhenFree(at("a"), at("b"), onRenamed);
+  const removals = [disk.unlink(at("a")), disk.removeFolder(at("a"))];
+  isHeld = false;
+  await Promise.all([renaming, ...removals]);
+  assert.equal(onRenamed.mock.callCount(), 1);
+});
+
 test("syncFolder ignores EINVAL from a file system that cannot sync directories, but rejects on EIO", async (t) => {
   let code = "EINVAL";
   const fsync = t.mock.method(mutableFs, "fsync", (_: number, done: (error: Error) => void) =>

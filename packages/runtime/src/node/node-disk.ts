@@ -4,9 +4,12 @@ import { promisify } from "node:util";
 
 import { DiskError } from "../disk.ts";
 import type { Disk, DiskEntry, DiskFile, DiskLock, DiskSpace, OpenOptions } from "../disk.ts";
+import { retryWhileInUse } from "../file-in-use.ts";
+import { messageOf } from "../is-error.ts";
 import { diskCall, osCodeOf, toDiskError } from "./node-disk-error.ts";
 import { NodeDiskFile } from "./node-disk-file.ts";
 import { lockFile } from "./node-lock.ts";
+import { setTimeout } from "./real-time.ts";
 
 const { O_RDWR, O_CREAT, O_EXCL } = fs.constants;
 const openFlags = {
@@ -15,7 +18,9 @@ const openFlags = {
   any: O_RDWR | O_CREAT,
 } as const satisfies Record<OpenOptions["mode"], number>;
 
-/** On Windows a virus scanner or search indexer briefly opens new files, which blocks renames. */
+/** Windows reports an open file with these codes, and so do its volumes in WSL and containers. */
+const IN_USE_CODES = new Set(["EPERM", "EACCES", "EBUSY"]);
+/** The retries of the synchronous `rename`, which block the event loop. */
 const IN_USE_RETRIES_MAX = 20;
 const IN_USE_RETRY_DELAY_MS = 10;
 
@@ -78,17 +83,19 @@ export class NodeDisk implements Disk {
     });
   }
 
-  async unlink(file: string): Promise<void> {
-    await fs.promises.unlink(file).catch((error: unknown) => {
-      throw toDiskError("unlink", file, error);
+  renameWhenFree(from: string, to: string, onRenamed?: () => void): Promise<void> {
+    return whenFree("rename", [from, to], () => {
+      fs.renameSync(from, to);
+      onRenamed?.();
     });
   }
 
-  async removeFolder(folder: string): Promise<void> {
-    const retries = { maxRetries: IN_USE_RETRIES_MAX, retryDelay: IN_USE_RETRY_DELAY_MS };
-    await fs.promises.rm(folder, { recursive: true, ...retries }).catch((error: unknown) => {
-      throw toDiskError("remove", folder, error);
-    });
+  unlink(file: string): Promise<void> {
+    return whenFree("unlink", [file], () => fs.promises.unlink(file));
+  }
+
+  removeFolder(folder: string): Promise<void> {
+    return whenFree("remove", [folder], () => fs.promises.rm(folder, { recursive: true }));
   }
 
   async syncFolder(folder: string): Promise<void> {
@@ -138,10 +145,46 @@ export class NodeDisk implements Disk {
   }
 }
 
+/** Changes directory entries, and retries while an open file prevents the change. */
+function whenFree(
+  doing: "rename" | "unlink" | "remove",
+  entries: readonly [string, ...string[]],
+  change: () => void | Promise<void>,
+): Promise<void> {
+  const attempt = async (): Promise<void> => {
+    try {
+      await change();
+    } catch (error) {
+      const code = osCodeOf(error) ?? "";
+      // A deleted file can stay in its directory until it is closed.
+      const isRefused = IN_USE_CODES.has(code) || (doing === "remove" && code === "ENOTEMPTY");
+      const isInUse = isRefused && entries.every(isInWritableDirectory);
+      throw (isInUse ? inUseError : toDiskError)(doing, entries[0], error);
+    }
+  };
+
+  return retryWhileInUse(attempt, (ms) => new Promise((resolve) => void setTimeout(resolve, ms)));
+}
+
+/** Distinguishes an open file from a missing permission, which has the same error codes. */
+function isInWritableDirectory(entry: string): boolean {
+  try {
+    fs.accessSync(path.dirname(entry), fs.constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function inUseError(doing: string, entry: string, cause: unknown): DiskError {
+  const hint =
+    "Check the permissions, close other programs that use this path, and exclude it from virus scanners and sync clients.";
+  const message = `${entry}: ${doing} failed: ${messageOf(cause)}. ${hint}`;
+  return new DiskError(message, { code: "EACCES", path: entry, hint, cause, isInUse: true });
+}
+
 function isInUseOnWindows(error: unknown): boolean {
-  return (
-    process.platform === "win32" && ["EPERM", "EACCES", "EBUSY"].includes(osCodeOf(error) ?? "")
-  );
+  return process.platform === "win32" && IN_USE_CODES.has(osCodeOf(error) ?? "");
 }
 
 function toEntry(name: string, stats: fs.Stats): DiskEntry {

@@ -1,6 +1,7 @@
 export { CrashError } from "./disk-faults.ts";
 export type { DiskCall, DiskCallKind, DiskCallMatch } from "./disk-faults.ts";
 export { MachineClock } from "./machine-clock.ts";
+export type { OpenFileRules } from "./open-files.ts";
 export { SimulatedClock } from "./simulated-clock.ts";
 export type { SimulatedClockOptions } from "./simulated-clock.ts";
 export { SimulatedDisk } from "./simulated-disk.ts";

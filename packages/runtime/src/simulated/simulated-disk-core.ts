@@ -1,3 +1,4 @@
+import { assert } from "../assert.ts";
 import type { Clock } from "../clock.ts";
 import { DiskError } from "../disk.ts";
 import type { DiskErrorCode } from "../disk.ts";
@@ -5,6 +6,7 @@ import type { Random } from "../random.ts";
 import { microtasksDone } from "../node/microtasks.ts";
 import { DiskFaults } from "./disk-faults.ts";
 import type { DiskCallKind } from "./disk-faults.ts";
+import { OpenFiles, type OpenFileRules } from "./open-files.ts";
 import type { SimulatedInode } from "./simulated-inode.ts";
 import { SimulatedRandom } from "./simulated-random.ts";
 import type { Trace } from "./trace.ts";
@@ -21,6 +23,7 @@ const reasons: Partial<Record<DiskErrorCode, string>> = {
 export class SimulatedDiskCore {
   readonly faults = new DiskFaults();
   readonly random: Random;
+  readonly openFiles: OpenFiles | undefined;
   readonly #clock: Clock | undefined;
   readonly #trace: Trace | undefined;
   readonly #latencyMsMax: number;
@@ -38,6 +41,7 @@ export class SimulatedDiskCore {
     capacityBytes?: number;
     latencyMsMax?: number;
     isVolatile?: boolean;
+    openFileRules?: OpenFileRules | undefined;
   }) {
     this.random = options.random ?? new SimulatedRandom("disk");
     this.#latency = this.random.fork("latency");
@@ -46,6 +50,11 @@ export class SimulatedDiskCore {
     this.#latencyMsMax = options.latencyMsMax ?? 0;
     this.#isVolatile = options.isVolatile ?? false;
     this.#capacityBytes = options.capacityBytes ?? Infinity;
+
+    const { openFileRules, clock } = options;
+    if (openFileRules === undefined) return;
+    assert(clock !== undefined, "a disk with openFileRules has a clock");
+    this.openFiles = new OpenFiles(openFileRules, clock, this.random.fork("scanner"));
   }
 
   get usedBytes(): number {

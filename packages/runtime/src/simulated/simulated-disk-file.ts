@@ -9,6 +9,7 @@ import type { SimulatedInode } from "./simulated-inode.ts";
 export class SimulatedDiskFile implements DiskFile {
   readonly #core: SimulatedDiskCore;
   readonly #inode: SimulatedInode;
+  readonly #release: (() => void) | undefined;
   #path: string;
   #isClosed = false;
 
@@ -16,6 +17,7 @@ export class SimulatedDiskFile implements DiskFile {
     this.#core = core;
     this.#path = path;
     this.#inode = inode;
+    this.#release = core.openFiles?.hold(inode);
     core.openFileCount += 1;
   }
 
@@ -118,6 +120,7 @@ export class SimulatedDiskFile implements DiskFile {
   close(): void {
     if (this.#isClosed) return;
     this.#core.openFileCount -= 1;
+    this.#release?.();
     this.#isClosed = true;
   }
 
@@ -126,7 +129,12 @@ export class SimulatedDiskFile implements DiskFile {
     effect: (failed: DiskError | undefined) => Result,
   ): Promise<Result> {
     if (this.#isClosed) return Promise.reject(this.#closedError());
-    return this.#core.later(kind, this.#path, effect);
+
+    const release = this.#core.openFiles?.hold(this.#inode);
+    return this.#core.later(kind, this.#path, (failed) => {
+      release?.();
+      return effect(failed);
+    });
   }
 
   #enterOrThrow(kind: DiskCallKind): void {

@@ -3,8 +3,10 @@ import type { BuiltInRuntime } from "../built-in-runtime.ts";
 import type { Clock } from "../clock.ts";
 import { DiskError } from "../disk.ts";
 import type { Disk, DiskEntry, DiskErrorCode, DiskLock, DiskSpace, OpenOptions } from "../disk.ts";
+import { retryWhileInUse } from "../file-in-use.ts";
 import type { Random } from "../random.ts";
 import type { DiskCallKind, DiskCallMatch } from "./disk-faults.ts";
+import type { OpenFileRules } from "./open-files.ts";
 import { SimulatedDiskCore } from "./simulated-disk-core.ts";
 import { SimulatedDiskFile } from "./simulated-disk-file.ts";
 import { SimulatedFolder, writtenBack } from "./simulated-folder.ts";
@@ -33,6 +35,8 @@ export interface SimulatedDiskOptions {
   readonly writeBackMs?: number | undefined;
   /** Makes the disk plain in-memory storage, without the state needed to simulate a crash. */
   readonly isVolatile?: boolean;
+  /** Applies the rules of Windows for open files. Requires `clock`. */
+  readonly openFileRules?: OpenFileRules | undefined;
 }
 
 /**
@@ -152,12 +156,20 @@ export class SimulatedDisk implements Disk {
 
   rename(from: string, to: string): void {
     this.#enter("rename", from);
+    this.#core.openFiles?.checkRename(from, this.#tree.existing(from));
+    this.#core.openFiles?.checkRemoval(to, this.#tree.find(to));
     this.#tree.rename(from, to);
   }
 
+  renameWhenFree(from: string, to: string, onRenamed?: () => void): Promise<void> {
+    return this.#whenFree(() => {
+      this.rename(from, to);
+      onRenamed?.();
+    });
+  }
+
   unlink(path: string): Promise<void> {
-    return this.#core.later("unlink", path, (failed) => {
-      if (failed !== undefined) throw failed;
+    return this.#remove("unlink", path, () => {
       const node = this.#tree.existing(path);
       if (node.kind === "folder") throw failure("OTHER", path, "is a directory");
       this.#tree.remove(path);
@@ -165,10 +177,7 @@ export class SimulatedDisk implements Disk {
   }
 
   removeFolder(path: string): Promise<void> {
-    return this.#core.later("removeFolder", path, (failed) => {
-      if (failed !== undefined) throw failed;
-      this.#tree.removeFolder(path);
-    });
+    return this.#remove("removeFolder", path, () => this.#tree.removeFolder(path));
   }
 
   syncFolder(path: string): Promise<void> {
@@ -223,7 +232,7 @@ export class SimulatedDisk implements Disk {
 
   lock(path: string): DiskLock {
     this.#enter("lock", path);
-    if (this.#tree.find(path) === undefined) this.open(path, { mode: "any" });
+    if (this.#tree.find(path) === undefined) this.open(path, { mode: "any" }).close();
     if (this.#locked.has(path)) throw failure("LOCKED", path, "locked by another process");
     this.#locked.add(path);
     let isHeld = true;
@@ -233,6 +242,20 @@ export class SimulatedDisk implements Disk {
         isHeld = false;
       },
     };
+  }
+
+  #remove(kind: DiskCallKind, path: string, remove: () => void): Promise<void> {
+    return this.#whenFree(() =>
+      this.#core.later(kind, path, (failed) => {
+        if (failed !== undefined) throw failed;
+        this.#core.openFiles?.checkRemoval(path, this.#tree.find(path));
+        remove();
+      }),
+    );
+  }
+
+  #whenFree(attempt: () => void | Promise<void>): Promise<void> {
+    return retryWhileInUse(attempt, async (ms) => await this.#options.clock?.after(ms));
   }
 
   #enter(kind: DiskCallKind, path: string): void {

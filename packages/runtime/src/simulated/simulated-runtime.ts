@@ -1,4 +1,5 @@
 import type { Runtime } from "../runtime.ts";
+import type { OpenFileRules } from "./open-files.ts";
 import { SimulatedClock } from "./simulated-clock.ts";
 import { SimulatedDisk } from "./simulated-disk.ts";
 import { SimulatedNetwork } from "./simulated-network.ts";
@@ -17,6 +18,8 @@ export interface SimulatedRuntimeOptions {
   readonly diskCapacityBytes?: number;
   /** The age at which unsynced bytes survive a crash. By default, survival is random. */
   readonly diskWriteBackMs?: number | undefined;
+  /** Applies the rules of Windows for open files to every disk. */
+  readonly diskOpenFileRules?: OpenFileRules | undefined;
   /** Maximum one-way network latency. Each delivery takes a random time up to this. */
   readonly networkLatencyMsMax?: number;
   /** Speeds up long runs of programs that do no I/O outside the runtime. `trace` stays empty. */
@@ -70,6 +73,7 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
       ...traced,
       latencyMsMax: diskLatencyMsMax,
       writeBackMs: options.diskWriteBackMs,
+      openFileRules: options.diskOpenFileRules,
       ...(diskCapacityBytes === undefined ? {} : { capacityBytes: diskCapacityBytes }),
     });
     return new SimulatedNode({ name, clock, network: links, disk, random: ownRandom });

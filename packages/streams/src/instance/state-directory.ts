@@ -6,7 +6,7 @@
  *                                       <task>/<store>.sqlite
  *                                       global/<store>.sqlite
  */
-import { isDiskError, type Disk, type DiskLock, type Runtime } from "@naru/runtime";
+import { isDiskError, renameWhenFree, type Disk, type DiskLock, type Runtime } from "@naru/runtime";
 import { defaultStateDir } from "../node/machine.ts";
 import { sqliteOpener } from "../node/sqlite-storage.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
@@ -70,7 +70,7 @@ export class StateDirectory {
     kept?.close();
     await this.#removals.get(taskId);
     this.#disk.makeFolder(`${this.#path}/${taskId}`);
-    if (store.logging === false) this.#followRenumbering(taskId, store);
+    if (store.logging === false) await this.#followRenumbering(taskId, store);
     return this.#openFile(this.#fileOf(taskId, store));
   }
 
@@ -85,7 +85,7 @@ export class StateDirectory {
   }
 
   /** Moves a store that cannot be restored, if a deployment has renumbered its sub-topology. */
-  #followRenumbering(taskId: string, store: StoreSpec): void {
+  async #followRenumbering(taskId: string, store: StoreSpec): Promise<void> {
     const exists = (path: string): boolean => this.#disk.stat(path) !== undefined;
     const target = this.#fileOf(taskId, store);
     if (exists(target)) return;
@@ -97,8 +97,8 @@ export class StateDirectory {
     if (source === undefined) return;
 
     // The database moves last, so that the next start completes an interrupted move.
-    if (exists(`${source}-wal`)) this.#disk.rename(`${source}-wal`, `${target}-wal`);
-    this.#disk.rename(source, target);
+    if (exists(`${source}-wal`)) await renameWhenFree(this.#disk, `${source}-wal`, `${target}-wal`);
+    await renameWhenFree(this.#disk, source, target);
   }
 
   #fileOf(taskId: string, { name }: StoreSpec): string {

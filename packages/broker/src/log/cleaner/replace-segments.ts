@@ -32,20 +32,21 @@ export async function replaceSegments(
   return await core.exclusively(async () => {
     await core.journaled.leave();
     if (!isStillValid() || !areClosedSegments(core, old)) return false;
-    cleaned.renameIndexes(SWAP_SUFFIX);
-    cleaned.renameLog(SWAP_SUFFIX);
+    await cleaned.renameIndexes(SWAP_SUFFIX);
+    await cleaned.renameLog(SWAP_SUFFIX);
     await core.syncFolder();
     core.segments.replace(old, cleaned);
     // The hot tail may still hold records that compaction removed.
     const { segments } = core;
     core.tail.forgetBelow(segments.endOffset(segments.all.indexOf(cleaned), core.logEndOffset));
-    const gone = old.flatMap((segment) => segment.markLogDeleted());
+    const gone: string[] = [];
+    for (const segment of old) gone.push(...(await segment.markLogDeleted()));
     await core.syncFolder();
-    gone.push(...old.flatMap((segment) => segment.renameIndexes(DELETED_SUFFIX)));
+    for (const segment of old) gone.push(...(await segment.renameIndexes(DELETED_SUFFIX)));
     await core.syncFolder();
-    cleaned.renameLog("");
+    await cleaned.renameLog("");
     await core.syncFolder();
-    cleaned.renameIndexes("");
+    await cleaned.renameIndexes("");
     await core.syncFolder();
     removeLater(core, old, gone);
     await dropSnapshots(core, old, cleaned);

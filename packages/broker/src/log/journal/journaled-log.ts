@@ -7,7 +7,7 @@
  *   entries exist only while the log's marker is durable
  *   `leave` has resolved before any segment is truncated, replaced or deleted
  */
-import { isDiskError, type Disk } from "@naru/runtime";
+import { isDiskError, renameWhenFree, type Disk } from "@naru/runtime";
 import type { Flusher, FlushedLog } from "../flusher.ts";
 import type { LogTail } from "../log-tail.ts";
 import type { SegmentRange } from "./frame-builder.ts";
@@ -296,7 +296,7 @@ export class JournaledLog implements JournalClient {
     const old = this.#marker;
     if (old === undefined || !this.#isMarkerDurable) return;
     this.#marker = { ...old, generation: old.generation + 1 };
-    this.#options.disk.rename(this.#pathOf(old), this.#pathOf(this.#marker));
+    await renameWhenFree(this.#options.disk, this.#pathOf(old), this.#pathOf(this.#marker));
     await this.#log.syncFolder();
   }
 

@@ -8,7 +8,14 @@
  * A power loss at any point leaves a state from which the replay can be repeated. A journal with
  * entries that could not be replayed is renamed instead of removed.
  */
-import { groupBy, type Disk, type DiskFile, type Logger, type Runtime } from "@naru/runtime";
+import {
+  groupBy,
+  renameWhenFree,
+  type Disk,
+  type DiskFile,
+  type Logger,
+  type Runtime,
+} from "@naru/runtime";
 import { CorruptLogError } from "../corrupt-log-error.ts";
 import { LOG_SUFFIX, offsetFileName, parentOf } from "../file-names.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
@@ -80,7 +87,7 @@ export async function replayJournal<Log extends { readonly path: string }>(
     await disk.syncFolder(log.path);
   });
   if (disk.stat(path) === undefined) return;
-  if (isKept) keep(options, { isStale: !isIncomplete, staleCount: byKey.size });
+  if (isKept) await keep(options, { isStale: !isIncomplete, staleCount: byKey.size });
   else await disk.unlink(path);
   await disk.syncFolder(folder);
 }
@@ -174,13 +181,13 @@ async function empty(disk: Disk, path: string, header: JournalHeader): Promise<v
   });
 }
 
-function keep(
+async function keep(
   { runtime, logger, folder }: Pick<ReplayOptions<never>, "runtime" | "logger" | "folder">,
   { isStale, staleCount }: { isStale: boolean; staleCount: number },
-): void {
+): Promise<void> {
   const path = `${folder}/${JOURNAL_FILE}`;
   const kept = `${path}.${runtime.clock.nowMs()}.${isStale ? "stale" : "damaged"}`;
-  runtime.disk.rename(path, kept);
+  await renameWhenFree(runtime.disk, path, kept);
   const cause = isStale
     ? `the entries for ${staleCount} log(s) are stale, and were not replayed. Apache Kafka or an ` +
       "older version of Naru has opened these logs since, or their directories were removed."

@@ -1,4 +1,4 @@
-import type { Logger, Runtime } from "@naru/runtime";
+import { renameWhenFree, type Logger, type Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import { recordsOf } from "../../metadata/image-records.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
@@ -123,7 +123,7 @@ export class MetadataSnapshots {
     } finally {
       file.close();
     }
-    runtime.disk.rename(`${path}.part`, path);
+    await renameWhenFree(runtime.disk, `${path}.part`, path);
     await runtime.disk.syncFolder(folder);
     this.#bytesSince -= bytesBefore;
     this.#snapshots.push(id);

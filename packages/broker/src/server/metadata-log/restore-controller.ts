@@ -1,4 +1,4 @@
-import { type Disk, type Logger } from "@naru/runtime";
+import { renameWhenFree, type Disk, type Logger } from "@naru/runtime";
 import { checkReplacement, type ControllerReplacement } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import {
@@ -64,7 +64,7 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
     );
     meta = identityOf(best, candidates);
     await inheritSettings(options, best, candidates);
-    disk.rename(best.folder, `${path}/${METADATA_FOLDER}`);
+    await renameWhenFree(disk, best.folder, `${path}/${METADATA_FOLDER}`);
     logger.warn(describe(best, candidates));
   } finally {
     await disk.removeFolder(scratch);

@@ -12,7 +12,7 @@
  * The new cluster ID makes Kafka reject every Raft request between the old quorum and the new one.
  */
 import { ONE_UUID, randomUuid } from "@naru/protocol";
-import type { DiskLock, Runtime } from "@naru/runtime";
+import { renameWhenFree, type DiskLock, type Runtime } from "@naru/runtime";
 import { claimFolder } from "../../log/partition-metadata.ts";
 import { recordsOf } from "../../metadata/image-records.ts";
 import { lockFolder } from "../data-folder/data-folder.ts";
@@ -141,7 +141,7 @@ async function complete(runtime: Runtime, path: string, marker: RebuildMarker): 
   const staged = `${metadataPath}/${archive}/${STAGED}`;
   const move = async (from: string, to: string): Promise<void> => {
     if (disk.stat(from) === undefined) return;
-    disk.rename(from, to);
+    await renameWhenFree(disk, from, to);
     for (const each of [to, from]) await disk.syncFolder(each.slice(0, each.lastIndexOf("/")));
   };
 
