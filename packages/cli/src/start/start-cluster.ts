@@ -206,7 +206,8 @@ function replicaSettings(brokers: number): string[] {
 function startProcess(name: string, words: readonly string[], io: StartOutput): NaruProcess {
   const node = new NaruProcess(words, { env: { ...process.env, [MEMBER_VARIABLE]: name } });
   // Kill the node if this process exits early, as it does on a second signal.
-  process.setMaxListeners(process.getMaxListeners() + 1).once("exit", () => void node.kill());
+  process.setMaxListeners(process.getMaxListeners() + 1);
+  process.once("exit", () => void node.kill());
   node.child.once("error", ({ message }) => io.err(`${name}: ${message}`));
   // A static import would load the module on every startup.
   const { createInterface } = process.getBuiltinModule("node:readline");

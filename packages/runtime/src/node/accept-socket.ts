@@ -15,7 +15,8 @@ export type AcceptSocket = (accepted: net.Socket) => NodeConnection;
 export function acceptOnRead(accepted: net.Socket): NodeConnection {
   const holder = accepted as unknown as { _handle: unknown };
   const handle = holder._handle;
-  if (!isTcpHandle(handle)) return acceptByData(accepted);
+  // On Deno, a TLS handshake never completes on a handle that was moved.
+  if (!isTcpHandle(handle) || "deno" in process.versions) return acceptByData(accepted);
   holder._handle = null;
   // Destroy the empty wrapper, because the server counts its open sockets.
   accepted.destroy();

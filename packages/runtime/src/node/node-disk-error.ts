@@ -18,11 +18,6 @@ const codes = new Map<string, DiskErrorCode>([
 
 const hints = new Map<DiskErrorCode, string>([
   ["ENOSPC", "Free space on the volume, or enlarge it."],
-  [
-    "EACCES",
-    "Grant read and write permission on this path to the user that runs this process (id " +
-      `${process.getuid?.() ?? "unknown"}).`,
-  ],
   ["EROFS", "Mount the volume as writable, or choose another directory."],
   ["EMFILE", "Raise the limit of open files (ulimit -n)."],
 ]);
@@ -32,7 +27,7 @@ export function toDiskError(doing: string, path: string, cause: unknown): DiskEr
   if (isDiskError(cause)) return cause;
   const osCode = osCodeOf(cause);
   const code = codes.get(osCode ?? "") ?? "OTHER";
-  const hint = hints.get(code);
+  const hint = code === "EACCES" ? permissionHint() : hints.get(code);
   const reason = messageOf(cause);
   const next = hint === undefined ? "" : ` ${hint}`;
   return new DiskError(`${path}: ${doing} failed: ${reason}.${next}`, {
@@ -41,6 +36,16 @@ export function toDiskError(doing: string, path: string, cause: unknown): DiskEr
     cause,
     ...(hint === undefined ? {} : { hint }),
   });
+}
+
+function permissionHint(): string {
+  const hint = "Grant read and write permission on this path to the user that runs this process";
+  try {
+    return `${hint} (id ${process.getuid!()}).`;
+  } catch {
+    // Windows has no user ids, and Deno needs --allow-sys to read them.
+    return `${hint}.`;
+  }
 }
 
 /** Returns the `code` of a Node error, such as ENOENT or EADDRINUSE. */

@@ -8,6 +8,8 @@ import { nodeTls } from "./lazy-modules.ts";
 import { withPemKeyStore } from "./pkcs12.ts";
 import { RealDate } from "./real-time.ts";
 
+const CERTIFICATE_PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g;
+
 /** A socket that has completed its TLS handshake. */
 export interface SecuredSocket {
   readonly socket: tls.TLSSocket;
@@ -16,7 +18,7 @@ export interface SecuredSocket {
 
 /** The private socket API that `tls.Server` uses. */
 interface PrivateParts {
-  readonly _handle: { verifyError(): { readonly code: string } | null };
+  readonly ssl: { verifyError(): { readonly code: string } | null };
   _releaseControl(): void;
 }
 
@@ -95,7 +97,7 @@ export class NodeTlsServer implements TlsServer {
     // The object is empty if the client presented no certificate.
     const isPresented = Object.hasOwn(peer, "raw");
     if (!isPresented && this.#options.clientAuth === "requested") return undefined;
-    const fault = socket._handle.verifyError();
+    const fault = socket.ssl.verifyError();
     if (isPresented && fault === null) return peer.raw;
     const reason = fault?.code ?? "it sent none";
     throw new NetworkError(`the client's certificate is not trusted: ${reason}`, { code: "TLS" });
@@ -122,19 +124,24 @@ function requirePrivateParts(
   { verifiesClients }: { readonly verifiesClients: boolean },
 ): void {
   const { TLSSocket } = nodeTls();
-  const check = (name: string, owner: object | undefined): void => {
-    if (owner !== undefined && name in owner) return;
-    const message =
-      `this runtime (Node.js ${process.version}) cannot run a TLS listener, because its TLS ` +
-      `sockets have no ${name}(). Run the broker on Node.js 24.`;
-    throw Object.assign(new Error(message), { code: "UNSUPPORTED_RUNTIME" });
-  };
-  check("_releaseControl", TLSSocket.prototype);
+  if (!("_releaseControl" in TLSSocket.prototype))
+    throw unsupported("run a TLS listener, because its TLS sockets have no _releaseControl()");
   if (!verifiesClients) return;
+
+  const verify = "verify client certificates (ssl.client.auth), because its TLS sockets";
+  // In Deno 2.9, `verifyError` returns null for a certificate from any CA.
+  if ("deno" in process.versions) throw unsupported(`${verify} accept untrusted ones`);
   const probe = new TLSSocket(undefined as never, { isServer: true, secureContext });
-  const { _handle: handle } = probe as Partial<PrivateParts>;
+  const { ssl } = probe as Partial<PrivateParts>;
   probe.destroy();
-  check("verifyError", handle);
+  if (ssl?.verifyError === undefined) throw unsupported(`${verify} have no verifyError()`);
+}
+
+function unsupported(what: string): Error {
+  const { bun, deno, node } = process.versions;
+  const runtime = (bun && `Bun ${bun}`) ?? (deno && `Deno ${deno}`) ?? `Node.js ${node}`;
+  const message = `${runtime} cannot ${what}. Run the broker on Node.js 24.`;
+  return Object.assign(new Error(message), { code: "UNSUPPORTED_RUNTIME" });
 }
 
 function contextOf(
@@ -157,8 +164,7 @@ function contextOf(
 }
 
 function certificatesIn(text: string): X509Certificate[] {
-  const pems = text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return pems.map((pem) => new X509Certificate(pem));
+  return (text.match(CERTIFICATE_PEM) ?? []).map((pem) => new X509Certificate(pem));
 }
 
 function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {
@@ -169,7 +175,9 @@ function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): bool
 function ownChain({ cert, key = "", passphrase = "" }: TlsServerOptions): X509Certificate[] {
   if (cert === undefined) return [];
   const chain = certificatesIn(Buffer.from(cert).toString());
+  // Deno cannot parse a key that shares its text with certificates.
+  const keyOnly = Buffer.from(key).toString().replaceAll(CERTIFICATE_PEM, "").trim();
   // OpenSSL silently accepts a key whose algorithm differs from the certificate's.
-  const isPair = chain[0]?.checkPrivateKey(createPrivateKey({ key: Buffer.from(key), passphrase }));
+  const isPair = chain[0]?.checkPrivateKey(createPrivateKey({ key: keyOnly, passphrase }));
   return isPair === true ? chain : [];
 }

@@ -125,3 +125,15 @@ test("a server fails at startup if the runtime lacks a private method that it ne
     assert.doesNotThrow(create(clientAuth));
   }
 });
+
+test("on Deno, a server rejects client authentication instead of accepting any certificate", (t) => {
+  const text = pem.toString();
+  const create = (clientAuth: "none" | "requested" | "required") => () =>
+    new NodeTlsServer({ cert: text, key: text, ca: text, clientAuth });
+  process.versions["deno"] = "2.9.10";
+  t.after(() => delete process.versions["deno"]);
+
+  assert.doesNotThrow(create("none"));
+  for (const clientAuth of ["requested", "required"] as const)
+    assert.throws(create(clientAuth), { message: /^Deno 2.9.10 cannot verify client certif/ });
+});
