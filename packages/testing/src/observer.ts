@@ -1,4 +1,4 @@
-import { Kafka, type KafkaOptions, type Producer } from "@naru/client";
+import { Kafka, type Admin, type KafkaOptions, type Producer } from "@naru/client";
 import { NetworkError, silentLogger, type ConnectAddress, type Runtime } from "@naru/runtime";
 import { ClusterState } from "./cluster-state.ts";
 import { intercept } from "./intercept.ts";
@@ -7,27 +7,39 @@ import { OWN_CLIENT_ID } from "./request-interceptor.ts";
 /** The timeout of each request for the cluster state. */
 const REQUEST_TIMEOUT_MS = 1_000;
 
+/** Long enough for a slow disk. A retried CreateTopics request would fail with "already exists". */
+const LONG_TIMEOUT_MS = 60_000;
+
 /** The client behind the cluster's own methods. It avoids brokers whose metadata may be stale. */
 export class Observer {
   readonly #runtime: Runtime;
   readonly #sasl: KafkaOptions["sasl"];
   readonly #upToDate: () => readonly string[];
-  /** Keyed by the broker addresses that each client may connect to. */
+  readonly #requestTimeoutMs: number;
+  /** Keyed by the request timeout and the broker addresses that each client may connect to. */
   readonly #clients = new Map<string, Kafka>();
   readonly #producers = new Map<Kafka, Producer>();
 
   /** `upToDate` returns the addresses of the brokers whose metadata is current. */
-  constructor(runtime: Runtime, sasl: KafkaOptions["sasl"], upToDate: () => readonly string[]) {
+  constructor(
+    runtime: Runtime,
+    sasl: KafkaOptions["sasl"],
+    upToDate: () => readonly string[],
+    { requestTimeoutMs = LONG_TIMEOUT_MS } = {},
+  ) {
+    this.#requestTimeoutMs = requestTimeoutMs;
     this.#sasl = sasl;
     this.#runtime = runtime;
     this.#upToDate = upToDate;
   }
 
   get kafka(): Kafka {
-    const addresses = this.#upToDate();
-    const kafka = this.#clients.get(addresses.join()) ?? this.#clientOf(addresses);
-    this.#clients.set(addresses.join(), kafka);
-    return kafka;
+    return this.#clientWith(this.#requestTimeoutMs);
+  }
+
+  /** The admin client that creates topics. */
+  get topicAdmin(): Admin {
+    return this.#clientWith(LONG_TIMEOUT_MS).admin();
   }
 
   get producer(): Producer {
@@ -53,7 +65,15 @@ export class Observer {
     for (const kafka of this.#clients.values()) await kafka.close({ timeoutMs: 0 });
   }
 
-  #clientOf(addresses: readonly string[]): Kafka {
+  #clientWith(requestTimeoutMs: number): Kafka {
+    const addresses = this.#upToDate();
+    const key = [requestTimeoutMs, ...addresses].join();
+    const kafka = this.#clients.get(key) ?? this.#createClient(addresses, requestTimeoutMs);
+    this.#clients.set(key, kafka);
+    return kafka;
+  }
+
+  #createClient(addresses: readonly string[], requestTimeoutMs: number): Kafka {
     const { clock, crypto, disk, random, workers } = this.#runtime;
     const network = intercept(this.#runtime.network, (method, call, [address]) => {
       if (method !== "connect") return call();
@@ -70,7 +90,7 @@ export class Observer {
       logger: silentLogger,
       retryBackoffMs: 10,
       reconnectBackoffMs: 10,
-      requestTimeoutMs: 2_000,
+      requestTimeoutMs,
     });
   }
 }

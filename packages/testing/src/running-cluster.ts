@@ -58,6 +58,8 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
           [upToDate, awake].find(({ length }) => length > 0) ?? this.brokers,
         );
       },
+      // A broker may be paused while a request is in flight.
+      { requestTimeoutMs: 2_000 },
     );
     this.session = new TestSession({
       ...parts,

@@ -4,7 +4,7 @@ import type { TestRecordOf } from "./test-record.ts";
 
 /** The options that `startTestBroker` and `startCluster` share. */
 export interface TestKitOptions {
-  /** Topics to create: names, typed topics, or objects such as `{ name, numPartitions }`. */
+  /** Topics to create unless they exist: names, typed topics, or `{ name, numPartitions }`. */
   readonly topics?: readonly (string | Topic | NewTopic)[] | undefined;
   /** Starts a schema registry at `schemaRegistryUrl`. */
   readonly schemaRegistry?: boolean | undefined;

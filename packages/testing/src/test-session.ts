@@ -61,7 +61,7 @@ export class TestSession {
   ): Promise<TestKit> {
     const { observer, interceptor } = this.#parts;
     this.#hasDataDir = dataDir !== undefined;
-    if (topics.length > 0) await observer.kafka.admin().createTopics(topics.map(newTopicOf));
+    if (topics.length > 0) await this.#createMissingTopics(topics.map(newTopicOf));
     if (schemaRegistry) {
       const { startSchemaRegistry } = await import("@naru/schema-registry");
       this.#registry = await startSchemaRegistry({
@@ -80,7 +80,7 @@ export class TestSession {
       schemaRegistryUrl: this.#registry?.url,
       send: send as SendRecords,
       createTopic: async (name, options) => {
-        await this.#run(() => observer.kafka.admin().createTopic({ name, ...options }));
+        await this.#run(() => observer.topicAdmin.createTopic({ name, ...options }));
       },
       records: (topic) => this.#records(topic),
       waitForRecords: (topic, options = {}) => this.#waitForRecords(topic, options),
@@ -237,6 +237,17 @@ export class TestSession {
     checkIntegers(method, { timeoutMs });
     const { clock } = this.#parts;
     return this.#run(() => poll({ method, clock, timeoutMs, signal: this.#closing.signal }, check));
+  }
+
+  /** Creates the topics, except those that a data directory has from an earlier start. */
+  async #createMissingTopics(topics: readonly NewTopic[]): Promise<void> {
+    const admin = this.#parts.observer.topicAdmin;
+    const existing = new Set(
+      (await admin.listTopics({ listInternal: true })).map(({ name }) => name),
+    );
+
+    const missing = topics.filter(({ name }) => !existing.has(name));
+    if (missing.length > 0) await admin.createTopics(missing);
   }
 
   #run<Result>(program: () => Promise<Result>): Promise<Result> {
