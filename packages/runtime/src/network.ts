@@ -17,7 +17,7 @@ export interface Network {
 
 /** The address that a server listens on. */
 export interface ListenAddress {
-  /** An empty host listens on all interfaces, including IPv6 if available. */
+  /** An empty host means all interfaces, and `localhost` both 127.0.0.1 and ::1, if available. */
   readonly host: string;
   readonly port: number;
   /** Maximum number of connections waiting to be accepted. Default: the system's. */

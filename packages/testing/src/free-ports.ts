@@ -40,7 +40,7 @@ export async function freePorts({ network, random }: Runtime, count: number): Pr
 /** Returns undefined if the port is in use. */
 async function listen(network: Network, port: number): Promise<Listener | undefined> {
   try {
-    return await network.listen({ host: "127.0.0.1", port }, (connection) => {
+    return await network.listen({ host: "localhost", port }, (connection) => {
       connection.destroy();
       return { receiveInto: () => undefined, received() {}, drained() {}, closed() {} };
     });

@@ -163,8 +163,8 @@ function placed(
   machine: Machine,
   { port, isVirtual }: { readonly port: number; readonly isVirtual: boolean },
 ): BrokerOptions {
-  const host = isVirtual ? machine.name : "127.0.0.1";
-  return { runtime: machine.runtime, host, port, insecureListen: isVirtual };
+  const { runtime, name } = machine;
+  return isVirtual ? { runtime, host: name, port, insecureListen: true } : { runtime, port };
 }
 
 async function realEnvironment({

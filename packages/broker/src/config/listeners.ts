@@ -14,6 +14,8 @@ export interface Endpoint {
   /** An empty host binds all interfaces, or advertises this machine's host name. */
   readonly host: string;
   readonly port: number;
+  /** The host to bind, if it differs from `host`. */
+  readonly bindHost?: string;
 }
 
 /** The listeners of a broker, grouped by purpose. */

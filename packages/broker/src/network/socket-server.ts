@@ -33,6 +33,11 @@ export interface ListenerAddress {
   readonly port: number;
 }
 
+/** The address of a listener, with the host to bind if that differs. */
+export interface BindAddress extends ListenerAddress {
+  readonly bindHost?: string;
+}
+
 /** The node's security configuration, as used by its listeners. */
 export interface ServerSecurity extends Guard {
   /** Returns undefined for a PLAINTEXT listener. */
@@ -44,7 +49,7 @@ export interface ServerSecurity extends Guard {
 export interface SocketServerOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
-  readonly listeners: readonly ListenerAddress[];
+  readonly listeners: readonly BindAddress[];
   readonly table: RequestTable;
   readonly limits: NetworkLimits;
   readonly observer?: RequestObserver | undefined;
@@ -199,8 +204,8 @@ export class SocketServer {
     );
   }
 
-  async #listen(address: ListenerAddress, backlog: number | undefined): Promise<void> {
-    const { host, port } = address;
+  async #listen(address: BindAddress, backlog: number | undefined): Promise<void> {
+    const { bindHost: host = address.host, port } = address;
     const accept = (connection: Connection) => this.#accept(connection, address);
     const where = { host, port, ...(backlog === undefined ? {} : { backlog }) };
     const listener = await this.#runtime.network.listen(where, accept);

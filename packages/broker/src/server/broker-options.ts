@@ -18,7 +18,7 @@ export interface BrokerOptions {
    * Port to listen on; 0 selects a free port. Default: 0, or the port of `listeners` in `config`.
    */
   readonly port?: number;
-  /** Host to listen on. Default: 127.0.0.1. */
+  /** Host to listen on. Default: 127.0.0.1, and ::1 if available. */
   readonly host?: string;
   /** Broker configuration with Kafka's keys, for example `{ "num.partitions": 3 }`. */
   readonly config?: Readonly<Record<string, string | number | boolean>>;
@@ -84,13 +84,14 @@ export function readControllerOptions(options: BrokerOptions): ParsedBrokerConfi
 
 /** Returns whether the node keeps its data in memory. */
 export function usesMemory(options: BrokerOptions): boolean {
-  return options.memory ?? (options.dataDir === undefined && !setsLogDir(options));
+  return (
+    options.memory ?? (options.dataDir === undefined && !setsKey(options, "log.dirs", "log.dir"))
+  );
 }
 
-/** Whether the configuration keys in the options set a data directory. */
-function setsLogDir({ config = {}, configEntries = [] }: BrokerOptions): boolean {
-  const isFolder = (key: string): boolean => key === "log.dirs" || key === "log.dir";
-  return Object.keys(config).some(isFolder) || configEntries.some(({ key }) => isFolder(key));
+/** Whether the options set any of the configuration keys. */
+function setsKey({ config = {}, configEntries = [] }: BrokerOptions, ...keys: string[]): boolean {
+  return keys.some((key) => key in config || configEntries.some((entry) => entry.key === key));
 }
 
 /** Resolves the placeholders of `config.providers` from this machine's files and environment. */
@@ -109,6 +110,9 @@ interface DefaultListener {
 
 function readOptions(options: BrokerOptions, listener: DefaultListener): ParsedBrokerConfig {
   const parsed = parseBrokerConfig(resolvePlaceholders(entriesOf(options, listener)));
+  if (options.host === undefined && (options.port !== undefined || !setsKey(options, "listeners")))
+    return onBothLoopbackAddresses(parsed);
+
   const { listeners, controllerListeners } = parsed.listeners;
   const open = [...listeners, ...controllerListeners].filter(
     (endpoint) => !isLoopbackHost(endpoint.host) && !isSafe(parsed, endpoint),
@@ -120,6 +124,14 @@ function readOptions(options: BrokerOptions, listener: DefaultListener): ParsedB
     (each) => `${riskOf(each)} Use this listener only on a trusted network.`,
   );
   return { ...parsed, notes: [...parsed.notes, ...warnings] };
+}
+
+/** Binds the default listener to ::1 too, for clients of `localhost`. It advertises 127.0.0.1. */
+function onBothLoopbackAddresses(parsed: ParsedBrokerConfig): ParsedBrokerConfig {
+  const onBoth = (endpoint: Endpoint): Endpoint => ({ ...endpoint, bindHost: "localhost" });
+  const listeners = parsed.listeners.listeners.map(onBoth);
+  const controllerListeners = parsed.listeners.controllerListeners.map(onBoth);
+  return { ...parsed, listeners: { ...parsed.listeners, listeners, controllerListeners } };
 }
 
 /** Whether a listener uses TLS and authenticates its clients. */

@@ -32,7 +32,7 @@ export async function openMetricsEndpoint(
   const isBroker = config.processRoles.includes("broker");
   const metrics = new NodeMetrics(runtime, { dataDir: dataPathOf(config), isBroker });
   const server = await serveText({
-    host,
+    host: layers.fixed.has("naru.metrics.host") ? host : "localhost",
     port,
     respond: metricsRoutes(metrics, host),
     onError: (error) => logger.error(`A metrics request failed: ${messageOf(error)}`),

@@ -3,7 +3,7 @@ import { listenerOverrides } from "../config/listener-config.ts";
 import type { Endpoint } from "../config/listeners.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { defaultNetworkLimits, type NetworkLimits } from "../network/network-limits.ts";
-import type { ListenerAddress } from "../network/socket-server.ts";
+import type { BindAddress } from "../network/socket-server.ts";
 
 type ListeningNode = Pick<ParsedBrokerConfig, "listeners" | "layers">;
 
@@ -26,8 +26,13 @@ export function networkLimitsOf(config: BrokerConfig, node?: ListeningNode): Net
 }
 
 /** Converts an endpoint to a bind address. As in Java, 0.0.0.0 includes all IPv6 addresses. */
-export function listenerAddressOf({ listenerName, host, port }: Endpoint): ListenerAddress {
-  return { name: listenerName, host: host === "0.0.0.0" ? "" : host, port };
+export function listenerAddressOf({ listenerName, host, port, bindHost }: Endpoint): BindAddress {
+  return {
+    name: listenerName,
+    host: host === "0.0.0.0" ? "" : host,
+    port,
+    ...(bindHost && { bindHost }),
+  };
 }
 
 function listenerLimitsOf({ listeners, layers }: ListeningNode): NetworkLimits["byListener"] {

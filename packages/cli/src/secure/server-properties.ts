@@ -35,7 +35,7 @@ node.id=1
 log.dirs=${propertyValue(dataDir)}
 
 # Clients connect to SASL_SSL. Brokers and controllers authenticate each other with mutual TLS.
-listeners=${at(host === undefined ? "127.0.0.1" : "")}
+listeners=${at(host === undefined ? "localhost" : "")}
 advertised.listeners=${at(host ?? "localhost")}
 listener.security.protocol.map=SASL_SSL:SASL_SSL,INTERNAL:SSL,CONTROLLER:SSL
 inter.broker.listener.name=INTERNAL

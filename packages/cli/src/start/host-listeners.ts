@@ -8,8 +8,7 @@ import { votersIn } from "./voters.ts";
 
 /** Returns the address to bind for an advertised host: all interfaces, unless it is loopback. */
 export function bindHostOf(host: string): string {
-  if (!isLoopbackHost(host)) return "";
-  return host.toLowerCase() === "localhost" ? "127.0.0.1" : host;
+  return isLoopbackHost(host) ? host : "";
 }
 
 /** Adds plaintext listeners derived from --host or from the node's entry in the voter list. */
@@ -43,6 +42,8 @@ export function withControllerListener(entries: readonly ConfigEntry[]): readonl
   const prefix = `${name!.trim().toUpperCase()}://`;
   const items = settingOf(entries, "listeners")!.toUpperCase().split(",");
   if (items.some((item) => item.trim().startsWith(prefix))) return entries;
-  const added = prefix + addressText({ host: bindHostOf(own.host), port: own.port });
+  // Kafka's controller binds only one of the addresses of a name.
+  const host = own.host.toLowerCase() === "localhost" ? "127.0.0.1" : bindHostOf(own.host);
+  const added = prefix + addressText({ host, port: own.port });
   return [...entries, { ...listeners, value: `${listeners.value},${added}` }];
 }

@@ -154,7 +154,7 @@ export const startDeclaration = {
       name: "metrics-host",
       kind: "text",
       value: "ADDRESS",
-      doc: "Address that --metrics-port binds to. Default: the naru.metrics.host property, or 127.0.0.1.",
+      doc: "Address that --metrics-port binds to. Default: the naru.metrics.host property, or localhost.",
     },
     {
       name: "log-format",

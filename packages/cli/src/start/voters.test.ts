@@ -46,7 +46,7 @@ test("listeners are derived from the node's voter entry or from --host", () => {
   );
   assert.equal(
     listeners({ port: 7, set: ["controller.quorum.voters=1@localhost:8,2@localhost:9"] }),
-    "PLAINTEXT://127.0.0.1:7,CONTROLLER://127.0.0.1:8 PLAINTEXT://localhost:7",
+    "PLAINTEXT://localhost:7,CONTROLLER://127.0.0.1:8 PLAINTEXT://localhost:7",
   );
   assert.equal(listeners({ host: ["x"] }), "PLAINTEXT://:9092 PLAINTEXT://x:9092");
   assert.equal(

@@ -1,9 +1,8 @@
-import { once } from "node:events";
 import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { getRequestListener } from "@hono/node-server";
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import { messageOf, type Clock } from "@naru/runtime";
+import { listenHttp } from "@naru/runtime/node";
 import { Hono, type Context } from "hono";
 import { html } from "hono/html";
 import { prometheusText } from "../exporters/prometheus.ts";
@@ -81,26 +80,22 @@ export async function serveMonitor(
   const problems = serverProblemsOf(options);
   if (problems.length > 0) throw new ConfigError(problems);
   const { listen = DEFAULT_LISTEN } = options;
-  const { host, port } = addressOf(listen)!;
   const handle = getRequestListener(monitorApp(monitor, options, extension).fetch, {
     overrideGlobalObjects: false,
   });
-  const server = createServer((request, response) => void handle(request, response));
-  server.maxConnections = CONNECTIONS_MAX;
-  await once(server.listen(port, host === "localhost" ? "127.0.0.1" : host), "listening").catch(
-    (cause: NodeJS.ErrnoException) => {
-      const why = cause.code === "EADDRINUSE" ? "the port is already in use" : cause.message;
-      throw Object.assign(new Error(`cannot listen on ${listen}: ${why}.`, { cause }), {
-        code: cause.code,
-      });
-    },
-  );
-  const close = (): Promise<void> =>
-    new Promise((resolve) => {
-      server.close(() => resolve());
-      server.closeAllConnections();
+
+  const { port, close } = await listenHttp(addressOf(listen)!, () => {
+    const server = createServer((request, response) => void handle(request, response));
+    server.maxConnections = CONNECTIONS_MAX;
+    return server;
+  }).catch((cause: NodeJS.ErrnoException) => {
+    const why = cause.code === "EADDRINUSE" ? "the port is already in use" : cause.message;
+    throw Object.assign(new Error(`cannot listen on ${listen}: ${why}.`, { cause }), {
+      code: cause.code,
     });
-  const url = `http://${listen.replace(/\d+$/, String((server.address() as AddressInfo).port))}`;
+  });
+
+  const url = `http://${listen.replace(/\d+$/, String(port))}`;
   return { url, close, [Symbol.asyncDispose]: close };
 }
 

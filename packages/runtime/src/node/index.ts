@@ -7,6 +7,8 @@ export { memoryRuntime } from "./deprecated.ts";
 export { diagnosticsChannel } from "./diagnostics.ts";
 export type { DiagnosticsChannel } from "./diagnostics.ts";
 export { download } from "./download.ts";
+export { listenHttp } from "./http-listener.ts";
+export type { HttpListener } from "./http-listener.ts";
 export { readJksCertificates, readJksKey } from "./jks.ts";
 export { jsonLogger } from "./json-logger.ts";
 export type { JsonLogOptions } from "./json-logger.ts";

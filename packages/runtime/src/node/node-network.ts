@@ -15,6 +15,7 @@ import { acceptByData, acceptOnRead } from "./accept-socket.ts";
 import type { AcceptSocket } from "./accept-socket.ts";
 import { canonicalHostName, systemNames } from "./canonical-host-name.ts";
 import { descriptorsMax } from "./descriptors.ts";
+import { listenOn } from "./listen-on.ts";
 import { NodeClock } from "./node-clock.ts";
 import { NodeConnection } from "./node-connection.ts";
 import { toNetworkError } from "./network-failure.ts";
@@ -36,25 +37,28 @@ export class NodeNetwork implements Network {
     this.#acceptSocket = options.receiveBy === "onread" ? acceptOnRead : acceptByData;
   }
 
-  listen(address: ListenAddress, accept: Accept): Promise<Listener> {
-    const server = net.createServer({ pauseOnConnect: true, noDelay: true, keepAlive: true });
-    server.on("connection", (socket) => {
-      const connection = this.#acceptSocket(socket);
-      connection.start(accept(connection));
-    });
-    return new Promise((resolve, reject) => {
-      const onError = (error: Error): void => {
-        reject(toNetworkError(`cannot listen on ${address.host}:${address.port}`, error));
-      };
-      server.once("error", onError);
-      server.listen(listenTargetOf(address), address.backlog, () => {
-        server.off("error", onError);
-        // Ignore accept errors, such as running out of descriptors. The peer sees a disconnect, and
-        // the next connection may succeed.
-        server.on("error", () => {});
-        resolve(toListener(server, address.host));
+  async listen(address: ListenAddress, accept: Accept): Promise<Listener> {
+    const createServer = (): net.Server =>
+      net.createServer({ pauseOnConnect: true, noDelay: true, keepAlive: true }, (socket) => {
+        const connection = this.#acceptSocket(socket);
+        connection.start(accept(connection));
       });
+    const { port, servers } = await listenOn(address, createServer).catch((error: Error) => {
+      throw toNetworkError(`cannot listen on ${address.host}:${address.port}`, error);
     });
+
+    // Ignore accept errors, such as running out of descriptors. The peer sees a disconnect, and
+    // the next connection may succeed.
+    for (const server of servers) server.on("error", () => {});
+
+    return {
+      host: address.host,
+      port,
+      // Skip Node's callback, which waits for open connections. The port is freed immediately.
+      async close() {
+        for (const server of servers) server.close();
+      },
+    };
   }
 
   get descriptorsMax(): number {
@@ -112,33 +116,4 @@ export class NodeNetwork implements Network {
       });
     });
   }
-}
-
-/**
- * Returns the argument for `server.listen`. Given a host, Node looks up even a numeric address, and
- * compiling the regular expression for that takes as long as a whole warm `startBroker`.
- * `BoundSocket` avoids the lookup, in Node versions that have it.
- */
-function listenTargetOf({ host, port }: ListenAddress): unknown {
-  const { BoundSocket } = net as { BoundSocket?: new (address: net.ListenOptions) => unknown };
-  if (BoundSocket === undefined || !net.isIPv4(host)) return { host, port };
-  try {
-    return new BoundSocket({ host, port });
-  } catch {
-    // `listen` will fail with the same error, and report it.
-    return { host, port };
-  }
-}
-
-function toListener(server: net.Server, host: string): Listener {
-  const bound = server.address();
-  const port = typeof bound === "object" && bound !== null ? bound.port : 0;
-  return {
-    host,
-    port,
-    // Skip Node's callback, which waits for open connections. The port is freed immediately.
-    async close() {
-      server.close();
-    },
-  };
 }

@@ -1,5 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
+import { listenHttp } from "./http-listener.ts";
 import { realMonotonicMs, setImmediate } from "./real-time.ts";
 
 /** An HTTP request to a `TextServer`. */
@@ -43,25 +43,17 @@ const SLICE_MS = 1;
 export async function serveText(options: TextServerOptions): Promise<TextServer> {
   // Loaded lazily, because an import would slow down every startup.
   const { createServer } = process.getBuiltinModule("node:http");
-  const server = createServer({ requestTimeout: IDLE_TIMEOUT_MS }, (request, response) => {
-    send(request, response, options).catch((error: unknown) => {
-      options.onError(error);
-      response.destroy();
+  return listenHttp(options, () => {
+    const server = createServer({ requestTimeout: IDLE_TIMEOUT_MS }, (request, response) => {
+      send(request, response, options).catch((error: unknown) => {
+        options.onError(error);
+        response.destroy();
+      });
     });
+    server.maxConnections = CONNECTIONS_MAX;
+    server.timeout = IDLE_TIMEOUT_MS;
+    return server.once("listening", () => server.on("error", options.onError));
   });
-  server.maxConnections = CONNECTIONS_MAX;
-  server.timeout = IDLE_TIMEOUT_MS;
-  await new Promise<void>((resolve, reject) => {
-    server.once("error", reject).listen(options.port, options.host || undefined, resolve);
-  });
-  server.on("error", options.onError);
-  return {
-    port: (server.address() as AddressInfo).port,
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve()).closeAllConnections();
-      }),
-  };
 }
 
 async function send(

@@ -1,10 +1,9 @@
-import { once } from "node:events";
 import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
 import { getRequestListener } from "@hono/node-server";
 import { Kafka, type KafkaOptions } from "@naru/client";
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import { messageOf, type TlsOptions } from "@naru/runtime";
+import { listenHttp, type HttpListener } from "@naru/runtime/node";
 import { registryApp } from "../rest/registry-app.ts";
 import type { Authenticate } from "../rest/request-access.ts";
 import { SchemaStore } from "../store/schema-store.ts";
@@ -68,22 +67,31 @@ export async function startSchemaRegistry(
   } = options;
   const problems = problemsOf({ ...options, host, port });
   if (problems.length > 0) throw new ConfigError(problems);
-  const server = tls === undefined ? createServer() : await httpsServer(tls);
-  server.maxConnections = CONNECTIONS_MAX;
-  server.keepAliveTimeout = KEEP_ALIVE_MS;
+  const newServer = tls === undefined ? createServer : await httpsServerFactory(tls);
+
   const kafka = new Kafka({ clientId: "naru-schema-registry", ...client, producer: undefined });
   let store: SchemaStore | undefined;
+  let listener: HttpListener | undefined;
   const close = async (): Promise<void> => {
     store?.close();
-    server.close().closeAllConnections();
+    void listener?.close();
     await kafka.close({ timeoutMs: 0 });
   };
   try {
     store = await SchemaStore.open(kafka, topic);
     const app = registryApp(kafka, store, { authenticate, insecureListen });
     const handle = getRequestListener(app.fetch, { overrideGlobalObjects: false });
-    server.on("request", (request, response) => void handle(request, response));
-    const url = `${tls === undefined ? "http" : "https"}://${await listen(server, host, port)}`;
+
+    listener = await listenHttp({ host, port }, () => {
+      const server = newServer();
+      server.maxConnections = CONNECTIONS_MAX;
+      server.keepAliveTimeout = KEEP_ALIVE_MS;
+      return server.on("request", (request, response) => void handle(request, response));
+    }).catch((cause: NodeJS.ErrnoException) => {
+      throw listenError(addressOf(host, port), cause);
+    });
+
+    const url = `${tls === undefined ? "http" : "https"}://${addressOf(host, listener.port)}`;
     return { url, close, [Symbol.asyncDispose]: close };
   } catch (error) {
     await close();
@@ -110,12 +118,17 @@ function problemsOf(
   return problems;
 }
 
-async function httpsServer(tls: NonNullable<SchemaRegistryServerOptions["tls"]>): Promise<Server> {
+/** Validates the certificate and key, and returns a function that creates servers with them. */
+async function httpsServerFactory(
+  tls: NonNullable<SchemaRegistryServerOptions["tls"]>,
+): Promise<() => Server> {
   const https = await import("node:https");
   const [cert, key, pfx] = [tls.cert, tls.key, tls.pfx].map((part) => part && Buffer.from(part));
   try {
     if (!pfx && !(cert && key)) throw new Error("both are required");
-    return https.createServer({ cert, key, pfx, passphrase: tls.passphrase });
+    const create = (): Server => https.createServer({ cert, key, pfx, passphrase: tls.passphrase });
+    create();
+    return create;
   } catch (error) {
     throw new ConfigError([
       { key: "tls", problem: `The TLS certificate and key cannot be loaded: ${messageOf(error)}.` },
@@ -123,17 +136,12 @@ async function httpsServer(tls: NonNullable<SchemaRegistryServerOptions["tls"]>)
   }
 }
 
-/** Returns the address for the URL. */
-async function listen(server: Server, host: string, port: number): Promise<string> {
-  const name = host.includes(":") ? `[${host}]` : host || "localhost";
-  await once(server.listen(port, host === "localhost" ? "127.0.0.1" : host), "listening").catch(
-    (cause: NodeJS.ErrnoException) => {
-      const reason = cause.code === "EADDRINUSE" ? "the port is already in use" : cause.message;
-      throw Object.assign(
-        new Error(`The schema registry cannot listen on ${name}:${port}: ${reason}.`, { cause }),
-        { code: cause.code },
-      );
-    },
-  );
-  return `${name}:${(server.address() as AddressInfo).port}`;
+function addressOf(host: string, port: number): string {
+  return `${host.includes(":") ? `[${host}]` : host || "localhost"}:${port}`;
+}
+
+function listenError(address: string, cause: NodeJS.ErrnoException): Error {
+  const reason = cause.code === "EADDRINUSE" ? "the port is already in use" : cause.message;
+  const message = `The schema registry cannot listen on ${address}: ${reason}.`;
+  return Object.assign(new Error(message, { cause }), { code: cause.code });
 }

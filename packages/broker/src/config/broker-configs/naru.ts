@@ -61,7 +61,7 @@ export const naruConfigs = {
     state: "has-effect",
     doc:
       "Address that naru.metrics.port binds to, or 0.0.0.0 for all interfaces. The endpoint has no " +
-      "authentication and exposes topic names.",
+      "authentication and exposes topic names. If unset, or localhost, it binds 127.0.0.1 and ::1.",
   },
   "naru.audit.file": {
     type: "string",

@@ -10,8 +10,9 @@ export const networkConfigs = {
     state: "has-effect",
     dynamic: "per-broker",
     doc:
-      "Addresses to listen on, as `NAME://host:port`. An empty host binds all interfaces. By " +
-      "default, Naru binds only the loopback interface, whereas Kafka binds all interfaces.",
+      "Addresses to listen on, as `NAME://host:port`. An empty host binds all interfaces, and " +
+      "`localhost` binds 127.0.0.1 and ::1. By default, Naru binds only those two addresses, " +
+      "whereas Kafka binds all interfaces.",
   },
   "advertised.listeners": {
     type: "list",
