@@ -1,8 +1,17 @@
+/** Under npm, one Ctrl-C arrives twice: from the terminal, and forwarded by npm. */
+const REPEAT_WINDOW_MS = 500;
+
 /** The first signal requests a graceful stop, and the second exits immediately. */
 const stop = new AbortController();
+let isInRepeatWindow = false;
 for (const signal of ["SIGINT", "SIGTERM"] as const) {
   process.on(signal, () => {
+    if (isInRepeatWindow) return;
     if (stop.signal.aborted) process.exit(signal === "SIGINT" ? 130 : 143);
+
+    isInRepeatWindow = true;
+    // oxlint-disable-next-line no-restricted-globals -- no Runtime is loaded yet
+    setTimeout(() => (isInRepeatWindow = false), REPEAT_WINDOW_MS).unref();
     stop.abort(signal);
   });
 }
