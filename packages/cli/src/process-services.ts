@@ -2,6 +2,7 @@ import * as fs from "node:fs";
 import { decodeText } from "@naru/config";
 import { escapeControls, silentLogger } from "@naru/runtime";
 import type { Services } from "./services.ts";
+import { userShell } from "./shell.ts";
 import { stopSignal } from "./stop-signal.ts";
 
 /** Creates the `Services` for a real process. The client is imported on first use. */
@@ -29,7 +30,7 @@ export async function processServices(): Promise<Services> {
 
 /** Returns what the user would type in the current directory to run this command. */
 function commandName(): string {
-  if (fs.existsSync("bin/naru")) return "bin/naru";
+  if (fs.existsSync("bin/naru")) return userShell === "posix" ? "bin/naru" : "bin\\naru";
   return fs.existsSync("node_modules/.bin/naru") ? "npx naru" : "naru";
 }
 

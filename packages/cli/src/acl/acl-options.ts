@@ -55,7 +55,7 @@ export const allowDeclaration = {
   examples: [
     { line: "naru acl allow alice --produce orders", doc: "Allow alice to produce to orders." },
     {
-      line: "naru acl allow bob --consume 'orders-*' --group billing",
+      line: 'naru acl allow bob --consume "orders-*" --group billing',
       doc: "Allow bob to consume all topics with a prefix.",
     },
     {

@@ -98,7 +98,7 @@ export const consumeDeclaration = {
       doc: "Print ten records from one partition as JSON.",
     },
     {
-      line: "naru consume orders --offset -5 --exit-at-end --format '%p %o %k: %v\\n'",
+      line: 'naru consume orders --offset -5 --exit-at-end --format "%p %o %k: %v\\n"',
       doc: "Print the last five records of each partition, with keys.",
     },
   ],

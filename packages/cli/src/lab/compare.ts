@@ -3,7 +3,7 @@ import * as os from "node:os";
 import * as path from "node:path";
 import { agentProcesses, defaultProcessCount } from "@naru/lab/node";
 import * as lab from "@naru/lab/tools";
-import { shellLine } from "../shell-word.ts";
+import { shellLine } from "../shell.ts";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
@@ -80,11 +80,9 @@ async function runComparison(
     onProgress: withoutRepeats(io),
   });
   const comparison = lab.compare(plan, findings);
+  const words = process.argv.slice(2).filter((word) => word !== "--yes");
   const page = lab.reportPage(comparison, {
-    command: shellLine([
-      services.commandName,
-      ...process.argv.slice(2).filter((word) => word !== "--yes"),
-    ]),
+    command: `${services.commandName} ${shellLine(words)}`,
     facts: [...machineFacts(clock.nowMs()), ...facts],
     limits: [
       ...environment.limits,

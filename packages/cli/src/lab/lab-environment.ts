@@ -12,6 +12,7 @@ import {
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { settingsIn, type Services } from "../services.ts";
+import { shellWord } from "../shell.ts";
 import { brokerProgram, naruRules, type ProgramFlags } from "../local-cluster/broker-programs.ts";
 import { atMostOne, bytesMaxOf } from "./flag-values.ts";
 import { leftoverDirectories, LocalCluster } from "../local-cluster/local-cluster.ts";
@@ -129,7 +130,7 @@ async function externalEnvironment(
       "Another lab run is in progress or was killed. If it is no longer running, delete its topics:",
     );
     io.err(
-      `  ${services.commandName} topic delete ${leftTopics.join(" ")} --bootstrap-server ${bootstrapServers}`,
+      `  ${services.commandName} topic delete ${leftTopics.join(" ")} --bootstrap-server ${shellWord(bootstrapServers)}`,
     );
   }
   return {

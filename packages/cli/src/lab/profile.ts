@@ -9,7 +9,7 @@ import {
   reviewSettings,
   topicChanges,
 } from "@naru/lab/tools";
-import { shellLine } from "../shell-word.ts";
+import { shellLine } from "../shell.ts";
 import { printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { atMostOne } from "./flag-values.ts";
@@ -36,11 +36,14 @@ async function ofGoals(options: ProfileOptions, services: Services, io: Io): Pro
   const { settings, contradictions } = combineGoals(order);
   for (const line of contradictions) io.err(line);
   if (topic === undefined) return [profileFile(settings, format!)];
-  const flags = shellLine([
-    "--bootstrap-server",
-    bootstrapServer,
-    ...(commandConfig === undefined ? [] : ["--command-config", commandConfig]),
-  ]);
+  const flags = shellLine(
+    [
+      "--bootstrap-server",
+      bootstrapServer,
+      ...(commandConfig === undefined ? [] : ["--command-config", commandConfig]),
+    ],
+    "posix",
+  );
   return withKafka(services, options, async (kafka) => {
     await requireTopic(kafka.admin(), topic, services.stop);
     return topicChanges(kafka.admin(), { topic, settings, flags, signal: services.stop });

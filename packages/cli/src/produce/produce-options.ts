@@ -110,7 +110,7 @@ export const produceDeclaration = {
   ],
   examples: [
     {
-      line: "seq 9 | naru produce demo --partitioner roundRobin --report",
+      line: "naru produce demo --file lines.txt --partitioner roundRobin --report",
       doc: "Show how a partitioner distributes records.",
     },
     { line: "echo hello | naru produce greetings", doc: "Produce one record." },

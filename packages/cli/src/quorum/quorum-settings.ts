@@ -11,7 +11,7 @@ import type { PublicAdmin } from "@naru/client/tools";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
-import { shellWord } from "../shell-word.ts";
+import { shellWord } from "../shell.ts";
 import type { QuorumDirectory } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 

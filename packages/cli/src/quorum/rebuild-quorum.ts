@@ -3,7 +3,7 @@ import { planRebuild, rebuildQuorum, type RebuildPlan } from "@naru/broker/tools
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import type { Services } from "../services.ts";
-import { shellWord } from "../shell-word.ts";
+import { shellWord } from "../shell.ts";
 import { votersOfFlag } from "../start/voters.ts";
 import type { RebuildOptions } from "./rebuild-options.ts";
 import { rebuildReport } from "./rebuild-report.ts";

@@ -6,7 +6,7 @@ import { KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
 import { secureQuorum } from "../secure/secure-quorum.ts";
 import type { Services } from "../services.ts";
-import { shellWord } from "../shell-word.ts";
+import { shellWord } from "../shell.ts";
 import { brokerCommand } from "../start/broker-command.ts";
 import { keyValues } from "../topic/key-values.ts";
 import { formQuorum } from "./form-quorum.ts";

@@ -6,7 +6,7 @@ import type { ConfigEntry } from "@naru/config";
 import type { Io } from "../io.ts";
 import { addressText } from "../name-of.ts";
 import type { Services } from "../services.ts";
-import { shellWord } from "../shell-word.ts";
+import { shellWord, userShell } from "../shell.ts";
 import { externalEntries, setEntries } from "../start/config-entries.ts";
 import { clusterEntries } from "../start/controller.ts";
 import type { ConsoleClients } from "../start/start-console.ts";
@@ -177,15 +177,20 @@ export class SecureStart {
         : ` --bootstrap-server ${address}`;
     io.out(`User ${ADMIN} is a superuser. Its password is in ${file}.`);
     io.out("Try in another terminal:");
-    io.out(`  export NARU_COMMAND_CONFIG=${shellWord(file.replace(/^\.\//, ""))}`);
-    io.out(`  ${naru} topic create greetings${there}`);
-    io.out(
-      `  ${naru} user create alice${there}                        # generates a password and prints it once`,
-    );
-    io.out(`  ${naru} acl allow alice --produce greetings${there}`);
-    io.out(
-      `  ${naru} user settings alice --for kafkajs${there}        # prints client ` +
-        "settings; also java, python, kcat, naru",
+
+    // cmd.exe and PowerShell have no common syntax for a variable or a comment.
+    const config = shellWord(file.replace(/^\.\//, ""));
+    const print = (words: string, comment = ""): void => {
+      const ending = userShell === "posix" ? comment : ` --command-config ${config}`;
+      io.out(`  ${naru} ${words}${there}${ending}`);
+    };
+    if (userShell === "posix") io.out(`  export NARU_COMMAND_CONFIG=${config}`);
+    print("topic create greetings");
+    print("user create alice", "                        # generates a password and prints it once");
+    print("acl allow alice --produce greetings");
+    print(
+      "user settings alice --for kafkajs",
+      "        # prints client settings; also java, python, kcat, naru",
     );
   }
 }
@@ -198,5 +203,6 @@ function roleOf(entries: readonly ConfigEntry[]): ListenerFlags["role"] {
 /** Formats a path for display, relative to the working directory if it is inside it. */
 function shown(file: string): string {
   const relative = path.relative(process.cwd(), file);
-  return relative.startsWith("..") ? file : `./${relative}`;
+  // A file on another Windows drive has no relative path.
+  return relative.startsWith("..") || path.isAbsolute(relative) ? file : `./${relative}`;
 }

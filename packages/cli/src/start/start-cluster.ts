@@ -5,7 +5,7 @@ import { NaruProcess } from "../local-cluster/naru-process.ts";
 import { withRegistry } from "../schema-registry/registry-thread.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
-import { shellLine } from "../shell-word.ts";
+import { echoInto, shellLine, shellWord, userShell } from "../shell.ts";
 import { configEntries, settingOf } from "./config-entries.ts";
 import { WITHOUT_CONTROLLER } from "./controller.ts";
 import { mentionConsole, startConsole, type ConsoleClients } from "./start-console.ts";
@@ -232,10 +232,11 @@ function printExamples(
 ): void {
   if (options.logFormat === "json") return;
   mentionConsole(options, io);
-  io.out("Try in another terminal (to test failover, kill -9 any broker):");
+  const kill = userShell === "posix" ? "kill -9" : "taskkill /f /pid";
+  io.out(`Try in another terminal (to test failover, ${kill} any broker):`);
   const addresses = brokers.map(({ port }) => `localhost:${port}`);
-  const at = `--bootstrap-server ${addresses.join()}`;
+  const at = `--bootstrap-server ${shellWord(addresses.join())}`;
   io.out(`  ${commandName} topic create greetings --partitions 3 ${at}`);
-  io.out(`  echo hello | ${commandName} produce greetings ${at}`);
+  io.out(`  ${echoInto("hello")} ${commandName} produce greetings ${at}`);
   io.out(`  ${commandName} topic describe greetings ${at}`);
 }

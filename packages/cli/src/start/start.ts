@@ -8,6 +8,7 @@ import type { Io } from "../io.ts";
 import { wantsRegistry, withRegistry } from "../schema-registry/registry-thread.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
+import { echoInto } from "../shell.ts";
 import { version } from "../version.ts";
 import { configEntries, hasLogDirs, hasListeners } from "./config-entries.ts";
 import {
@@ -243,7 +244,7 @@ function printBanner(
   mentionConsole(options, io);
   io.out("Try in another terminal:");
   io.out(`  ${commandName} topic create greetings --partitions 3${there}`);
-  io.out(`  echo hello | ${commandName} produce greetings${there}`);
+  io.out(`  ${echoInto("hello")} ${commandName} produce greetings${there}`);
   io.out(`  ${commandName} consume greetings --from-beginning${there}`);
 }
 

@@ -1,0 +1,34 @@
+/**
+ * The syntax of printed commands. `windows` is what both cmd.exe and PowerShell accept, because a
+ * process that npm starts cannot tell which of them the user types in.
+ */
+export type Shell = "posix" | "windows";
+
+/** Returns the shell that started a process. Git Bash sets MSYSTEM. */
+export function shellOf({ platform, env }: Pick<NodeJS.Process, "platform" | "env">): Shell {
+  return platform === "win32" && env["MSYSTEM"] === undefined ? "windows" : "posix";
+}
+
+/** The shell into which the user pastes printed commands. */
+export const userShell: Shell = shellOf(process);
+
+/** Quotes an argument, if it needs quoting. */
+export function shellWord(word: string, shell: Shell = userShell): string {
+  if (shell === "posix") {
+    return /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+  }
+
+  // PowerShell reads an unquoted comma as an array. Backslashes are escapes only before a quote.
+  if (/^[\w./\\:=+-]+$/.test(word)) return word;
+  return `"${word.replaceAll(/\\+(?="|$)/g, "$&$&").replaceAll('"', '""')}"`;
+}
+
+/** Joins arguments into a command line. */
+export function shellLine(words: readonly string[], shell: Shell = userShell): string {
+  return words.map((word) => shellWord(word, shell)).join(" ");
+}
+
+/** Returns the start of a pipeline that writes one word. cmd.exe would echo a space before `|`. */
+export function echoInto(word: string, shell: Shell = userShell): string {
+  return shell === "posix" ? `echo ${word} |` : `echo ${word}|`;
+}
