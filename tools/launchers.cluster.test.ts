@@ -49,7 +49,7 @@ beforeEach(() => {
   for (const name of copied) {
     fs.cpSync(path.join(root, name), path.join(folder, name), { recursive: true });
   }
-  fs.symlinkSync(path.join(root, "node_modules"), path.join(folder, "node_modules"));
+  fs.symlinkSync(path.join(root, "node_modules"), path.join(folder, "node_modules"), "junction");
   for (const name of ["main.tsx", "main.css", "index.html", "icon.svg"]) {
     write(`packages/console/page/${name}`, "");
   }
@@ -93,17 +93,22 @@ function bundle(): string {
   return result.stderr;
 }
 
-test("without a bundle, runs the sources and passes arguments unchanged", () => {
+/** Defines a test that runs a shell script. */
+function testSh(name: string, body: () => void | Promise<void>): void {
+  test(name, { skip: process.platform === "win32" && "Windows has no POSIX shell" }, body);
+}
+
+testSh("without a bundle, runs the sources and passes arguments unchanged", () => {
   const { output } = run("bin/naru", "topic", "a b");
   assert.equal(output.made, "first");
   assert.deepEqual(output.words, ["topic", "a b"]);
 });
 
-test("kafka-topics.sh runs the kafka-topics command", () => {
+testSh("kafka-topics.sh runs the kafka-topics command", () => {
   assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.words, ["kafka-topics", "--list"]);
 });
 
-test("--max-semi-space-size in NODE_OPTIONS overrides the launcher's default", () => {
+testSh("--max-semi-space-size in NODE_OPTIONS overrides the launcher's default", () => {
   write("packages/cli/src/main.ts", "console.log(process.execArgv.join());");
   const optionsWith = (NODE_OPTIONS: string): string =>
     spawnSync(path.join(folder, "bin/naru"), {
@@ -114,7 +119,7 @@ test("--max-semi-space-size in NODE_OPTIONS overrides the launcher's default", (
   assert.match(optionsWith("--max-semi-space-size=64"), /^--conditions/);
 });
 
-test("runs the bundle only while it is newer than the sources", () => {
+testSh("runs the bundle only while it is newer than the sources", () => {
   assert.equal(bundle(), "");
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
   age("packages/cli/src/lazy.ts");
@@ -125,7 +130,7 @@ test("runs the bundle only while it is newer than the sources", () => {
   assert.equal(run("bin/naru").output.made, "third", "expected the sources, which are newer");
 });
 
-test("the launcher execs the command, so the PID is the same and signals reach it", async () => {
+testSh("the launcher execs the command, so the PID is the same and signals reach it", async () => {
   const child = spawn(path.join(folder, "bin/naru"), ["wait"], {
     stdio: ["ignore", "pipe", "inherit"],
   });
@@ -137,19 +142,22 @@ test("the launcher execs the command, so the PID is the same and signals reach i
   assert.equal(signal, "SIGTERM");
 });
 
-test("without node_modules, the launcher fails and suggests npm install", () => {
+testSh("without node_modules, the launcher fails and suggests npm install", () => {
   fs.rmSync(path.join(folder, "node_modules"));
   const { stderr, status } = run("bin/naru");
   assert.match(stderr, /was not found, expected the project's own Node\. Run 'npm install'/);
   assert.equal(status, 1);
 });
 
-test("in an installed package, which has no sources, the launcher uses the Node on the PATH", () => {
-  bundle();
-  fs.rmSync(path.join(folder, "node_modules"));
-  fs.rmSync(path.join(folder, "packages/cli/src"), { recursive: true });
-  assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.words, ["kafka-topics", "--list"]);
-});
+testSh(
+  "in an installed package, which has no sources, the launcher uses the Node on the PATH",
+  () => {
+    bundle();
+    fs.rmSync(path.join(folder, "node_modules"));
+    fs.rmSync(path.join(folder, "packages/cli/src"), { recursive: true });
+    assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.words, ["kafka-topics", "--list"]);
+  },
+);
 
 test("a worker-thread job is bundled into a separate file", () => {
   write("packages/broker/src/inflate.job.ts", "export const inflate = (n: number): number => n;\n");
@@ -163,7 +171,7 @@ test("bundling rejects two jobs with the same file name", () => {
   assert.match(bundle(), /have one name\. Rename one of them/);
 });
 
-test("adding a test file neither rebuilds the bundle nor makes it stale", () => {
+testSh("adding a test file neither rebuilds the bundle nor makes it stale", () => {
   bundle();
   const built = "dist/naru.cjs";
   age(built);
@@ -177,21 +185,27 @@ test("adding a test file neither rebuilds the bundle nor makes it stale", () => 
   assert.equal(run("bin/naru").output.made, "first", "expected the bundle to run");
 });
 
-test("naru start runs from a separate script, and naru start --secure runs from the main bundle", () => {
-  assert.equal(bundle(), "");
-  assert.equal(run("bin/naru", "start").output.made, "start first");
-  assert.equal(run("bin/naru", "start", "--secure").output.made, "first");
-});
+testSh(
+  "naru start runs from a separate script, and naru start --secure runs from the main bundle",
+  () => {
+    assert.equal(bundle(), "");
+    assert.equal(run("bin/naru", "start").output.made, "start first");
+    assert.equal(run("bin/naru", "start", "--secure").output.made, "first");
+  },
+);
 
-test("naru start does not reuse its compile cache for a different script of the same length", () => {
-  bundle();
-  assert.equal(run("bin/naru", "start", "keep").status, 0);
-  write("packages/cli/src/start-main.ts", startCommand("other"));
-  bundle();
-  assert.equal(run("bin/naru", "start").output.made, "start other");
-});
+testSh(
+  "naru start does not reuse its compile cache for a different script of the same length",
+  () => {
+    bundle();
+    assert.equal(run("bin/naru", "start", "keep").status, 0);
+    write("packages/cli/src/start-main.ts", startCommand("other"));
+    bundle();
+    assert.equal(run("bin/naru", "start").output.made, "start other");
+  },
+);
 
-test("naru start uses its compile cache, unless the cache is corrupt", () => {
+testSh("naru start uses its compile cache, unless the cache is corrupt", () => {
   bundle();
   run("bin/naru", "start", "keep");
   const [file = ""] = fs.globSync(path.join(folder, "cache/*/naru-*"));

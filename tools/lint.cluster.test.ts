@@ -42,8 +42,11 @@ let findings: { filename: string; code: string }[] = [];
 
 before(() => {
   folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lint-"));
-  for (const name of ["oxlint.config.ts", "tools", "node_modules", "package.json"]) {
-    fs.symlinkSync(path.join(root, name), path.join(folder, name));
+  for (const name of ["oxlint.config.ts", "package.json"]) {
+    fs.copyFileSync(path.join(root, name), path.join(folder, name));
+  }
+  for (const name of ["tools", "node_modules"]) {
+    fs.symlinkSync(path.join(root, name), path.join(folder, name), "junction");
   }
   fs.writeFileSync(path.join(folder, "tsconfig.json"), '{"compilerOptions":{"strict":true}}');
   for (const [name, text] of Object.entries(fixtures)) {

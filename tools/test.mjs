@@ -58,6 +58,7 @@ async function runShard(kind, files, report) {
   if (kind === "quick") words.push("--test-isolation=none", "--test-force-exit");
   // By default, Node.js leaves one core free, and so runs one file at a time on two cores.
   else words.push(`--test-concurrency=${os.availableParallelism()}`);
+  if (kind !== "quick") words.push(`--import=${new URL("exit-after-tests.mjs", import.meta.url)}`);
   words.push("--test-reporter=spec", "--test-reporter-destination=stdout");
   const cache = path.join(root, "node_modules", ".cache", "naru", "compiled");
   const runner = spawn(process.execPath, [...words, ...files], {

@@ -18,11 +18,14 @@ export interface RunOptions {
   readonly limitMs?: number;
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
+  /** Sends every signal except SIGKILL by name, through an IPC channel. */
+  readonly signalsAsMessages?: boolean;
   /** Called with each line of output as it arrives. */
   readonly onLine?: (line: string, stream: "stdout" | "stderr") => void;
 }
 
-const RUN_LIMIT_MS = 60_000;
+/** Default time limit of a command that runs to completion. */
+export const RUN_LIMIT_MS = 60_000;
 /** Maximum bytes of output that are kept per stream. */
 const OUTPUT_BYTES_MAX = 64 * 1024 * 1024;
 
@@ -40,7 +43,7 @@ export class RunningProcess {
     const child = spawn(command, words, {
       cwd: options.cwd,
       env: { ...process.env, ...options.env },
-      stdio: ["pipe", "pipe", "pipe"],
+      stdio: options.signalsAsMessages ? ["pipe", "pipe", "pipe", "ipc"] : "pipe",
     });
     this.#child = child;
     keep(child, "stdout", this.#out);
@@ -105,7 +108,15 @@ export class RunningProcess {
   }
 
   signal(signal: NodeJS.Signals): void {
-    if (this.isRunning) this.#child.kill(signal);
+    if (this.#child.connected && signal !== "SIGKILL") this.#child.send(signal);
+    else if (this.isRunning) this.#child.kill(signal);
+  }
+
+  /** Writes the last input, and waits for the exit. */
+  async finish(input?: string | Uint8Array): Promise<Finished> {
+    if (input !== undefined) this.write(input);
+    this.endInput();
+    return { ...(await this.exited), stdout: this.stdout, stderr: this.stderr };
   }
 
   #settle(exit: Exit, timer: NodeJS.Timeout | undefined, resolve: (exit: Exit) => void): void {
@@ -144,10 +155,7 @@ export async function run(
   options: RunOptions = {},
 ): Promise<Finished> {
   const running = new RunningProcess(command, words, { limitMs: RUN_LIMIT_MS, ...options });
-  if (options.input !== undefined) running.write(options.input);
-  running.endInput();
-  const exit = await running.exited;
-  return { ...exit, stdout: running.stdout, stderr: running.stderr };
+  return running.finish(options.input);
 }
 
 /** Runs a command and returns its standard output. Throws if the command fails. */

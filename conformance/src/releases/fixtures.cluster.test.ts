@@ -101,7 +101,7 @@ test("a controller is restored with the settings that the brokers of d4fc61a5 st
 test("the fixture of d4fc61a5 has a log start offset that only its marker stores", async () => {
   const cwd = await extract("d4fc61a5/log-start-marker.tar.gz");
   assert.deepEqual(fs.globSync("**/*log-start*", { cwd }), [
-    "data/orders-1/naru-log-start.7.deleted",
+    path.normalize("data/orders-1/naru-log-start.7.deleted"),
   ]);
 });
 
@@ -118,7 +118,9 @@ test("the size that d4fc61a5 recorded in its journal reveals a truncated file", 
 
 async function extract(archive: string): Promise<string> {
   const directory = newFolder(path.basename(archive, ".tar.gz"));
-  await output("tar", ["-xzf", path.join(testdata, archive)], { cwd: directory });
+  // GNU tar would take the drive letter of a Windows path for a host name.
+  const input = fs.readFileSync(path.join(testdata, archive));
+  await output("tar", ["-xzf", "-"], { cwd: directory, input });
   return directory;
 }
 

@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { spawnCliOf } from "@naru/harness/cli-process";
 import { freePort, freePorts } from "@naru/harness/ports";
-import { RunningProcess } from "@naru/harness/processes";
 
 /** A running `naru start`. Disposal stops it cleanly. */
 export interface RunningNaru extends AsyncDisposable {
@@ -72,8 +72,7 @@ export async function runNaru(
   words: readonly string[],
   env: StartOptions["env"] = {},
 ): Promise<RunningNaru> {
-  const all = [...cliOf(sources), "start", ...words];
-  const running = new RunningProcess(process.execPath, all, { env, limitMs: LIFE_MS_MAX });
+  const running = spawnCliOf(sources, ["start", ...words], { env, limitMs: LIFE_MS_MAX });
   await running.line(0);
   const end = async (signal: NodeJS.Signals): Promise<void> => {
     if (!running.isRunning) return;

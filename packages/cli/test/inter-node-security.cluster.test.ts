@@ -4,9 +4,8 @@ import path from "node:path";
 import { after, test } from "node:test";
 import { startBroker, startController, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
-import { naruCommand } from "@naru/harness/brokers/naru";
+import { cliOutput } from "@naru/harness/cli-process";
 import { freePort } from "@naru/harness/ports";
-import { output } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 
@@ -44,7 +43,7 @@ test("nodes authenticate to each other with a SCRAM user created by kafka-storag
     "--feature streams.version=0",
     `--add-scram ${mechanism}=[name=node,password=secret]`,
   ].join(" ");
-  await output(path.join(naruCommand, "..", "kafka-storage.sh"), [...words.split(" "), "-c", file]);
+  await cliOutput(["kafka-storage.sh", ...words.split(" "), "-c", file]);
   await using controller = await startController({ config });
   const join = (nodeId: number): Promise<Broker> =>
     startBroker({

@@ -3,9 +3,9 @@ import { once } from "node:events";
 import * as fs from "node:fs";
 import * as net from "node:net";
 import { after, test } from "node:test";
-import { naruCommand } from "@naru/harness/brokers/naru";
+import { cliOutput, runCli, spawnCli } from "@naru/harness/cli-process";
 import { freePort, freePorts } from "@naru/harness/ports";
-import { endAllProcesses, output, run, RunningProcess } from "@naru/harness/processes";
+import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import { HopelessError, until } from "@naru/harness/waiting";
 
@@ -50,15 +50,15 @@ test("a broker is configured by its environment, logs JSON, survives SIGHUP and 
   };
   const words = ["start", "--config-from-env", "--log-format=json", "--log-level=debug"];
   const health = ["health", "--timeout-ms=50000"];
-  const node = new RunningProcess(naruCommand, words, { env });
+  const node = spawnCli(words, { env });
   await printed(node, "listens on");
   node.signal("SIGHUP");
   await printed(node, "Ignoring SIGHUP");
   assert.equal(
-    await output(naruCommand, [...health, "--config-from-env"], { env }),
+    await cliOutput([...health, "--config-from-env"], { env }),
     `${address} is healthy.\n`,
   );
-  const other = await run(naruCommand, [...health, `--bootstrap-server=${address}`, "--node-id=8"]);
+  const other = await runCli([...health, `--bootstrap-server=${address}`, "--node-id=8"]);
   assert.deepEqual(
     [other.code, other.stderr],
     [1, `${address} is unhealthy: broker 8 is fenced or not registered.\n`],
@@ -70,7 +70,7 @@ test("a broker is configured by its environment, logs JSON, survives SIGHUP and 
     /^cluster.id=first-cluster$/m,
   );
 
-  const wrong = await run(naruCommand, words, { env: { ...env, CLUSTER_ID: "second" } });
+  const wrong = await runCli(words, { env: { ...env, CLUSTER_ID: "second" } });
   assert.equal(wrong.code, 1);
   assert.equal(jsonLines(wrong.stderr)[0]?.["level"], "error");
   assert.match(wrong.stderr, /is second, but .* belongs to cluster first-cluster/);
@@ -80,7 +80,7 @@ test("health fails for a port that accepts connections and does not respond", as
   const port = await freePort();
   await using server = net.createServer((socket) => socket.on("error", () => {}).resume());
   await once(server.listen(port, "127.0.0.1"), "listening");
-  const { code, stderr } = await run(naruCommand, [
+  const { code, stderr } = await runCli([
     "health",
     `--bootstrap-server=127.0.0.1:${port}`,
     "--timeout-ms=100",
@@ -92,13 +92,13 @@ test("health fails for a port that accepts connections and does not respond", as
 test("--brokers gives each node a metrics port, relays their JSON logs and prints a shared warning once", async () => {
   const [port, metricsPort] = [await freePorts(2), await freePorts(2)];
   const words = `start --brokers=1 --memory --port=${port} --metrics-port=${metricsPort} --log-format=json --log-level=info`;
-  const cluster = new RunningProcess(naruCommand, words.split(" "), {
+  const cluster = spawnCli(words.split(" "), {
     env: { KAFKA_NUM_PARTITIONS: "7" },
   });
   await printed(cluster, `metrics port ${metricsPort}`);
   for (const each of [metricsPort, metricsPort + 1])
     assert.ok((await fetch(`http://127.0.0.1:${each}/readyz`)).ok);
-  await output(naruCommand, [
+  await cliOutput([
     "health",
     "--timeout-ms=50000",
     `--bootstrap-server=127.0.0.1:${port},127.0.0.1:${port + 1}`,

@@ -2,19 +2,16 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { after, test } from "node:test";
+import { runCli, spawnCli } from "@naru/harness/cli-process";
 import { freePort } from "@naru/harness/ports";
-import { endAllProcesses, run, RunningProcess } from "@naru/harness/processes";
+import { endAllProcesses } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { RestClient } from "@naru/schema-registry/tools";
 import { startTestBroker } from "@naru/testing";
 
 const cwd = newFolder("schema-registry");
-const wordsOf = (line: string): string[] => [
-  "--conditions=@naru/source",
-  path.join(import.meta.dirname, "../src/main.ts"),
-  ...line.split(" "),
-];
+const wordsOf = (line: string): string[] => line.split(" ");
 const write = (name: string, text: string | Buffer): void =>
   fs.writeFileSync(path.join(cwd, name), text);
 
@@ -24,7 +21,7 @@ after(() => {
 });
 
 async function serve(line: string): Promise<{ url: string } & AsyncDisposable> {
-  const child = new RunningProcess(process.execPath, wordsOf(line), { cwd });
+  const child = spawnCli(wordsOf(line), { cwd });
   const stop = async (): Promise<void> => {
     child.signal("SIGTERM");
     assert.equal((await child.exited).code, 0, child.output);
@@ -36,7 +33,7 @@ async function serve(line: string): Promise<{ url: string } & AsyncDisposable> {
 }
 
 async function naru(line: string, expectedCode = 0): Promise<string> {
-  const { code, stdout, stderr } = await run(process.execPath, wordsOf(line), { cwd });
+  const { code, stdout, stderr } = await runCli(wordsOf(line), { cwd });
   assert.equal(code, expectedCode, stdout + stderr);
   return stdout + stderr;
 }
@@ -85,8 +82,7 @@ test("naru schema types resolves references between the given files", async () =
 });
 
 test("a signal stops a registry that is waiting for Kafka", async () => {
-  const child = new RunningProcess(
-    process.execPath,
+  const child = spawnCli(
     wordsOf(`schema-registry --port 0 --bootstrap-server localhost:${await freePort()}`),
   );
   await until("the notice", 60_000, () => child.stderr.includes("Waiting to read") || undefined);
@@ -152,10 +148,10 @@ test("--subject-acls is rejected without authentication", async () => {
 test("the registry of naru start logs in the format of --log-format", async () => {
   const port = await freePort();
   const start = `start --memory --port ${port} --schema-registry-port 0 --log-format json`;
-  const child = new RunningProcess(process.execPath, wordsOf(start), { cwd });
+  const child = spawnCli(wordsOf(start), { cwd });
   await until("the registry", 60_000, () => /schema registry is at/.exec(child.stdout)?.[0]);
   const produce = `produce _schemas --key-separator : --bootstrap-server localhost:${port}`;
-  await run(process.execPath, wordsOf(produce), { input: "not:json\n" });
+  await runCli(wordsOf(produce), { input: "not:json\n" });
   const line = await until(
     "a warning",
     60_000,

@@ -177,7 +177,7 @@ const pkcs12 = spawnSync("openssl", [
 
 test(
   "the CA inside a PKCS#12 key store is not trusted for client certificates",
-  { skip: pkcs12.status !== 0 },
+  { skip: pkcs12.status !== 0 && "openssl is not installed" },
   async () => {
     const root = await makeCertificate({ subject: "CN=Of clients", nowMs: Date.now() });
     const issuer = await makeCertificate({

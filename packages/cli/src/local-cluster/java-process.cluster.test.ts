@@ -8,7 +8,9 @@ function runFor(ms: number): JavaProcess {
   return new JavaProcess(process.execPath, ["-e", `setTimeout(() => {}, ${ms})`]);
 }
 
-test("a process that does not react to SIGTERM is killed", async () => {
+const skip = process.platform === "win32" && "a Windows process cannot ignore SIGTERM";
+
+test("a process that does not react to SIGTERM is killed", { skip }, async () => {
   const script = 'process.on("SIGTERM", () => {}); console.log("up"); setTimeout(() => {}, 60_000)';
   const java = new JavaProcess(process.execPath, ["-e", script]);
   while (java.isRunning && java.outputTail === "") await setImmediate();

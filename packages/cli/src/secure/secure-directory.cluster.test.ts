@@ -14,9 +14,14 @@ after(() => fs.rmSync(root, { recursive: true }));
 const folder = new SecureFolder(runtime, path.join(root, "a", "naru-secure"));
 await folder.prepare({ hosts: [], dataDir: path.join(root, "a", "naru-data") });
 
-test("the directory is owner-only and git-ignored, and its server config contains no password", () => {
+const skip = process.platform === "win32" && "Windows has no file modes";
+
+test("the directory is owner-only", { skip }, () => {
   for (const name of [".", ...fs.readdirSync(folder.path)])
     assert.equal(fs.statSync(folder.fileOf(name)).mode & 0o077, 0, name);
+});
+
+test("the directory is git-ignored, and its server config contains no password", () => {
   assert.equal(fs.readFileSync(folder.fileOf(".gitignore"), "utf8"), "*\n");
   assert.ok(!JSON.stringify(folder.entries()).includes(folder.adminPassword("")));
 });

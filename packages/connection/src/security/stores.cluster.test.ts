@@ -46,7 +46,7 @@ function trusted(sslTruststoreLocation: string, sslTruststorePassword?: string):
 
 describe(
   "stores created by keytool",
-  { skip: spawnSync("keytool", ["-help"]).status !== 0 },
+  { skip: spawnSync("keytool", ["-help"]).status !== 0 && "keytool is not installed" },
   () => {
     before(() => {
       const generate = "-genkeypair -keyalg EC";

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { promisify } from "node:util";
 import { NodeDisk } from "./node-disk.ts";
 
-const skip = process.platform !== "linux";
+const skip = process.platform !== "linux" && "no /proc";
 
 /** Counts only one file's descriptors, because a starting pool thread briefly opens others. */
 function descriptorsOf(file: string): number {

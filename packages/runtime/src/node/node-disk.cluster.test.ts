@@ -126,12 +126,12 @@ test("open mode 'existing' fails on a missing file, 'new' fails on an existing o
 
 test("directories can be created with parents, listed, renamed, synced and removed", async () => {
   disk.makeFolder(at("a/b"));
-  disk.open(at("a/z"), { mode: "new" }).append([Buffer.from("zz")]);
-  disk.open(at("a/Z"), { mode: "new" }).close();
+  fs.writeFileSync(at("a/z"), "zz");
+  disk.open(at("a/Y"), { mode: "new" }).close();
   disk.rename(at("a/b"), at("a/c"));
   await disk.syncFolder(at("a"));
   const entries = disk.list(at("a")).map(({ name, kind, bytes }) => `${kind} ${name} ${bytes}`);
-  assert.deepEqual(entries, ["file Z 0", "folder c 0", "file z 2"]);
+  assert.deepEqual(entries, ["file Y 0", "folder c 0", "file z 2"]);
   assert.equal(disk.stat(at("a/z/below-a-file")), undefined);
   assert.ok(Math.abs(disk.stat(at("a/z"))!.modifiedMs - Date.now()) < 60_000);
   await disk.unlink(at("a/z"));
@@ -139,7 +139,12 @@ test("directories can be created with parents, listed, renamed, synced and remov
   await disk.removeFolder(at("a"));
   assert.equal(disk.stat(at("a")), undefined);
   assert.throws(() => disk.list(at("a")), { code: "ENOENT" });
-  await assert.rejects(disk.syncFolder(at("a")), { code: "ENOENT" });
+});
+
+const directorySync = { skip: process.platform === "win32" && "Windows cannot sync a directory" };
+
+test("syncFolder rejects a missing directory", directorySync, async () => {
+  await assert.rejects(disk.syncFolder(at("missing")), { code: "ENOENT" });
 });
 
 test("readWhole rejects a file that exceeds the size limit", () => {
@@ -238,6 +243,8 @@ test("renames and removals are retried on any platform, unless a permission is m
 });
 
 test("syncFolder ignores EINVAL from a file system that cannot sync directories, but rejects on EIO", async (t) => {
+  if (directorySync.skip) return t.skip(directorySync.skip);
+
   let code = "EINVAL";
   const fsync = t.mock.method(mutableFs, "fsync", (_: number, done: (error: Error) => void) =>
     done(osError(code)),

@@ -10,13 +10,17 @@ import { after, test } from "node:test";
 import { lockFile } from "./node-lock.ts";
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lock-"));
-after(() => fs.rmSync(folder, { recursive: true }));
-
 const holder = path.join(import.meta.dirname, "testdata/hold-lock.ts");
 const children = new Set<ChildProcess>();
 after(() => {
   for (const child of children) child.kill("SIGKILL");
+  fs.rmSync(folder, { recursive: true, maxRetries: 5 });
 });
+
+/** Returns the pattern for the holder of a lock in an error. Only Linux reveals the holder. */
+function named(holder: string): string {
+  return process.platform === "linux" ? holder : "another process";
+}
 
 /** Starts a process that acquires the lock, and returns its first line of output. */
 async function start(
@@ -42,7 +46,7 @@ test("a lock cannot be acquired twice in one process until it is released", () =
   assert.throws(() => lockFile(file), {
     name: "DiskError",
     code: "LOCKED",
-    message: new RegExp(`own: locked by this process \\(${process.pid}\\)\\. Stop`),
+    message: new RegExp(`own: locked by ${named(`this process \\(${process.pid}\\)`)}\\. Stop`),
   });
   lock.release();
   lock.release();
@@ -55,10 +59,13 @@ test("another process gets an error that names the holder, until kill -9 release
   const { child, said } = await start(file);
   assert.equal(said, "held");
   const second = await start(file);
-  assert.match(second.said, new RegExp(`locked by process ${child.pid} \\(.+\\)\\. Stop`));
+  assert.match(
+    second.said,
+    new RegExp(`locked by ${named(`process ${child.pid} \\(.+\\)`)}\\. Stop`),
+  );
   assert.throws(() => lockFile(file), {
     code: "LOCKED",
-    hint: new RegExp(`Stop process ${child.pid}`),
+    hint: new RegExp(`Stop ${named(`process ${child.pid}`)}`),
   });
   await kill(child);
   lockFile(file).release();
@@ -67,7 +74,7 @@ test("another process gets an error that names the holder, until kill -9 release
 test("a symbolic link to a directory shares its lock", () => {
   const real = path.join(folder, "real");
   fs.mkdirSync(real);
-  fs.symlinkSync(real, path.join(folder, "link"));
+  fs.symlinkSync(real, path.join(folder, "link"), "junction");
   const lock = lockFile(path.join(real, ".lock"));
   assert.throws(() => lockFile(path.join(folder, "link", ".lock")), { code: "LOCKED" });
   lockFile(path.join(folder, ".lock")).release();
@@ -106,11 +113,15 @@ test(
   },
 );
 
-test("a failed attempt to lock leaks no descriptor", { skip: process.platform !== "linux" }, () => {
-  const file = path.join(folder, "descriptors");
-  const lock = lockFile(file);
-  const countBefore = fs.readdirSync("/proc/self/fd").length;
-  for (let count = 0; count < 5; count += 1) assert.throws(() => lockFile(file));
-  assert.equal(fs.readdirSync("/proc/self/fd").length, countBefore);
-  lock.release();
-});
+test(
+  "a failed attempt to lock leaks no descriptor",
+  { skip: process.platform !== "linux" && "no /proc" },
+  () => {
+    const file = path.join(folder, "descriptors");
+    const lock = lockFile(file);
+    const countBefore = fs.readdirSync("/proc/self/fd").length;
+    for (let count = 0; count < 5; count += 1) assert.throws(() => lockFile(file));
+    assert.equal(fs.readdirSync("/proc/self/fd").length, countBefore);
+    lock.release();
+  },
+);

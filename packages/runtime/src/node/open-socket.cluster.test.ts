@@ -28,7 +28,7 @@ async function secondsUntilProbe({ localPort, remotePort }: net.Socket, signal: 
 }
 
 for (const [name, security] of Object.entries({ plaintext: {}, TLS: { tls: {} } })) {
-  const options = { skip: !existsSync(SOCKET_TABLE), timeout: 20_000 };
+  const options = { skip: !existsSync(SOCKET_TABLE) && "no /proc", timeout: 20_000 };
   test(
     `a ${name} socket sends its first keep-alive probe within 60 s`,
     options,

@@ -66,7 +66,10 @@ function connect(options: TlsOptions): Promise<string> {
   );
 }
 
-describe("TLS trust", { skip: spawnSync("openssl", ["version"]).status !== 0 }, () => {
+// The LibreSSL of macOS lacks `req -CA`.
+const hasOpenSsl = /^OpenSSL [3-9]/.test(String(spawnSync("openssl", ["version"]).stdout));
+
+describe("TLS trust", { skip: !hasOpenSsl && "OpenSSL 3 is not installed" }, () => {
   before(() => {
     issue("root-ca");
     issue("namesake-ca", { subject: "root-ca" });

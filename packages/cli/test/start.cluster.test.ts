@@ -1,65 +1,53 @@
 // Goal: `naru start` prints an accurate banner, stops cleanly, and rejects invalid configurations.
-// Method: run the CLI from source in child processes, with free ports and temporary directories.
+// Method: run the CLI in child processes, with free ports and temporary directories.
 import assert from "node:assert/strict";
-import { spawn, type ChildProcess } from "node:child_process";
-import { once } from "node:events";
 import * as fs from "node:fs";
-import * as os from "node:os";
 import * as path from "node:path";
 import { after, test } from "node:test";
-import type { Io } from "../io.ts";
-import { processServices } from "../process-services.ts";
-import type { StartOptions } from "./start-options.ts";
-import { start } from "./start.ts";
+import { spawnCli } from "@naru/harness/cli-process";
+import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
+import type { Io } from "../src/io.ts";
+import { processServices } from "../src/process-services.ts";
+import type { StartOptions } from "../src/start/start-options.ts";
+import { start } from "../src/start/start.ts";
 
-const main = path.join(import.meta.dirname, "../main.ts");
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-start-"));
-const children: ChildProcess[] = [];
+const folder = newFolder("start");
 
 after(() => {
-  for (const child of children) child.kill("SIGKILL");
-  fs.rmSync(folder, { recursive: true, force: true });
+  endAllProcesses();
+  removeAllFolders();
 });
 
 interface Running {
-  readonly child: ChildProcess;
+  readonly child: RunningProcess;
   readonly port: number;
-  output: string;
+  readonly output: string;
 }
 
-function naru(...words: string[]): { child: ChildProcess; output: () => string } {
-  const child = spawn(process.execPath, ["--conditions=@naru/source", main, ...words], {
-    cwd: folder,
-    stdio: ["pipe", "pipe", "pipe"],
-  });
-  children.push(child);
-  let output = "";
-  child.stdout.setEncoding("utf8").on("data", (text: string) => (output += text));
-  child.stderr.setEncoding("utf8").on("data", (text: string) => (output += text));
-  return { child, output: () => output };
+function naru(...words: string[]): RunningProcess {
+  return spawnCli(words, { cwd: folder });
 }
 
-async function finished(words: string[], input = ""): Promise<{ code: number; output: string }> {
-  const { child, output } = naru(...words);
-  child.stdin?.end(input);
-  const [code] = await once(child, "close");
-  return { code, output: output() };
+async function finished(
+  words: string[],
+  input = "",
+): Promise<{ code: number | null; output: string }> {
+  const { code, stdout, stderr } = await naru(...words).finish(input);
+  return { code, output: stdout + stderr };
 }
 
 async function started(...words: string[]): Promise<Running> {
-  const { child, output } = naru("start", ...words);
-  while (!/consume greetings .*\n/.test(output())) {
-    const [event] = await Promise.race([once(child.stdout!, "data"), once(child, "exit")]);
-    if (typeof event !== "string") throw new Error(`the process exited: ${output()}`);
-  }
-  const port = Number(/listens on [^\n]*:(\d+)/.exec(output())?.[1]);
-  return { child, port, output: output() };
+  const child = naru("start", ...words);
+  for (let index = 0; !(await child.line(index)).includes("consume greetings"); index += 1);
+  const port = Number(/listens on [^\n]*:(\d+)/.exec(child.output)?.[1]);
+  return { child, port, output: child.output };
 }
 
 async function stopped({ child }: Running, signal: NodeJS.Signals): Promise<number | null> {
-  child.kill(signal);
-  const [code] = await once(child, "exit");
-  return code;
+  child.signal(signal);
+  return (await child.exited).code;
 }
 
 test("start prints its address, data directory and working examples, and stops cleanly on a signal", async () => {
@@ -78,10 +66,7 @@ test("start prints its address, data directory and working examples, and stops c
 
   const second = await finished(["start", "--port", "0", "--data-dir", "data"]);
   assert.equal(second.code, 1);
-  assert.match(
-    second.output,
-    /\.lock: locked by process \d+.*, or use another data directory\.\n$/,
-  );
+  assert.match(second.output, /\.lock: locked by .*process.*, or use another data directory\.\n$/);
 
   assert.equal(await stopped(broker, "SIGTERM"), 0);
   const again = await started("--port", "0", "--data-dir", "data");
@@ -198,15 +183,15 @@ test("a missing config file, a port in use, and --memory with --data-dir are rej
 test("a signal stops a producer that is waiting for input, and earlier lines are written", async () => {
   const broker = await started("--memory", "--port", "0");
   const at = ["--bootstrap-server", `localhost:${broker.port}`];
-  const { child, output } = naru("produce", "typed", "--json", ...at);
-  child.stdin?.write("one\n");
+  const child = naru("produce", "typed", "--json", ...at);
+  child.write("one\n");
   // Wait until a consumer can read the record.
   const read = ["consume", "typed", "--from-beginning", "--max-messages", "1", ...at];
   while ((await finished(read)).output !== "one\n");
-  child.kill("SIGINT");
-  const [code] = await once(child, "close");
+  child.signal("SIGINT");
+  const { code } = await child.exited;
   assert.equal(code, 0);
-  assert.match(output(), /"topic":"typed","records":1,/);
+  assert.match(child.output, /"topic":"typed","records":1,/);
   await stopped(broker, "SIGTERM");
 });
 
@@ -215,15 +200,13 @@ test("a consumer retries while its broker restarts, and then resumes", async () 
   const at = ["--bootstrap-server", `localhost:${first.port}`];
   await finished(["produce", "t", ...at], "one\n");
   const reader = naru("consume", "t", "--from-beginning", "--max-messages", "2", ...at);
-  const ended = once(reader.child, "close");
-  await once(reader.child.stdout!, "data");
-  // Listen before stopping, because the consumer may log the disconnect before the broker exits.
-  const noticed = once(reader.child.stderr!, "data");
+  await reader.line(0);
   await stopped(first, "SIGTERM");
-  await noticed;
+  await until("the disconnect", 60_000, () => reader.stderr || undefined);
   const second = await started("--data-dir", "again", "--port", String(first.port));
   await finished(["produce", "t", ...at], "two\n");
-  assert.deepEqual(await ended, [0, null]);
-  assert.match(reader.output(), /^one\n[^]*Retrying\.\n[^]*recovered\.\n[^]*two\n$/);
+  assert.deepEqual(await reader.exited, { code: 0, signal: null });
+  assert.equal(reader.stdout, "one\ntwo\n");
+  assert.match(reader.stderr, /Retrying\.\n[^]*recovered\.\n/);
   await stopped(second, "SIGTERM");
 });
