@@ -1,6 +1,6 @@
-import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { runNpm } from "./run-npm.ts";
 
 /**
  * Installs the locked dependencies of a maintainers' tool, which a normal install leaves out.
@@ -11,11 +11,7 @@ export function installOnDemand(directory: string): string {
   const stamp = path.join(modules, ".naru-setup");
   const lock = fs.readFileSync(path.join(directory, "package-lock.json"), "utf8");
   if (fs.existsSync(stamp) && fs.readFileSync(stamp, "utf8") === lock) return modules;
-  execFileSync("npm", ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefix", "."], {
-    cwd: directory,
-    stdio: ["ignore", "ignore", "inherit"],
-    shell: process.platform === "win32",
-  });
+  runNpm(["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefix", "."], directory);
   fs.writeFileSync(stamp, lock);
   return modules;
 }

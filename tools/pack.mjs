@@ -5,12 +5,11 @@
 //
 // Without names it packs every package. DIR defaults to `packed`, and tarballs from an earlier run
 // are removed from it. Prints the path of each tarball.
-import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { parseArgs } from "node:util";
+import { runNpm } from "./run-npm.ts";
 import { manifestsOf } from "./tidy/manifests.ts";
-import { readTree } from "./tidy/tree.ts";
 
 const root = path.dirname(import.meta.dirname);
 const { positionals, values } = parseArgs({
@@ -18,7 +17,15 @@ const { positionals, values } = parseArgs({
   options: { to: { type: "string", default: path.join(root, "packed") } },
 });
 const directory = path.resolve(values.to);
-const [naru, ...workspaces] = manifestsOf(readTree(root));
+const [naru, ...workspaces] = manifestsOf(
+  fs
+    .globSync(["package.json", "packages/*/package.json"], { cwd: root })
+    .toSorted()
+    .map((file) => ({
+      path: file.replaceAll(path.sep, "/"),
+      text: fs.readFileSync(path.join(root, file), "utf8"),
+    })),
+);
 const scoped = workspaces.filter(
   ({ name, folder }) => name === folder.replace("packages", "@naru"),
 );
@@ -37,15 +44,7 @@ function tarballs() {
 }
 
 function npmPack(...selection) {
-  const args = ["pack", "--silent", "--pack-destination", directory, ...selection];
-  const { status } = spawnSync("npm", args, {
-    cwd: root,
-    stdio: ["ignore", "ignore", "inherit"],
-    shell: process.platform === "win32",
-  });
-  if (status === 0) return;
-  console.error(`pack: 'npm ${args.join(" ")}' failed with exit code ${status}.`);
-  process.exit(1);
+  runNpm(["pack", "--silent", "--pack-destination", directory, ...selection], root);
 }
 
 const packed = new Set(positionals.length > 0 ? positionals.map(manifestNamed) : [naru, ...scoped]);

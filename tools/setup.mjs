@@ -13,7 +13,8 @@ import { fileURLToPath } from "node:url";
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 const modules = path.join(root, "node_modules");
-const nodeCommand = path.join(modules, ".bin", process.platform === "win32" ? "node.cmd" : "node");
+const isWindows = process.platform === "win32";
+const nodeCommand = path.join(modules, ".bin", isWindows ? "node.cmd" : "node");
 const stampFile = path.join(modules, ".naru-setup");
 const lockFile = path.join(root, ".naru-setup.lock");
 const LOCK_POLL_MS = 200;
@@ -33,11 +34,13 @@ function isReady() {
 
 /** Runs npm, and exits if it fails. Forwards signals, so that npm does not outlive the setup. */
 async function npm(...words) {
-  const child = spawn("npm", ["--loglevel=error", ...words], {
+  const line = ["npm", "--loglevel=error", ...words];
+  const [command, ...args] = isWindows ? [line.join(" ")] : line;
+  const child = spawn(command, args, {
     cwd: root,
     stdio: ["ignore", "ignore", "inherit"],
     env: { ...process.env, NARU_SETUP: "1" },
-    shell: process.platform === "win32",
+    shell: isWindows,
   });
   const pass = (signal) => child.kill(signal);
   process.on("SIGINT", pass).on("SIGTERM", pass);
@@ -117,6 +120,11 @@ if (process.argv[2] === "after-install") {
   await relinkNode();
   writeStamp();
 } else if (!isReady()) {
+  // Windows cannot delete a running program.
+  if (isWindows && process.execPath.startsWith(modules)) {
+    console.error("setup: the dependencies are outdated. Run 'npm ci', then this command again.");
+    process.exit(1);
+  }
   await withLock(async () => {
     if (isReady()) return;
     console.error("setup: installing the dependencies that package-lock.json names ...");
@@ -124,4 +132,11 @@ if (process.argv[2] === "after-install") {
     await relinkNode();
     writeStamp();
   });
+}
+
+// `npm start` uses `exec`, because a POSIX shell would not forward npm's signals to the broker.
+// cmd.exe has no such command, and finds this one on the PATH of npm scripts.
+if (isWindows) {
+  fs.mkdirSync(path.join(modules, ".bin"), { recursive: true });
+  fs.writeFileSync(path.join(modules, ".bin", "exec.cmd"), "@%*\r\n");
 }

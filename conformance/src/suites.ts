@@ -76,6 +76,7 @@ import { sameOutput } from "./kafka-tools/same-output.suite.ts";
 import { transactionsToolParity } from "./kafka-tools/transactions-tool-parity.suite.ts";
 import { container } from "./packaging/container.suite.ts";
 import { install } from "./packaging/install.suite.ts";
+import { runtimes } from "./platforms/runtimes.suite.ts";
 import { packedClient } from "./packaging/packed-client.suite.ts";
 import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
 import { packedPackages } from "./packaging/packed-packages.suite.ts";
@@ -146,6 +147,7 @@ export const suites: readonly Suite[] = [
   shareDeadLetters,
   platformatic,
   install,
+  runtimes,
   container,
   packedPackages,
   packedClient,

@@ -12,7 +12,7 @@ const LICENSE_HEADERS = { "@bufbuild/protobuf": ["dist/esm/index.js", "dist/esm/
  */
 export function writeThirdPartyFiles({ manifest, sources, outDir }) {
   const directories = sources.flatMap(
-    (file) => /^.*node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0] ?? [],
+    (file) => /^.*node_modules[\\/](?!@naru)(@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0] ?? [],
   );
   const byId = new Map(
     [...new Set(directories)].map((directory) => {

@@ -1,5 +1,5 @@
-// Starts a schema registry, and sends a record in each format. The suite `install` runs this file
-// as it is and converted to `require`.
+// Starts a schema registry, and sends a record in each format. The smoke test runs this file as it
+// is, and the suite `install` converts it to `require`.
 import assert from "node:assert/strict";
 import { startBroker } from "naru/broker";
 import { Kafka, topic } from "naru/client";

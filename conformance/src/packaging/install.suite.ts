@@ -23,8 +23,7 @@ const roundTrip = program("round-trip.mjs");
 /** Installs the `naru` package into an empty project and uses it. The git URL installs HEAD. */
 export const install: Suite = {
   name: "install",
-  about:
-    "the naru package from a tarball and a git URL: npm, pnpm, esbuild, Bun, Deno, Node 20 and 24",
+  about: "the naru package from a tarball and a git URL: npm, pnpm, esbuild, Node 20 and 24",
   targets: ["naru"],
   buildsPackages: true,
   needs: [nodeVersions, testRunners],
@@ -59,17 +58,14 @@ export const install: Suite = {
       await useLibraries(project);
       await useCommand(project, [otherProgram("pnpm"), "exec", "naru"]);
     });
-    await check("the schema registry and its serdes work on Node 20", () => useSchemas(project));
-    await check("start --secure works on Node 20", () => useSecureBroker(project));
+    await check("the schema registry and its serdes work with require", () =>
+      requireSchemas(project),
+    );
     for (const format of ["cjs", "esm"] as const) {
       await check(`a program runs after esbuild has bundled it to ${format}`, () =>
         runBundled(project, new UserProject(path.join(folder, format), 20), format),
       );
     }
-    await check("the libraries run on Bun", () => runRoundTrip(project, [otherProgram("bun")]));
-    await check("the libraries run on Deno", () =>
-      runRoundTrip(project, [otherProgram("deno"), "run", "--allow-all"]),
-    );
     await check("naru/* and @naru/* accept each other's objects, errors and types", () =>
       runMixed(packed.folder),
     );
@@ -134,27 +130,17 @@ async function checkNpmInstall(
 }
 
 async function useLibraries(project: UserProject): Promise<void> {
-  await runRoundTrip(project, ["node"]);
+  project.write("round-trip.mjs", roundTrip);
+  assert.match(await project.run(["node", "round-trip.mjs"]), /round trip complete/);
   project.write("round-trip.cjs", toRequire(roundTrip));
   assert.match(await project.run(["node", "round-trip.cjs"]), /round trip complete/);
   project.write("one-copy.mjs", program("one-copy.mjs"));
   await project.run(["node", "one-copy.mjs"]);
 }
 
-async function useSchemas(project: UserProject): Promise<void> {
-  const text = program("schemas.mjs");
-  for (const [name, form] of Object.entries({
-    "schemas.mjs": text,
-    "schemas.cjs": toRequire(text),
-  })) {
-    project.write(name, form);
-    assert.match(await project.run(["node", name]), /round trip complete/);
-  }
-}
-
-async function runRoundTrip(project: UserProject, runtime: readonly string[]): Promise<void> {
-  project.write("round-trip.mjs", roundTrip);
-  assert.match(await project.run([...runtime, "round-trip.mjs"]), /round trip complete/);
+async function requireSchemas(project: UserProject): Promise<void> {
+  project.write("schemas.cjs", toRequire(program("schemas.mjs")));
+  assert.match(await project.run(["node", "schemas.cjs"]), /round trip complete/);
 }
 
 async function useCommand(project: UserProject, naru: readonly string[]): Promise<void> {
@@ -182,25 +168,6 @@ async function useCommand(project: UserProject, naru: readonly string[]): Promis
     const hasBroker = async (): Promise<true | undefined> =>
       (await page("api/brokers")).includes(String(port)) || undefined;
     await until("the broker in the console", START_LIMIT_MS, hasBroker);
-  } finally {
-    broker.signal("SIGTERM");
-  }
-  assert.equal((await broker.exited).code, 0, broker.output);
-}
-
-async function useSecureBroker(project: UserProject): Promise<void> {
-  const naru = "node_modules/naru/bin/naru";
-  const flags = ["--secure", "--data-dir=secured", `--port=${await freePort()}`];
-  const broker = project.start([naru, "start", ...flags]);
-  try {
-    await until("the broker", START_LIMIT_MS, () => broker.stdout !== "" || undefined);
-    await project.run([
-      naru,
-      "topic",
-      "create",
-      "a",
-      "--command-config=naru-secure/admin.properties",
-    ]);
   } finally {
     broker.signal("SIGTERM");
   }

@@ -6,6 +6,10 @@ const allowedSkips: readonly { readonly reason: RegExp; readonly because: string
     because: "containers rarely allow mounts, and the simulated disk covers a full disk too",
   },
   {
+    reason: /^cannot set up a network namespace: .*not permitted/,
+    because: "containers rarely allow namespaces, and the servers' own tests connect to ::1 too",
+  },
+  {
     reason: /^a shallow clone lacks the released commits/,
     because: "many CI services clone only one commit; released names and data are still checked",
   },
