@@ -15,8 +15,8 @@ function parse(...words: string[]): { parsed: Parsed; out: string; err: string }
 
 /** Splits an example command line into arguments, as a shell would. */
 function wordsOf(line: string): string[] {
-  const words = line.slice(line.indexOf("naru ") + 5).match(/'[^']*'|\S+/g) ?? [];
-  return words.map((word) => word.replaceAll("'", ""));
+  const words = line.slice(line.indexOf("naru ") + 5).match(/"[^"]*"|\S+/g) ?? [];
+  return words.map((word) => word.replaceAll('"', ""));
 }
 
 for (const { declaration } of commands) {
