@@ -21,6 +21,12 @@ export class Metadata {
   readonly #names = new Map<string, string>();
   /** For each cached partition, the number of consecutive responses with a lower leader epoch. */
   readonly #lowerEpochCounts = new WeakMap<PartitionView, number>();
+  #version = 0;
+
+  /** Increases whenever a broker, a topic or a leader may have changed. */
+  get version(): number {
+    return this.#version;
+  }
 
   get clusterId(): string | null {
     return this.#view.clusterId;
@@ -88,6 +94,7 @@ export class Metadata {
 
     if (this.#view.clusterId !== null && this.#view.clusterId !== view.clusterId) this.#clear();
     this.#view = view;
+    this.#version += 1;
     for (const topic of view.topics.values()) {
       if (topic.error === "NONE") this.#mergeTopic(topic);
       else this.#recordError(topic);
@@ -118,6 +125,7 @@ export class Metadata {
     if (leader.leaderId < 0 || leader.leaderEpoch <= known.leaderEpoch) return false;
     const partitions = topic.partitions.with(where.partition, { ...known, ...leader });
     this.#topics.set(topic.name, { ...topic, partitions });
+    this.#version += 1;
     return true;
   }
 
@@ -127,6 +135,7 @@ export class Metadata {
     const all = new Map(this.#view.brokers);
     for (const broker of brokers) all.set(broker.nodeId, broker);
     this.#view = { ...this.#view, brokers: all };
+    this.#version += 1;
   }
 
   forget(name: string): void {
@@ -134,6 +143,7 @@ export class Metadata {
     if (topic !== undefined) this.#names.delete(topic.topicId);
     this.#topics.delete(name);
     this.#errors.delete(name);
+    this.#version += 1;
   }
 
   /** A broker that has not received the metadata yet lists no brokers. Java ignores it too. */

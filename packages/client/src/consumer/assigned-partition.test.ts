@@ -49,7 +49,7 @@ test("pausing or revoking stops both fetching and delivery, but a stop offset st
     [{}, true, [5]],
     [{ isPaused: true }, false, [undefined]],
     [{ isRevoked: true }, false, [undefined]],
-    [{ isInFlight: true }, false, [5]],
+    [{ request: { isInFlight: true } }, false, [5]],
     [{ stopOffset: 5 }, true, [undefined]],
     [{ stopOffset: 6 }, true, [5]],
   ] as const) {

@@ -13,6 +13,15 @@ interface LastCommit {
   readonly atMs: number;
 }
 
+/** The state that the partitions of a fetch request share. */
+export interface RequestState {
+  readonly isInFlight: boolean;
+  /** Monotonic time at which the request ended. */
+  readonly endedMs: number;
+  /** Partitions that count as changed when the request ends. */
+  readonly toRevisit: Set<AssignedPartition>;
+}
+
 /**
  * The consumer's state for one assigned partition.
  *
@@ -20,10 +29,14 @@ interface LastCommit {
  *                ^ earlier records are processed: the application asked for more, or committed
  *                        ^ the next record to deliver
  *                                    ^ the next record to fetch
+ *
+ * The consumer visits only partitions that have changed. Setters and methods report their changes,
+ * except for progress within a chunk. Code that assigns a field of the fetch state calls `changed`.
  */
 export class AssignedPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
+  readonly name: string;
   /** The id of the topic that the offsets belong to; undefined before the first fetch. */
   topicId: string | undefined;
   /** -1 until a committed offset, an offset reset or a seek sets the starting position. */
@@ -34,9 +47,7 @@ export class AssignedPartition implements TopicPartition {
   fetchEpoch = -1;
   /** The epoch of the leader that confirmed `fetchOffset` through OffsetForLeaderEpoch, or -1. */
   validatedEpoch = -1;
-  /** The last committed offset, used to skip redundant commits. */
-  committed = -1;
-  /** The other fields of that commit, and the monotonic time at which it was written or fetched. */
+  /** The other fields of the last commit, and the monotonic time of its write or fetch. */
   lastCommit: LastCommit | undefined;
   /** The metadata of the committed offset at which consumption started. Undefined without one. */
   metadata: string | null | undefined;
@@ -44,22 +55,16 @@ export class AssignedPartition implements TopicPartition {
   highWatermark = -1;
   lastStableOffset = -1;
   logStartOffset = -1;
-  /** Records at or after this offset are not delivered. Set by a loop with `until: "end"`. */
-  stopOffset = Number.POSITIVE_INFINITY;
-  isPaused = false;
-  /** Whether revocation has begun, after which no more records are delivered. */
-  isRevoked = false;
   /** Whether the partition has been removed from the assignment, by revocation or loss. */
   isGone = false;
-  isInFlight = false;
+  /** Orders the partitions of an assignment from the least recently read. */
+  readOrder = 0;
+  /** The fetch request or fetch session that includes the partition. */
+  request: RequestState | undefined;
   /** Whether a caller that consumes whole chunks is processing `firstChunk`. */
   isChunkInProcess = false;
-  /** Monotonic time at which the last fetch of this partition ended. */
+  /** Monotonic time at which the last fetch before `request` ended. */
   fetchedMs = 0;
-  /**
-   * Earliest time of the next fetch after an error. Infinity waits for the application's next read.
-   */
-  retryAtMs = 0;
   /** Number of consecutive errors. */
   attempts = 0;
   /** The preferred read replica (KIP-392), and when the preference expires. */
@@ -67,14 +72,77 @@ export class AssignedPartition implements TopicPartition {
   /** The leader epochs of the records fetched from `done` onwards. */
   #epochs: readonly EpochSpan[] = [];
   readonly #buffered: FetchedChunk[] = [];
+  readonly #onChange: ((partition: AssignedPartition) => void) | undefined;
+  #committed = -1;
+  #stopOffset = Number.POSITIVE_INFINITY;
+  #isPaused = false;
+  #isRevoked = false;
+  #retryAtMs = 0;
 
-  constructor({ topic, partition }: TopicPartition) {
+  constructor(
+    { topic, partition }: TopicPartition,
+    onChange?: (partition: AssignedPartition) => void,
+  ) {
     this.topic = topic;
     this.partition = partition;
+    this.name = `${topic}-${partition}`;
+    this.#onChange = onChange;
   }
 
-  get name(): string {
-    return `${this.topic}-${this.partition}`;
+  /** The last committed offset, used to skip redundant commits. */
+  get committed(): number {
+    return this.#committed;
+  }
+
+  set committed(committed: number) {
+    this.#committed = committed;
+    this.changed();
+  }
+
+  /** Records at or after this offset are not delivered. Set by a loop with `until: "end"`. */
+  get stopOffset(): number {
+    return this.#stopOffset;
+  }
+
+  set stopOffset(stopOffset: number) {
+    this.#stopOffset = stopOffset;
+    this.changed();
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  set isPaused(isPaused: boolean) {
+    if (isPaused === this.#isPaused) return;
+    this.#isPaused = isPaused;
+    this.changed();
+  }
+
+  /** Whether revocation has begun, after which no more records are delivered. */
+  get isRevoked(): boolean {
+    return this.#isRevoked;
+  }
+
+  set isRevoked(isRevoked: boolean) {
+    this.#isRevoked = isRevoked;
+    this.changed();
+  }
+
+  /**
+   * Earliest time of the next fetch after an error. Infinity waits for the application's next read.
+   */
+  get retryAtMs(): number {
+    return this.#retryAtMs;
+  }
+
+  set retryAtMs(retryAtMs: number) {
+    this.#retryAtMs = retryAtMs;
+    this.changed();
+  }
+
+  get isInFlight(): boolean {
+    return this.request?.isInFlight === true;
   }
 
   get hasPosition(): boolean {
@@ -110,6 +178,16 @@ export class AssignedPartition implements TopicPartition {
     );
   }
 
+  /** Reports a change to the assignment. */
+  changed(): void {
+    this.#onChange?.(this);
+  }
+
+  leaveRequest(): void {
+    this.fetchedMs = Math.max(this.fetchedMs, this.request?.endedMs ?? 0);
+    this.request = undefined;
+  }
+
   /** Sets the position and discards buffered records. */
   seek(offset: number, leaderEpoch = -1): void {
     this.position = offset;
@@ -120,7 +198,8 @@ export class AssignedPartition implements TopicPartition {
     this.#epochs = [];
     this.#buffered.length = 0;
     this.attempts = 0;
-    this.retryAtMs = 0;
+    this.#retryAtMs = 0;
+    this.changed();
   }
 
   /**
@@ -130,6 +209,7 @@ export class AssignedPartition implements TopicPartition {
     const done = this.done === this.position ? offset : Math.min(this.done, offset);
     this.seek(offset, leaderEpoch);
     this.done = done;
+    this.changed();
   }
 
   /**
@@ -143,6 +223,7 @@ export class AssignedPartition implements TopicPartition {
     this.lastStableOffset = -1;
     this.stopOffset = Number.POSITIVE_INFINITY;
     this.nearest = undefined;
+    this.changed();
   }
 
   /** Marks the delivered records before this offset as processed. */
@@ -163,10 +244,11 @@ export class AssignedPartition implements TopicPartition {
     this.#buffered.length = 0;
     this.fetchOffset = this.position;
     // A long poll for the old offset must not delay the new fetch.
-    this.isInFlight = false;
+    this.leaveRequest();
     this.fetchEpoch = this.#epochBefore(this.position);
     this.#epochs = this.#epochs.filter(({ from }) => from < this.position);
     for (const span of this.#epochs) span.to = Math.min(span.to, this.position);
+    this.changed();
   }
 
   /** Copies buffered records out of their fetch responses, which other partitions share. */
@@ -182,6 +264,7 @@ export class AssignedPartition implements TopicPartition {
     this.fetchEpoch = epochs.at(-1)?.leaderEpoch ?? this.fetchEpoch;
     this.#epochs = [...this.#epochs.filter(({ to }) => to >= this.done), ...epochs];
     this.#buffered.push(chunk);
+    this.changed();
   }
 
   /** The oldest buffered chunk, for callers that consume whole chunks instead of calling `next`. */
@@ -194,6 +277,7 @@ export class AssignedPartition implements TopicPartition {
     this.#buffered.shift();
     this.position = offset;
     this.done = offset;
+    this.changed();
   }
 
   /**
@@ -225,6 +309,7 @@ export class AssignedPartition implements TopicPartition {
         throw ofPartition(toError(error), this);
       }
       this.#buffered.shift();
+      this.changed();
       if (of === "this fetch") break;
     }
     return undefined;

@@ -31,6 +31,10 @@ export class Reading implements MetadataFollower {
   readonly #fetcher: Fetcher;
   readonly #positions: Positions;
   readonly #errors: Error[] = [];
+  /** The partitions that wait for the application's next read after an error. */
+  readonly #failed = this.assignment.subset(
+    ({ retryAtMs, isPaused }) => retryAtMs === Number.POSITIVE_INFINITY && !isPaused,
+  );
   #waiters: (() => void)[] = [];
   isClosed = false;
 
@@ -42,7 +46,7 @@ export class Reading implements MetadataFollower {
     this.#positions = new Positions({ ...options, onChange, onError });
     this.#fetcher = new Fetcher({
       ...options,
-      partitions: () => this.assignment.partitions,
+      assignment: this.assignment,
       lane: `consumer-${readingCount}`,
       onChange,
       onError,
@@ -184,11 +188,10 @@ export class Reading implements MetadataFollower {
    * Retries the failed operation, so that a caller that continues sees whether the error persists.
    */
   #retryFailed(): void {
-    const refused = [...this.assignment.partitions].filter(
-      ({ retryAtMs, isPaused }) => retryAtMs === Number.POSITIVE_INFINITY && !isPaused,
-    );
-    for (const partition of refused) partition.retryAtMs = 0;
-    if (refused.length > 0) void this.#positions.find(refused);
+    if (this.#failed.size === 0) return;
+    const failed = [...this.#failed];
+    for (const partition of failed) partition.retryAtMs = 0;
+    void this.#positions.find(failed);
   }
 
   /** Refills an empty buffer while the application processes its last records. */

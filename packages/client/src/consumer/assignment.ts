@@ -2,6 +2,7 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 import { AssignedPartition as Partition } from "./assigned-partition.ts";
 import type { FlowControl } from "./flow-control.ts";
 import { RecordView } from "./fetch/record-view.ts";
+import { PartitionSubset } from "./partition-subset.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { UnprocessedRecords } from "./unprocessed-records.ts";
 
@@ -13,7 +14,7 @@ export interface PartitionRecords {
 
 type PauseState = Pick<AssignedPartition, "topic" | "partition" | "isPaused">;
 
-/** The partitions assigned to a consumer, in the round-robin order in which they are read. */
+/** The partitions assigned to a consumer. They are read in round-robin order. */
 export class Assignment {
   readonly unprocessed = new UnprocessedRecords();
   /** Total number of delivered records. */
@@ -25,6 +26,30 @@ export class Assignment {
   readonly #revoked = new Map<string, PauseState>();
   /** The partition of the last delivered record. It is read to the end of its current chunk. */
   #current: AssignedPartition | undefined;
+  #lastReadOrder = 0;
+  readonly #watchers: ((partition: AssignedPartition) => void)[] = [];
+  readonly #subsets: PartitionSubset[] = [];
+  /** The partitions that have buffered records. */
+  readonly buffered: PartitionSubset = this.subset(({ firstChunk }) => firstChunk !== undefined);
+  /** The partitions that have a `stopOffset`. */
+  readonly bounded: PartitionSubset = this.subset(({ stopOffset }) => stopOffset !== Infinity);
+
+  /** Calls `watcher` whenever a partition is added, changed or removed. */
+  watch(watcher: (partition: AssignedPartition) => void): void {
+    this.#watchers.push(watcher);
+  }
+
+  /** Creates a subset that is kept up to date. Call it before the first partition is added. */
+  subset(condition: (partition: AssignedPartition) => boolean): PartitionSubset {
+    const subset = new PartitionSubset(condition);
+    this.#subsets.push(subset);
+    return subset;
+  }
+
+  readonly #changed = (partition: AssignedPartition): void => {
+    for (const subset of this.#subsets) subset.changed(partition);
+    for (const watcher of this.#watchers) watcher(partition);
+  };
 
   get partitions(): Iterable<AssignedPartition> {
     return this.#partitions.values();
@@ -59,13 +84,16 @@ export class Assignment {
 
   /** Adds the partitions that are new, and returns them. One that was revoked keeps its pause. */
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
-    const added = partitions
-      .filter((each) => this.find(each) === undefined)
-      .map((each) => new Partition(each));
-    for (const partition of added) {
+    const added: AssignedPartition[] = [];
+    for (const place of partitions) {
+      if (this.find(place) !== undefined) continue;
+      const partition = new Partition(place, this.#changed);
+      added.push(partition);
+      partition.readOrder = this.#lastReadOrder += 1;
       this.#partitions.set(partition.name, partition);
       this.#moved.delete(partition.name);
       partition.isPaused = this.findRevoked(partition)?.isPaused ?? false;
+      partition.changed();
     }
     this.forgetRevoked();
     return added;
@@ -77,8 +105,8 @@ export class Assignment {
       const found = this.#partitions.get(name);
       if (found === undefined) continue;
       if (this.#current === found) this.#current = undefined;
-      found.isRevoked = true;
       found.isGone = true;
+      found.isRevoked = true;
       this.#partitions.delete(name);
       this.#moved.add(name);
       this.#revoked.set(name, { topic, partition, isPaused: found.isPaused });
@@ -87,8 +115,8 @@ export class Assignment {
 
   /** Moves a partition to the end of the order, so that a busy partition cannot starve others. */
   served(partition: AssignedPartition): void {
-    this.#partitions.delete(partition.name);
-    this.#partitions.set(partition.name, partition);
+    partition.readOrder = this.#lastReadOrder += 1;
+    for (const subset of this.#subsets) subset.served(partition);
   }
 
   /** Returns the next record of any partition, and tracks it as unprocessed. */
@@ -151,7 +179,7 @@ export class Assignment {
   }
 
   #nextOfOthers(): RecordView | undefined {
-    for (const partition of this.#partitions.values()) {
+    for (const partition of this.buffered) {
       const record = partition.next("any fetch");
       if (record === undefined) continue;
       this.#current = partition;

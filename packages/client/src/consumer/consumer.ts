@@ -192,8 +192,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     }
     const place = what as Place | undefined;
     if (place === undefined) {
-      for (const partition of assignment.partitions) partition.done = partition.position;
-      await this.#membership.commits.commitDone(assignment.partitions, options);
+      await this.#membership.commits.commitDelivered(options);
       return;
     }
     const partition = this.#unlessMoved(place);

@@ -74,7 +74,7 @@ export class Membership implements PartitionOwner {
       cluster,
       settings,
       member: this.#member,
-      partitions: () => this.reading.assignment.partitions,
+      assignment: this.reading.assignment,
     });
   }
 

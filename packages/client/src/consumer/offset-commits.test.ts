@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { diagnostics, type CommitMessage } from "../diagnostics.ts";
 import { ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts";
-import { AssignedPartition } from "./assigned-partition.ts";
+import type { AssignedPartition } from "./assigned-partition.ts";
+import { Assignment } from "./assignment.ts";
 import { consumerSettings, type ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember } from "./group/group-member.ts";
 import { OffsetCommits } from "./offset-commits.ts";
@@ -20,12 +21,7 @@ async function start(settings: Partial<ConsumerSettings> = {}) {
   const client = cluster.client({
     logger: { ...silentLogger, warn: log("warn"), debug: log("debug") },
   });
-  const [t, u] = ["t", "u"].map((topic, index) => {
-    cluster.topics.set(topic, { leaders: [1] });
-    const partition = new AssignedPartition({ topic, partition: 0 });
-    partition.seek(5 + 2 * index);
-    return Object.assign(partition, { topicId: TOPIC_ID });
-  }) as [AssignedPartition, AssignedPartition];
+  for (const topic of ["t", "u"]) cluster.topics.set(topic, { leaders: [1] });
   const refresh = () => cluster.run(client.refresh(["t", "u"]));
   await refresh();
   logged.length = 0;
@@ -39,12 +35,18 @@ async function start(settings: Partial<ConsumerSettings> = {}) {
     await cluster.sim.clock.after(10, options?.signal);
     if (failures.length > 0) throw failures.shift()!;
   };
+  const assignment = new Assignment();
   const commits = new OffsetCommits({
     cluster: client,
     settings: { ...consumerSettings({ groupId: "g", autoCommitIntervalMs: 1_000 }), ...settings },
     member: { commit } as GroupMember,
-    partitions: () => [t, u],
+    assignment,
   });
+  const [t, u] = ["t", "u"].map((topic, index) => {
+    const partition = assignment.add([{ topic, partition: 0 }])[0]!;
+    partition.seek(5 + 2 * index);
+    return Object.assign(partition, { topicId: TOPIC_ID });
+  }) as [AssignedPartition, AssignedPartition];
   const commitDone = () => cluster.run(commits.commitDone([t, u]));
   return { cluster, client, commits, t, u, sent, failures, logged, refresh, commitDone };
 }

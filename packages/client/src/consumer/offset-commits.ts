@@ -5,10 +5,11 @@ import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics } from "../diagnostics.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
+import type { Assignment } from "./assignment.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember, OffsetToCommit } from "./group/group-member.ts";
 import { topicIdOf } from "./topic-id.ts";
-import { indexByPartition, type TopicPartition } from "./topic-partition.ts";
+import type { TopicPartition } from "./topic-partition.ts";
 
 const commits = diagnostics["naru:client:commit"];
 
@@ -22,13 +23,16 @@ export interface OffsetCommitsOptions {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly member: GroupMember;
-  readonly partitions: () => Iterable<AssignedPartition>;
+  readonly assignment: Assignment;
 }
 
 /** Commits processed offsets, on request and every `auto.commit.interval.ms`. */
 export class OffsetCommits {
   readonly #options: OffsetCommitsOptions;
   readonly #errorReporter: ErrorReporter;
+  readonly #uncommitted: Iterable<AssignedPartition>;
+  /** No unchanged offset is due for another commit before this time. */
+  #recommitAtMs = 0;
   #timer: Timer | undefined;
   #isStopped = false;
   #last: Promise<void> = Promise.resolve();
@@ -37,9 +41,28 @@ export class OffsetCommits {
     const { logger, runtime } = options.cluster;
     this.#options = options;
     this.#errorReporter = new ErrorReporter(logger, "consumer: auto-commit", runtime.clock);
+    this.#uncommitted = options.assignment.subset(
+      ({ firstChunk, position, done, committed }) =>
+        firstChunk !== undefined || position !== committed || done !== committed,
+    );
     if (!this.#isAutoCommit) return;
     this.#arm();
     options.cluster.testHooks.committers.add(this.#commitEarly);
+  }
+
+  /** Marks all delivered records as processed, and commits their offsets. */
+  commitDelivered(options: { readonly signal?: AbortSignal | undefined }): Promise<void> {
+    const { assignment, cluster } = this.#options;
+    for (const partition of this.#uncommitted) partition.done = partition.position;
+
+    const nowMs = cluster.runtime.clock.monotonicMs();
+    if (nowMs < this.#recommitAtMs) return this.commitDone(this.#uncommitted, options);
+
+    let oldestMs = nowMs;
+    for (const { lastCommit } of assignment.partitions)
+      oldestMs = Math.min(oldestMs, lastCommit?.atMs ?? nowMs);
+    this.#recommitAtMs = oldestMs + RECOMMIT_MS;
+    return this.commitDone(assignment.partitions, options);
   }
 
   /** Commits the processed offsets of these partitions, skipping any recently committed. */
@@ -68,10 +91,7 @@ export class OffsetCommits {
   ): Promise<void> {
     if (offsets.length === 0) return Promise.resolve();
 
-    const readIds = new Map<string, string | undefined>();
-    for (const { topic, topicId } of this.#options.partitions()) {
-      readIds.set(topic, topicId ?? readIds.get(topic));
-    }
+    const readIds = this.#readTopicIds(offsets);
     const attempt = (): Promise<void> => {
       const moved = options.of?.find(({ isGone }) => isGone);
       if (moved !== undefined) throw movedBeforeCommit(moved);
@@ -91,18 +111,30 @@ export class OffsetCommits {
     return abortable(options, () => commit);
   }
 
+  /** Returns the ids of the assigned topics by name, for at least the topics of `offsets`. */
+  #readTopicIds(offsets: readonly OffsetToCommit[]): Map<string, string | undefined> {
+    const { assignment } = this.#options;
+    const ids = new Map(offsets.map((each) => [each.topic, assignment.find(each)?.topicId]));
+    if (![...ids.values()].includes(undefined)) return ids;
+
+    // Another partition of the topic may have been fetched.
+    ids.clear();
+    for (const { topic, topicId } of assignment.partitions)
+      ids.set(topic, topicId ?? ids.get(topic));
+    return ids;
+  }
+
   async #commit(
     offsets: readonly OffsetToCommit[],
     options: { readonly signal?: AbortSignal | undefined },
   ): Promise<void> {
-    const { cluster, member, partitions } = this.#options;
+    const { cluster, member, assignment } = this.#options;
     await this.#traced(offsets, member.commit(offsets, options));
 
     const atMs = cluster.runtime.clock.monotonicMs();
-    const findSent = indexByPartition(offsets);
-    for (const assigned of partitions()) {
-      const sent = findSent(assigned);
-      if (sent === undefined) continue;
+    for (const sent of offsets) {
+      const assigned = assignment.find(sent);
+      if (assigned === undefined) continue;
       assigned.committed = sent.offset;
       assigned.lastCommit = { leaderEpoch: sent.leaderEpoch, metadata: sent.metadata, atMs };
     }
@@ -177,10 +209,10 @@ export class OffsetCommits {
   }
 
   async #autoCommit(): Promise<void> {
-    const { partitions } = this.#options;
+    const { partitions } = this.#options.assignment;
     this.#timer = undefined;
     try {
-      await this.commitDone(this.#withoutDeleted(partitions()));
+      await this.commitDone(this.#withoutDeleted(partitions));
       this.#errorReporter.recovered();
     } catch (error) {
       // Typically a rebalance or a coordinator change. The next auto-commit includes these offsets.

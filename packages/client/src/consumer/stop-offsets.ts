@@ -1,5 +1,6 @@
 import { isProtocolError, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../cluster/cluster.ts";
+import type { AssignedPartition } from "./assigned-partition.ts";
 import type { Membership } from "./membership.ts";
 import type { OffsetQueries } from "./offset-queries.ts";
 
@@ -8,6 +9,8 @@ export class StopOffsets {
   readonly #cluster: Cluster;
   readonly #membership: Membership;
   readonly #queries: OffsetQueries;
+  /** The partitions that the last scan found below their stop offsets. */
+  #unfinished: AssignedPartition[] = [];
 
   constructor(cluster: Cluster, membership: Membership, queries: OffsetQueries) {
     this.#cluster = cluster;
@@ -19,12 +22,15 @@ export class StopOffsets {
   areReached(): boolean | Promise<boolean> {
     if (!this.#membership.isAssigned) return false;
     const { assignment } = this.#membership.reading;
-    let isReached = true;
-    for (const partition of assignment.partitions) {
-      if (partition.stopOffset === Number.POSITIVE_INFINITY) return this.#fetchEndOffsets();
-      isReached &&= partition.position >= partition.stopOffset;
-    }
-    if (!isReached) return false;
+    if (assignment.bounded.size < assignment.size) return this.#fetchEndOffsets();
+
+    while (this.#unfinished.length > 0 && !isUnfinished(this.#unfinished.at(-1)!))
+      this.#unfinished.pop();
+    // A finished partition may have been rewound since.
+    if (this.#unfinished.length === 0)
+      this.#unfinished = [...assignment.partitions].filter(isUnfinished);
+    if (this.#unfinished.length > 0) return false;
+
     const { metadata } = this.#cluster;
     const missing = this.#membership.topicNames.find((name) => metadata.topic(name) === undefined);
     return missing === undefined || this.#confirmExists(missing);
@@ -62,4 +68,8 @@ export class StopOffsets {
     }
     return this.areReached();
   }
+}
+
+function isUnfinished({ isGone, position, stopOffset }: AssignedPartition): boolean {
+  return !isGone && position < stopOffset;
 }

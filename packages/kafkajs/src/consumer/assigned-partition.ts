@@ -5,6 +5,8 @@ import type { Timer } from "@naru/runtime";
 export class HeldPartition {
   readonly assigned: AssignedPartition;
   readonly name: string;
+  /** Orders the partitions as they were assigned. */
+  readonly ordinal: number;
 
   /** Set while the partition waits for its next attempt. */
   backoff: Timer | undefined;
@@ -19,6 +21,7 @@ export class HeldPartition {
   constructor(assigned: AssignedPartition) {
     this.assigned = assigned;
     this.name = assigned.name;
+    this.ordinal = assigned.readOrder;
   }
 
   /** The offset to commit and to resume from, or -1 until it is known. */
@@ -67,6 +70,7 @@ export class HeldPartition {
   /** Includes `resolved` in the next commit, even if it is still the first position. */
   needsCommit(): void {
     this.#committed = -1;
+    this.assigned.changed();
   }
 
   /** Counts a failure at `resolved`. Returns the number of earlier failures at the same offset. */

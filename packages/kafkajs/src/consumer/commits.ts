@@ -1,4 +1,11 @@
-import { isRetriable, OutageLog, type GroupMember, type OffsetToCommit } from "@naru/client/parts";
+import {
+  isRetriable,
+  OutageLog,
+  type AssignedPartition,
+  type GroupMember,
+  type OffsetToCommit,
+  type Reading,
+} from "@naru/client/parts";
 import { isProtocolError } from "@naru/protocol";
 import type { ConsumerRunConfig, Offsets } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
@@ -21,8 +28,10 @@ export class Commits {
   readonly #outages: OutageLog;
   readonly #member: GroupMember;
   readonly #held: ReadonlyMap<string, HeldPartition>;
-  /** The topics with `fromBeginning`. */
-  readonly #earliestTopics: ReadonlySet<string> | undefined;
+  /** The partitions that have uncommitted offsets, or records that a handler may resolve. */
+  readonly #active: Iterable<AssignedPartition>;
+  /** The partitions that started at the end of their log, and have no commit. */
+  readonly #neverCommitted: Iterable<AssignedPartition>;
   readonly #intervalMs: number;
   readonly #threshold: number;
   readonly #ending = new AbortController();
@@ -32,10 +41,21 @@ export class Commits {
   constructor(
     link: ClusterLink,
     member: GroupMember,
-    held: ReadonlyMap<string, HeldPartition>,
+    {
+      held,
+      assignment,
+    }: { readonly held: ReadonlyMap<string, HeldPartition> } & Pick<Reading, "assignment">,
     config: ConsumerRunConfig & { readonly earliestTopics: ReadonlySet<string> | undefined },
   ) {
-    this.#earliestTopics = config.earliestTopics;
+    this.#active = assignment.subset(
+      ({ name, firstChunk }) =>
+        firstChunk !== undefined || (held.get(name)?.uncommittedCount ?? 0) !== 0,
+    );
+    this.#neverCommitted = assignment.subset(
+      ({ topic, committed, hasPosition }) =>
+        committed < 0 && hasPosition && !config.earliestTopics?.has(topic),
+    );
+
     this.#link = link;
     this.#outages = new OutageLog(link.logger);
     this.#member = member;
@@ -48,12 +68,13 @@ export class Commits {
 
   /** Returns the uncommitted offsets. As in KafkaJS, partitions are strings despite the types. */
   readonly uncommitted = (): Offsets => {
-    const open = [...this.#held.values()]
+    const open = [...this.#active]
+      .flatMap(({ name }) => this.#held.get(name) ?? [])
       .filter(
         ({ uncommittedCount, assigned }) =>
           uncommittedCount !== 0 && !this.#isDeleted(assigned.topic),
       )
-      .toSorted((a, b) => a.assigned.partition - b.assigned.partition);
+      .toSorted((a, b) => a.assigned.partition - b.assigned.partition || a.ordinal - b.ordinal);
     return {
       topics: offsetLists(
         open.map(({ assigned: { topic, partition }, resolved }) => ({
@@ -70,7 +91,7 @@ export class Commits {
     if (nowMs >= this.#committedMs + this.#intervalMs) return true;
     if (this.#threshold === Number.POSITIVE_INFINITY) return false;
     let count = 0;
-    for (const { uncommittedCount } of this.#held.values()) count += uncommittedCount;
+    for (const { name } of this.#active) count += this.#held.get(name)?.uncommittedCount ?? 0;
     return count >= this.#threshold;
   }
 
@@ -141,9 +162,8 @@ export class Commits {
   }
 
   #startingOffsets(): OffsetToCommit[] {
-    return Array.from(this.#held.values(), ({ assigned }) => assigned)
-      .filter(({ committed, hasPosition }) => committed < 0 && hasPosition)
-      .filter(({ topic }) => !this.#earliestTopics?.has(topic) && !this.#isDeleted(topic))
+    return [...this.#neverCommitted]
+      .filter(({ name, topic }) => this.#held.has(name) && !this.#isDeleted(topic))
       .map(({ topic, partition, position }) => ({ topic, partition, offset: position }));
   }
 

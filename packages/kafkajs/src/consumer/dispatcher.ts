@@ -28,6 +28,8 @@ export class Dispatcher {
    * Running calls by partition name. A call stays here even if a rebalance stops waiting for it.
    */
   readonly #calls = new Map<string, BatchCall>();
+  /** Names of the partitions whose pause, seek or backoff has changed since the last dispatch. */
+  readonly #changed = new Set<string>();
 
   constructor(options: DispatcherOptions) {
     const { eachMessage, eachBatch, partitionsConsumedConcurrently } = options.config;
@@ -41,14 +43,25 @@ export class Dispatcher {
     return this.#calls.size === 0;
   }
 
+  /** Schedules a dispatch that applies the pauses and seeks of these partitions. */
+  revisit(names: Iterable<string>): void {
+    for (const name of names) this.#changed.add(name);
+    this.#options.reading.changed();
+  }
+
   /** Applies pauses and seeks, and starts handlers up to the concurrency limit. */
   dispatch(): void {
-    const { held: all, lease, reading } = this.#options;
+    const { lease, reading } = this.#options;
+    for (const name of this.#changed) {
+      this.#changed.delete(name);
+      const held = this.#available(name);
+      if (held !== undefined) this.#applyFlowControl(held);
+    }
+
     const hasLapsed = lease.hasLapsed();
-    for (const assigned of reading.assignment.partitions) {
-      const held = all.get(assigned.name);
-      if (held === undefined || assigned.isRevoked || held.isSeeking || this.#calls.has(held.name))
-        continue;
+    for (const assigned of reading.assignment.buffered) {
+      const held = this.#available(assigned.name);
+      if (held === undefined) continue;
       this.#applyFlowControl(held);
       if (hasLapsed || assigned.firstChunk === undefined || this.#calls.size >= this.#concurrency)
         continue;
@@ -92,6 +105,13 @@ export class Dispatcher {
     return [...this.#calls.values()].find((call) => call === currentCall.get());
   }
 
+  /** Returns undefined during a handler call or a seek, whose end revisits the partition. */
+  #available(name: string): HeldPartition | undefined {
+    const held = this.#options.held.get(name);
+    if (held === undefined || held.assigned.isRevoked || held.isSeeking) return undefined;
+    return this.#calls.has(name) ? undefined : held;
+  }
+
   #applyFlowControl(held: HeldPartition): void {
     const { flowControl } = this.#options;
     const { assigned, name } = held;
@@ -107,7 +127,7 @@ export class Dispatcher {
   }
 
   async #seek(held: HeldPartition, offset: number): Promise<void> {
-    const { link, commits, reading, isCommittedOnly } = this.#options;
+    const { link, commits, isCommittedOnly } = this.#options;
     const { topic, partition } = held.assigned;
     held.isSeeking = true;
     const query = { topic, partitions: [partition], timestamp: offset, isCommittedOnly };
@@ -117,7 +137,7 @@ export class Dispatcher {
     if (commits.isAutomatic) held.needsCommit();
     await commits.commitAutomatically();
     held.isSeeking = false;
-    reading.changed();
+    this.revisit([held.name]);
   }
 
   async #call(held: HeldPartition): Promise<void> {
@@ -135,11 +155,11 @@ export class Dispatcher {
     reading.changed();
     await commits.commitAutomatically();
     this.#calls.delete(held.name);
-    reading.changed();
+    this.revisit([held.name]);
   }
 
   #failed(held: HeldPartition, error: Failure): void {
-    const { link, reading, onCrash } = this.#options;
+    const { link, onCrash } = this.#options;
     const isFailure = !meansRejoin(error);
     const attempt = isFailure ? held.failed() : 0;
     if (isFailure && error.retriable === false) onCrash(nonRetriable(error));
@@ -148,7 +168,7 @@ export class Dispatcher {
     else {
       held.backoff = link.clock.schedule(link.retry.backoffMsAfter(attempt), () => {
         held.backoff = undefined;
-        reading.changed();
+        this.revisit([held.name]);
       });
     }
   }

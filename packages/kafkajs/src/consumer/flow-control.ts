@@ -1,4 +1,5 @@
 import type { TopicPartition } from "../../types/index.js";
+import { nameOf } from "./offset-lists.ts";
 
 export interface PartitionChoice {
   readonly topic: string;
@@ -10,14 +11,14 @@ export interface PartitionChoice {
 export class FlowControl {
   /** Pending seek offsets by partition name. */
   readonly seeks = new Map<string, number>();
-  /** Called after each change. */
-  onChange = (): void => {};
+  /** Called after each change, with the names of the affected partitions if they are known. */
+  onChange: (names: readonly string[] | undefined) => void = () => {};
   /** The state of each topic, and the partitions that differ from it. */
   readonly #topics = new Map<string, { isPaused: boolean; exceptions: Set<number> }>();
 
   seek(name: string, offset: number): void {
     this.seeks.set(name, offset);
-    this.onChange();
+    this.onChange([name]);
   }
 
   set(choices: readonly PartitionChoice[], { isPaused }: { isPaused: boolean }): void {
@@ -32,8 +33,8 @@ export class FlowControl {
         if (state.isPaused === isPaused) state.exceptions.delete(partition);
         else state.exceptions.add(partition);
       }
+      this.onChange(partitions?.map(Number).map((partition) => nameOf({ topic, partition })));
     }
-    this.onChange();
   }
 
   isPaused({ topic, partition }: TopicPartition): boolean {

@@ -76,7 +76,8 @@ export class GroupRun implements PartitionOwner {
       committed: (partitions) => fetchCommitted(cluster, settings, partitions),
     });
     const { earliestTopics } = settings;
-    this.commits = new Commits(link, this.#member, this.#held, { ...config, earliestTopics });
+    const partitions = { held: this.#held, assignment: this.#reading.assignment };
+    this.commits = new Commits(link, this.#member, partitions, { ...config, earliestTopics });
     this.dispatcher = new Dispatcher({
       ...options,
       commits: this.commits,
@@ -102,7 +103,7 @@ export class GroupRun implements PartitionOwner {
     const { link, flowControl, topics, settings } = this.#options;
     const isIdle = (): boolean =>
       this.assignment.every((partition) => flowControl.isPaused(partition));
-    flowControl.onChange = () => this.#reading.changed();
+    flowControl.onChange = (names) => this.dispatcher.revisit(names ?? this.#held.keys());
     link.context.offsetListeners.add(this.commits.note);
     this.#events.emitWhileIdle(Math.max(IDLE_FETCH_MS_MIN, settings.fetchMaxWaitMs), isIdle);
     this.#member.subscribe({ kind: "topics", topics });
@@ -145,7 +146,7 @@ export class GroupRun implements PartitionOwner {
     this.commits.commitStartingOffsets().catch((error: unknown) => this.membershipFailed(error));
     this.#events.joined(this.#member.metadata, this.assignment);
     this.#started.resolve();
-    this.#reading.changed();
+    this.dispatcher.revisit(added.map(({ name }) => name));
   }
 
   async partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {

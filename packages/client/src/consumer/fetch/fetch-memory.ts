@@ -1,5 +1,7 @@
 import type { AssignedPartition } from "../assigned-partition.ts";
+import type { Assignment } from "../assignment.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
+import type { PartitionSubset } from "../partition-subset.ts";
 
 /** How long other partitions wait for memory while all handlers are busy. */
 const SATURATED_WAIT_MS = 1_000;
@@ -11,20 +13,26 @@ const PARTITION_FETCH_BYTES_MIN = 1_024;
  */
 export class FetchMemory {
   readonly #settings: ConsumerSettings;
-  readonly #partitions: () => Iterable<AssignedPartition>;
+  readonly #buffered: PartitionSubset;
+  readonly #backlogged: PartitionSubset;
+  readonly #isAnyWaiting: () => boolean;
   #largestBatchBytes = PARTITION_FETCH_BYTES_MIN;
   #fullSinceMs: number | undefined;
 
-  /** `partitions` are ordered from the least recently read. */
-  constructor(settings: ConsumerSettings, partitions: () => Iterable<AssignedPartition>) {
+  /** `isAnyWaiting` returns whether a fetchable partition has no buffered records. */
+  constructor(settings: ConsumerSettings, assignment: Assignment, isAnyWaiting: () => boolean) {
     this.#settings = settings;
-    this.#partitions = partitions;
+    this.#buffered = assignment.buffered;
+    this.#backlogged = assignment.subset(
+      ({ position, highWatermark }) => highWatermark === -1 || position < highWatermark,
+    );
+    this.#isAnyWaiting = isAnyWaiting;
   }
 
   /** Returns the bytes that may be fetched now, after discarding records if necessary. */
   reclaim(nowMs: number): number {
     const { fetchMaxBytes, flowControl } = this.#settings;
-    const { usedBytes, paused, isAnyWaiting } = this.#usage();
+    const { usedBytes, paused } = this.#usage();
     let freeBytes = fetchMaxBytes - usedBytes;
     // With less than a quarter, the other partitions would make many small fetches.
     const isFull = (): boolean => freeBytes < fetchMaxBytes / 4;
@@ -35,7 +43,7 @@ export class FetchMemory {
     if (!isFull()) return freeBytes;
     // The handlers have work, and a small fetch would become a small batch.
     if (flowControl?.batches?.isWanted() === false) return 0;
-    if (!isAnyWaiting) return freeBytes;
+    if (!this.#isAnyWaiting()) return freeBytes;
 
     if (flowControl?.isSaturated() === true && nowMs - fullSinceMs < SATURATED_WAIT_MS) {
       this.#fullSinceMs = fullSinceMs;
@@ -69,10 +77,7 @@ export class FetchMemory {
     const { fetchMaxBytes, maxPartitionFetchBytes, flowControl } = this.#settings;
     if (flowControl === undefined) return maxPartitionFetchBytes;
 
-    let backlogCount = 0;
-    for (const { position, highWatermark } of this.#partitions())
-      if (highWatermark === -1 || position < highWatermark) backlogCount += 1;
-    backlogCount ||= 1;
+    const backlogCount = Math.max(1, this.#backlogged.size);
 
     // A record listener reads all partitions at once. With two fetches each, they use two thirds of
     // the memory. A batch listener reads only one partition per handler.
@@ -90,13 +95,12 @@ export class FetchMemory {
     this.#largestBatchBytes = Math.max(this.#largestBatchBytes, batchBytes);
   }
 
-  #usage(): { usedBytes: number; paused: AssignedPartition[]; isAnyWaiting: boolean } {
-    const usage = { usedBytes: 0, paused: [] as AssignedPartition[], isAnyWaiting: false };
-    for (const partition of this.#partitions()) {
+  #usage(): { usedBytes: number; paused: AssignedPartition[] } {
+    const usage = { usedBytes: 0, paused: [] as AssignedPartition[] };
+    for (const partition of this.#buffered) {
       // The application owns these records. A slow handler must not block other partitions.
       if (partition.isChunkInProcess) continue;
-      if (partition.firstChunk === undefined) usage.isAnyWaiting ||= partition.isFetchable;
-      else if (!partition.isReadable) {
+      if (!partition.isReadable) {
         partition.detachBuffered();
         usage.paused.push(partition);
       }

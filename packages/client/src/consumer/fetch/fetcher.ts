@@ -8,12 +8,15 @@ import type {
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Topic } from "../../serdes/topic.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
+import type { Assignment } from "../assignment.ts";
 import { FetchCounts } from "../consumer-metrics.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
-import { FetchSession, singleRequest, type FetchedFrom } from "@naru/connection";
+import type { FetchedFrom } from "@naru/connection";
 import { topicIdOf } from "../topic-id.ts";
 import { fetchByNameCall, fetchCall } from "./fetch-call.ts";
 import { FetchMemory } from "./fetch-memory.ts";
+import { FetchPlan } from "./fetch-plan.ts";
+import type { FetchSource, PlannedFetch } from "./fetch-source.ts";
 import { FetchedChunk } from "./fetched-chunk.ts";
 import { PartitionErrors } from "./partition-errors.ts";
 import { PositionValidator } from "./position-validator.ts";
@@ -29,8 +32,7 @@ export interface FetcherOptions {
   readonly watch?: FetchWatch;
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
-  /** Returns the currently assigned partitions. */
-  readonly partitions: () => Iterable<AssignedPartition>;
+  readonly assignment: Assignment;
   readonly serdesOf: (topic: string) => Topic | undefined;
   /** Names dedicated connections, so that long-polling fetches do not block other requests. */
   readonly lane: string;
@@ -42,14 +44,9 @@ export interface FetcherOptions {
   readonly onError: (error: Error) => void;
 }
 
-/** The partitions of a request, and their fetch offsets when it was sent. */
-type SentOffsets = ReadonlyMap<AssignedPartition, number>;
-
-/** The fetch state for one broker. */
-interface Source {
-  readonly session: FetchSession;
-  isWaiting: boolean;
-  isFetchingNow: boolean;
+interface SentFetch extends PlannedFetch {
+  /** Partitions whose position could not be validated. Their part of the response is ignored. */
+  readonly unvalidated: Set<AssignedPartition>;
 }
 
 /**
@@ -59,7 +56,7 @@ interface Source {
  */
 export class Fetcher {
   readonly #options: FetcherOptions;
-  readonly #sources = new Map<number, Source>();
+  readonly #plan: FetchPlan;
   readonly #errors: PartitionErrors;
   readonly #validator: PositionValidator;
   readonly counts = new FetchCounts();
@@ -70,10 +67,12 @@ export class Fetcher {
   #timer: Timer | undefined;
 
   constructor(options: FetcherOptions) {
+    const { assignment, cluster, settings } = options;
     this.#options = options;
-    this.#memory = new FetchMemory(options.settings, options.partitions);
+    this.#plan = new FetchPlan(assignment, cluster.metadata, settings);
+    this.#memory = new FetchMemory(settings, assignment, () => this.#plan.isAnyWaiting());
     this.#errors = new PartitionErrors(options);
-    this.#validator = new PositionValidator(options.cluster.metadata, this.#errors);
+    this.#validator = new PositionValidator(cluster.metadata, this.#errors);
   }
 
   /** Schedules fetches for the end of this event-loop iteration. */
@@ -112,29 +111,21 @@ export class Fetcher {
 
   #run(): void {
     const nowMs = this.#clock.monotonicMs();
+    const plan = this.#plan;
+    plan.update(nowMs);
     this.#freeBytes = this.#memory.reclaim(nowMs);
     let nextMs = nowMs + (this.#memory.isPostponed ? SHORT_POLL_INTERVAL_MS : Infinity);
     if (this.#freeBytes <= 0) return this.#wakeAfter(nextMs - nowMs);
 
-    const ready = new Map<number, AssignedPartition[]>();
-    const leaderless: AssignedPartition[] = [];
-    for (const partition of this.#options.partitions()) {
-      if (!this.#isFetchable(partition)) continue;
-      if (partition.retryAtMs > nowMs) {
-        nextMs = Math.min(nextMs, partition.retryAtMs);
-        continue;
-      }
-      const nodeId = this.#sourceOf(partition, nowMs);
-      const group = ready.get(nodeId);
-      if (nodeId === -1) leaderless.push(partition);
-      else if (group === undefined) ready.set(nodeId, [partition]);
-      else group.push(partition);
+    // `reclaim` may have discarded records.
+    plan.update(nowMs);
+    nextMs = Math.min(nextMs, plan.retryAtMs);
+    for (const source of plan.sources.values()) {
+      if (source.hasReady) nextMs = Math.min(nextMs, this.#fetchFrom(source, nowMs));
     }
-    for (const [nodeId, partitions] of ready) {
-      nextMs = Math.min(nextMs, this.#fetchFrom(nodeId, partitions, nowMs));
-    }
-    if (leaderless.length > 0) {
-      this.#errors.leaderless(leaderless);
+
+    if (plan.leaderless.size > 0) {
+      this.#errors.leaderless([...plan.leaderless]);
       void this.#options.cluster.updates.update().then(() => this.wake());
     }
     this.#wakeAfter(nextMs - nowMs);
@@ -145,51 +136,35 @@ export class Fetcher {
     if (Number.isFinite(delayMs)) this.#timer = this.#clock.schedule(delayMs, () => this.wake());
   }
 
-  #isFetchable({ isFetchable, bufferedBytes }: AssignedPartition): boolean {
-    return isFetchable && (bufferedBytes === 0 || this.#options.settings.fetchesAhead !== false);
-  }
-
   /**
    * Returns whether a long poll may be sent to this broker now. Without `fetchesAhead`, it would
    * omit the partitions being consumed, which are the most likely to receive more records.
    */
-  #canLongPoll(nodeId: number, source: Source, nowMs: number): boolean {
-    if (source.isWaiting) return false;
+  #canLongPoll(source: FetchSource, nowMs: number): boolean {
+    if (source.longPoll.isInFlight) return false;
     if (this.#options.settings.fetchesAhead !== false) return true;
     const isBeingRead = (each: AssignedPartition): boolean =>
-      each.isReadable && each.bufferedBytes > 0 && this.#sourceOf(each, nowMs) === nodeId;
-    return !source.isFetchingNow && ![...this.#options.partitions()].some(isBeingRead);
-  }
-
-  /** Returns the preferred read replica if there is one, otherwise the leader, or -1. */
-  #sourceOf({ topic, partition, nearest }: AssignedPartition, nowMs: number): number {
-    const { metadata } = this.#options.cluster;
-    const isNear = nearest !== undefined && nearest.untilMs > nowMs;
-    if (isNear && metadata.brokers.has(nearest.nodeId)) return nearest.nodeId;
-    return metadata.leaderOf(topic, partition) ?? -1;
+      each.isReadable && this.#plan.nodeOf(each, nowMs) === source.nodeId;
+    return (
+      !source.isFetchingImmediately && ![...this.#options.assignment.buffered].some(isBeingRead)
+    );
   }
 
   /**
    * Sends a long poll or an immediate fetch. Returns the time at which the next partition is due.
    */
-  #fetchFrom(nodeId: number, partitions: readonly AssignedPartition[], nowMs: number): number {
-    const source = this.#sources.get(nodeId) ?? {
-      session: new FetchSession(),
-      isWaiting: false,
-      isFetchingNow: false,
-    };
-    this.#sources.set(nodeId, source);
-    if (this.#canLongPoll(nodeId, source, nowMs)) {
-      void this.#fetch(nodeId, partitions, source);
-      return Number.POSITIVE_INFINITY;
+  #fetchFrom(source: FetchSource, nowMs: number): number {
+    if (this.#canLongPoll(source, nowMs)) {
+      void this.#longPoll(source);
+      return Infinity;
     }
-    const dueMs = (partition: AssignedPartition): number =>
-      this.#hasMore(partition) ? nowMs : partition.fetchedMs + this.#pollIntervalMs;
+
     // Caught-up partitions are polled together, instead of each with a request of its own.
-    const isPollDue = partitions.some((each) => !this.#hasMore(each) && dueMs(each) <= nowMs);
-    const due = isPollDue ? partitions : partitions.filter((each) => this.#hasMore(each));
-    if (due.length > 0 && !source.isFetchingNow) void this.#fetchImmediately(nodeId, due, source);
-    return Math.min(...partitions.map(dueMs).filter((atMs) => atMs > nowMs));
+    const pollAtMs = source.unpolledSinceMs + this.#pollIntervalMs;
+    const isPollDue = pollAtMs <= nowMs;
+    if ((isPollDue || source.hasLagging) && !source.isFetchingImmediately)
+      void this.#fetchImmediately(source, isPollDue ? "ready" : "lagging");
+    return isPollDue ? Infinity : pollAtMs;
   }
 
   /** The fetch interval for a caught-up partition that is not part of the current long poll. */
@@ -199,49 +174,32 @@ export class Fetcher {
     return fetchMaxWaitMs > POLL_INTERVAL_MS ? POLL_INTERVAL_MS : Number.POSITIVE_INFINITY;
   }
 
-  /** Returns whether the partition has lag, or its end offset is unknown. */
-  #hasMore({ fetchOffset, highWatermark, lastStableOffset }: AssignedPartition): boolean {
-    const isCommittedOnly = this.#options.settings.isolationLevel === "read_committed";
-    const end = isCommittedOnly ? lastStableOffset : highWatermark;
-    return end === -1 || fetchOffset < end;
-  }
-
-  async #fetch(
-    nodeId: number,
-    partitions: readonly AssignedPartition[],
-    source: Source,
-  ): Promise<void> {
+  async #longPoll(source: FetchSource): Promise<void> {
     const { settings, lane } = this.#options;
-    source.isWaiting = true;
-    const part = source.session.next(this.#requested(partitions));
-    const request = this.#request(part, settings.fetchMaxWaitMs);
-    const response = await this.#send(nodeId, partitions, { request, lane });
+    const fetch = source.startLongPoll(this.#positionOf);
+    const maxWaitMs = settings.fetchMaxWaitMs;
+    const response = await this.#send(source.nodeId, fetch, { maxWaitMs, lane });
     if (response === undefined) source.session.reset();
     else if (errorByCode(response.errorCode) === "NONE") source.session.answered(response);
     else source.session.reset();
 
     // A session omits an idle partition that it still has from an earlier assignment. Only a full
     // fetch returns that partition's high watermark.
-    if (partitions.some(({ highWatermark, attempts }) => highWatermark === -1 && attempts === 0))
+    if (fetch.added.some(({ highWatermark, attempts }) => highWatermark === -1 && attempts === 0))
       source.session.reset();
 
-    source.isWaiting = false;
+    fetch.requested.end(this.#clock.monotonicMs());
     if (response?.responses.length === 0) this.wake();
     else this.#onFetchCompleted();
   }
 
-  async #fetchImmediately(
-    nodeId: number,
-    partitions: readonly AssignedPartition[],
-    source: Source,
-  ): Promise<void> {
-    source.isFetchingNow = true;
-    const part = singleRequest(this.#requested(partitions));
-    await this.#send(nodeId, partitions, {
-      request: this.#request(part, 0),
-      lane: this.#immediateLane,
-    });
-    source.isFetchingNow = false;
+  async #fetchImmediately(source: FetchSource, which: "lagging" | "ready"): Promise<void> {
+    source.isFetchingImmediately = true;
+    const fetch = source.startImmediate(which, this.#positionOf);
+    await this.#send(source.nodeId, fetch, { maxWaitMs: 0, lane: this.#immediateLane });
+
+    fetch.requested.end(this.#clock.monotonicMs());
+    source.isFetchingImmediately = false;
     this.#onFetchCompleted();
   }
 
@@ -253,69 +211,61 @@ export class Fetcher {
   /** Sends a fetch and buffers its records. Returns undefined if the request failed. */
   async #send(
     nodeId: number,
-    partitions: readonly AssignedPartition[],
-    { request, lane }: { readonly request: FetchRequestDraft; readonly lane: string },
+    { requested, added, fields }: PlannedFetch,
+    { maxWaitMs, lane }: { readonly maxWaitMs: number; readonly lane: string },
   ): Promise<FetchResponse | undefined> {
-    const { cluster } = this.#options;
-    const sent = new Map(partitions.map((partition) => [partition, partition.fetchOffset]));
-    const unvalidated = partitions.filter((partition) => this.#validator.isDue(partition));
-    const hasIds = partitions.every(({ topicId }) => topicId !== undefined);
-    for (const partition of partitions) partition.isInFlight = true;
+    const { cluster, watch } = this.#options;
+    const request = this.#request(fields, maxWaitMs);
+    const call = requested.hasTopicIds ? fetchCall : fetchByNameCall;
+    let unvalidated = added.filter((partition) => this.#validator.isDue(partition));
+
     let response: FetchResponse | undefined;
-    const askedMs = this.#clock.monotonicMs();
-    this.#options.watch?.started(nodeId);
+    const sentMs = this.#clock.monotonicMs();
+    watch?.started(nodeId);
     try {
       if (unvalidated.length > 0) {
         const connection = await cluster.connection(nodeId, lane);
-        for (const each of await this.#validator.validate(connection, unvalidated))
-          sent.delete(each);
+        unvalidated = await this.#validator.validate(connection, unvalidated);
       }
-      const call = hasIds ? fetchCall : fetchByNameCall;
-      const timeoutMs = cluster.requestTimeoutMs + request.maxWaitMs;
+      const timeoutMs = cluster.requestTimeoutMs + maxWaitMs;
       response = await cluster.requestNode(nodeId, call, request, { lane, timeoutMs });
-      this.counts.fetched(this.#clock.monotonicMs() - askedMs);
+      this.counts.fetched(this.#clock.monotonicMs() - sentMs);
     } catch (error) {
-      if (!this.#isClosed) this.#errors.unanswered(partitions, toError(error));
+      if (!this.#isClosed) this.#errors.unanswered([...requested], toError(error));
     }
-    const nowMs = this.#clock.monotonicMs();
-    for (const partition of partitions) {
-      partition.isInFlight = false;
-      partition.fetchedMs = nowMs;
-    }
-    this.#options.watch?.ended(nodeId, nowMs - askedMs);
+    watch?.ended(nodeId, this.#clock.monotonicMs() - sentMs);
+
     if (response === undefined || this.#isClosed) return undefined;
-    this.#handleResponse(request, response, sent);
+    this.#handleResponse(response, { requested, added, fields, unvalidated: new Set(unvalidated) });
     return response;
   }
 
-  #handleResponse(request: FetchRequestDraft, response: FetchResponse, sent: SentOffsets): void {
+  #handleResponse(response: FetchResponse, sent: SentFetch): void {
     this.#options.cluster.metadata.learnBrokers(response.nodeEndpoints);
 
     const error = errorByCode(response.errorCode);
     if (error === "NONE") this.#handlePartitions(response, sent);
-    else if (!isSessionLost(request, error)) {
-      for (const partition of sent.keys()) this.#errors.failed(partition, error, "fetch");
+    else if (!isSessionLost(sent.fields, error)) {
+      for (const partition of sent.requested)
+        if (!sent.unvalidated.has(partition)) this.#errors.failed(partition, error, "fetch");
     }
   }
 
-  #handlePartitions(response: FetchResponse, sent: SentOffsets): void {
-    const names = new Map(Array.from(sent.keys(), ({ topicId, topic }) => [topicId, topic]));
-    const byName = new Map(Array.from(sent.keys(), (partition) => [partition.name, partition]));
-    const failed = new Set<AssignedPartition>();
-    for (const { topic, topicId, partitions } of response.responses) {
-      const name = topic === "" ? names.get(topicId) : topic;
-      for (const data of partitions) {
-        const partition = byName.get(`${name}-${data.partitionIndex}`);
-        // Discard the data if the fetch offset changed while the request was in flight.
-        if (partition === undefined || sent.get(partition) !== partition.fetchOffset) continue;
+  #handlePartitions(response: FetchResponse, sent: SentFetch): void {
+    const failed = new Set(sent.unvalidated);
+    for (const topic of response.responses) {
+      for (const data of topic.partitions) {
+        const partition = sent.requested.find(topic, data.partitionIndex);
+        if (partition === undefined || failed.has(partition)) continue;
         const { attempts } = partition;
         this.#handlePartition(partition, data);
+        sent.requested.toRevisit.add(partition);
         if (partition.attempts > attempts) failed.add(partition);
       }
     }
 
     // An incremental response omits the partitions that are healthy and unchanged.
-    for (const partition of sent.keys())
+    for (const partition of sent.added)
       if (!failed.has(partition)) this.#errors.succeeded(partition);
   }
 
@@ -355,12 +305,7 @@ export class Fetcher {
     partition.add(chunk);
   }
 
-  #requested(partitions: readonly AssignedPartition[]): FetchedFrom[] {
-    const maxBytes = this.#memory.partitionMaxBytes();
-    return partitions.map((partition) => this.#fetchedFrom(partition, maxBytes));
-  }
-
-  #fetchedFrom(partition: AssignedPartition, partitionMaxBytes: number): FetchedFrom {
+  readonly #positionOf = (partition: AssignedPartition): FetchedFrom => {
     const { cluster } = this.#options;
     const { topic, fetchOffset, fetchEpoch } = partition;
     const leaderEpoch = cluster.metadata.partition(topic, partition.partition)?.leaderEpoch ?? -1;
@@ -373,10 +318,10 @@ export class Fetcher {
         currentLeaderEpoch: leaderEpoch,
         fetchOffset,
         lastFetchedEpoch: fetchEpoch,
-        partitionMaxBytes,
+        partitionMaxBytes: this.#memory.partitionMaxBytes(),
       },
     };
-  }
+  };
 
   #request(part: Pick<FetchRequestDraft, "topics">, maxWaitMs: number): FetchRequestDraft {
     const { settings } = this.#options;
@@ -398,7 +343,7 @@ const POLL_INTERVAL_MS = 500;
 const SHORT_POLL_INTERVAL_MS = 100;
 
 /** Returns whether the broker evicted the request's session. A full fetch follows immediately. */
-function isSessionLost({ sessionEpoch = -1 }: FetchRequestDraft, error: ErrorName): boolean {
+function isSessionLost({ sessionEpoch = -1 }: PlannedFetch["fields"], error: ErrorName): boolean {
   return (
     sessionEpoch > 0 &&
     (error === "FETCH_SESSION_ID_NOT_FOUND" || error === "INVALID_FETCH_SESSION_EPOCH")
