@@ -27,6 +27,7 @@ export class ProducerTopic implements PartitionerTopic {
   readonly #partitioner: Partitioner;
   readonly #queues: PartitionQueue[] = [];
   #view: TopicView;
+  #availableSet: ReadonlySet<number> = new Set();
 
   constructor(view: TopicView, options: ProducerTopicOptions) {
     this.name = view.name;
@@ -52,6 +53,11 @@ export class ProducerTopic implements PartitionerTopic {
     this.#view = view;
     const led = view.order.filter((index) => (view.partitions[index]?.leaderId ?? -1) >= 0);
     this.available = led.length > 0 ? led : view.order;
+    this.#availableSet = new Set(this.available);
+  }
+
+  isAvailable(partition: number): boolean {
+    return this.#availableSet.has(partition);
   }
 
   /**

@@ -19,6 +19,8 @@ export interface BufferLimits {
 interface Queues {
   readonly maxBufferedBytes: number;
   readonly all: ReadonlyMap<string, Queue>;
+  /** The queues that hold records. */
+  readonly filled: Iterable<Queue>;
 }
 
 /**
@@ -51,12 +53,15 @@ export function recordLimits(
  * A batch handler needs many records of few partitions: those being handled, and the next one. They
  * share half of the memory, and only an eighth is divided equally.
  */
-export function batchLimits({ maxBufferedBytes, all }: Queues, concurrency: number): BufferLimits {
+export function batchLimits(
+  { maxBufferedBytes, all, filled }: Queues,
+  concurrency: number,
+): BufferLimits {
   const poolBytes = maxBufferedBytes / 2;
 
   const limitBytes = (queuedBytes: number): number => {
     let availableBytes = poolBytes + queuedBytes;
-    for (const { bytes } of all.values()) availableBytes -= bytes;
+    for (const { bytes } of filled) availableBytes -= bytes;
 
     const shareBytes = maxBufferedBytes / 8 / Math.max(1, all.size);
     const activeBytes = poolBytes / Math.min(all.size, concurrency + 1);

@@ -35,13 +35,15 @@ export class PartitionWorkers {
   commits: OffsetCommits | undefined;
   readonly #options: PartitionWorkersOptions;
   readonly #workers = new Map<string, PartitionWorker>();
+  /** The workers of a batch listener that hold records. */
+  readonly #filled = new Set<PartitionWorker>();
   readonly #holds = new Map<PartitionWorker, Set<HoldReason>>();
   readonly #limits: BufferLimits;
   #isClosing = false;
 
   constructor(options: PartitionWorkersOptions) {
     const { maxBufferedBytes, isBatch, concurrency } = options;
-    const queues = { maxBufferedBytes, all: this.#workers };
+    const queues = { maxBufferedBytes, all: this.#workers, filled: this.#filled };
     this.#options = options;
     this.#limits = isBatch ? batchLimits(queues, concurrency) : recordLimits(queues, this.#holds);
   }
@@ -123,6 +125,9 @@ export class PartitionWorkers {
    * Applies backpressure: pauses a partition while its buffer is full, and resumes it afterwards.
    */
   applyBackpressure(worker: PartitionWorker): void {
+    if (worker.bytes === 0) this.#filled.delete(worker);
+    else if (this.#options.isBatch && this.find(worker) === worker) this.#filled.add(worker);
+
     if (this.#limits.isFull(worker.bytes)) this.#hold(worker, "buffer full");
     else if (this.#holds.has(worker) && this.#limits.isDrained(worker.bytes))
       this.#releaseHold(worker, "buffer full");
@@ -154,6 +159,7 @@ export class PartitionWorkers {
       void old.close();
       this.#options.queue.abandon(old, `the log of ${nameOf(place)} was truncated to ${offset}.`);
       this.#holds.delete(old);
+      this.#filled.delete(old);
     }
     const worker = this.#add(place);
     worker.begin({ offset, done: [] });
@@ -215,7 +221,9 @@ export class PartitionWorkers {
   #remove(partitions: readonly TopicPartition[]): void {
     for (const place of partitions) {
       const worker = this.find(place);
-      if (worker !== undefined) this.#holds.delete(worker);
+      if (worker === undefined) continue;
+      this.#holds.delete(worker);
+      this.#filled.delete(worker);
       this.#workers.delete(nameOf(place));
     }
     this.#options.events.emit("revoked", { partitions });

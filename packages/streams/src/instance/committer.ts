@@ -1,8 +1,7 @@
-import type { Store } from "../state/store.ts";
 import { CHECKPOINT_INTERVAL_MS, PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { RecordCollector } from "./record-collector.ts";
-import type { RunningTask } from "./running-task.ts";
+import { cachedBytesOf, type RunningTask } from "./running-task.ts";
 
 /**
  * Minimum interval between cache flushes of a task that reads a repartition topic, while other
@@ -120,8 +119,4 @@ function pendingBytesOf(tasks: readonly RunningTask[]): number {
   return tasks
     .flatMap(({ task }) => task.stores)
     .reduce((sum, { logged }) => sum + logged.pendingBytes, 0);
-}
-
-function cachedBytesOf({ dirtyBytes, logged }: Store): number {
-  return dirtyBytes + logged.cleanBytes;
 }

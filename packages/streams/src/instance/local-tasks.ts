@@ -33,6 +33,8 @@ export class LocalTasks {
   readonly #restores = new Set<Promise<unknown>>();
   /** Resolved when revoked tasks are closed. The rebalance waits for it. */
   #revocation: Deferred<void> | undefined;
+  /** Undefined while tasks are being added, started or suspended. */
+  #allRunning: readonly RunningTask[] | undefined;
   #isAssigned = false;
   #changeCount = 0;
   #handledCount = 0;
@@ -72,8 +74,9 @@ export class LocalTasks {
     });
   }
 
-  get running(): RunningTask[] {
-    return [...this.tasks.values()].flatMap(({ running }) => running ?? []);
+  /** While all tasks are running, this is the same array. */
+  get running(): readonly RunningTask[] {
+    return this.#allRunning ?? [...this.tasks.values()].flatMap(({ running }) => running ?? []);
   }
 
   /** Whether the assignment is complete and has been applied. */
@@ -106,6 +109,7 @@ export class LocalTasks {
    */
   async rearrange(commit: () => Promise<void>): Promise<void> {
     if (this.#hasPendingChange) {
+      this.#allRunning = undefined;
       const wanted = this.#ownedTasks();
       const revocation = this.#revocation;
       const changeCount = this.#changeCount;
@@ -121,11 +125,16 @@ export class LocalTasks {
       this.#handledCount = changeCount;
       revocation?.resolve();
     }
+    if (this.#allRunning !== undefined) return;
+
     for (const task of this.tasks.values()) task.advance();
+    const { running } = this;
+    if (running.length === this.tasks.size) this.#allRunning = running;
   }
 
   async suspend(): Promise<void> {
     this.interruption = undefined;
+    this.#allRunning = undefined;
     await Promise.all(Array.from(this.tasks.values(), (task) => task.suspend()));
   }
 
@@ -133,6 +142,7 @@ export class LocalTasks {
   async close(options: { timeoutMs: number; leaveGroup?: true }): Promise<void> {
     this.#isClosed = true;
     this.tasks.clear();
+    this.#allRunning = undefined;
     this.#revocation?.resolve();
     await this.consumer.close(options);
   }

@@ -1,5 +1,6 @@
 import type { Consumer, OffsetToCommit, TopicPartition } from "@naru/client";
 import { messageOf } from "@naru/runtime";
+import type { Store } from "../state/store.ts";
 import type { InputRecord } from "../stream-record.ts";
 import type { RecordQueue } from "../task/record-queue.ts";
 import { Task, type TaskOptions } from "../task/task.ts";
@@ -85,6 +86,17 @@ export class RunningTask {
 
   get needsCommit(): boolean {
     return this.#isTouched || this.hasAdvanced;
+  }
+
+  /** Whether the task has nothing to process, flush, commit or checkpoint. */
+  get isIdle(): boolean {
+    const { pipeline, isCommitRequested, stores } = this.task;
+    if (this.hasBacklog || !pipeline.isIdle || isCommitRequested || this.needsCommit) return false;
+    return stores.every(({ dirtyBytes, logged }) => dirtyBytes + logged.pendingBytes === 0);
+  }
+
+  get cachedBytes(): number {
+    return this.task.stores.reduce((sum, store) => sum + cachedBytesOf(store), 0);
   }
 
   get committedOffsets(): OffsetToCommit[] {
@@ -202,4 +214,9 @@ export class RunningTask {
         this.#consumer.currentLag(input) === 0 && nowMs >= input.idleSinceMs! + maxTaskIdleMs,
     );
   }
+}
+
+/** Returns the size of a store's record cache, with its dirty and its clean entries. */
+export function cachedBytesOf({ dirtyBytes, logged }: Store): number {
+  return dirtyBytes + logged.cleanBytes;
 }

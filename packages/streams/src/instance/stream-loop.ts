@@ -1,5 +1,6 @@
 import { messageOf } from "@naru/runtime";
 import { codeOf } from "../streams-error.ts";
+import { BusyTasks } from "./busy-tasks.ts";
 import { Committer } from "./committer.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { LocalTasks } from "./local-tasks.ts";
@@ -31,6 +32,7 @@ export class StreamLoop {
   readonly #committer: Committer;
   readonly #retries: Retries;
   readonly #stop: AbortSignal;
+  readonly #busy = new BusyTasks();
   #woken = new AbortController();
   /** Whether a poll is waiting for records. Interrupting other polls would starve input. */
   #isWaiting = false;
@@ -78,6 +80,7 @@ export class StreamLoop {
   readonly commitEarly = (): void => {
     if (!this.local.running.some(({ needsCommit }) => needsCommit)) return;
     this.#committer.expireInterval();
+    this.#busy.invalidate();
     this.#woken.abort();
   };
 
@@ -93,10 +96,15 @@ export class StreamLoop {
   }
 
   async #runOnce(): Promise<void> {
-    const tasks = this.local.running;
+    const { running } = this.local;
+    const tasks = this.#busy.select(running, {
+      monotonicMs: this.#parts.kafka.runtime.clock.monotonicMs(),
+      nowMs: this.#parts.host.nowMs(),
+    });
+
     const hasProcessed = this.#process(tasks);
     this.#hasProcessed ||= hasProcessed && tasks.some(({ hasAdvanced }) => hasAdvanced);
-    await this.#committer.maintainCaches(tasks);
+    await this.#maintainCaches(tasks);
     await this.#collector.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
       await this.#committer.commit({ isLast: false });
@@ -107,7 +115,7 @@ export class StreamLoop {
         tasks.every(({ hasBacklog, task }) => !hasBacklog && task.pipeline.isIdle);
       if (hasProgress && this.local.areAllRunning) this.#retries.succeeded();
     }
-    if (tasks.length === 0 && this.local.areAllRunning) this.#retries.succeeded();
+    if (running.length === 0 && this.local.areAllRunning) this.#retries.succeeded();
     this.#waitingPollMs = hasProcessed
       ? POLL_MS_MIN
       : Math.min(2 * this.#waitingPollMs, WAITING_POLL_MS_MAX);
@@ -117,6 +125,13 @@ export class StreamLoop {
         pipeline.canStep || (hasProcessed && hasQueued && pipeline.acceptsInput),
     );
     await this.#poll(hasWork ? 0 : this.#pollMs(tasks));
+  }
+
+  /** Includes the idle tasks only if entries must be evicted. */
+  #maintainCaches(busy: readonly RunningTask[]): Promise<void> {
+    const isFull = this.#busy.cachedBytes > this.#parts.host.settings.statestoreCacheMaxBytes;
+    if (isFull) this.#busy.invalidate();
+    return this.#committer.maintainCaches(isFull ? this.local.running : busy);
   }
 
   /** Processes one time slice. Returns whether any task had a record. */
@@ -136,8 +151,10 @@ export class StreamLoop {
   #pollMs(tasks: readonly RunningTask[]): number {
     const isWaiting = tasks.some(({ hasQueued, hasDirtyCache }) => hasQueued || hasDirtyCache);
     const punctuateInMs =
-      Math.min(...tasks.map(({ task }) => task.pipeline.nextPunctuationMs)) -
-      this.#parts.host.nowMs();
+      Math.min(
+        this.#busy.idlePunctuationMs,
+        ...tasks.map(({ task }) => task.pipeline.nextPunctuationMs),
+      ) - this.#parts.host.nowMs();
     return Math.ceil(
       Math.min(
         isWaiting ? this.#waitingPollMs : IDLE_POLL_MS,
@@ -157,7 +174,9 @@ export class StreamLoop {
         const records = await this.local.consumer.poll({ lazy: true, timeoutMs, signal });
         this.#isWaiting = false;
         if (records.length === 0) return;
-        await this.local.taskOf(records[0]!)?.add(records);
+        const task = this.local.taskOf(records[0]!);
+        if (task !== undefined) this.#busy.add(task);
+        await task?.add(records);
         if (timeSlicer.isSpent()) return;
       }
     } catch (error) {

@@ -8,6 +8,8 @@ export interface PartitionerTopic {
   readonly numPartitions: number;
   /** Partitions with a leader, in metadata order. If none has a leader, all partitions. */
   readonly available: readonly number[];
+  /** Returns whether `available` includes the partition, in constant time. */
+  isAvailable(partition: number): boolean;
   /** Returns whether this record would start a new batch in the partition. */
   beginsBatch(partition: number, record: OutgoingRecord): boolean;
   /** Returns the partition's number of queued batches, or undefined if it has never been used. */

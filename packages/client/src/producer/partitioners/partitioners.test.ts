@@ -23,6 +23,7 @@ function topic(options: Partial<PartitionerTopic> = {}): PartitionerTopic {
     name: "t",
     numPartitions: available.length,
     available,
+    isAvailable: (partition) => available.includes(partition),
     beginsBatch: () => false,
     queuedCount: () => 0,
     isStalled: () => false,

@@ -21,9 +21,10 @@ export class RandomPartitioner implements Partitioner {
     this.#random = random;
   }
 
-  partition(_: unknown, { numPartitions, available }: PartitionerTopic): number {
+  partition(_: unknown, topic: PartitionerTopic): number {
+    const { numPartitions } = topic;
     const first = this.#random.integer(numPartitions);
-    return available.includes(first) ? first : this.#random.integer(numPartitions);
+    return topic.isAvailable(first) ? first : this.#random.integer(numPartitions);
   }
 }
 

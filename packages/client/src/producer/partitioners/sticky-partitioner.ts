@@ -24,7 +24,7 @@ export class StickyPartitioner implements Partitioner {
       if (partition === this.#sticky && topic.beginsBatch(partition, record)) this.#move(topic);
       return partition;
     }
-    const isGone = this.#sticky === undefined || !topic.available.includes(this.#sticky);
+    const isGone = this.#sticky === undefined || !topic.isAvailable(this.#sticky);
     if (isGone || topic.beginsBatch(this.#sticky!, record)) this.#move(topic);
     return this.#sticky!;
   }

@@ -42,7 +42,7 @@ export class UniformBytesPartitioner implements Partitioner {
   }
 
   #isDue(record: OutgoingRecord, topic: PartitionerTopic): boolean {
-    if (!topic.available.includes(this.#partition)) return true;
+    if (!topic.isAvailable(this.#partition)) return true;
     if (this.#producedBytes >= 2 * this.#stickyBytes) return true;
     return this.#producedBytes >= this.#stickyBytes && topic.beginsBatch(this.#partition, record);
   }
