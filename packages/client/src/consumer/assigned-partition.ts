@@ -1,5 +1,5 @@
 import { toError } from "@naru/runtime";
-import type { EpochSpan, FetchedChunk } from "./fetch/fetched-chunk.ts";
+import type { ChunkOrigin, EpochSpan, FetchedChunk } from "./fetch/fetched-chunk.ts";
 import type { RecordView } from "./fetch/record-view.ts";
 import { ofPartition } from "./partition-error.ts";
 import type { TopicPartition } from "./topic-partition.ts";
@@ -65,6 +65,8 @@ export class AssignedPartition implements TopicPartition {
   isChunkInProcess = false;
   /** Monotonic time at which the last fetch before `request` ended. */
   fetchedMs = 0;
+  /** The origin of the last chunk that was read to its end. */
+  lastRead: ChunkOrigin | undefined;
   /** Number of consecutive errors. */
   attempts = 0;
   /** The preferred read replica (KIP-392), and when the preference expires. */
@@ -195,6 +197,7 @@ export class AssignedPartition implements TopicPartition {
     this.fetchOffset = offset;
     this.fetchEpoch = leaderEpoch;
     this.validatedEpoch = -1;
+    this.lastRead = undefined;
     this.#epochs = [];
     this.#buffered.length = 0;
     this.attempts = 0;
@@ -308,6 +311,7 @@ export class AssignedPartition implements TopicPartition {
         this.move(chunk.nextOffset);
         throw ofPartition(toError(error), this);
       }
+      this.lastRead = chunk.origin;
       this.#buffered.shift();
       this.changed();
       if (of === "this fetch") break;

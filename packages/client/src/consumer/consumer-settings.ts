@@ -57,6 +57,8 @@ export interface ConsumerSettings extends Omit<
   readonly earliestTopics?: ReadonlySet<string>;
   /** If false, a partition is not fetched again until its buffered records are consumed. */
   readonly fetchesAhead?: boolean;
+  /** Whether a fetch may exceed `maxPartitionFetchBytes`, because that option is not set. */
+  readonly growsFetches?: boolean;
   /** If false, a classic member never heartbeats early to share a timer with other members. */
   readonly alignsHeartbeats?: boolean;
   readonly flowControl?: FlowControl | undefined;
@@ -99,6 +101,7 @@ export function consumerSettings(
     autoOffsetReset: parseOffsetReset(values.autoOffsetReset) ?? "latest",
     outOfRange,
     flowControl,
+    growsFetches: keys.maxPartitionFetchBytes === undefined,
     maxDecompressedBatchBytes: checkedBatchLimit(maxDecompressedBatchBytes),
     assignors: values.partitionAssignmentStrategy.flatMap((name) => byName(name) ?? []),
   };

@@ -191,7 +191,8 @@ export const consumerConfigs = {
     state: "has-effect",
     doc:
       "Maximum bytes per partition in one fetch response. A single larger batch is still " +
-      "returned whole.",
+      "returned whole. If this is not set, a fast consumer with a backlog in few partitions " +
+      "fetches more, up to a fifth of fetch.max.bytes in total.",
   },
   "check.crcs": {
     type: "boolean",

@@ -54,6 +54,7 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
     clientRack: config.rackId ?? "",
     allowAutoCreateTopics: config.allowAutoTopicCreation ?? true,
     defaultApiTimeoutMs: CALL_MS,
+    growsFetches: false,
     fetchesAhead: false,
     alignsHeartbeats: false,
   };

@@ -6,6 +6,8 @@ import type { PartitionSubset } from "../partition-subset.ts";
 /** How long other partitions wait for memory while all handlers are busy. */
 const SATURATED_WAIT_MS = 1_000;
 const PARTITION_FETCH_BYTES_MIN = 1_024;
+/** A grown fetch holds the records that the network and the application handle in this time. */
+const GROWN_FETCH_MS = 500;
 
 /**
  * Limits the fetched records of all partitions, paused or not, to `fetch.max.bytes`. When paused
@@ -72,10 +74,11 @@ export class FetchMemory {
     return this.#fullSinceMs !== undefined;
   }
 
-  /** Returns the fetch size per partition. A listener's backlogged partitions share the memory. */
-  partitionMaxBytes(): number {
+  /** Returns a partition's fetch size. A listener's backlogged partitions share the memory. */
+  partitionMaxBytes(partition: AssignedPartition, nowMs: number): number {
     const { fetchMaxBytes, maxPartitionFetchBytes, flowControl } = this.#settings;
-    if (flowControl === undefined) return maxPartitionFetchBytes;
+    if (flowControl === undefined)
+      return Math.max(maxPartitionFetchBytes, this.#grownBytes(partition, nowMs));
 
     const backlogCount = Math.max(1, this.#backlogged.size);
 
@@ -88,6 +91,21 @@ export class FetchMemory {
     const shareBytes = 2 ** Math.floor(Math.log2(fetchMaxBytes / shareCount));
     // Below the batch size, a response would have records of only one partition.
     return Math.min(maxPartitionFetchBytes, Math.max(shareBytes, this.#largestBatchBytes));
+  }
+
+  /**
+   * Returns a larger fetch size for a backlog, which saves round trips, or 0. The size follows the
+   * measured rate, so a slow link does not time out and a slow loop does not delay other partitions.
+   */
+  #grownBytes({ lastRead, fetchOffset, highWatermark }: AssignedPartition, nowMs: number): number {
+    const { growsFetches, fetchMaxBytes, maxPartitionFetchBytes } = this.#settings;
+    if (growsFetches !== true || lastRead === undefined || fetchOffset >= highWatermark) return 0;
+
+    const bytesPerMs = lastRead.sizeBytes / (nowMs - lastRead.sentMs);
+    // With two fetches each, the partitions use less than half of the memory.
+    const shareBytes = fetchMaxBytes / 5 / Math.max(1, this.#backlogged.size);
+    const bytes = Math.min(shareBytes, bytesPerMs * GROWN_FETCH_MS);
+    return bytes - (bytes % maxPartitionFetchBytes);
   }
 
   /** Records the size of a fetched batch. */

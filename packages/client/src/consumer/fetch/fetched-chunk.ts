@@ -21,6 +21,13 @@ export interface ChunkOptions {
   readonly checkCrcs: boolean;
   readonly maxDecompressedBatchBytes: number;
   readonly serdes: Topic | undefined;
+  readonly origin?: ChunkOrigin;
+}
+
+/** The fetched size of a chunk, and the monotonic time at which its request was sent. */
+export interface ChunkOrigin {
+  readonly sizeBytes: number;
+  readonly sentMs: number;
 }
 
 /** Consecutive batches with the same leader epoch, covering the offsets [from, to). */
@@ -59,6 +66,10 @@ export class FetchedChunk {
       : undefined;
     this.#firstOffset = options.fetchOffset;
     this.nextOffset = options.fetchOffset;
+  }
+
+  get origin(): ChunkOrigin | undefined {
+    return this.#options.origin;
   }
 
   /** The memory in use, including the decompressed records of the open batch. */

@@ -45,6 +45,7 @@ export interface FetcherOptions {
 }
 
 interface SentFetch extends PlannedFetch {
+  readonly sentMs: number;
   /** Partitions whose position could not be validated. Their part of the response is ignored. */
   readonly unvalidated: Set<AssignedPartition>;
 }
@@ -236,7 +237,13 @@ export class Fetcher {
     watch?.ended(nodeId, this.#clock.monotonicMs() - sentMs);
 
     if (response === undefined || this.#isClosed) return undefined;
-    this.#handleResponse(response, { requested, added, fields, unvalidated: new Set(unvalidated) });
+    this.#handleResponse(response, {
+      requested,
+      added,
+      fields,
+      sentMs,
+      unvalidated: new Set(unvalidated),
+    });
     return response;
   }
 
@@ -258,7 +265,7 @@ export class Fetcher {
         const partition = sent.requested.find(topic, data.partitionIndex);
         if (partition === undefined || failed.has(partition)) continue;
         const { attempts } = partition;
-        this.#handlePartition(partition, data);
+        this.#handlePartition(partition, data, sent.sentMs);
         sent.requested.toRevisit.add(partition);
         if (partition.attempts > attempts) failed.add(partition);
       }
@@ -269,7 +276,7 @@ export class Fetcher {
       if (!failed.has(partition)) this.#errors.succeeded(partition);
   }
 
-  #handlePartition(partition: AssignedPartition, data: PartitionData): void {
+  #handlePartition(partition: AssignedPartition, data: PartitionData, sentMs: number): void {
     const { settings, cluster, serdesOf } = this.#options;
     const error = errorByCode(data.errorCode);
     if (error !== "NONE") {
@@ -292,14 +299,17 @@ export class Fetcher {
       if (!cluster.metadata.brokers.has(data.preferredReadReplica))
         this.#errors.failed(partition, "REPLICA_NOT_AVAILABLE", "fetchPartition");
     }
-    if ((data.records?.length ?? 0) === 0) return;
-    this.counts.received(data.records?.length ?? 0);
+
+    const sizeBytes = data.records?.length ?? 0;
+    if (sizeBytes === 0) return;
+    this.counts.received(sizeBytes);
     const chunk = new FetchedChunk(partition, data, {
       fetchOffset: partition.fetchOffset,
       isCommittedOnly: settings.isolationLevel === "read_committed",
       checkCrcs: settings.checkCrcs,
       maxDecompressedBatchBytes: settings.maxDecompressedBatchBytes,
       serdes: serdesOf(partition.topic),
+      origin: { sizeBytes, sentMs },
     });
     this.#memory.received(chunk.firstBatchBytes);
     partition.add(chunk);
@@ -318,7 +328,7 @@ export class Fetcher {
         currentLeaderEpoch: leaderEpoch,
         fetchOffset,
         lastFetchedEpoch: fetchEpoch,
-        partitionMaxBytes: this.#memory.partitionMaxBytes(),
+        partitionMaxBytes: this.#memory.partitionMaxBytes(partition, this.#clock.monotonicMs()),
       },
     };
   };
