@@ -9,9 +9,11 @@ import type {
 import type { Partition, PartitionWaiter } from "../partition/partition.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import type { EventualResponse, RequestContext } from "./api.ts";
+import type { DelayedFetch } from "./fetch-activity.ts";
 import type { FetchPlan } from "./fetch-plan.ts";
 import { FetchRead, followerOf, readableBytesOf, type FetchingFollower } from "./fetch-read.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
+import type { FetchedPartition, ReadPartition } from "./fetched-partition.ts";
 import { endpointsOf } from "./node-endpoints.ts";
 import type { FetchBroker as Broker } from "./fetch-read.ts";
 
@@ -36,7 +38,7 @@ export function fetchErrorResponse(error: ErrorName, sessionId = 0): FetchRespon
  * Handles one Fetch request, like Kafka's DelayedFetch. If fewer than `minBytes` are available, it
  * waits until enough data is appended or `maxWaitMs` expires, and then reads again.
  */
-export class FetchCall implements PartitionWaiter {
+export class FetchCall implements PartitionWaiter, DelayedFetch {
   readonly #broker: Broker;
   readonly #request: FetchRequest;
   readonly #context: RequestContext;
@@ -79,6 +81,13 @@ export class FetchCall implements PartitionWaiter {
     return this.#respondOrWait(read);
   }
 
+  watch({ partition, readableBytes }: ReadPartition): void {
+    this.#watched.set(partition, readableBytes);
+    partition.addWaiter(this);
+    // Count the records that were appended since the read.
+    this.progressed(partition);
+  }
+
   progressed(partition: Partition): void {
     const seen = this.#watched.get(partition) ?? 0;
     const readableBytes = readableBytesOf(partition, this.#follower);
@@ -101,25 +110,42 @@ export class FetchCall implements PartitionWaiter {
       request: this.#request,
       version: this.#context.apiVersion,
       listenerName: this.#context.listenerName,
-    }).run(this.#plan.partitions);
+    }).run(this.#partitionsToRead());
+  }
+
+  #partitionsToRead(): Iterable<FetchedPartition> {
+    const { session, partitions } = this.#plan;
+    if (session === undefined) return partitions.values();
+
+    const { acls, brokers } = this.#broker.image();
+    const { access, apiVersion, receivedMs } = this.#context;
+    const { isolationLevel, rackId } = this.#request;
+    const { replicaId, brokerEpoch } = this.#follower ?? {};
+    return session.activity.startRead(
+      [acls, brokers, access, apiVersion, isolationLevel, rackId, replicaId, brokerEpoch],
+      { fetchedMs: this.#broker.clock.monotonicMs(), receivedMs },
+    );
   }
 
   #respondOrWait(read: FetchRead): EventualResponse<FetchResponseDraft> {
     const { maxWaitMs } = this.#request;
-    if (this.#isEnough(read) || maxWaitMs <= 0 || read.responses.length === 0) {
+    const { session, epoch, partitions } = this.#plan;
+    const isSuperseded = session !== undefined && session.epoch !== epoch;
+    if (this.#isEnough(read) || maxWaitMs <= 0 || partitions.size === 0 || isSuperseded) {
       return this.#response(read);
     }
+
     read.release();
+    if (session !== undefined) {
+      // Read again if idle partitions became active during the read.
+      if (session.activity.activeCount > read.responses.length) return this.start();
+      session.activity.delayedFetch = this;
+    }
+
     this.#arrivedBytes = read.bytes;
     this.#deferred = new DeferredResponse();
     this.#timer = this.#broker.clock.schedule(maxWaitMs, () => this.#tryAgain("timeout"));
-    for (const { partition, readableBytes } of read.partitions) {
-      this.#watched.set(partition, readableBytes);
-      partition.addWaiter(this);
-    }
-    // Catch up on records that were appended during an asynchronous read, before the waiter was
-    // registered.
-    for (const { partition } of read.partitions) this.progressed(partition);
+    for (const each of read.partitions) this.watch(each);
     // Registered last, because `onClosed` fires synchronously if the client has disconnected.
     this.#context.onClosed(() => this.#end(undefined));
     return this.#deferred;
@@ -175,6 +201,9 @@ export class FetchCall implements PartitionWaiter {
     this.#timer?.cancel();
     for (const partition of this.#watched.keys()) partition.removeWaiter(this);
     this.#watched.clear();
+
+    const activity = this.#plan.session?.activity;
+    if (activity?.delayedFetch === this) activity.delayedFetch = undefined;
   }
 
   #response(read: FetchRead): FetchResponseDraft {
@@ -240,6 +269,10 @@ export class FetchCall implements PartitionWaiter {
         });
       }
       current.partitions.push(response);
+    }
+
+    if (session !== undefined && !read.hasWaited) {
+      for (const each of read.partitions) if (each.isAtEnd) session.activity.markIdle(each);
     }
     return responses;
   }

@@ -1,8 +1,8 @@
 import type { ErrorName } from "@naru/protocol";
 import type { FetchRequest } from "@naru/protocol/messages/fetch";
-import type { FetchSession, FetchedPartition } from "./fetch-session.ts";
-import { partitionsOf } from "./fetch-session.ts";
+import { partitionsOf, type FetchSession } from "./fetch-session.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
+import type { FetchedPartition } from "./fetched-partition.ts";
 
 const CLOSE_SESSION_EPOCH = -1;
 const NEW_SESSION_EPOCH = 0;
@@ -15,8 +15,8 @@ export interface FetchPlan {
   readonly session: FetchSession | undefined;
   /** The session's epoch after this request. A later request advances the session past it. */
   readonly epoch: number;
-  /** A copy, because the session's next request may change its partitions while this one waits. */
-  readonly partitions: readonly FetchedPartition[];
+  /** All partitions of the request or its session. */
+  readonly partitions: ReadonlyMap<string, FetchedPartition>;
 }
 
 /** Finds or creates the fetch session of a request (KIP-227), or returns a session error. */
@@ -51,14 +51,9 @@ export function planFetch(
 }
 
 function sessionless(partitions: ReadonlyMap<string, FetchedPartition>): FetchPlan {
-  return {
-    kind: "sessionless",
-    session: undefined,
-    epoch: NEW_SESSION_EPOCH,
-    partitions: [...partitions.values()],
-  };
+  return { kind: "sessionless", session: undefined, epoch: NEW_SESSION_EPOCH, partitions };
 }
 
 function planOf(kind: "full" | "incremental", session: FetchSession): FetchPlan {
-  return { kind, session, epoch: session.epoch, partitions: [...session.partitions.values()] };
+  return { kind, session, epoch: session.epoch, partitions: session.partitions };
 }

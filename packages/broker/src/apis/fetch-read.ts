@@ -7,7 +7,7 @@ import type { ReadResult } from "../log/log.ts";
 import type { Partition } from "../partition/partition.ts";
 import { may, type Caller } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
-import type { FetchedPartition } from "./fetch-session.ts";
+import type { FetchedPartition, ReadPartition } from "./fetched-partition.ts";
 import { FIRST_VERSION_WITH_TOPIC_IDS } from "./fetch-plan.ts";
 import {
   checkLeaderEpoch,
@@ -33,13 +33,6 @@ const NO_RECORDS: readonly Uint8Array[] = [];
 export interface PartitionRead {
   readonly asked: FetchedPartition;
   readonly response: PartitionResponse;
-}
-
-/** A partition that was read, with its readable byte count just before the read. */
-export interface ReadPartition {
-  readonly partition: Partition;
-  readonly readableBytes: number;
-  readBytes: number;
 }
 
 type FetchCaller = Caller & { readonly receivedMs: number };
@@ -69,7 +62,7 @@ export function readableBytesOf(
   partition: Partition,
   follower: FetchingFollower | undefined,
 ): number {
-  return follower === undefined ? partition.readableBytes : partition.appendedBytes;
+  return follower === undefined ? partition.readableBytes : partition.writtenBytes;
 }
 
 /**
@@ -89,6 +82,8 @@ export class FetchRead {
   mustRespond = false;
   /** Whether a partition reports its current leader, so the response needs `nodeEndpoints`. */
   needsNodeEndpoints = false;
+  /** Whether the pass waited for the disk, so that partitions may have changed since their read. */
+  hasWaited = false;
   readonly #broker: FetchBroker;
   readonly #version: number;
   readonly #isCommitted: boolean;
@@ -170,6 +165,7 @@ export class FetchRead {
       if (this.#redirectsToFollower(partition, asked, response)) continue;
       const read = this.#readLog(partition, asked, response);
       if (read instanceof Promise) {
+        this.hasWaited = true;
         return read.then((done) => {
           this.#take(done, { partition, asked, response });
           return this.#runFrom(rest);
@@ -267,9 +263,17 @@ export class FetchRead {
       if (partition.counters !== undefined) partition.counters.failedFetchRequests += 1;
       return this.#fail(response, partition.errorOf(error));
     };
-    if (this.#follower !== undefined) this.#recordFollowerFetch(this.#follower, partition, asked);
+    const followerId =
+      this.#follower && this.#recordFollowerFetch(this.#follower, partition, asked);
     const readableBytes = readableBytesOf(partition, this.#follower);
-    this.partitions.push({ partition, readableBytes, readBytes: 0 });
+    this.partitions.push({
+      asked,
+      partition,
+      readableBytes,
+      followerId,
+      readBytes: 0,
+      isAtEnd: false,
+    });
     const allowedBytes = this.#allowedBytes(partition);
     try {
       const read = partition.read({
@@ -295,17 +299,17 @@ export class FetchRead {
   /**
    * Records that the follower has replicated everything before the fetch offset. Ignores the
    * request unless its broker epoch matches the current registration, because any client can send a
-   * replica id.
+   * replica id. Returns the replica id if the fetch was recorded.
    */
   #recordFollowerFetch(
     { replicaId, brokerEpoch }: FetchingFollower,
     partition: Partition,
     { fetchOffset, logStartOffset: startOffset }: FetchedPartition,
-  ): void {
+  ): number | undefined {
     const { clock } = this.#broker;
     const { logStartOffset, logEndOffset } = partition.log;
     const isPresent = this.#broker.image().brokers.get(replicaId)?.epoch === brokerEpoch;
-    if (!isPresent || fetchOffset < logStartOffset || fetchOffset > logEndOffset) return;
+    if (!isPresent || fetchOffset < logStartOffset || fetchOffset > logEndOffset) return undefined;
     const nowMs = clock.monotonicMs();
     const { receivedMs } = this.#caller;
     partition.followerFetched({
@@ -316,6 +320,7 @@ export class FetchRead {
       nowMs,
       receivedMs,
     });
+    return replicaId;
   }
 
   #endFor(partition: Partition): number {
@@ -337,10 +342,14 @@ export class FetchRead {
     if (this.#isCommitted && !this.#setAbortedTransactions(partition, asked, response)) return;
     setLogOffsets(partition, response);
     response.records = read.chunks;
-    this.partitions.at(-1)!.readBytes = read.bytes;
+
+    const last = this.partitions.at(-1)!;
+    last.readBytes = read.bytes;
+    last.isAtEnd = asked.fetchOffset === this.#endFor(partition);
     this.bytes += read.bytes;
     this.#bytesLeft -= read.bytes;
     if (this.#follower === undefined) return;
+
     const { leaderThrottle, selectsReplicaByRack } = this.#broker;
     // Unlike Kafka, send a new high watermark immediately, because the follower's consumers need
     // it.

@@ -1,5 +1,6 @@
 import type { Clock, Random } from "@naru/runtime";
-import { FetchSession, type FetchedPartition } from "./fetch-session.ts";
+import { FetchSession } from "./fetch-session.ts";
+import type { FetchedPartition } from "./fetched-partition.ts";
 
 /** A session that is idle for this long may be evicted. Kafka uses the same value. */
 const EVICTION_MS = 120_000;
@@ -36,6 +37,7 @@ export class FetchSessionCache {
   }
 
   remove(id: number): void {
+    this.#sessions.get(id)?.activity.close();
     this.#sessions.delete(id);
   }
 
@@ -60,7 +62,7 @@ export class FetchSessionCache {
   #evictOne(newSize: number, nowMs: number): boolean {
     for (const oldest of this.#sessions.values()) {
       if (nowMs - oldest.lastUsedMs > EVICTION_MS) {
-        this.#sessions.delete(oldest.id);
+        this.remove(oldest.id);
         return true;
       }
       break;
@@ -73,7 +75,7 @@ export class FetchSessionCache {
       }
     }
     if (smallest === undefined || smallest.partitions.size >= newSize) return false;
-    this.#sessions.delete(smallest.id);
+    this.remove(smallest.id);
     return true;
   }
 

@@ -101,28 +101,6 @@ describe("fetch sessions", () => {
     assert.equal(cache.size, 0);
   });
 
-  test("an in-progress request keeps its partitions when the next request changes the session", () => {
-    const { cache } = setUp(10);
-    const { id } = open(cache);
-    const older = planFetch(request({ id, epoch: 1 }, []), VERSION, cache);
-    const newer = planFetch(
-      request({ id, epoch: 2 }, [{ index: 2, fetchOffset: 0 }], [0]),
-      VERSION,
-      cache,
-    );
-    assert.ok(typeof older !== "string" && typeof newer !== "string");
-    const indexesOf = (plan: FetchPlan): number[] => plan.partitions.map(({ index }) => index);
-    assert.deepEqual(
-      [indexesOf(older), indexesOf(newer)],
-      [
-        [0, 1],
-        [1, 2],
-      ],
-    );
-    assert.notEqual(older.epoch, older.session?.epoch, "the session's epoch has advanced");
-    assert.equal(newer.epoch, newer.session?.epoch);
-  });
-
   test("an unknown id, a wrong epoch and a switch to topic ids each return their own error", () => {
     const { cache } = setUp(10);
     const { id } = open(cache);
@@ -199,7 +177,7 @@ describe("fetch sessions", () => {
       records: new Uint8Array(9),
     });
     assert.deepEqual(
-      [...session.partitions.values()].map(({ index }) => index),
+      session.activity.startRead([], { fetchedMs: 0, receivedMs: 0 }).map(({ index }) => index),
       [1, 2, 0],
     );
   });

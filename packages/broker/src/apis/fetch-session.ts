@@ -2,26 +2,9 @@ import type {
   FetchRequest,
   FetchResponsePartitionDataDraft as PartitionResponse,
 } from "@naru/protocol/messages/fetch";
+import { FetchActivity } from "./fetch-activity.ts";
 import { bytesOf } from "./fetched-bytes.ts";
-
-/** One partition of a Fetch request. A fetch session keeps it from request to request. */
-export interface FetchedPartition {
-  readonly topic: string;
-  readonly topicId: string;
-  readonly index: number;
-  fetchOffset: number;
-  /** The follower's log start offset, or -1 for a consumer. */
-  logStartOffset: number;
-  maxBytes: number;
-  currentLeaderEpoch: number;
-  lastFetchedEpoch: number;
-  /**
-   * The high watermark and log start offset last sent to the client, or -1 before the first
-   * response.
-   */
-  sentHighWatermark: number;
-  sentLogStartOffset: number;
-}
+import type { FetchedPartition } from "./fetched-partition.ts";
 
 /**
  * A fetch session (KIP-227). It caches a client's partitions, so that requests and responses need
@@ -34,10 +17,9 @@ export class FetchSession {
   lastUsedMs: number;
   /** The epoch expected in the next request. Wraps from 2^31-1 to 1. */
   epoch = 1;
-  /**
-   * The partitions in read order. One that returned records moves to the end, so that none starves.
-   */
-  readonly partitions: Map<string, FetchedPartition>;
+  readonly partitions = new Map<string, FetchedPartition>();
+  readonly activity = new FetchActivity();
+  #lastReadOrder = 0;
 
   constructor(options: {
     id: number;
@@ -49,15 +31,18 @@ export class FetchSession {
     this.usesTopicIds = options.usesTopicIds;
     this.createdMs = options.nowMs;
     this.lastUsedMs = options.nowMs;
-    this.partitions = options.partitions;
+    for (const [key, asked] of options.partitions) this.#add(key, asked);
   }
 
   /** Applies the partitions that an incremental request adds, changes and forgets. */
   update(request: FetchRequest): void {
+    // An earlier request that still waits must now watch every partition itself.
+    if (this.activity.delayedFetch !== undefined) this.activity.activateAll();
+
     for (const [key, asked] of partitionsOf(request)) {
       const known = this.partitions.get(key);
       if (known === undefined) {
-        this.partitions.set(key, asked);
+        this.#add(key, asked);
         continue;
       }
       known.fetchOffset = asked.fetchOffset;
@@ -65,12 +50,23 @@ export class FetchSession {
       known.maxBytes = asked.maxBytes;
       known.currentLeaderEpoch = asked.currentLeaderEpoch;
       known.lastFetchedEpoch = asked.lastFetchedEpoch;
+      this.activity.activate(known);
     }
+
     for (const topic of request.forgottenTopicsData) {
       for (const index of topic.partitions) {
-        this.partitions.delete(partitionKey(topic.topic, topic.topicId, index));
+        const key = partitionKey(topic.topic, topic.topicId, index);
+        const known = this.partitions.get(key);
+        if (known !== undefined) this.activity.remove(known);
+        this.partitions.delete(key);
       }
     }
+  }
+
+  #add(key: string, asked: FetchedPartition): void {
+    asked.readOrder = ++this.#lastReadOrder;
+    this.partitions.set(key, asked);
+    this.activity.activate(asked);
   }
 
   /**
@@ -78,11 +74,8 @@ export class FetchSession {
    */
   shouldInclude(partition: FetchedPartition, response: PartitionResponse): boolean {
     const hasRecords = bytesOf(response.records) > 0;
-    if (hasRecords) {
-      const key = partitionKey(partition.topic, partition.topicId, partition.index);
-      this.partitions.delete(key);
-      this.partitions.set(key, partition);
-    }
+    if (hasRecords) partition.readOrder = ++this.#lastReadOrder;
+
     const shouldInclude =
       hasRecords ||
       response.errorCode !== 0 ||
@@ -117,6 +110,7 @@ export function partitionsOf(request: FetchRequest): Map<string, FetchedPartitio
         lastFetchedEpoch: one.lastFetchedEpoch,
         sentHighWatermark: -1,
         sentLogStartOffset: -1,
+        readOrder: 0,
       });
     }
   }

@@ -10,6 +10,7 @@ import {
   type FetchResponsePartitionData as PartitionResponse,
 } from "@naru/protocol/messages/fetch";
 import { SimulatedRandom } from "@naru/runtime/simulated";
+import { fullAccess } from "../security/access.ts";
 import { topicId } from "./api.fixture.ts";
 import { FetchSessionCache } from "./fetch-session-cache.ts";
 import { fetchApi } from "./fetch.ts";
@@ -53,14 +54,15 @@ export function requestOf(
 
 /** Sends Fetch requests through the encoder and decoder of a given API version. */
 export class Client {
+  access = fullAccess;
   readonly #rig: RecordRig;
   readonly #api: ReturnType<typeof fetchApi>;
 
-  constructor(rig: RecordRig) {
+  constructor(rig: RecordRig, Cache = FetchSessionCache) {
     this.#rig = rig;
     const { clock } = rig;
     const random = new SimulatedRandom("sessions");
-    this.#api = fetchApi(rig, new FetchSessionCache({ clock, random, slots: 2 }));
+    this.#api = fetchApi(rig, new Cache({ clock, random, slots: 2 }));
   }
 
   /**
@@ -79,6 +81,7 @@ export class Client {
     encodeFetchRequest(writer, draft, version);
     const request = decodeFetchRequest(new Reader(writer.toBytes()), version);
     const { context, closed, sent } = watchedContext(version);
+    Object.assign(context, { access: this.access, receivedMs: this.#rig.clock.monotonicMs() });
     let atMs: number | undefined;
     const response = (async () => {
       const handled = await this.#api.handle(request, context);

@@ -43,6 +43,7 @@ type RecordBroker = Pick<
 >;
 
 export interface RecordRig extends RecordBroker {
+  readonly replicas: Replicas;
   readonly clock: SimulatedClock;
   readonly disk: SimulatedDisk;
   readonly failures: unknown[];

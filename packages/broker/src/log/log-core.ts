@@ -74,6 +74,7 @@ export class LogCore {
   cleanedOffset: number | undefined;
   /** Whether compaction must keep tombstones and markers, because another replica may need them. */
   keepsTombstones = false;
+  onBoundsMoved: (() => void) | undefined;
   /** The fatal error, if any. A failed log accepts no more appends. */
   failure: DiskError | undefined;
   /** Timers for delayed file deletions, with their segments, which a read may have reopened. */
@@ -155,6 +156,7 @@ export class LogCore {
     this.highWatermark = Math.max(this.highWatermark, offset);
     this.parts.epochs.truncateFromStart(offset);
     this.parts.producers.logStartMoved(offset);
+    this.onBoundsMoved?.();
   }
 
   /**

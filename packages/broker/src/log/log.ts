@@ -171,6 +171,11 @@ export class Log {
     this.#core.keepsTombstones = keeps;
   }
 
+  /** Called when the log start offset has risen, or the log has been truncated. */
+  set onBoundsMoved(callback: () => void) {
+    this.#core.onBoundsMoved = callback;
+  }
+
   /** Appends, as the leader, one batch from a producer or batches written by the broker itself. */
   append(records: Uint8Array, options: AppendOptions): AppendResult {
     assert(!this.#isClosed, "nothing is appended to a closed log");
@@ -461,6 +466,7 @@ export class Log {
       await core.exclusively(() => this.#writer.backgroundEnded().then(work));
     } finally {
       core.isTruncating = false;
+      core.onBoundsMoved?.();
     }
   }
 

@@ -13,7 +13,7 @@ const helps: Readonly<Record<CounterName, string>> = {
   replicationBytesOut: "Bytes of record batches sent to followers.",
   totalProduceRequests: "Appends, counted per partition.",
   failedProduceRequests: "Rejected appends, except for size, checksum and storage errors.",
-  totalFetchRequests: "Fetches, counted per partition.",
+  totalFetchRequests: "Fetches, counted per partition that is not idle in its fetch session.",
   failedFetchRequests: "Fetches that could not read the log.",
   totalShareFetchRequests: "Share fetches, counted per partition.",
   failedShareFetchRequests: "Share fetches that failed on the leader.",

@@ -38,6 +38,12 @@ export interface FollowerFetch {
   readonly receivedMs?: number;
 }
 
+/** When a fetch session was last read, and when its last request was received. */
+export interface FetchTimes {
+  readonly fetchedMs: number;
+  readonly receivedMs: number;
+}
+
 export interface WantedReplica {
   readonly brokerId: number;
   readonly brokerEpoch: number;
@@ -79,6 +85,8 @@ interface Follower {
    * might never reach the high watermark under steady load.
    */
   isAwaited: boolean;
+  /** The times of the follower's fetch session, while the partition is idle in it. */
+  idleIn: FetchTimes | undefined;
 }
 
 export class InSyncReplicas {
@@ -115,6 +123,7 @@ export class InSyncReplicas {
     { replicas, isr }: Pick<PartitionImage, "replicas" | "isr">,
     epoch?: { readonly startOffset: number; readonly nowMs: number },
   ): void {
+    this.#countIdleFetches();
     for (const [id, follower] of this.#followers) {
       if (!this.#committed.includes(id) || isr.includes(id)) continue;
       follower.receivedBeforeLeavingMs = follower.receivedMs;
@@ -145,6 +154,7 @@ export class InSyncReplicas {
         leaderEndOffset: 0,
         keepsUp: false,
         isAwaited: false,
+        idleIn: undefined,
       };
       this.#followers.set(id, { ...nothing, caughtUpMs });
     }
@@ -213,10 +223,42 @@ export class InSyncReplicas {
   }
 
   /**
+   * Counts each later fetch of a session as a repetition of the follower's last fetch, without
+   * calls to `fetched`. Returns false unless the follower is in the ISR and has every record.
+   */
+  startIdling(replicaId: number, session: FetchTimes): boolean {
+    const follower = this.#followers.get(replicaId);
+    if (follower === undefined || !this.#committed.includes(replicaId)) return false;
+    if (!follower.keepsUp || follower.endOffset !== follower.leaderEndOffset) return false;
+
+    follower.idleIn = session;
+    return true;
+  }
+
+  stopIdling(replicaId: number): void {
+    this.#countIdleFetches();
+    const follower = this.#followers.get(replicaId);
+    if (follower !== undefined) follower.idleIn = undefined;
+  }
+
+  isIdle(replicaId: number): boolean {
+    return this.#followers.get(replicaId)?.idleIn !== undefined;
+  }
+
+  #countIdleFetches(): void {
+    for (const follower of this.#followers.values()) {
+      if (follower.idleIn === undefined) continue;
+      follower.caughtUpMs = follower.fetchedMs = follower.idleIn.fetchedMs;
+      follower.receivedMs = follower.idleIn.receivedMs;
+    }
+  }
+
+  /**
    * Returns whether every follower that the high watermark waits for has fetched after `timeMs`. If
    * so, none of them had become the leader by then.
    */
   allFetchedAfter(timeMs: number): boolean {
+    this.#countIdleFetches();
     return [...this.#followers].every(
       ([id, { receivedMs }]) => receivedMs > timeMs || !this.counts(id),
     );
@@ -235,6 +277,7 @@ export class InSyncReplicas {
 
   /** Returns the ISR to propose, or undefined if it is unchanged or a proposal is pending. */
   change(at: LeaderView): readonly WantedReplica[] | undefined {
+    this.#countIdleFetches();
     this.#noteAwaited(at);
     if (this.#proposed !== undefined) return undefined;
     const wanted: WantedReplica[] = [at.own];

@@ -23,7 +23,10 @@ import type { TopicCounters } from "./topic-counters.ts";
  */
 export type AcksAllFlush = "disk" | "page-cache";
 
-/** A delayed Fetch on this partition. It is notified of new data and of leadership changes. */
+/**
+ * A delayed Fetch or another reader that waits on a partition. It is notified when the readable
+ * offsets, the leader or the ISR change.
+ */
 export interface PartitionWaiter {
   progressed(partition: Partition): void;
 }
@@ -62,8 +65,9 @@ export class Partition {
    * increase to check `minBytes`.
    */
   readableBytes = 0;
-  /** A running total of the appended bytes, which delayed follower fetches use instead. */
-  appendedBytes = 0;
+  /** A running total of the written bytes, which delayed follower fetches use instead. */
+  writtenBytes = 0;
+  #appendedBytes = 0;
   readonly #clock: Clock;
   readonly #nodeId: number;
   readonly #flush: AcksAllFlush;
@@ -79,6 +83,7 @@ export class Partition {
     this.index = options.index;
     this.topicId = options.topicId;
     this.log = options.log;
+    this.log.onBoundsMoved = () => this.#notify();
     this.counters = options.counters;
     this.#nodeId = options.nodeId;
     this.#clock = options.clock;
@@ -171,8 +176,9 @@ export class Partition {
 
   /** Records a follower's fetch, which may advance the high watermark or expand the ISR. */
   followerFetched(fetch: FollowerFetch): void {
+    // A request from another session replaces the follower's state, so its session must read again.
+    if (this.inSync.isIdle(fetch.replicaId)) this.#notify();
     this.inSync.fetched(fetch, this.effectiveEndOffset);
-    // Most partitions of a fetch are idle, and their high watermark cannot rise.
     if (fetch.offset > this.highWatermark) this.#advance();
     if (!this.isr.includes(fetch.replicaId)) this.#onCaughtUp(this);
   }
@@ -185,6 +191,7 @@ export class Partition {
     this.#setIsr(change.isr);
     this.inSync.applyMetadata(this);
     this.#advance();
+    this.#notify();
   }
 
   /**
@@ -220,6 +227,7 @@ export class Partition {
     const needsAll = request.requiredAcks === -1;
     let waits = false;
     const result = this.#appendToLog(request, (outcome) => {
+      if (outcome === "NONE") this.writtenBytes += result.storedBytes;
       if (waits) this.#written(result.firstOffset, outcome);
       else {
         if (outcome === "NONE") this.#onAppendWritten();
@@ -233,7 +241,7 @@ export class Partition {
       return;
     this.counters?.appended(result, request.bytes.length);
     if (result.error !== "NONE") return request.done(result.error, result);
-    this.appendedBytes += result.storedBytes;
+    this.#appendedBytes += result.storedBytes;
     const { highWatermark, syncedEndOffset } = this.log;
     const syncOffset = this.#syncOffsetOf(result.lastOffset, needsAll);
     if (syncOffset > syncedEndOffset || this.#requiresSync) this.log.expectSync();
@@ -311,24 +319,6 @@ export class Partition {
   errorOf(exception: unknown): ErrorName {
     if (!this.isLeader) return "NOT_LEADER_OR_FOLLOWER";
     return isDiskError(exception) ? "KAFKA_STORAGE_ERROR" : "UNKNOWN_SERVER_ERROR";
-  }
-
-  /**
-   * Resolves when the high watermark reaches `offset`, or when this broker stops being the leader.
-   */
-  highWatermarkAt(offset: number): Promise<void> {
-    const isThere = (): boolean => this.highWatermark >= offset || !this.isLeader;
-    if (isThere()) return Promise.resolve();
-    return new Promise((resolve) => {
-      const waiter = {
-        progressed: () => {
-          if (!isThere()) return;
-          this.removeWaiter(waiter);
-          resolve();
-        },
-      };
-      this.addWaiter(waiter);
-    });
   }
 
   addWaiter(waiter: PartitionWaiter): void {
@@ -454,7 +444,7 @@ export class Partition {
 
   /** Updates `readableBytes`. Exact if `to` is the log end offset, and estimated otherwise. */
   #countReadable(from: number, to: number): void {
-    const hiddenBytes = this.appendedBytes - this.readableBytes;
+    const hiddenBytes = this.#appendedBytes - this.readableBytes;
     const share = (to - from) / (this.log.logEndOffset - from);
     this.readableBytes += Math.ceil(hiddenBytes * share);
   }

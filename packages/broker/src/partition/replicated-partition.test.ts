@@ -5,6 +5,7 @@ import { pairs } from "../log/cleaner/cleaner.fixture.ts";
 import { Throttle } from "../log/cleaner/throttle.ts";
 import { batch } from "../log/log.fixture.ts";
 import { leaderBatches, PartitionRig } from "./partition.fixture.ts";
+import { highWatermarkAt } from "./high-watermark-at.ts";
 import { TopicCounters } from "./topic-counters.ts";
 
 /** A leader, node 1, with two followers in sync. */
@@ -70,7 +71,7 @@ describe("a partition with followers", () => {
   test("wakes follower fetches on a write, without waiting for the high watermark", async () => {
     const rig = await leader();
     const seen: number[] = [];
-    rig.partition.addWaiter({ progressed: ({ appendedBytes }) => seen.push(appendedBytes) });
+    rig.partition.addWaiter({ progressed: ({ writtenBytes }) => seen.push(writtenBytes) });
     const bytes = batch();
     rig.send(bytes);
     await rig.turn();
@@ -199,14 +200,14 @@ describe("a leader", () => {
   test("resolves a wait for the high watermark when it is reached or leadership is lost", async () => {
     const { rig, partition } = await waitingForThree();
     const resolved: number[] = [];
-    for (const at of [0, 1, 2]) void partition.highWatermarkAt(at).then(() => resolved.push(at));
+    for (const at of [0, 1, 2]) void highWatermarkAt(partition, at).then(() => resolved.push(at));
     await rig.turn();
     assert.deepEqual(resolved, [0]);
     rig.fetched(3, 1);
     await rig.turn();
     assert.deepEqual(resolved, [0, 1]);
     rig.become({ leader: 2, leaderEpoch: 2 });
-    await rig.clock.run(partition.highWatermarkAt(9));
+    await rig.clock.run(highWatermarkAt(partition, 9));
     assert.deepEqual(resolved, [0, 1, 2]);
   });
 

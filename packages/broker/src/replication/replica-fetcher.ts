@@ -5,7 +5,7 @@ import {
   type BrokerAddress,
   type SecurityOptions,
 } from "@naru/connection";
-import type { BrokerConnection, FetchedFrom } from "@naru/connection";
+import type { BrokerConnection } from "@naru/connection";
 import { apis, batchesIn, errorByCode, type ErrorName } from "@naru/protocol";
 import {
   decodeFetchResponse,
@@ -14,6 +14,7 @@ import {
 } from "@naru/protocol/messages/fetch";
 import { messageOf, type Logger, type Runtime, type Timer } from "@naru/runtime";
 import type { LeaderOffsets, Partition } from "../partition/partition.ts";
+import { FollowedPartitions, type Followed } from "./followed-partitions.ts";
 import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
 import type { FollowerTruncation } from "./follower-truncation.ts";
 import { EARLIEST, LATEST, listOffsetsCall } from "./log-ends.ts";
@@ -62,27 +63,10 @@ export interface FetcherOptions {
   readonly truncation: FollowerTruncation;
 }
 
-interface Followed {
-  readonly partition: Partition;
-  retryAtMs: number;
-  backoffMs: number;
-  /** Records behind the leader's high watermark, as of the last fetch. */
-  lag: number;
-  /** The last error that was logged for the partition. Cleared by a successful append. */
-  problem?: string | undefined;
-  /** When the leader first returned an error that indicates mismatched metadata. */
-  waitingSinceMs?: number | undefined;
-  /** Whether the partition has not yet been in a Fetch request in this leader epoch. */
-  isNew: boolean;
-  /** The latest append or truncation, which may still be in progress. */
-  working: Promise<unknown> | undefined;
-  isRemoved: boolean;
-}
-
 /** Replicates partitions from one leader, like Kafka's ReplicaFetcherThread. */
 export class ReplicaFetcher {
   readonly #options: FetcherOptions;
-  readonly #followed = new Map<string, Followed>();
+  readonly #followed = new FollowedPartitions();
   readonly #session = new FetchSession();
   readonly #buffer = new ResponseBuffer();
   #connection: BrokerConnection | undefined;
@@ -104,22 +88,12 @@ export class ReplicaFetcher {
   }
 
   get progress(): Iterable<Readonly<Pick<Followed, "lag" | "problem">>> {
-    return this.#followed.values();
+    return this.#followed.all;
   }
 
   follow(partition: Partition): void {
-    const key = keyOf(partition.topicId, partition.index);
-    if (this.#followed.has(key) || this.#isClosed) return;
-    const followed = {
-      partition,
-      retryAtMs: 0,
-      backoffMs: 0,
-      lag: 0,
-      isNew: true,
-      working: undefined,
-      isRemoved: false,
-    };
-    this.#followed.set(key, followed);
+    if (this.#followed.get(partition.topicId, partition.index) || this.#isClosed) return;
+    this.#followed.add(partition);
     this.#wake();
     // The new leader cannot acknowledge acks=all until this partition is fetched. Unlike Kafka,
     // interrupt the long poll instead of waiting for it.
@@ -135,11 +109,9 @@ export class ReplicaFetcher {
 
   /** Stops replicating a partition. Resolves when its pending append or truncation has finished. */
   async unfollow(partition: Partition): Promise<void> {
-    const key = keyOf(partition.topicId, partition.index);
-    const followed = this.#followed.get(key);
+    const followed = this.#followed.get(partition.topicId, partition.index);
     if (followed === undefined) return;
-    followed.isRemoved = true;
-    this.#followed.delete(key);
+    this.#followed.remove(followed);
     if (this.#followed.size === 0) this.#disconnect();
     // The fetch loop reports any failure.
     await followed.working?.catch(() => {});
@@ -148,9 +120,7 @@ export class ReplicaFetcher {
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#wake();
-    await Promise.all(
-      [...this.#followed.values()].map(({ partition }) => this.unfollow(partition)),
-    );
+    await Promise.all([...this.#followed.all].map(({ partition }) => this.unfollow(partition)));
   }
 
   /** Closes the connection or aborts the attempt to connect. The next Fetch reconnects. */
@@ -195,7 +165,7 @@ export class ReplicaFetcher {
     // A fetch offset acknowledges all earlier records, so sync first. A former leader may have
     // unsynced records.
     const unsynced = ready.filter(({ partition }) => !partition.meetsFlushPolicy);
-    if (ready.length === 0) await this.#untilReady();
+    if (ready.length === 0 && !this.#followed.hasIdle) await this.#untilReady();
     else if (unsynced.length > 0)
       await Promise.all(unsynced.map(({ partition }) => partition.log.sync()));
     else if (this.#connection === undefined) this.#connection = await this.#connect(signal);
@@ -216,20 +186,21 @@ export class ReplicaFetcher {
     return openConnection(place, { runtime, clientId, ...options }, signal);
   }
 
+  /** Returns the active partitions that are neither backing off nor throttled. */
   #ready(): Followed[] {
     const nowMs = this.#options.runtime.clock.monotonicMs();
-    for (const followed of this.#followed.values()) {
+    for (const followed of this.#followed.active) {
       const isHeld =
         followed.retryAtMs <= nowMs && this.#options.throttled.holdsBack(followed.partition);
       if (isHeld) followed.retryAtMs = nowMs + THROTTLED_MS;
     }
-    return [...this.#followed.values()].filter(({ retryAtMs }) => retryAtMs <= nowMs);
+    return [...this.#followed.active].filter(({ retryAtMs }) => retryAtMs <= nowMs);
   }
 
   /** Waits until a partition is added or a partition's backoff expires. */
   async #untilReady(): Promise<void> {
     const { clock } = this.#options.runtime;
-    const due = Array.from(this.#followed.values(), ({ retryAtMs }) => retryAtMs);
+    const due = Array.from(this.#followed.active, ({ retryAtMs }) => retryAtMs);
     const sleepMs = due.length === 0 ? Infinity : Math.min(...due) - clock.monotonicMs();
     await this.#sleep(sleepMs, clock);
   }
@@ -248,7 +219,6 @@ export class ReplicaFetcher {
   async #fetch(connection: BrokerConnection, ready: readonly Followed[]): Promise<void> {
     const config = this.#options.config();
     const maxWaitMs = this.#waitMs(ready);
-    for (const followed of ready) followed.isNew = false;
     if (maxWaitMs > 0) this.#longPoll = {};
     const asked = ready.map(({ partition }) => partition);
     const maxBytesOf = this.#options.throttled.shares(asked, config.replicaFetchMaxBytes);
@@ -257,26 +227,29 @@ export class ReplicaFetcher {
       maxWaitMs,
       minBytes: config.replicaFetchMinBytes,
       maxBytes: config.replicaFetchResponseMaxBytes,
-      ...this.#session.next(asked.map((each) => fetchEntryOf(each, maxBytesOf(each)))),
+      ...this.#session.update(this.#followed.takeChanges(ready, maxBytesOf)),
     };
+
     const request = connection.request(fetchCall, draft, {
-      timeoutMs: this.#timeoutMs(asked),
+      timeoutMs: this.#timeoutMs(),
       allocate: this.#buffer.allocate,
     });
     const response = await request.finally(() => {
       this.#longPoll?.interrupt?.cancel();
       this.#longPoll = undefined;
     });
+
     const error = errorByCode(response.errorCode);
     if (error.includes("FETCH_SESSION")) return this.#session.reset();
     if (error !== "NONE") throw new Error(`The Fetch request failed with ${error}.`);
     this.#failures.clear();
     this.#session.answered(response);
     if (response.responses.length === 0) this.#buffer.release();
+
     const working: Promise<void>[] = [];
     for (const { topicId, partitions } of response.responses) {
       for (const answer of partitions) {
-        const followed = this.#followed.get(keyOf(topicId, answer.partitionIndex));
+        const followed = this.#followed.get(topicId, answer.partitionIndex);
         // Ignore the response for a partition that was re-added since the request, in a new leader
         // epoch.
         if (followed?.isNew === false)
@@ -294,9 +267,10 @@ export class ReplicaFetcher {
    * Returns the request timeout. An in-sync follower replaces an unresponsive connection before the
    * leader removes it from the ISR. A retry gets the full timeout, in case the link is only slow.
    */
-  #timeoutMs(partitions: readonly Partition[]): number {
+  #timeoutMs(): number {
     const config = this.#options.config();
-    const isUrgent = this.#failures.size === 0 && partitions.some((each) => each.isFollowerInSync);
+    // The in-sync replicas of a request are idle until its response arrives.
+    const isUrgent = this.#failures.size === 0 && this.#followed.hasIdle;
     const urgentMs = config.replicaFetchWaitMaxMs + config.replicaLagTimeMaxMs / 2;
     return Math.min(config.replicaSocketTimeoutMs, isUrgent ? urgentMs : Infinity);
   }
@@ -316,8 +290,7 @@ export class ReplicaFetcher {
     const { runtime, config } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
     let waitMs = config().replicaFetchWaitMaxMs;
-    if (ready.length === this.#followed.size) return waitMs;
-    for (const { retryAtMs } of this.#followed.values()) {
+    for (const { retryAtMs } of this.#followed.active) {
       if (retryAtMs > nowMs) waitMs = Math.min(waitMs, Math.ceil(retryAtMs - nowMs));
     }
     return waitMs;
@@ -328,6 +301,7 @@ export class ReplicaFetcher {
     answer: PartitionAnswer,
     connection: BrokerConnection,
   ): Promise<void> {
+    this.#followed.activate(followed);
     const { partition } = followed;
     const { log } = partition;
     const { divergingEpoch, highWatermark, logStartOffset } = answer;
@@ -447,26 +421,6 @@ function refusalText(leaderId: number, error: ErrorName): string {
   const hint =
     error === "TOPIC_AUTHORIZATION_FAILED" ? ": brokers need CLUSTER_ACTION on the cluster" : "";
   return `broker ${leaderId} rejects this follower with ${error}${hint}`;
-}
-
-function keyOf(topicId: string, index: number): string {
-  return `${topicId} ${index}`;
-}
-
-function fetchEntryOf(partition: Partition, partitionMaxBytes: number): FetchedFrom {
-  const { topic, topicId, index, log, leaderEpoch } = partition;
-  return {
-    topic,
-    topicId,
-    draft: {
-      partition: index,
-      currentLeaderEpoch: leaderEpoch,
-      fetchOffset: log.logEndOffset,
-      lastFetchedEpoch: log.latestEpoch,
-      logStartOffset: log.logStartOffset,
-      partitionMaxBytes,
-    },
-  };
 }
 
 /**

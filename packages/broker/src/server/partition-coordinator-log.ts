@@ -7,6 +7,7 @@ import type {
 } from "../coordinator/runtime/coordinator-log.ts";
 import type { AppendClaim } from "../log/log.ts";
 import type { AppendRequest } from "../partition/append-request.ts";
+import { highWatermarkAt } from "../partition/high-watermark-at.ts";
 import type { Partition } from "../partition/partition.ts";
 
 /** Maximum time for which a load blocks the event loop before yielding. */
@@ -150,7 +151,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       if (offset === before) break;
     }
     // Wait until the loaded records are committed, because they could still be truncated.
-    await this.#partition.highWatermarkAt(endOffset);
+    await highWatermarkAt(this.#partition, endOffset);
   }
 }
 

@@ -1,0 +1,87 @@
+import type { FetchTimes } from "../partition/in-sync-replicas.ts";
+import type { PartitionWaiter } from "../partition/partition.ts";
+import type { FetchedPartition, ReadPartition } from "./fetched-partition.ts";
+
+/** A request of the session that waits for records. */
+export interface DelayedFetch {
+  /** Starts to wait on a partition that was idle since the given read. */
+  watch(read: ReadPartition): void;
+}
+
+interface IdlePartition extends PartitionWaiter {
+  readonly lastRead: ReadPartition;
+}
+
+/**
+ * Tracks which partitions of a fetch session must be read, so that the others cost nothing.
+ *
+ * A partition becomes idle when the client has all of its records and offsets. It becomes active
+ * when it notifies its waiters, when a request lists it, or when the conditions of the read change.
+ * A partition with an error, or with records that did not fit, stays active.
+ */
+export class FetchActivity {
+  delayedFetch: DelayedFetch | undefined;
+  readonly #active = new Set<FetchedPartition>();
+  readonly #idle = new Map<FetchedPartition, IdlePartition>();
+  /** Shared with the idle partitions of a follower, which count as fetched at these times. */
+  readonly #times = { fetchedMs: 0, receivedMs: 0 };
+  #conditions: readonly unknown[] = [];
+  #isClosed = false;
+
+  get activeCount(): number {
+    return this.#active.size;
+  }
+
+  /**
+   * Returns the active partitions in read order. `conditions` are the values outside the partitions
+   * that decide the result, such as the ACLs. If one has changed, all partitions are read.
+   */
+  startRead(conditions: readonly unknown[], times: FetchTimes): FetchedPartition[] {
+    if (conditions.some((value, index) => value !== this.#conditions[index])) this.activateAll();
+    this.#conditions = conditions;
+
+    this.#times.fetchedMs = times.fetchedMs;
+    this.#times.receivedMs = Math.max(this.#times.receivedMs, times.receivedMs);
+
+    return [...this.#active].toSorted((a, b) => a.readOrder - b.readOrder);
+  }
+
+  /** Stops reading a partition until it changes. Call it in the same tick as the read. */
+  markIdle(lastRead: ReadPartition): void {
+    const { asked, partition, followerId } = lastRead;
+    if (this.#isClosed) return;
+    if (followerId !== undefined && !partition.inSync.startIdling(followerId, this.#times)) return;
+
+    const idle = { lastRead, progressed: () => this.activate(asked) };
+    partition.addWaiter(idle);
+    this.#idle.set(asked, idle);
+    this.#active.delete(asked);
+  }
+
+  activate(asked: FetchedPartition): void {
+    this.#active.add(asked);
+    const idle = this.#idle.get(asked);
+    if (idle === undefined) return;
+
+    const { partition, followerId } = idle.lastRead;
+    this.#idle.delete(asked);
+    partition.removeWaiter(idle);
+    if (followerId !== undefined) partition.inSync.stopIdling(followerId);
+    this.delayedFetch?.watch(idle.lastRead);
+  }
+
+  activateAll(): void {
+    for (const asked of this.#idle.keys()) this.activate(asked);
+  }
+
+  remove(asked: FetchedPartition): void {
+    this.activate(asked);
+    this.#active.delete(asked);
+  }
+
+  /** Removes the session from the waiters of all partitions. */
+  close(): void {
+    this.#isClosed = true;
+    this.activateAll();
+  }
+}
