@@ -169,17 +169,18 @@ test("a broker warns at topic creation and at startup when descriptors become sc
     { descriptorsMax: 256 },
   ));
 
-test("the event loop runs while a broker loads many logs", () =>
+test("the event loop runs while a broker creates or loads many logs", () =>
   inWorld(async (world) => {
-    await world.client.createTopic("orders", { partitions: COUNT });
-    await world.broker.close();
     let [count, countMax] = [0, 0];
     onCall(world.machine.disk, ({ kind, path }) => {
-      if (kind !== "readWhole" || !path.endsWith("leader-epoch-checkpoint")) return;
-      if (count === 0) world.sim.clock.schedule(0, () => (count = 0));
+      if (kind !== "open" || !path.endsWith(".log")) return;
+      // A simulated timer would run in random order with the timers of the broker.
+      if (count === 0) setImmediate(() => (count = 0));
       count += 1;
       countMax = Math.max(countMax, count);
     });
+    await world.client.createTopic("orders", { partitions: COUNT });
+    await world.broker.close();
     await world.restart();
     assert.ok(countMax > 0 && countMax <= 100, `${countMax} logs in one iteration`);
   }));

@@ -29,6 +29,11 @@ export interface Disk {
    * `onRenamed` synchronously with the rename. Optional: callers fall back to `rename`.
    */
   renameWhenFree?(from: string, to: string, onRenamed?: () => void): Promise<void>;
+  /**
+   * Creates a hard link to a file that never changes. Durable once the directory of `to` is synced.
+   * Optional, and not every file system supports it: callers fall back to writing a copy.
+   */
+  link?(from: string, to: string): void;
   /** Removes a file off the event loop, because a 256 MiB segment takes about 20 ms. */
   unlink(path: string): Promise<void>;
   /** Removes a directory recursively. */

@@ -70,7 +70,7 @@ test("a sealed segment and its indexes are synced before the segments after it",
   const logs = syncs.filter((name) => name.endsWith(".log"));
   assert.deepEqual(logs, logs.toSorted());
   assert.ok(logs.length > 2);
-  assert.ok(syncs.includes("00000000000000000000.index"));
+  assert.ok(syncs.includes("00000000000000000000.timeindex"));
   assert.equal(rig.log.recoveryPoint, 4);
 });
 
@@ -213,14 +213,14 @@ test("a stopped flusher reports neither the failure nor the success of its last 
   }
 });
 
-test("a sync covers the directory and the indexes only after a roll", async () => {
+test("a sync covers the directory and the nonempty indexes only after a roll", async () => {
   const log = new StubLog();
   log.append();
   log.roll();
   const calls = recordCalls(log.disk, "sync", "syncFolder");
   for (let count = 0; count < 2; count += 1) await log.clock.run(log.flusher.sync());
   const names = calls.map((call) => call.replace(/^\w+ (0{19})?/, ""));
-  assert.deepEqual(names, ["0.log", "0.index", "0.timeindex", "orders-0", "1.log", "1.log"]);
+  assert.deepEqual(names, ["0.log", "0.timeindex", "orders-0", "1.log", "1.log"]);
   assert.deepEqual([log.segmentSyncedCount, log.flusher.hasSealed], [1, false]);
 });
 

@@ -8,6 +8,8 @@ export interface FlushedLog {
   readonly activeSegment: Segment;
   readonly fileLimits: FileLimits;
   readonly syncQueue: SyncQueue;
+  readonly isCreationDurable: boolean;
+  syncCreation(): Promise<void>;
   syncFolder(): Promise<void>;
   /** Writes the leader epochs, which must be durable before the recovery point moves. */
   writeEpochs(): Promise<void>;
@@ -159,6 +161,7 @@ export class Flusher {
         const hasRolled = this.hasSealed;
         if (hasRolled) await this.#syncAfterRoll();
         await active.sync({ indexes: false });
+        if (!this.#log.isCreationDurable) await this.#log.syncCreation();
         this.#syncedSegment = this.#coveredSegment;
         this.#syncedEndOffset = Math.max(this.#syncedEndOffset, this.#covers);
         if (!this.#log.epochsAreWritten) await this.#log.writeEpochs();

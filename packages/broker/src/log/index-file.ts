@@ -16,6 +16,8 @@ export class IndexFile {
   #memory: Buffer | undefined;
   #count = 0;
   #file: DiskFile | undefined;
+  /** Whether `seal` has created the file without entries, so that only its name needs a sync. */
+  #isNewAndEmpty = false;
   readonly #scratch: Buffer;
 
   constructor(disk: Disk, path: string, entryBytes: number) {
@@ -94,6 +96,7 @@ export class IndexFile {
   seal(): void {
     const memory = this.#memory;
     if (memory === undefined) return;
+    this.#isNewAndEmpty = this.#count === 0 && this.#disk.stat(this.path) === undefined;
     const file = this.#open();
     if (file.bytes > 0) file.truncate(0);
     try {
@@ -113,7 +116,7 @@ export class IndexFile {
   }
 
   async sync(): Promise<void> {
-    await this.#open().sync();
+    if (!this.#isNewAndEmpty) await this.#open().sync();
   }
 
   renamed(path: string): void {

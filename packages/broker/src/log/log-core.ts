@@ -45,6 +45,7 @@ export interface LogParts {
   readonly onUnwritable: (reason: string) => void;
   readonly checkpointLogStart: () => Promise<void>;
   readonly onSegmentSynced: () => void;
+  readonly syncParent: () => Promise<void>;
   readonly startMarker: LogStartMarker;
 }
 
@@ -55,6 +56,7 @@ export interface LogParts {
  *   logStartOffset <= highWatermark <= writtenEndOffset <= logEndOffset
  *   recoveryPoint <= syncedEndOffset <= writtenEndOffset
  *   the tail holds everything from writtenEndOffset to logEndOffset
+ *   a new log's creation is durable before a sync completes, and before a checkpoint lists the log
  */
 export class LogCore {
   readonly parts: LogParts;
@@ -83,6 +85,13 @@ export class LogCore {
   /** Incremented on each truncation, so that asynchronous work can detect one across an await. */
   truncationCount = 0;
   isClosed = false;
+  /** See `LoadedLog.isComplete`. */
+  readonly wasComplete: boolean;
+  /** Whether an append, a roll or a truncation was attempted since the log was opened. */
+  isModified = false;
+  /** False while a power loss could remove the directory of a new log, or its first files. */
+  isCreationDurable: boolean;
+  #creationSync: Promise<unknown> | undefined;
   #exclusive: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -92,6 +101,8 @@ export class LogCore {
   ) {
     this.parts = parts;
     this.config = start.config;
+    this.wasComplete = loaded.isComplete;
+    this.isCreationDurable = !loaded.isNew;
     this.segments = new SegmentList(loaded.segments);
     this.logStartOffset = loaded.logStartOffset;
     this.logEndOffset = loaded.logEndOffset;
@@ -138,10 +149,26 @@ export class LogCore {
     await fileLimits.shortSyncs.run(() => runtime.disk.syncFolder(folder));
   }
 
+  /** Makes a new log durable. A log that stays empty does not need this until shutdown. */
+  async syncCreation(): Promise<void> {
+    if (this.isCreationDurable) return;
+    this.#creationSync ??= Promise.all([this.syncFolder(), this.parts.syncParent()]);
+    await this.#creationSync;
+    this.isCreationDurable = true;
+  }
+
+  /** Must be called before the segments are appended to, rolled or truncated. */
+  beforeChange(): void {
+    if (this.isModified) return;
+    this.isModified = true;
+    this.syncCreation().catch((error: unknown) => this.failed(error));
+  }
+
   /** Rolls to a new active segment. The old one must have no staged bytes. */
   startSegment(baseOffset: number, { writesIndexes }: { writesIndexes: boolean }): void {
     const { context, producers, snapshots } = this.parts;
     const old = this.activeSegment;
+    this.beforeChange();
     if (writesIndexes) old.seal();
     else old.discardIndexFiles();
     snapshots.write(baseOffset, producers.entries);
@@ -165,6 +192,7 @@ export class LogCore {
    */
   async syncLogStart(): Promise<boolean> {
     const { checkpointLogStart, startMarker } = this.parts;
+    await this.syncCreation();
     if (!(await unlessDiskFull(checkpointLogStart))) {
       return await unlessDiskFull(() => startMarker.raise(this.logStartOffset));
     }

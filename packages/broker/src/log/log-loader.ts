@@ -44,6 +44,10 @@ export interface LoadedLog {
   readonly segments: Segment[];
   readonly logStartOffset: number;
   readonly logEndOffset: number;
+  /** Whether the directory had no segment. It is not durable yet then. */
+  readonly isNew: boolean;
+  /** Whether the files are as a clean shutdown leaves them, so that another adds nothing. */
+  readonly isComplete: boolean;
   readonly recovery: RecoveryReport;
 }
 
@@ -81,6 +85,7 @@ class LogLoader {
     const startedMs = context.clock.monotonicMs();
     const leftovers = await tidyLeftovers(context.disk, context.folder);
     this.#found = findSegments(context);
+    const isNew = this.#found.length === 0;
     snapshots.find();
     const epochsRead = this.#options.epochCheckpoint.read();
     epochs.load(epochsRead ?? []);
@@ -91,7 +96,9 @@ class LogLoader {
     const segments = this.#found.map(({ segment }) => segment);
     const logStartOffset = Math.max(this.#options.logStartOffset, segments[0]!.baseOffset);
 
-    if (this.#segmentsVerified > 0 || this.#indexesRebuilt > 0) await this.#makeDurable(segments);
+    const isRepaired = this.#segmentsVerified > 0 || this.#indexesRebuilt > 0;
+    if (isRepaired) await this.#makeDurable(segments);
+    const hasIndexFiles = !isRepaired && segments.at(-1)!.offsetIndex.file.isSealed;
     segments.at(-1)!.reopen();
 
     // A log whose records were all deleted keeps its last epoch. Without it, the leader could not
@@ -111,7 +118,8 @@ class LogLoader {
       leftovers,
       elapsedMs: context.clock.monotonicMs() - startedMs,
     };
-    return { segments, logStartOffset, logEndOffset, recovery };
+    const isComplete = hasIndexFiles && (snapshots.offsets.at(-1) ?? 0) === logEndOffset;
+    return { segments, logStartOffset, logEndOffset, isNew, isComplete, recovery };
   }
 
   closeSegments(): void {
@@ -275,7 +283,7 @@ class LogLoader {
       files: { logBytes: 0, indexBytes: 0, timeIndexBytes: 0, transactionIndexBytes: 0 },
     });
     producers.reset(start);
-    await context.disk.syncFolder(context.folder);
+    if (isBehind) await context.disk.syncFolder(context.folder);
     return start;
   }
 

@@ -315,6 +315,7 @@ export class LogWriter implements StagedLog {
     const core = this.#core;
     let first = core.logEndOffset;
     let last = first - 1;
+    core.beforeChange();
     this.#joinTurn();
     for (let position = 0; position < bytes.length;) {
       const source = RecordBatch.at(bytes, position);

@@ -11,6 +11,7 @@ import { cleanableOf } from "./cleaner/cleanable.ts";
 import type { CleanableLog } from "./cleaner/cleanable.ts";
 import type { CleaningReport } from "./cleaner/cleaning-report.ts";
 import { loadEarlierBatches } from "./earlier-batches.ts";
+import { finishLog } from "./finish-log.ts";
 import type { EpochEndOffset } from "./leader-epoch-cache.ts";
 import type { LogConfig } from "./log-config.ts";
 import type { LogCore } from "./log-core.ts";
@@ -162,6 +163,16 @@ export class Log {
     return this.#isClosed;
   }
 
+  /** False for a new log until it is written to, or `syncCreation` is called. */
+  get isCreationDurable(): boolean {
+    return this.#core.isCreationDurable;
+  }
+
+  syncCreation(): Promise<void> {
+    const core = this.#core;
+    return core.exclusively(async () => (core.isClosed ? undefined : await core.syncCreation()));
+  }
+
   updateConfig(config: LogConfig): void {
     this.#core.config = config;
   }
@@ -244,12 +255,9 @@ export class Log {
     return this.#core.parts.epochs.epochAt(offset);
   }
 
-  /** Records that a leader epoch starts at `offset`, even if nothing is appended in it. */
+  /** Records that a leader epoch starts at `offset`. It is checkpointed once it has records. */
   assignEpochStart(epoch: number, offset: number): void {
-    const core = this.#core;
-    core.parts.epochs.assign(epoch, offset);
-    // The next sync does not wait for this background task, because it writes the epochs itself.
-    if (!core.epochsAreWritten) core.inBackground(() => core.writeEpochs());
+    this.#core.parts.epochs.assign(epoch, offset);
   }
 
   /** Raises the high watermark, up to the written end offset. Lower values are ignored. */
@@ -368,15 +376,11 @@ export class Log {
     const core = this.#core;
     if (this.#isClosed || core.isTruncating) return;
     const monotonicMs = this.#options.runtime.clock.monotonicMs();
-    if (core.journaled.stalledMs(monotonicMs) > SYNC_MS_MAX) {
-      core.parts.onUnwritable(`a sync has not completed for ${SYNC_MS_MAX} ms`);
-    }
-    if (this.#writer.stalledMs(monotonicMs) > SYNC_MS_MAX) {
-      core.parts.onUnwritable(`a write has not completed for ${SYNC_MS_MAX} ms`);
-    }
+    this.#reportStalls(monotonicMs);
     // Until it is synced, a rolled segment keeps its files open and holds back the recovery point.
     if (core.flusher.hasSealed && core.flusher.isIdle) core.flusher.syncSoon(() => {});
     const isUnsynced = core.writtenEndOffset > this.syncedEndOffset;
+    if (isUnsynced && !core.epochsAreWritten) core.inBackground(() => core.writeEpochs());
     if (!isUnsynced) this.#lastFlushMs = monotonicMs;
     else if (monotonicMs - this.#lastFlushMs >= core.config.flushMs) {
       this.#lastFlushMs = monotonicMs;
@@ -412,7 +416,7 @@ export class Log {
     core.parts.producers.setLimit(undefined);
     await core.exclusively(async () => {
       await this.#writer.backgroundEnded();
-      if (options.clean && core.failure === undefined) await this.#finish();
+      if (options.clean && core.failure === undefined) await finishLog(core);
       const { name, epochCheckpoint } = core.parts;
       core.journaled.stop(new ClosedError(`${name}: the log was closed before it was synced.`));
       core.isClosed = true;
@@ -443,6 +447,16 @@ export class Log {
     removals.add(timer);
   }
 
+  #reportStalls(monotonicMs: number): void {
+    const { journaled, parts } = this.#core;
+    if (journaled.stalledMs(monotonicMs) > SYNC_MS_MAX) {
+      parts.onUnwritable(`a sync has not completed for ${SYNC_MS_MAX} ms`);
+    }
+    if (this.#writer.stalledMs(monotonicMs) > SYNC_MS_MAX) {
+      parts.onUnwritable(`a write has not completed for ${SYNC_MS_MAX} ms`);
+    }
+  }
+
   async #reading<Result>(reading: Promise<Result>): Promise<Result> {
     try {
       return await reading;
@@ -468,20 +482,5 @@ export class Log {
       core.isTruncating = false;
       core.onBoundsMoved?.();
     }
-  }
-
-  /** Prepares a clean shutdown: syncs the records, and writes the indexes, snapshot and epochs. */
-  async #finish(): Promise<void> {
-    const core = this.#core;
-    const { snapshots, producers } = core.parts;
-    await this.syncSegments();
-    const active = core.activeSegment;
-    active.seal();
-    await active.sync({ indexes: true });
-    if (core.logEndOffset > 0) snapshots.write(core.logEndOffset, producers.entries);
-    await snapshots.sync(core.logEndOffset);
-    await core.writeEpochs();
-    await core.journaled.removeMarker();
-    await core.syncFolder();
   }
 }

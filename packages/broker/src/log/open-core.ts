@@ -58,6 +58,7 @@ export async function openCore(
     onUnwritable: (reason: string) => options.onUnwritable?.(reason),
     checkpointLogStart: async () => await options.checkpointLogStart?.(),
     onSegmentSynced: () => options.onSegmentSynced?.(),
+    syncParent: options.syncParent,
     startMarker: new LogStartMarker(disk, folder),
   };
   const logStartOffset = Math.max(options.logStartOffset, parts.startMarker.offset ?? 0);
@@ -73,11 +74,10 @@ export async function openCore(
   return { core, recovery: loaded.recovery };
 }
 
-async function makeFolder({ runtime, folder, topicId, syncParent }: LogOptions): Promise<void> {
+async function makeFolder({ runtime, folder, topicId, metadataLinker }: LogOptions): Promise<void> {
   const { disk } = runtime;
-  if (disk.stat(folder) === undefined) {
-    disk.makeFolder(folder);
-    await syncParent();
-  }
-  await claimFolder(disk, folder, topicId);
+  if (disk.stat(folder) !== undefined) return await claimFolder(disk, folder, topicId);
+
+  disk.makeFolder(folder);
+  await (metadataLinker?.claim(folder, topicId) ?? claimFolder(disk, folder, topicId));
 }

@@ -64,6 +64,7 @@ export class StubLog implements FlushedLog {
   logEndOffset = 0;
   writtenEndOffset = 0;
   isTruncating = false;
+  readonly isCreationDurable = true;
   epochsAreWritten = true;
   segmentSyncedCount = 0;
 
@@ -95,6 +96,8 @@ export class StubLog implements FlushedLog {
     this.flusher.rolled(this.activeSegment);
     this.activeSegment = this.#newSegment();
   }
+
+  async syncCreation(): Promise<void> {}
 
   syncFolder(): Promise<void> {
     return this.disk.syncFolder(FOLDER);

@@ -21,6 +21,7 @@ export async function truncateLog(core: LogCore, offset: number): Promise<void> 
     await restartLog(core, offset);
     return;
   }
+  core.beforeChange();
   await core.journaled.leave();
   const gone = core.segments.takeFrom(offset + 1);
   setEnd(core, offset);
@@ -40,6 +41,7 @@ export type SaveSegment = (segment: Pick<Segment, "path" | "baseOffset">) => Pro
 /** Removes all records and restarts the log at `offset`. */
 export async function restartLog(core: LogCore, offset: number, save?: SaveSegment): Promise<void> {
   const { context, epochs, producers, snapshots } = core.parts;
+  core.beforeChange();
   await core.journaled.leave();
   await core.parts.startMarker.remove();
   const gone = core.segments.takeFrom(0);

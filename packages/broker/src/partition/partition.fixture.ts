@@ -57,7 +57,8 @@ export class PartitionRig {
     const { config = {}, tailBytes = 1_048_576 } = options;
     const rig = await clock.run(LogRig.open({ disk, clock, config, tailBytes, ...options.log }));
     const partition = new PartitionRig(rig, options.flush ?? "disk", options.partition);
-    // Wait until the leader epoch checkpoint has been written.
+    // The first sync also covers the directory and the leader epoch checkpoint.
+    void rig.log.syncSegments();
     await clock.advance(20 * SYNC_MS);
     return partition;
   }

@@ -8,6 +8,7 @@ import { replayJournal } from "../log/journal/replay-journal.ts";
 import type { LogConfig } from "../log/log-config.ts";
 import { CorruptLogError, Log, type LogOptions } from "../log/log.ts";
 import { FileLimits } from "../log/file-limits.ts";
+import { PartitionMetadataLinker } from "../log/partition-metadata.ts";
 import type { ProducerLimit } from "../log/producer-limit.ts";
 import { sharedSync } from "../log/shared-sync.ts";
 import { SyncQueue } from "../log/sync-queue.ts";
@@ -51,13 +52,13 @@ export interface LogsOptions {
 }
 
 /**
- * Maximum concurrent log opens. Each waits for several syncs, and holds up to three descriptors.
+ * Maximum concurrent log opens. Each holds up to three descriptors.
  */
 const OPENS_AT_ONCE = 16;
 const LOADS_WITHOUT_YIELDING = 64;
 /** Deletions that share one sync of the data directory. Each blocks the event loop briefly. */
 const DELETIONS_AT_ONCE = 200;
-/** Maximum concurrent log closes. Each needs six syncs, which the file system can batch. */
+/** Maximum concurrent log closes. Each needs several syncs, which the file system can batch. */
 const CLOSES_AT_ONCE = 16;
 /** One block each for the directory, `partition.metadata` and the leader epoch checkpoint. */
 const NEW_LOG_BYTES = 3 * 4_096;
@@ -73,6 +74,7 @@ export class Logs {
   readonly #open = new Map<string, OpenLog>();
   readonly #fileLimits: FileLimits;
   readonly #syncFolder: () => Promise<void>;
+  readonly #metadataLinker: PartitionMetadataLinker;
   readonly #syncQueue = new SyncQueue();
   readonly #journal: Journal | undefined;
   /** Timers for the delayed removal of deleted logs' files. */
@@ -99,7 +101,15 @@ export class Logs {
         }),
     });
     this.#syncFolder = sharedSync(() => disk.syncFolder(path));
-    this.checkpoints = new OffsetCheckpoints({ ...options, disk, clock, path, logs: this.#open });
+    this.#metadataLinker = new PartitionMetadataLinker(disk);
+    this.checkpoints = new OffsetCheckpoints({
+      ...options,
+      disk,
+      clock,
+      path,
+      logs: this.#open,
+      isDurable: folder.cleanShutdown !== undefined,
+    });
     this.rebuilds = new RebuildRequests(disk, path);
     const { journalBytes: bytesMax } = options;
     if (bytesMax >= JOURNAL_BYTES_MIN)
@@ -262,6 +272,10 @@ export class Logs {
 
   /** Lists open logs in the checkpoint, so that the next start notices if one is missing. */
   async list(replicas: readonly ReplicaId[]): Promise<void> {
+    const logs = replicas.flatMap((replica) => this.#open.get(nameOf(replica))?.log ?? []);
+    const created = logs.filter((log) => !log.isCreationDurable);
+    await forEachConcurrently(created, OPENS_AT_ONCE, (log) => log.syncCreation());
+
     const isListed = (name: string): boolean =>
       !this.#open.has(name) || this.checkpoints.offsetOf("recoveryPoint", name) !== undefined;
     if (!replicas.map(nameOf).every(isListed))
@@ -389,10 +403,9 @@ export class Logs {
     if (runtime.disk.stat(path) === undefined) {
       this.reserve?.claimOrThrow("internal", path, NEW_LOG_BYTES);
       await this.checkpoints.removeStale();
-    } else if (this.#open.size >= LOADS_WITHOUT_YIELDING) {
-      // Loading a clean log waits for no I/O, so thousands in a row would block health checks.
-      await runtime.clock.after(0);
     }
+    // A new or clean log waits for no I/O, so thousands in a row would block health checks.
+    if (this.#open.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);
 
     const highWatermark = this.checkpoints.offsetOf("highWatermark", name) ?? 0;
     const log = await Log.open({
@@ -412,6 +425,7 @@ export class Logs {
       fileLimits: this.#fileLimits,
       producerLimit: this.#options.producerLimit,
       syncParent: this.#syncFolder,
+      metadataLinker: this.#metadataLinker,
       syncQueue: this.#syncQueue,
       journal: this.#journal,
       reserve: this.reserve,

@@ -40,6 +40,8 @@ export interface OffsetCheckpointsOptions {
   readonly logs: ReadonlyMap<string, CheckpointedLog>;
   /** Whether the checkpointed high watermark is capped at the synced end offset. */
   readonly countsSynced: boolean;
+  /** Whether the existing files are known to be durable, as they are after a clean shutdown. */
+  readonly isDurable: boolean;
 }
 
 /**
@@ -53,7 +55,7 @@ export class OffsetCheckpoints {
   readonly listsLogs: boolean;
   readonly #options: OffsetCheckpointsOptions;
   readonly #offsets = new Map<Checkpoint, Map<string, PartitionOffset>>();
-  /** The durable content of the files that this process has written. */
+  /** The durable content of the files, where it is known. */
   readonly #written = new Map<Checkpoint, ReadonlyMap<string, PartitionOffset>>();
   /** Upper bounds on the entries of logs that are being truncated. */
   readonly #ceilings = new Map<string, number>();
@@ -67,6 +69,10 @@ export class OffsetCheckpoints {
     this.#options = options;
     const readable = checkpoints.filter((checkpoint) => this.#read(checkpoint));
     this.listsLogs = readable.includes("recoveryPoint");
+    for (const checkpoint of options.isDurable ? readable : []) {
+      this.#written.set(checkpoint, new Map(this.#offsets.get(checkpoint)));
+    }
+
     const isMissing = (name: string): boolean =>
       options.disk.stat(`${options.path}/${name}`) === undefined;
     this.#hasStaleEntries = !isMissing(STALE_MARKER);
@@ -227,6 +233,8 @@ export class OffsetCheckpoints {
     // Entries of logs that are not open yet stay in the file.
     const offsets = this.#offsets.get(checkpoint)!;
     for (const [name, { topic, partition, log }] of logs) {
+      // After a power loss, a listed log that is missing would count as data loss.
+      if (!log.isCreationDurable && !offsets.has(name)) continue;
       const offset = this.#currentOffset(checkpoint, name, log);
       if (offset === undefined) offsets.delete(name);
       else if (offset !== offsets.get(name)?.offset)

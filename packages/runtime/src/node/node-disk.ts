@@ -90,6 +90,10 @@ export class NodeDisk implements Disk {
     });
   }
 
+  link(from: string, to: string): void {
+    diskCall("link", to, () => fs.linkSync(from, to));
+  }
+
   unlink(file: string): Promise<void> {
     return whenFree("unlink", [file], () => fs.promises.unlink(file));
   }

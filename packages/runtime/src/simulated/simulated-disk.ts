@@ -168,6 +168,24 @@ export class SimulatedDisk implements Disk {
     });
   }
 
+  /** Simulates a hard link with a copy that is as durable as its source. Counts as an "open". */
+  link(from: string, to: string): void {
+    this.#enter("open", to);
+    const source = this.#tree.existing(from);
+    if (source.kind === "folder") throw failure("OTHER", from, "is a directory");
+    if (this.#tree.find(to) !== undefined) throw failure("EEXIST", to, "exists already");
+    const { content, syncedContent, modifiedMs } = source;
+    if (this.#core.fitting(source, content.length) < content.length) {
+      throw failure("ENOSPC", to, "no space left on the device");
+    }
+
+    const { isVolatile = false } = this.#options;
+    const copy = new SimulatedInode({ content: syncedContent.copy(), modifiedMs, isVolatile });
+    copy.write(0, content.toBytes(), modifiedMs);
+    this.#tree.put(to, copy);
+    this.#core.use(copy, content.length);
+  }
+
   unlink(path: string): Promise<void> {
     return this.#remove("unlink", path, () => {
       const node = this.#tree.existing(path);

@@ -78,6 +78,10 @@ export class JournaledLog implements JournalClient {
     return Math.max(this.#flusher.syncedEndOffset, this.#committed?.endOffset ?? 0);
   }
 
+  get hasMarker(): boolean {
+    return this.#marker !== undefined;
+  }
+
   get isInJournal(): boolean {
     return this.#options.journal?.holds(this) === true;
   }
