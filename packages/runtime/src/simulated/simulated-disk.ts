@@ -12,7 +12,7 @@ import { SimulatedDiskFile } from "./simulated-disk-file.ts";
 import { SimulatedFolder, writtenBack } from "./simulated-folder.ts";
 import type { SimulatedNode } from "./simulated-folder.ts";
 import { SimulatedInode } from "./simulated-inode.ts";
-import { SimulatedTree } from "./simulated-tree.ts";
+import { clean, SimulatedTree } from "./simulated-tree.ts";
 import type { Trace } from "./trace.ts";
 
 /** Options of a `SimulatedDisk`. */
@@ -251,12 +251,13 @@ export class SimulatedDisk implements Disk {
   lock(path: string): DiskLock {
     this.#enter("lock", path);
     if (this.#tree.find(path) === undefined) this.open(path, { mode: "any" }).close();
-    if (this.#locked.has(path)) throw failure("LOCKED", path, "locked by another process");
-    this.#locked.add(path);
+    const key = clean(path);
+    if (this.#locked.has(key)) throw failure("LOCKED", path, "locked by another process");
+    this.#locked.add(key);
     let isHeld = true;
     return {
       release: () => {
-        if (isHeld) this.#locked.delete(path);
+        if (isHeld) this.#locked.delete(key);
         isHeld = false;
       },
     };

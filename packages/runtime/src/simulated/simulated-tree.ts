@@ -122,10 +122,13 @@ function countBytes(folder: SimulatedFolder, core: SimulatedDiskCore): void {
 }
 
 function namesOf(path: string): string[] {
-  return path.split("/").filter((name) => name !== "" && name !== ".");
+  // On Windows, `path.resolve` turns /data into C:\data.
+  const posix = path[1] === ":" ? path.slice(2).replaceAll("\\", "/") : path;
+  return posix.split("/").filter((name) => name !== "" && name !== ".");
 }
 
-function clean(path: string): string {
+/** Returns the same text for every spelling of a path. */
+export function clean(path: string): string {
   return namesOf(path).join("/");
 }
 
