@@ -4,6 +4,7 @@ import { consumerTestBenchmark } from "./consumer-test.ts";
 import { fetchersBenchmark } from "./fetchers.ts";
 import { groupsBenchmark } from "./groups.ts";
 import { growthBenchmark } from "./growth.ts";
+import { idleClusterBenchmark, idlePartitionsBenchmark } from "./idle-partitions.ts";
 import { inProcessBenchmark } from "./in-process.ts";
 import { labBenchmark } from "./lab.ts";
 import { kafkajsBenchmark } from "./kafkajs.ts";
@@ -34,6 +35,8 @@ import { moveBenchmark, quorumBenchmark } from "./quorum.ts";
 export const benchmarks: readonly Benchmark[] = [
   ...keyedBenchmarks,
   clientsBenchmark,
+  idlePartitionsBenchmark,
+  idleClusterBenchmark,
   networkBenchmark,
   labBenchmark,
   kafkajsBenchmark,

@@ -5,6 +5,7 @@ import java.util.*;
 import java.util.concurrent.*;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.*;
 
 /**
@@ -25,6 +26,7 @@ public class JavaClient {
       System.out.println(switch (words[0]) {
         case "keyed" -> keyed(bootstrap, topic, numbers[0], numbers[1]);
         case "network" -> network(bootstrap, topic, numbers[0], numbers[1]);
+        case "idle" -> idle(bootstrap, topic, numbers[0], numbers[1]);
         case "close" -> close(bootstrap, topic);
         default -> throw new IllegalArgumentException(line);
       });
@@ -85,6 +87,36 @@ public class JavaClient {
       return "{\"firstSendMs\":%s,\"sendMs\":%s,\"firstRecordMs\":%s,\"consumeMs\":%s}"
           .formatted(firstSendMs, sendMs, firstRecordMs, msSince(start));
     }
+  }
+
+  /** The steps of idle-load.ts. */
+  static String idle(String bootstrap, String topic, int partitions, int durationMs) throws Exception {
+    var all = new ArrayList<TopicPartition>();
+    for (int index = 0; index < partitions; index++) all.add(new TopicPartition(topic, index));
+    var bytes = new ByteArrayDeserializer();
+    try (var producer = producer(bootstrap, "0");
+        var consumer = new KafkaConsumer<>(Map.<String, Object>of("bootstrap.servers", bootstrap), bytes, bytes)) {
+      consumer.assign(all);
+      for (var partition : all) consumer.position(partition);
+      sendAndReceive(producer, consumer, topic);
+
+      var latencies = new ArrayList<Double>();
+      for (long start = System.nanoTime(); msSince(start) < durationMs; ) {
+        latencies.add(sendAndReceive(producer, consumer, topic));
+      }
+      Collections.sort(latencies);
+      return latencies.get(latencies.size() / 2).toString();
+    }
+  }
+
+  /** Returns the milliseconds until a record is both acknowledged and consumed. */
+  static double sendAndReceive(Producer<byte[], byte[]> producer, KafkaConsumer<?, ?> consumer, String topic)
+      throws Exception {
+    long start = System.nanoTime();
+    var send = producer.send(new ProducerRecord<>(topic, 0, null, "x".getBytes()));
+    while (consumer.poll(Duration.ofSeconds(1)).isEmpty()) if (send.isDone()) send.get();
+    send.get();
+    return msSince(start);
   }
 
   static String close(String bootstrap, String topic) {

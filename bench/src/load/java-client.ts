@@ -10,7 +10,7 @@ export class JavaClient implements AsyncDisposable {
 
   /** Runs a load and returns its figures. */
   async run<Figures>(
-    load: "keyed" | "network" | "close",
+    load: "keyed" | "network" | "idle" | "close",
     { bootstrap, topic }: { readonly bootstrap: string; readonly topic: string },
     ...numbers: number[]
   ): Promise<Figures> {
