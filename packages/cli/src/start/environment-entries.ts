@@ -110,6 +110,9 @@ function keyOf(name: string): string {
 
 /** The images write values into a properties file, which interprets backslashes. */
 function unescaped(value: string): string {
+  const isWindowsPath = process.platform === "win32" && /^([a-z]:|\.\.?|\\)\\/i.test(value);
+  if (isWindowsPath) return value;
+
   return parseProperties(`key=${value.replaceAll(/(?<![\\\r])\r?\n/g, "\\n")}`)[0]?.value ?? "";
 }
 
