@@ -12,22 +12,17 @@ const isWindows = process.platform === "win32";
 /** On Windows every signal from another process kills at once, so a message stands in for it. */
 const SIGNAL_RELAY = 'data:text/javascript,process.on("message", (name) => process.emit(name))';
 
-/** Starts the `naru` command of the checkout, on any operating system. */
+/** Starts the `naru` command. Windows runs the bundle, which `npm test` updates. */
 export function spawnCli(words: readonly string[], options: RunOptions = {}): RunningProcess {
   return isWindows
-    ? spawnCliOf(repository, words, options)
+    ? spawnNode([path.join(repository, "packages/cli/bin/naru.mjs"), ...words], options)
     : new RunningProcess(naruCommand, words, options);
 }
 
-/** Starts the `naru` command from the sources of any checkout. */
-export function spawnCliOf(
-  checkout: string,
-  words: readonly string[],
-  options: RunOptions,
-): RunningProcess {
-  const flags = ["--conditions=@naru/source", ...(isWindows ? [`--import=${SIGNAL_RELAY}`] : [])];
-  const args = [...flags, path.join(checkout, "packages/cli/src/main.ts"), ...words];
-  return new RunningProcess(process.execPath, args, { ...options, signalsAsMessages: isWindows });
+/** Starts a Node.js process whose signal handlers can be tested on any operating system. */
+export function spawnNode(args: readonly string[], options: RunOptions): RunningProcess {
+  const all = isWindows ? [`--import=${SIGNAL_RELAY}`, ...args] : args;
+  return new RunningProcess(process.execPath, all, { ...options, signalsAsMessages: isWindows });
 }
 
 /** Runs the `naru` command to completion. */

@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout } from "node:timers/promises";
 
+export const isDeno = "Deno" in globalThis;
 const POLL_MS = 25;
 
 /** A script that runs in a child process, on the same runtime as this one. */
@@ -13,7 +14,7 @@ export class Child {
   #closed;
 
   constructor(args, { cwd, input = "" }) {
-    const flags = "Deno" in globalThis ? ["run", "--allow-all"] : [];
+    const flags = isDeno ? ["run", "--allow-all"] : [];
     const env = { ...process.env, XDG_STATE_HOME: cwd };
     this.#process = spawn(process.execPath, [...flags, ...args], { cwd, env });
     this.#closed = once(this.#process, "close");

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
 import * as net from "node:net";
-import { until } from "./child.mjs";
+import { isDeno, until } from "./child.mjs";
 
 const READY = /Try in another terminal/;
 
@@ -73,12 +73,16 @@ export const commandChecks = {
     await broker.stop();
   },
 
-  async "--secure serves TLS and SCRAM"({ naru, port }) {
+  async "--secure serves TLS and SCRAM, except on Deno"({ naru, port }) {
     // The default ports of the two internal listeners may belong to another test.
     const listeners = `SASL_SSL://localhost:${port},INTERNAL://localhost:${port + 1},CONTROLLER://localhost:${port + 2}`;
     const broker = naru(
       `start --secure --port=${port} --set listeners=${listeners} --set advertised.listeners=${listeners}`,
     );
+    if (isDeno) {
+      await broker.exits(1);
+      return assert.match(broker.output, /cannot verify client certificates/);
+    }
     await broker.prints(READY);
 
     const admin = "--command-config=naru-secure/admin.properties";

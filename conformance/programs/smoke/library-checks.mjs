@@ -3,10 +3,11 @@ import { randomBytes } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import * as zlib from "node:zlib";
+import { startBroker } from "naru/broker";
 import { Kafka, serdes, topic } from "naru/client";
 import { KafkaStreams, StreamsBuilder } from "naru/streams";
 import { startTestBroker } from "naru/testing";
-import { until } from "./child.mjs";
+import { isDeno, until } from "./child.mjs";
 
 const codecs = ["none", "gzip", "snappy", "lz4", ...("zstdCompress" in zlib ? ["zstd"] : [])];
 
@@ -14,6 +15,26 @@ async function connect({ directory, timeoutMs, use }, options) {
   const dataDir = path.join(directory, "data");
   const broker = use(await startTestBroker({ dataDir, timeoutMs, ...options }));
   return { dataDir, broker, kafka: use(new Kafka({ bootstrapServers: broker.bootstrapServers })) };
+}
+
+/** Starts a TLS broker. Returns a function that sends a request with the certificate in a file. */
+async function tlsBroker({ use }, clientAuth) {
+  const config = {
+    listeners: "SSL://localhost:0,PLAINTEXT://localhost:0",
+    "ssl.client.auth": clientAuth,
+    "ssl.keystore.type": "PEM",
+    "ssl.keystore.location": path.resolve("smoke/server.pem"),
+    "ssl.truststore.type": "PEM",
+    "ssl.truststore.location": path.resolve("smoke/ca.crt"),
+  };
+  const { endpoints } = use(await startBroker({ config }));
+
+  return (file, options) => {
+    const [ca, pem] = ["ca.crt", file].map((name) => fs.readFileSync(`smoke/${name}`, "utf8"));
+    const bootstrapServers = `localhost:${endpoints[0].port}`;
+    const kafka = use(new Kafka({ bootstrapServers, ssl: { ca, key: pem, cert: pem } }));
+    return kafka.admin().listTopics(options);
+  };
 }
 
 export const libraryChecks = {
@@ -37,6 +58,16 @@ export const libraryChecks = {
       const read = (await broker.records(codec)).map(({ value }) => value);
       assert.ok(read.join() === values.join(), `${codec} changed the records`);
     }
+  },
+
+  async "a TLS listener rejects an untrusted client if it requires certificates"(context) {
+    const open = await tlsBroker(context, "none");
+    assert.deepEqual(await open("untrusted.pem"), []);
+    if (isDeno) return assert.rejects(tlsBroker(context, "required"), /cannot verify client cert/);
+
+    const strict = await tlsBroker(context, "required");
+    assert.deepEqual(await strict("server.pem"), []);
+    await assert.rejects(strict("untrusted.pem", { timeoutMs: 1_000 }));
   },
 
   async "compaction replaces segments, and deleting the topic removes its directory"(context) {

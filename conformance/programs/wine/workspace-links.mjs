@@ -9,10 +9,20 @@ const links = Object.entries(packages)
   .filter(([, { link }]) => link)
   .map(([name, { resolved }]) => ({ from: `${root}${name}/`, to: `${root}${resolved}/` }));
 
+/** File lookups are slow under Wine, so each workspace export is resolved once. */
+const workspaceExports = new Map();
+
 registerHooks({
   resolve(specifier, context, nextResolve) {
+    const url = /^\..*\.ts$/.test(specifier)
+      ? new URL(specifier, context.parentURL).href
+      : workspaceExports.get(specifier);
+    if (url?.endsWith(".ts")) return { url, format: "module-typescript", shortCircuit: true };
+
     const result = nextResolve(specifier, context);
     const link = links.find(({ from }) => result.url.startsWith(from));
-    return link === undefined ? result : { ...result, url: result.url.replace(link.from, link.to) };
+    if (link === undefined) return result;
+    workspaceExports.set(specifier, result.url.replace(link.from, link.to));
+    return { ...result, url: workspaceExports.get(specifier) };
   },
 });

@@ -34,6 +34,13 @@ export const runtimes: Suite = {
       assert.match(await execute([...node, "-e", lookup]), /::1[^]*127\.0\.0\.1/);
       await runSmokeTest(project, node);
     });
+    await check("Deno imports the client without --allow-sys", async () => {
+      fs.writeFileSync(path.join(project, "import.mjs"), 'import "naru/client";');
+      await execute(
+        [otherProgram("deno"), "run", "--allow-env", "--allow-read", "import.mjs"],
+        project,
+      );
+    });
     await check("the documented serverless producer", () => runServerlessProducer(project, folder));
   },
 };

@@ -4,6 +4,8 @@ import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
 import { freePorts } from "@naru/harness/ports";
 import { output } from "@naru/harness/processes";
+import { makeCertificate, TestKeys } from "@naru/harness/security/test-keys";
+import { newFolder } from "@naru/harness/temp-directories";
 import { runNpm } from "../../../tools/run-npm.ts";
 import { npmInstallFlags } from "../packaging/npm-project.ts";
 import { pack } from "../packaging/project.ts";
@@ -12,18 +14,21 @@ import { pack } from "../packaging/project.ts";
 export const STEP_LIMIT_MS = 1_800_000;
 const PORT_COUNT = 4;
 
+let tarballs: string[] | undefined;
+
 /** Runs a slow command that must succeed, and returns its standard output. */
 export function execute([command = "", ...args]: readonly string[], cwd = "."): Promise<string> {
   const env = { DO_NOT_TRACK: "1", DENO_NO_UPDATE_CHECK: "1" };
   return output(command, args, { cwd, env, limitMs: STEP_LIMIT_MS });
 }
 
-/** Packs `naru`, and installs it into a new project in `directory`. Returns the project's path. */
+/** Installs the packed `naru` into a new project in `directory`. Returns the project's path. */
 export async function installNaru(directory: string, npmFlags: string[] = []): Promise<string> {
   const project = path.join(directory, "my project");
-  const tarballs = await pack(project, ["naru"]);
+  fs.mkdirSync(project);
   fs.writeFileSync(path.join(project, "package.json"), `{ "private": true }\n`);
 
+  tarballs ??= await pack(newFolder("tarball"), ["naru"]);
   runNpm(["install", ...npmInstallFlags, ...npmFlags, ...tarballs], project);
   return project;
 }
@@ -34,6 +39,10 @@ export async function runSmokeTest(project: string, runtime: readonly string[]):
     const source = path.join(repository, "conformance/programs", name);
     fs.cpSync(source, path.join(project, name), { recursive: true });
   }
+
+  const keys = await TestKeys.make(path.join(project, "smoke"));
+  const issuer = await makeCertificate({ subject: "CN=Other authority", nowMs: Date.now() });
+  keys.write("untrusted.pem", await keys.identity("CN=Stranger", { issuer }));
 
   const port = String(await freePorts(PORT_COUNT));
   assert.match(await execute([...runtime, "smoke/main.mjs", port], project), /smoke test passed/);

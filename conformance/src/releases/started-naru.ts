@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { spawnCliOf } from "@naru/harness/cli-process";
+import { spawnNode } from "@naru/harness/cli-process";
 import { freePort, freePorts } from "@naru/harness/ports";
 
 /** A running `naru start`. Disposal stops it cleanly. */
@@ -72,7 +72,7 @@ export async function runNaru(
   words: readonly string[],
   env: StartOptions["env"] = {},
 ): Promise<RunningNaru> {
-  const running = spawnCliOf(sources, ["start", ...words], { env, limitMs: LIFE_MS_MAX });
+  const running = spawnNode([...cliOf(sources), "start", ...words], { env, limitMs: LIFE_MS_MAX });
   await running.line(0);
   const end = async (signal: NodeJS.Signals): Promise<void> => {
     if (!running.isRunning) return;

@@ -35,7 +35,7 @@ test("nodes authenticate to each other with a SCRAM user created by kafka-storag
   fs.writeFileSync(
     file,
     Object.entries(config)
-      .map((pair) => pair.join("="))
+      .map((pair) => pair.join("=").replaceAll("\\", "\\\\"))
       .join("\n"),
   );
   const words = [

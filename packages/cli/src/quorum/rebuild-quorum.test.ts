@@ -23,7 +23,7 @@ test("quorum rebuild shows the possible loss, and changes nothing without a conf
 
   const { out, code } = await rig.line(`${COMMAND} --from /broker-2`, "no\n");
   assert.equal(code, 1);
-  assert.match(out, /broker-1\S+ .* usable\n\/broker-2\S+ .* best\n/);
+  assert.match(out, /broker-1\S+ .* usable\n\S+broker-2\S+ .* best\n/);
   assert.match(out, /Out of sync.*\n {2}orders: 0, 1\nNot on this node.*\n {2}later: 0\n/);
   assert.match(out, /-stray.*\n {2}unknown: 4\n/);
   assert.match((await rig.line(`${COMMAND} --dry-run --yes`)).out, /not compared.*: 2\n/);
@@ -36,11 +36,14 @@ test("quorum rebuild uses the best copy, and prints the command for the other su
   assert.ok((await readImage(rig.sim, "/broker-1")).topics.byName("later") !== undefined);
 
   const [join, clusterId] = /quorum rebuild .* --join (\S+)/.exec(out)!;
-  assert.equal((await rig.line(`${join} --data-dir /broker-2 --yes`)).code, 0);
+  assert.equal((await rig.line(`${join.replaceAll('"', "")} --data-dir /broker-2 --yes`)).code, 0);
   for (const path of ["/broker-1", "/broker-2"])
     assert.equal(readIdentity(rig.sim, path)!.clusterId, clusterId);
   assert.ok((await rig.line(`${COMMAND} --from /broker-2`)).out.includes(join));
-  assert.match((await rig.line(`${join} --data-dir /broker-1 --yes`)).err, /already belongs/);
+  assert.match(
+    (await rig.line(`${join.replaceAll('"', "")} --data-dir /broker-1 --yes`)).err,
+    /already belongs/,
+  );
 });
 
 test("quorum rebuild rejects invalid arguments", async () => {

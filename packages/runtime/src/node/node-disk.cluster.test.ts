@@ -205,6 +205,7 @@ test("on Windows a rename is retried while another program has the file open, up
   });
   syncBuiltinESMExports();
   try {
+    Object.defineProperty(process, "platform", { value: "linux" });
     assert.throws(() => disk.rename(at("a"), at("b")), { code: "EACCES" });
     assert.equal(rename.mock.callCount(), 1, "no retry on Linux");
     Object.defineProperty(process, "platform", { value: "win32" });
