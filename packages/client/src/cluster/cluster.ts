@@ -68,6 +68,8 @@ export interface NodeRequestOptions {
    * connection in order, so such a request would delay others on the shared one.
    */
   readonly lane?: string;
+  /** Supplies the buffer for the response. */
+  readonly allocate?: (bytes: number) => Uint8Array;
 }
 
 export interface Closable {

@@ -164,6 +164,11 @@ export class AssignedPartition implements TopicPartition {
     return this.#buffered.reduce((sum, chunk) => sum + chunk.sizeBytes, 0);
   }
 
+  /** Whether the application has read a whole fetch, and the broker has more records. */
+  get isCatchingUp(): boolean {
+    return this.lastRead !== undefined && this.fetchOffset < this.highWatermark;
+  }
+
   /** Whether records may be delivered now. */
   get isReadable(): boolean {
     return !this.isPaused && !this.isRevoked && this.position < this.stopOffset;

@@ -97,11 +97,11 @@ export class FetchMemory {
    * Returns a larger fetch size for a backlog, which saves round trips, or 0. The size follows the
    * measured rate, so a slow link does not time out and a slow loop does not delay other partitions.
    */
-  #grownBytes({ lastRead, fetchOffset, highWatermark }: AssignedPartition, nowMs: number): number {
+  #grownBytes({ lastRead, isCatchingUp }: AssignedPartition, nowMs: number): number {
     const { growsFetches, fetchMaxBytes, maxPartitionFetchBytes } = this.#settings;
-    if (growsFetches !== true || lastRead === undefined || fetchOffset >= highWatermark) return 0;
+    if (growsFetches !== true || !isCatchingUp) return 0;
 
-    const bytesPerMs = lastRead.sizeBytes / (nowMs - lastRead.sentMs);
+    const bytesPerMs = lastRead!.sizeBytes / (nowMs - lastRead!.sentMs);
     // With two fetches each, the partitions use less than half of the memory.
     const shareBytes = fetchMaxBytes / 5 / Math.max(1, this.#backlogged.size);
     const bytes = Math.min(shareBytes, bytesPerMs * GROWN_FETCH_MS);

@@ -14,6 +14,9 @@ import type { TopicPartition } from "../topic-partition.ts";
 import { PayloadCopies } from "./payload-copies.ts";
 import { RecordView, type RecordSource } from "./record-view.ts";
 
+/** Copying a larger batch costs more than reusing its response buffer saves. */
+const COPIED_BATCH_BYTES_MAX = 65_536;
+
 export interface ChunkOptions {
   /** The requested offset. The first batch may contain earlier records, which are skipped. */
   readonly fetchOffset: number;
@@ -22,6 +25,8 @@ export interface ChunkOptions {
   readonly maxDecompressedBatchBytes: number;
   readonly serdes: Topic | undefined;
   readonly origin?: ChunkOrigin;
+  /** Lets a later response overwrite the fetched bytes. */
+  readonly release?: (() => void) | undefined;
 }
 
 /** The fetched size of a chunk, and the monotonic time at which its request was sent. */
@@ -48,6 +53,7 @@ export class FetchedChunk {
   /** Records before this offset are skipped. */
   #firstOffset: number;
   readonly #aborted: AbortedBatchFilter | undefined;
+  #release: (() => void) | undefined;
   #at = 0;
   #batch: OpenBatch | undefined;
   /** The offset after the last record that was returned or skipped. */
@@ -60,6 +66,7 @@ export class FetchedChunk {
   ) {
     this.#where = where;
     this.#options = options;
+    this.#release = options.release;
     this.#bytes = data.records ?? new Uint8Array(0);
     this.#aborted = options.isCommittedOnly
       ? new AbortedBatchFilter(data.abortedTransactions ?? [])
@@ -90,6 +97,7 @@ export class FetchedChunk {
     this.#closeBatch();
     this.#bytes = new Uint8Array(this.#bytes.subarray(this.#at));
     this.#at = 0;
+    this.#release = undefined;
   }
 
   /** Frees the decompressed records of the open batch, and returns their size. */
@@ -145,9 +153,27 @@ export class FetchedChunk {
 
   #open(): OpenBatch | undefined {
     const batch = this.nextBatch();
-    if (batch === undefined) return undefined;
-    this.#batch = new OpenBatch(this.#where, batch, this.recordsOf(batch), this.#options.serdes);
+    if (batch === undefined) {
+      this.#releaseResponse();
+      return undefined;
+    }
+    this.#batch = new OpenBatch(this.#where, batch, this.#durableRecordsOf(batch), this.#options.serdes);
     return this.#batch;
+  }
+
+  /** Returns records that no later response overwrites, because the application may keep them. */
+  #durableRecordsOf(batch: RecordBatch): Uint8Array {
+    const records = this.recordsOf(batch);
+    if (this.#release === undefined || records.buffer !== this.#bytes.buffer) return records;
+    if (records.length <= COPIED_BATCH_BYTES_MAX) return new Uint8Array(records);
+
+    this.#release = undefined;
+    return records;
+  }
+
+  #releaseResponse(): void {
+    this.#release?.();
+    this.#release = undefined;
   }
 
   /** Returns the decompressed records of one of its batches. */

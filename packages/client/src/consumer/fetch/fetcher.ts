@@ -20,6 +20,7 @@ import type { FetchSource, PlannedFetch } from "./fetch-source.ts";
 import { FetchedChunk } from "./fetched-chunk.ts";
 import { PartitionErrors } from "./partition-errors.ts";
 import { PositionValidator } from "./position-validator.ts";
+import { ResponseBuffers } from "./response-buffers.ts";
 
 /** Observes the start and end of each fetch request. */
 export interface FetchWatch {
@@ -62,6 +63,7 @@ export class Fetcher {
   readonly #validator: PositionValidator;
   readonly counts = new FetchCounts();
   readonly #memory: FetchMemory;
+  readonly #buffers = new ResponseBuffers();
   #freeBytes = 0;
   #isWoken = false;
   #isClosed = false;
@@ -191,7 +193,7 @@ export class Fetcher {
 
     fetch.requested.end(this.#clock.monotonicMs());
     if (response?.responses.length === 0) this.wake();
-    else this.#onFetchCompleted();
+    else this.#onFetchCompleted(fetch);
   }
 
   async #fetchImmediately(source: FetchSource, which: "lagging" | "ready"): Promise<void> {
@@ -201,10 +203,15 @@ export class Fetcher {
 
     fetch.requested.end(this.#clock.monotonicMs());
     source.isFetchingImmediately = false;
-    this.#onFetchCompleted();
+    this.#onFetchCompleted(fetch);
   }
 
-  #onFetchCompleted(): void {
+  #onFetchCompleted({ added }: PlannedFetch): void {
+    // A loop may process the whole response before this event-loop iteration ends. Fetching a
+    // backlog first overlaps that work with the round trip. A listener yields by itself.
+    const isPipelined = this.#options.settings.flowControl === undefined && added.some((each) => each.isCatchingUp);
+    if (isPipelined && !this.#isClosed) this.#run();
+
     this.#options.onChange();
     this.wake();
   }
@@ -229,7 +236,8 @@ export class Fetcher {
         unvalidated = await this.#validator.validate(connection, unvalidated);
       }
       const timeoutMs = cluster.requestTimeoutMs + maxWaitMs;
-      response = await cluster.requestNode(nodeId, call, request, { lane, timeoutMs });
+      const { allocate } = this.#buffers;
+      response = await cluster.requestNode(nodeId, call, request, { lane, timeoutMs, allocate });
       this.counts.fetched(this.#clock.monotonicMs() - sentMs);
     } catch (error) {
       if (!this.#isClosed) this.#errors.unanswered([...requested], toError(error));
@@ -310,6 +318,7 @@ export class Fetcher {
       maxDecompressedBatchBytes: settings.maxDecompressedBatchBytes,
       serdes: serdesOf(partition.topic),
       origin: { sizeBytes, sentMs },
+ release: this.#buffers.hold(data.records!),
     });
     this.#memory.received(chunk.firstBatchBytes);
     partition.add(chunk);
