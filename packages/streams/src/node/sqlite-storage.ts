@@ -189,7 +189,9 @@ class SqliteStorage implements Storage {
         "Free disk space, then restart. Stores with a changelog can also be restored in another stateDir.";
       return new StreamsError("STORE_FAILED", `${found} ${advice}`, { cause });
     }
-    for (const suffix of ["-wal", "-shm", ""]) fs.rmSync(this.#path + suffix, { force: true });
+    // On Windows, a virus scanner may hold the file briefly. Retries require `recursive`.
+    const options = { force: true, recursive: true, maxRetries: 5 };
+    for (const suffix of ["-wal", "-shm", ""]) fs.rmSync(this.#path + suffix, options);
     return new StreamsError(
       "STORE_DAMAGED",
       `${found} The file will be deleted and restored from its changelog.`,
