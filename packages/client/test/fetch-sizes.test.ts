@@ -44,11 +44,11 @@ test("later fetches do not overwrite the records that the application keeps", ()
   besideBroker(2, async (sim, kafka) => {
     const textOf = (partition: number, offset: number): string =>
       `${partition}:${offset}`.padEnd(offset % 2 === 0 ? 100 : 2_000, String(offset));
-    // Small batches, large batches, and small batches again.
-    for (const [part, batchSize] of [8_000, 100_000, 8_000].entries()) {
-      const records = Array.from({ length: 1_000 }, (_, index) => {
+    // Small batches are copied out of their response, and large ones are not.
+    for (const [part, batchSize] of [8_000, 70_000].entries()) {
+      const records = Array.from({ length: 1_500 }, (_, index) => {
         const partition = index % 2;
-        const text = textOf(partition, 500 * part + (index >> 1));
+        const text = textOf(partition, 750 * part + (index >> 1));
         return {
           topic: "t",
           partition,
@@ -61,7 +61,7 @@ test("later fetches do not overwrite the records that the application keeps", ()
     }
 
     for (const lazy of [true, false]) {
-      await using consumer = kafka.consumer({ ...earliest, maxPartitionFetchBytes: 110_000 });
+      await using consumer = kafka.consumer({ ...earliest, maxPartitionFetchBytes: 150_000 });
       const kept: ConsumerRecord[] = [];
       for await (const record of consumer.records({ until: "end", lazy })) {
         // Responses also arrive while earlier ones are partly read.

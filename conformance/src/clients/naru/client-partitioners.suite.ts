@@ -83,6 +83,7 @@ function places(name: PartitionerName, keys: readonly Uint8Array[], count: numbe
     name: "t",
     numPartitions: count,
     available,
+    isAvailable: () => true,
     beginsBatch: () => false,
     queuedCount: () => 0,
     isStalled: () => false,

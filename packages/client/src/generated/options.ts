@@ -327,7 +327,8 @@ export interface ConsumerKeyOptions {
   readonly fetchMaxWaitMs?: number | undefined;
   /**
    * Maximum bytes per partition in one fetch response. A single larger batch is still returned
-   * whole.
+   * whole. If this is not set, a fast consumer with a backlog in few partitions fetches more, up
+   * to a fifth of fetch.max.bytes in total.
    *
    * Kafka: `max.partition.fetch.bytes`. Default: `1048576`.
    */

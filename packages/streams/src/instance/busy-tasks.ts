@@ -6,7 +6,7 @@ import type { RunningTask } from "./running-task.ts";
  */
 const SCAN_INTERVAL_MS = 1_000;
 
-/** Selects the tasks that an iteration of the stream loop visits, so that idle ones cost nothing. */
+/** Selects the tasks that an iteration of the stream loop visits. Idle tasks are skipped. */
 export class BusyTasks {
   /** The earliest wall-clock punctuation of the idle tasks. */
   idlePunctuationMs = Infinity;

@@ -34,7 +34,7 @@ function run(
       },
     };
     for (const task of script.tasks) task.committed(task.offsets());
-    const local = { running: script.tasks } as LocalTasks;
+    const local = { running: script.tasks } as unknown as LocalTasks;
     await program(
       new Committer(script.parts, local, collector as unknown as RecordCollector),
       script,

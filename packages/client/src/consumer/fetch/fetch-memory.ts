@@ -95,7 +95,7 @@ export class FetchMemory {
 
   /**
    * Returns a larger fetch size for a backlog, which saves round trips, or 0. The size follows the
-   * measured rate, so a slow link does not time out and a slow loop does not delay other partitions.
+   * measured rate, so a slow link does not time out and a slow loop starves no other partition.
    */
   #grownBytes({ lastRead, isCatchingUp }: AssignedPartition, nowMs: number): number {
     const { growsFetches, fetchMaxBytes, maxPartitionFetchBytes } = this.#settings;

@@ -157,7 +157,12 @@ export class FetchedChunk {
       this.#releaseResponse();
       return undefined;
     }
-    this.#batch = new OpenBatch(this.#where, batch, this.#durableRecordsOf(batch), this.#options.serdes);
+    this.#batch = new OpenBatch(
+      this.#where,
+      batch,
+      this.#durableRecordsOf(batch),
+      this.#options.serdes,
+    );
     return this.#batch;
   }
 

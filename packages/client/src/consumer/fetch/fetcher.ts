@@ -209,7 +209,8 @@ export class Fetcher {
   #onFetchCompleted({ added }: PlannedFetch): void {
     // A loop may process the whole response before this event-loop iteration ends. Fetching a
     // backlog first overlaps that work with the round trip. A listener yields by itself.
-    const isPipelined = this.#options.settings.flowControl === undefined && added.some((each) => each.isCatchingUp);
+    const isPipelined =
+      this.#options.settings.flowControl === undefined && added.some((each) => each.isCatchingUp);
     if (isPipelined && !this.#isClosed) this.#run();
 
     this.#options.onChange();
@@ -318,7 +319,7 @@ export class Fetcher {
       maxDecompressedBatchBytes: settings.maxDecompressedBatchBytes,
       serdes: serdesOf(partition.topic),
       origin: { sizeBytes, sentMs },
- release: this.#buffers.hold(data.records!),
+      release: this.#buffers.hold(data.records!),
     });
     this.#memory.received(chunk.firstBatchBytes);
     partition.add(chunk);

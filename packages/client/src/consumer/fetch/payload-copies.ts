@@ -1,8 +1,6 @@
 // Copies small keys and values a few kilobytes at a time, because one `Buffer.copy` per record
 // costs more than decoding the record. Measured by the "client, consume" benchmark.
 
-import { Buffer } from "node:buffer";
-
 /** Less than half of Node's buffer pool, so that it is pooled like any other small buffer. */
 const BLOCK_BYTES = 4_000;
 const SMALL_BYTES_MAX = 500;
