@@ -40,9 +40,9 @@ export function formattedSources(): Map<string, string> {
   try {
     for (const [file, text] of sources) fs.writeFileSync(path.join(folder, file), text);
     const root = path.join(import.meta.dirname, "../../..");
-    const oxfmt = path.join(root, "node_modules/.bin/oxfmt");
+    const oxfmt = path.join(root, "node_modules/oxfmt/bin/oxfmt");
     const words = ["-c", path.join(root, ".oxfmtrc.json"), folder];
-    const result = spawnSync(oxfmt, words, { encoding: "utf8" });
+    const result = spawnSync(process.execPath, [oxfmt, ...words], { encoding: "utf8" });
     if (result.status !== 0)
       throw new Error(`oxfmt: ended with ${result.status}. ${result.stderr}`);
     for (const file of sources.keys()) {
