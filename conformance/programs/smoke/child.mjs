@@ -45,8 +45,11 @@ export class Child {
 
   /** Sends SIGTERM, and expects a clean exit. Windows can only kill another process. */
   async stop() {
-    this.#process.kill("SIGTERM");
-    await this.exits(process.platform === "win32" ? null : 0);
+    if (process.platform === "win32") return this.close();
+
+    // After `child.kill`, Deno reports the signal instead of the exit code.
+    process.kill(this.#process.pid, "SIGTERM");
+    await this.exits();
   }
 
   /** Kills the process, if it is still running. */

@@ -93,7 +93,7 @@ export const commandChecks = {
   },
 
   async "--brokers starts a cluster whose nodes exit with their parent"({ naru, port }) {
-    const cluster = naru(`start --brokers=2 --port=${port}`);
+    const cluster = naru(`start --brokers=2 --memory --port=${port}`);
     await cluster.prints(READY);
     await produce(naru, `--bootstrap-server=localhost:${port}`);
     await consume(naru, `--bootstrap-server=localhost:${port + 2}`);

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
+import { lastLines } from "@naru/harness/processes";
 import { nodeVersions, npmProgram } from "../packaging/node-versions.ts";
 import type { Suite } from "../runner/suite.ts";
 import { aptInstall, debianHost, debianRoot } from "./debian.ts";
@@ -53,7 +54,10 @@ export const wine: Suite = {
     );
     for (const name of testedPackages) {
       await check(`npm test of packages/${name}`, async () => {
-        const report = await cmd(`npm test -- --only packages/${name}`);
+        const report = await cmd(`npm test -- --only packages/${name} || echo npm failed`);
+        const failures = /failing tests:[^]*/.exec(report)?.[0];
+        assert.ok(!report.includes("npm failed"), failures ?? lastLines(report));
+
         const count = (result: string): number =>
           [...report.matchAll(new RegExp(`^ℹ ${result} (\\d+)`, "gm"))].reduce(
             (sum, match) => sum + Number(match[1]),

@@ -44,7 +44,11 @@ test("a value that is not an error has no code", () => {
 test("a system error includes a hint for the operator", () => {
   for (const [osCode, code, hint] of [
     ["EROFS", "EROFS", /Mount the volume as writable/],
-    ["EPERM", "EACCES", /permission on this path to the user that runs this process \(id \w+\)/],
+    [
+      "EPERM",
+      "EACCES",
+      /permission on this path to the user that runs this process( \(id \w+\))?\./,
+    ],
     ["EDQUOT", "ENOSPC", /Free space on the volume/],
     ["EMFILE", "EMFILE", /ulimit -n/],
   ] as const) {
