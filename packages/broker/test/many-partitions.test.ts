@@ -174,7 +174,7 @@ test("the event loop runs while a broker creates or loads many logs", () =>
     let [count, countMax] = [0, 0];
     onCall(world.machine.disk, ({ kind, path }) => {
       if (kind !== "open" || !path.endsWith(".log")) return;
-      // A simulated timer would run in random order with the timers of the broker.
+      // oxlint-disable-next-line no-restricted-globals -- simulated timers run in random order.
       if (count === 0) setImmediate(() => (count = 0));
       count += 1;
       countMax = Math.max(countMax, count);
