@@ -39,17 +39,24 @@ describe("group commit", () => {
     assert.deepEqual(await syncsOf(rig, () => rig.rounds(3)), { journal: 3, segments: 0 });
   });
 
-  rigTest("no journal is created while only one log is written", async (rig) => {
+  rigTest("no journal is created for a few writes to one log", async (rig) => {
     await rig.start();
     for (let count = 0; count < 5; count += 1) await rig.produce(0);
     assert.deepEqual(rig.journalFiles(), []);
   });
 
-  rigTest("a log returns to segment syncs once it is the only one written", async (rig) => {
-    await rig.startJournaling();
-    for (let count = 0; count < 40; count += 1) await rig.produce(0);
-    assert.deepEqual(await syncsOf(rig, () => rig.produce(0)), { journal: 0, segments: 1 });
-  });
+  rigTest(
+    "a single log uses the journal for a run of small writes only",
+    async (rig) => {
+      await rig.start();
+      for (let count = 0; count < 50; count += 1) await rig.produce(0);
+      assert.deepEqual(await syncsOf(rig, () => rig.produce(0)), { journal: 1, segments: 0 });
+
+      await rig.write(0, { valueBytes: 33_000 });
+      assert.deepEqual(await syncsOf(rig, () => rig.log(0).sync()), { journal: 0, segments: 1 });
+    },
+    { journalBytes: 1_048_576 },
+  );
 
   rigTest("the recovery point advances only when the segments are synced", async (rig) => {
     await rig.startJournaling();

@@ -17,6 +17,8 @@ const JOURNALED = "framed synced";
 class ScriptedLog implements JournalClient {
   /** The size of the unsynced range, or undefined if the log has none. */
   lengthBytes: number | undefined = 10;
+  /** By default, too large for a single log to use the journal. */
+  unsyncedBytes = 32_769;
   stagedBytes = 0;
   isCancelling = false;
   /** Runs the sync of the segment, which by default completes at once. */
@@ -104,6 +106,16 @@ describe("the journal's file", () => {
       assert.equal(journal.isInUse, count < 32);
       assert.deepEqual(await round(a), [count < 32 ? JOURNALED : "direct"]);
     }
+  });
+
+  test("serves a single log after 32 small writes, until a large one", async () => {
+    const { journal, round, a } = unopened();
+    a.unsyncedBytes = 32_768;
+    for (let count = 1; count <= 32; count += 1) assert.deepEqual(await round(a), ["direct"]);
+    assert.deepEqual([await round(a), journal.isInUse], [[JOURNALED], true]);
+
+    a.unsyncedBytes += 1;
+    assert.deepEqual([await round(a), journal.isInUse], [["direct"], false]);
   });
 
   test("is created a minute later if the first attempt fails with ENOSPC", async () => {

@@ -5,7 +5,7 @@
  * makes all of them durable. A checkpoint later syncs their segments and frees the frames.
  *
  *   request -> waiting -> frame written -> journal synced -> committed
- *                     \-> the log syncs its own segment, if it is alone or the journal is full
+ *                     \-> the log syncs its own segment, if that is cheaper or the journal is full
  *
  * A frame may include staged bytes, which are written to their segments while the journal syncs.
  * If such a write fails, its entry is cancelled in place, and the journal is synced again.
@@ -32,6 +32,12 @@ import type { SyncObserver } from "../sync-observer.ts";
 export const JOURNAL_BYTES_MIN = 65_536;
 /** The journal is used for this many rounds after the syncs of two logs have overlapped. */
 const SHARED_ROUND_COUNT = 32;
+/**
+ * Overwriting a few blocks of the journal syncs faster than growing a segment, so even a single log
+ * uses the journal after a run of small writes. Occasional writes would not repay its creation.
+ */
+const SMALL_WRITE_BYTES_MAX = 32_768;
+const SMALL_ROUND_COUNT_MIN = 32;
 /** Node has four threads for files, and the journal's own sync must find one free. */
 const CHECKPOINT_CONCURRENCY = 2;
 /** A segment sync of several megabytes would delay the journal's syncs, which share the disk. */
@@ -41,6 +47,8 @@ const CREATE_RETRY_MS = 60_000;
 
 /** The interface that a log implements for the journal. */
 export interface JournalClient {
+  /** The size of the written and staged bytes that are not durable yet. */
+  readonly unsyncedBytes: number;
   /** Returns the bytes that are not durable yet, or undefined if the log must sync them itself. */
   unsyncedRange(): SegmentRange | undefined;
   /** Starts to create the log's marker, unless it has one. */
@@ -79,7 +87,7 @@ export interface JournalOptions {
   onDiskFailure(error: DiskError): void;
 }
 
-/** The journal of one data directory. Its file is created when two logs first sync at once. */
+/** The journal of one data directory. Its file is created when it is first needed. */
 export class Journal {
   readonly #options: JournalOptions;
   readonly #path: string;
@@ -97,6 +105,7 @@ export class Journal {
   #isScheduled = false;
   #directSyncCount = 0;
   #sharedRoundCount = 0;
+  #smallRoundCount = 0;
   #keyCount = 0;
   #state: "open" | "draining" | "stopped" = "open";
 
@@ -116,7 +125,7 @@ export class Journal {
 
   /** Whether the next round will probably write a frame. */
   get isInUse(): boolean {
-    return this.#state === "open" && this.#sharedRoundCount > 1;
+    return this.#state === "open" && (this.#sharedRoundCount > 1 || this.#hasSmallWrites);
   }
 
   /** Adds a log to the next round. The log is called back through one of its methods. */
@@ -185,7 +194,7 @@ export class Journal {
   }
 
   async #commit(logs: readonly JournalClient[]): Promise<void> {
-    const file = this.#fileFor(logs.length);
+    const file = this.#fileFor(logs);
     if (file === undefined) return this.#decline(logs);
     const entries = this.#buildFrame(logs);
     if (entries.length === 0) return;
@@ -226,11 +235,19 @@ export class Journal {
     return Math.min(bytes, this.#options.bytesMax / 2);
   }
 
-  /** Returns the file if a round of this many logs should use it. */
-  #fileFor(logCount: number): JournalFile | undefined {
-    const isShared = logCount + this.#directSyncCount > 1;
+  get #hasSmallWrites(): boolean {
+    return this.#smallRoundCount >= SMALL_ROUND_COUNT_MIN;
+  }
+
+  /** Returns the file if a round of these logs should use it. */
+  #fileFor(logs: readonly JournalClient[]): JournalFile | undefined {
+    const isShared = logs.length + this.#directSyncCount > 1;
+    const isSmall = logs.every((log) => log.unsyncedBytes <= SMALL_WRITE_BYTES_MAX);
     this.#sharedRoundCount = isShared ? SHARED_ROUND_COUNT : this.#sharedRoundCount - 1;
-    if (this.#state !== "open" || this.#sharedRoundCount <= 0) return undefined;
+    this.#smallRoundCount = isSmall ? this.#smallRoundCount + 1 : 0;
+    const isCheaper = this.#sharedRoundCount > 0 || this.#hasSmallWrites;
+    if (this.#state !== "open" || !isCheaper) return undefined;
+
     const isDue = this.#options.runtime.clock.monotonicMs() >= this.#createAfterMs;
     if (isDue) this.#creation = this.#create();
     return this.#file;

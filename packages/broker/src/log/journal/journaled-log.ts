@@ -78,6 +78,11 @@ export class JournaledLog implements JournalClient {
     return Math.max(this.#flusher.syncedEndOffset, this.#committed?.endOffset ?? 0);
   }
 
+  get unsyncedBytes(): number {
+    const { activeSegment, tail } = this.#log;
+    return activeSegment.sizeBytes + tail.stagedBytes - (this.#durablePosition() ?? 0);
+  }
+
   get hasMarker(): boolean {
     return this.#marker !== undefined;
   }
