@@ -79,13 +79,15 @@ export class SimulatedCluster {
   ) {
     // Even seeds have high latencies, so that more operations are in flight when a fault occurs.
     const isSlow = seed % 2 === 0;
+    // A scenario that sets its latencies has deadlines that depend on them.
+    const scanMsMax = latencies?.diskLatencyMsMax ?? 1_000;
     this.sim = simulatedRuntime({
       seed,
       isFast: true,
       diskLatencyMsMax: isSlow ? 200 : 5,
       networkLatencyMsMax: isSlow ? 50 : 2,
       // Two of seven seeds have the rules of Windows for open files, and a virus scanner.
-      diskOpenFileRules: seed % 7 >= 5 ? { scanMsMax: 1_000 } : undefined,
+      diskOpenFileRules: seed % 7 >= 5 ? { scanMsMax } : undefined,
       ...latencies,
       ...(diskCapacityBytes === undefined ? {} : { diskCapacityBytes }),
     });
