@@ -5,7 +5,6 @@ import { recordRig, type RecordRig } from "../apis/record.fixture.ts";
 import type { EndMarker } from "../coordinator/runtime/coordinator-log.ts";
 import { batch } from "../log/log.fixture.ts";
 import { image } from "../partition/partition.fixture.ts";
-import type { Replicas } from "../partition/replicas.ts";
 import { PartitionMarkers } from "./marker-writer.ts";
 
 const marker: EndMarker = {
@@ -26,7 +25,7 @@ class Rig {
   private constructor(records: RecordRig) {
     this.records = records;
     this.#markers = new PartitionMarkers({
-      replicas: records.replicas as Replicas,
+      replicas: records.replicas,
       clock: records.clock,
       groups: {
         endTransaction: (partition, _marker, done) => {
