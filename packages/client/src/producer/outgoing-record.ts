@@ -66,10 +66,11 @@ export function outgoingRecord(
     const value = checked(topic, "value", given.value);
     return { timestamp, key, value, headers, call, index, partition, isPlaced: false };
   }
-
+  const shown = recordHeaders(headers ?? []);
+  const { key: plainKey, value: plainValue } = given;
   const record = {
     timestamp,
-    key: originalKey ?? null,
+    key: null,
     value: null,
     headers,
     call,
@@ -77,20 +78,6 @@ export function outgoingRecord(
     partition,
     isPlaced: false,
   };
-  return withSerdes(record, topic, given);
-}
-
-/**
- * Serializes the value, and the key unless the record has one. This is a separate function because
- * V8 allocates the scope of its closures on entry, which records without serdes need not pay for.
- */
-function withSerdes(
-  record: OutgoingRecord & { headers: HeaderToWrite[] | undefined },
-  topic: Topic,
-  { key: plainKey, value: plainValue }: ProducerRecord<string | Topic>,
-): OutgoingRecord | PendingRecord {
-  const { key: originalKey } = record;
-  const shown = recordHeaders(record.headers ?? []);
   const setHeader = (key: string, value: Payload | undefined): void => {
     record.headers = record.headers?.filter((header) => header.key !== key) ?? [];
     if (value !== undefined) record.headers.push({ key, value });

@@ -189,21 +189,8 @@ export class RecordBatchBuilder {
       this.#baseTimestamp = other.#baseTimestamp;
     }
 
-    this.#reserve(other.rebasedBytesMax);
-    const hasNoGaps = other.#nextOffset - other.#baseOffset === other.#count;
-    if (this.#count === 0 && this.#baseTimestamp === other.#baseTimestamp && hasNoGaps) {
-      this.#bytes.set(other.recordsBytes, this.#at);
-      this.#at = other.#at;
-    } else this.#appendRebased(other);
-
-    this.#count += other.#count;
-    this.#nextOffset += other.#count;
-    this.#maxTimestamp = Math.max(this.#maxTimestamp, other.#maxTimestamp);
-  }
-
-  /** Copies records, and rewrites their timestamp and offset deltas. */
-  #appendRebased(other: RecordBatchBuilder): void {
     // Moving each record within one buffer needs no view per record.
+    this.#reserve(other.rebasedBytesMax);
     const bytes = this.#bytes;
     const source = new VarintCursor(bytes, this.#at + other.#count * REBASE_BYTES_MAX);
     bytes.set(other.recordsBytes, source.position);
@@ -225,6 +212,10 @@ export class RecordBatchBuilder {
       this.#at = at + restBytes;
       source.position = end;
     }
+
+    this.#count += other.#count;
+    this.#nextOffset += other.#count;
+    this.#maxTimestamp = Math.max(this.#maxTimestamp, other.#maxTimestamp);
   }
 
   /** The uncompressed records, as a view of the builder's buffer. */

@@ -7,7 +7,7 @@
  *                or call wins a race. Links and mounts of the same directory yield the same name.
  *                Apache Kafka's POSIX record lock on the same file is detected in /proc/locks.
  *   macOS, BSD   Opens the lock file with O_EXLOCK (flock). Untested.
- *   Windows      Opens the lock file in exclusive sharing mode. Untested.
+ *   Windows      Opens the lock file in exclusive sharing mode. Tested under Wine.
  *
  * The lock does not protect a directory that is shared between machines, or between containers with
  * separate network namespaces (abstract sockets) or process namespaces (/proc/locks). A Java broker

@@ -193,7 +193,7 @@ export class Fetcher {
 
     fetch.requested.end(this.#clock.monotonicMs());
     if (response?.responses.length === 0) this.wake();
-    else this.#onFetchCompleted(fetch);
+    else this.#onFetchCompleted();
   }
 
   async #fetchImmediately(source: FetchSource, which: "lagging" | "ready"): Promise<void> {
@@ -203,16 +203,10 @@ export class Fetcher {
 
     fetch.requested.end(this.#clock.monotonicMs());
     source.isFetchingImmediately = false;
-    this.#onFetchCompleted(fetch);
+    this.#onFetchCompleted();
   }
 
-  #onFetchCompleted({ added }: PlannedFetch): void {
-    // A loop may process the whole response before this event-loop iteration ends. Fetching a
-    // backlog first overlaps that work with the round trip. A listener yields by itself.
-    const isPipelined =
-      this.#options.settings.flowControl === undefined && added.some((each) => each.isCatchingUp);
-    if (isPipelined && !this.#isClosed) this.#run();
-
+  #onFetchCompleted(): void {
     this.#options.onChange();
     this.wake();
   }
