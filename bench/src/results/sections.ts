@@ -153,7 +153,8 @@ const idlePartitions: Section = {
   run: "idle-partitions",
   description:
     "A producer sends one record at a time to one partition with `acks=all`, and a consumer fetches every partition of the topic. " +
-    "The figure is the median time until a record is both acknowledged and consumed. Naru syncs each record, and Kafka does not. Java's producer has `linger.ms=0`.",
+    "The figure is the median time until a record is both acknowledged and consumed. " +
+    "Naru syncs each record, and Kafka does not. Java's producer has `linger.ms=0`.",
   columns: [column("Naru"), column("Apache Kafka")],
   rows: ["Naru", "Java"].flatMap((client) =>
     [3, 200, 2_000].map((count) =>

@@ -6,6 +6,9 @@ import { deferred } from "@naru/runtime";
 import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
 
 async function committed(kafka: Kafka): Promise<string[]> {
+  // As in Kafka, a commit is acknowledged before its markers are written.
+  await kafka.runtime.clock.after(1_000);
+
   await using consumer = kafka.consumer({
     topics: ["t"],
     autoOffsetReset: "earliest",

@@ -6,7 +6,7 @@ import { copyByListeners } from "./transactional-copiers.ts";
 // Method: Naru's broker and the listeners run in a seeded simulation.
 for (const batch of [false, true]) {
   test(`listeners copy a topic exactly once under faults, ${batch ? "in batches" : "one by one"}`, async () => {
-    for (let seed = 1; seed <= 10; seed += 1) {
+    for (let seed = 1; seed <= 30; seed += 1) {
       const { powerLosses, processCount } = await copyByListeners(seed, { level: 2, batch });
       if (powerLosses > 0 && processCount > 2) return;
     }
