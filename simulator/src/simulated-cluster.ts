@@ -8,6 +8,7 @@ import {
   type SimulatedRuntime,
 } from "@naru/runtime/simulated";
 import type { MetadataImage } from "../../packages/broker/src/metadata/metadata-image.ts";
+import { CorruptLogError } from "../../packages/broker/src/log/corrupt-log-error.ts";
 import { ControllerImage } from "./controller-image.ts";
 import { tapFetches } from "./fetch-tap.ts";
 
@@ -128,6 +129,7 @@ export class SimulatedCluster {
       if (this.#failedDisks.has(this.disk(name))) return;
       // Startup and clean shutdown must write, so they are expected to fail on a full disk.
       if (isDiskFull(error) && (!hasStarted || this.#stopped.has(running))) return;
+      if (name === `b${this.#damaged?.id}` && isDamageFoundLate(error)) return;
       this.failures.push(`${name} has ended by itself: ${String(error)}`);
     }
   }
@@ -296,4 +298,9 @@ export class SimulatedCluster {
 
 export function isDiskFull(error: unknown): boolean {
   return isDiskError(error) && error.code === "ENOSPC";
+}
+
+/** If a full disk postpones a damaged log's recovery, the broker must restart to report it. */
+function isDamageFoundLate(error: unknown): boolean {
+  return error instanceof CorruptLogError && error.hint.includes("registers an unclean shutdown");
 }
