@@ -42,7 +42,8 @@ async function hangs(): Promise<void> {
   await eventually("a node that is safe to stop", () => cluster.run(mayStop));
 
   process.kill(pidOf(nodes.get(hungId)!, "The controller"), "SIGSTOP");
-  await cluster.replaceCertificates(NODE_IDS);
+  // A new certificate could restart the hung controller before its hang is detected.
+  await cluster.replaceCertificates(otherIds);
   await cluster.fires("NaruVoterOutOfSync", `voter="${hungId}"`);
   await cluster.fires("NaruQuorumAtRisk");
   const [list, refusal] = await Promise.all([cluster.run("broker list"), cluster.refused(mayStop)]);
@@ -51,12 +52,14 @@ async function hangs(): Promise<void> {
 
   await eventually("a restart", () => assert.match(nodes.get(hungId)!.stderr, /has not responded/));
   for (const id of otherIds) assert.doesNotMatch(nodes.get(id)!.stderr, /Restarting the/);
+  await cluster.replaceCertificates([hungId]);
   await cluster.fires("NaruControllerRestarted", 'reason="hang"');
 
   await cluster.until(ALL_RENEWED);
   await cluster.untilInSync(3);
   await cluster.until('absent(ALERTS{alertname="NaruCertificateExpiring"})');
-  for (const { stderr } of nodes.values()) assert.equal(stderr.match(/Restarting the/g)?.length, 1);
+  for (const id of otherIds)
+    assert.equal(nodes.get(id)!.stderr.match(/Restarting the/g)?.length, 1);
 }
 
 async function oneExpires(): Promise<void> {
