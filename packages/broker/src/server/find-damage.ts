@@ -1,8 +1,8 @@
 /**
  * Opens a broker's logs before it registers, and checks that each log:
  *
- *   exists             if the recovery point checkpoint lists it; without that file, if the
- *                      metadata says that the replica may be elected
+ *   exists             if the recovery point checkpoint lists it; if that file is missing or
+ *                      stale, if the metadata says that the replica may be elected
  *   starts             at the checkpointed log start offset
  *   has no gap         between its segments, and no corrupt batch where recovery reads it
  *   ends               at or above the checkpointed recovery point and high watermark, and at or

@@ -151,7 +151,7 @@ export class Logs {
   async checkpointRecoveryPoints(): Promise<void> {
     await this.#journal?.checkpoint();
     await this.checkpoints.write(["recoveryPoint"]);
-    await this.checkpoints.removeStale();
+    await this.checkpoints.rewriteIfStale();
   }
 
   /**
@@ -276,10 +276,7 @@ export class Logs {
     const created = logs.filter((log) => !log.isCreationDurable);
     await forEachConcurrently(created, OPENS_AT_ONCE, (log) => log.syncCreation());
 
-    const isListed = (name: string): boolean =>
-      !this.#open.has(name) || this.checkpoints.offsetOf("recoveryPoint", name) !== undefined;
-    if (!replicas.map(nameOf).every(isListed))
-      await this.checkpoints.writeIfSpace(["recoveryPoint"]);
+    await this.checkpoints.list(replicas.map(nameOf));
   }
 
   /**
@@ -402,7 +399,7 @@ export class Logs {
     const path = `${folder.path}/${name}`;
     if (runtime.disk.stat(path) === undefined) {
       this.reserve?.claimOrThrow("internal", path, NEW_LOG_BYTES);
-      await this.checkpoints.removeStale();
+      await this.checkpoints.rewriteIfStale();
     }
     // A new or clean log waits for no I/O, so thousands in a row would block health checks.
     if (this.#open.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);

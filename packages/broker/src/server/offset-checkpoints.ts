@@ -14,7 +14,7 @@ const fileNames = {
   cleanedOffset: "cleaner-offset-checkpoint",
 } as const;
 
-/** Marks that the checkpoints still list deleted logs, because a full disk prevented a rewrite. */
+/** Marks that the checkpoints list deleted logs or omit new ones, because the disk was full. */
 const STALE_MARKER = "naru-stale-checkpoints";
 
 /** The pause between paced writes: 5 s for 10,000 logs, and none for a few. */
@@ -51,7 +51,7 @@ export interface OffsetCheckpointsOptions {
  * The entries have no topic ID. No log may be created while the files list a deleted one.
  */
 export class OffsetCheckpoints {
-  /** Whether the recovery point checkpoint, which lists the expected logs, was readable. */
+  /** Whether the recovery point checkpoint, which lists the logs, was readable and not stale. */
   readonly listsLogs: boolean;
   readonly #options: OffsetCheckpointsOptions;
   readonly #offsets = new Map<Checkpoint, Map<string, PartitionOffset>>();
@@ -62,21 +62,21 @@ export class OffsetCheckpoints {
   /** Writes that have not started yet. Later callers share them. */
   readonly #queued = new Map<Checkpoint, Promise<void>>();
   #pause: { readonly timer: Timer; isWriteDue: boolean } | undefined;
-  #hasStaleEntries: boolean;
+  #isStale: boolean;
   #writing: Promise<void> = Promise.resolve();
 
   constructor(options: OffsetCheckpointsOptions) {
     this.#options = options;
     const readable = checkpoints.filter((checkpoint) => this.#read(checkpoint));
-    this.listsLogs = readable.includes("recoveryPoint");
     for (const checkpoint of options.isDurable ? readable : []) {
       this.#written.set(checkpoint, new Map(this.#offsets.get(checkpoint)));
     }
 
     const isMissing = (name: string): boolean =>
       options.disk.stat(`${options.path}/${name}`) === undefined;
-    this.#hasStaleEntries = !isMissing(STALE_MARKER);
-    if (this.#hasStaleEntries) this.#remove(isMissing);
+    this.#isStale = !isMissing(STALE_MARKER);
+    if (this.#isStale) this.#remove(isMissing);
+    this.listsLogs = readable.includes("recoveryPoint") && !this.#isStale;
   }
 
   offsetOf(checkpoint: Checkpoint, name: string): number | undefined {
@@ -136,31 +136,34 @@ export class OffsetCheckpoints {
     this.#pause?.timer.cancel();
   }
 
-  /** Removes the entries of closed logs. On a full disk, `removeStale` completes this later. */
+  /** Adds the entries of open logs. On a full disk, `rewriteIfStale` completes this later. */
+  async list(names: readonly string[]): Promise<void> {
+    const listed = this.#written.get("recoveryPoint") ?? this.#offsets.get("recoveryPoint")!;
+    if (names.every((name) => listed.has(name) || !this.#options.logs.has(name))) return;
+
+    const isWritten = await unlessDiskFull(() => this.write(["recoveryPoint"]));
+    if (!isWritten) await this.#inOrder(() => this.#markStale());
+  }
+
+  /** Removes the entries of closed logs. On a full disk, `rewriteIfStale` completes this later. */
   forget(isGone: (name: string) => boolean): Promise<void> {
-    const { disk, path } = this.#options;
     return this.#inOrder(async () => {
       const isWritten = await unlessDiskFull(async () => {
         for (const checkpoint of this.#remove(isGone)) await this.#writeNow(checkpoint);
       });
-      if (isWritten) return;
-      this.#hasStaleEntries = true;
-      await unlessDiskFull(async () => {
-        disk.open(`${path}/${STALE_MARKER}`, { mode: "any" }).close();
-        await disk.syncFolder(path);
-      });
+      if (!isWritten) await this.#markStale();
     });
   }
 
-  /** Resolves when the files list no deleted log. Rejects if the disk is still full. */
-  async removeStale(): Promise<void> {
-    if (!this.#hasStaleEntries) return;
+  /** Rewrites stale files, and removes the marker. Rejects if the disk is still full. */
+  async rewriteIfStale(): Promise<void> {
+    if (!this.#isStale) return;
     const { disk, path } = this.#options;
     await this.#inOrder(async () => {
       for (const checkpoint of checkpoints) await this.#writeNow(checkpoint);
       await removeFiles(disk, [`${path}/${STALE_MARKER}`]);
       await disk.syncFolder(path);
-      this.#hasStaleEntries = false;
+      this.#isStale = false;
     });
   }
 
@@ -201,6 +204,16 @@ export class OffsetCheckpoints {
     // The next write waits for this one, whether it succeeds or fails.
     this.#writing = writing.catch(() => {});
     return writing;
+  }
+
+  async #markStale(): Promise<void> {
+    const { disk, path } = this.#options;
+    this.#isStale = true;
+
+    await unlessDiskFull(async () => {
+      disk.open(`${path}/${STALE_MARKER}`, { mode: "any" }).close();
+      await disk.syncFolder(path);
+    });
   }
 
   /** Removes entries from memory, and returns the checkpoints that had any. */
