@@ -2,6 +2,7 @@
 // the conformance suite "share-dead-letters" on both Naru and Apache Kafka.
 import assert from "node:assert/strict";
 import type { Kafka, NewTopic } from "@naru/client";
+import { growTopic } from "@naru/harness/grow-topic";
 import { take, type ShareQueue, type ShareScenario } from "@naru/harness/share-queue";
 
 export const TOPIC_NAME = "errors.deadletterqueue.topic.name";
@@ -128,7 +129,7 @@ export const deadLetterScenarios: Record<string, ShareScenario> = {
   async "the partition is the source partition modulo the partition count"(queue) {
     const { name: topic, kafka } = queue;
     await createQueue(queue, [], { topic: { numPartitions: 2 } });
-    await kafka.admin().createPartitions([{ name: topic, totalCount: 4 }]);
+    await growTopic(kafka, topic, 4);
     await using producer = kafka.producer();
     await producer.send([2, 3].map((partition) => ({ topic, partition, value: "a" })));
     await reject(queue, 2);

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { deadLetters, type ListenerOptions } from "@naru/listener";
 import { deferred } from "@naru/runtime";
+import { growTopic } from "@naru/harness/grow-topic";
 import { collect, numbers, type ShareQueue } from "@naru/harness/share-queue";
 import { listen } from "./share-scenarios.ts";
 
@@ -78,7 +79,7 @@ export const jobQueueScenarios: Readonly<
 
   async "a closing worker leaves its partition to an idle one, and keeps its lock"(queue) {
     await queue.create([]);
-    await queue.kafka.admin().createPartitions([{ name: queue.name, totalCount: 2 }]);
+    await growTopic(queue.kafka, queue.name, 2);
     const [gate, seen] = [deferred<void>(), [] as string[]];
     const busy = await listen(queue, {}, (job) => seen.push(job) && gate.promise);
     await queue.send(["long"]);

@@ -1,6 +1,7 @@
 // Consumer lag scenarios. They run in virtual time, and over real sockets on Naru and on Apache
 // Kafka. Old timestamps replace long waits.
 import assert from "node:assert/strict";
+import { growTopic } from "@naru/harness/grow-topic";
 import { DAY_MS, HOUR_MS } from "@naru/monitor/words";
 import type { LagFixture } from "./lag-fixture.ts";
 
@@ -243,7 +244,7 @@ export const lagScenarios: Readonly<Record<string, (fixture: LagFixture) => Prom
     const { memberId } = (await fixture.watch()).members[0]!;
     assert.ok(await isExported(memberId));
     await member.close();
-    await fixture.admin.createPartitions([{ name: fixture.name, totalCount: 2 }]);
+    await growTopic(fixture.kafka, fixture.name, 2);
     await fixture.write(3, { partition: 1 });
     await fixture.commit(1, { partition: 1 });
     await fixture.until(({ lag }) => lag === 2);
