@@ -67,6 +67,9 @@ function simulate(options: SimulationOptions): Promise<SimulationResult> {
 // longer than the watchdog allows.
 const begin = isOne || values.endurance ? () => {} : startWatchdog();
 
+let command = "";
+process.on("uncaughtExceptionMonitor", () => log(`${command}\n  uncaught exception`));
+
 let [count, failed, hours] = [0, 0, 0];
 const printSummary = (): void =>
   log(
@@ -76,7 +79,7 @@ for (; count < countMax && hours < hoursMax && performance.now() < endMs; count 
   if (count > 0 && count % SEEDS_PER_LINE === 0) printSummary();
   const seed = first + count;
   const flags = Object.entries(values).flatMap(([name, value]) => (value === true ? [name] : []));
-  const command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
+  command = `npm run simulate -- ${flags.map((name) => `--${name} `).join("")}--seed ${seed}`;
   begin(command);
   const { findings, simulatedMs } = await simulate({
     seed,

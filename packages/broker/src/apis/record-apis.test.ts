@@ -150,6 +150,7 @@ describe("InitProducerId", () => {
       clock: rig.clock,
       logger: rig.logger,
       markers: { write: () => {} },
+      onFailure: assert.ifError,
       partitionCount: () => undefined,
       exists: () => false,
       newProducerId: () => undefined,

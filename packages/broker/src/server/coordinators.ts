@@ -35,6 +35,7 @@ export interface CoordinatorsOptions {
   readonly others: OtherBrokers;
   readonly deadLetterLeaders: OtherBrokers;
   readonly controller: ControllerChannel;
+  readonly onFailure: (error: unknown) => void;
 }
 
 /** The coordinators of this broker, and their access to its partitions. */

@@ -214,7 +214,8 @@ class BrokerStart {
     const producerIds = new ProducerIds(data.controller, () => lifecycle.identity);
     const { others, deadLetterLeaders } = replication;
     const { nodeId } = data.folder;
-    const local = { runtime, logger, replicas, publisher, configs, others, nodeId };
+    const onFailure = (error: unknown): void => this.#fail(error);
+    const local = { runtime, logger, replicas, publisher, configs, others, nodeId, onFailure };
     const controller = publishedController(data.controller, publisher);
     const coordinators = coordinatorsOf({ ...local, producerIds, controller, deadLetterLeaders });
     this.#undo.push(() => closeCoordinators(coordinators));

@@ -20,6 +20,7 @@ export interface TransactionLeadershipOptions {
   readonly markers: MarkerWriter;
   readonly others: OtherBrokers;
   readonly config: () => BrokerConfig;
+  readonly onFailure: (error: unknown) => void;
   newProducerId(): number | undefined;
 }
 
@@ -34,6 +35,7 @@ export function transactionCoordinatorOf(
     clock,
     logger,
     markers,
+    onFailure: options.onFailure,
     newProducerId: () => options.newProducerId(),
     partitionCount: () => publisher.image.topics.byName(TRANSACTION_TOPIC)?.partitions.size,
     exists: ({ topic, partition }) =>

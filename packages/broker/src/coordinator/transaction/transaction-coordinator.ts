@@ -40,6 +40,8 @@ export interface TransactionCoordinatorOptions extends TransactionShardOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly markers: MarkerWriter;
+  /** Called with an exception that has no caller to catch it. The broker must then stop. */
+  readonly onFailure: (error: unknown) => void;
   /** Returns the partition count of `__transaction_state`, or undefined if it does not exist. */
   partitionCount(): number | undefined;
   exists(partition: TopicPartition): boolean;
@@ -85,7 +87,7 @@ export class TransactionCoordinator {
     const partition = this.shards.partitionFor(transactionalId);
     if (partition === undefined) return done(failed("COORDINATOR_NOT_AVAILABLE"));
     if (this.shards.at(partition) === undefined && this.#options.askElsewhere !== undefined) {
-      void this.#options.askElsewhere(partition, written).then(done);
+      this.#options.askElsewhere(partition, written).then(done).catch(this.#options.onFailure);
       return;
     }
     this.shards.run<readonly ErrorName[]>(transactionalId, {

@@ -153,6 +153,9 @@ export class TransactionRig {
       clock: this.clock,
       logger: { ...silentLogger, info: (line) => void this.infos.push(line) },
       markers: this.partitions,
+      onFailure: (error) => {
+        throw error;
+      },
       partitionCount: () => 1,
       exists: ({ topic }) => !this.partitions.deletedTopics.has(topic),
       config: () => this.config,
