@@ -37,15 +37,20 @@ export function clientOn(machine: SimulatedNode, logger: Logger = silentLogger):
   return new Kafka({ ...options, bootstrapServers });
 }
 
+interface SimulatedBrokerOptions {
+  readonly config?: BrokerOptions["config"];
+  readonly imitation?: Imitation | undefined;
+}
+
 /** Runs a program in a new simulation, with a broker that has a topic "t". */
 export async function besideBroker(
   numPartitions: number,
   program: (sim: SimulatedRuntime, kafka: Kafka) => Promise<void>,
-  imitation?: Imitation,
+  { config, imitation }: SimulatedBrokerOptions = {},
 ): Promise<void> {
   const sim = simulatedRuntime({ seed: 1 });
   const run = async (): Promise<void> => {
-    await startBrokerOn(sim.node(BROKER), {}, imitation);
+    await startBrokerOn(sim.node(BROKER), config, imitation);
     const kafka = clientOn(sim.node("client"));
     await kafka.admin().createTopic({ name: "t", numPartitions });
     await program(sim, kafka);

@@ -56,7 +56,7 @@ for (const [cluster, imitation, segmentBytes, messageBytes] of [
           assert.equal(await overrideOf(kafka, name, key), value, `${name}: ${key}`);
         }
       },
-      imitation,
+      { imitation },
     ));
 }
 
@@ -71,5 +71,5 @@ test("a topic configuration that the application sets is never dropped", () =>
         ["large", "t"],
       );
     },
-    mskServerless("INVALID_CONFIG"),
+    { imitation: mskServerless("INVALID_CONFIG") },
   ));

@@ -164,5 +164,5 @@ test("on MSK Serverless, the lab accepts a fixed topic setting only with the clu
       await lab.close();
       assert.equal((await kafka.admin().listTopics()).length, 1);
     },
-    mskServerless("INVALID_CONFIG"),
+    { imitation: mskServerless("INVALID_CONFIG") },
   ));

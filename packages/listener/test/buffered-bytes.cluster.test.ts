@@ -18,6 +18,11 @@ function assertWithinLimit(beforeBytes: number) {
   assert.ok(heldBytes < LIMIT_BYTES + SLACK_BYTES, `${heldBytes / MIB} MiB`);
 }
 
+/** The simulated disk counts as live memory, and offset commits would grow a journal by 4 MiB. */
+function withBroker(program: Parameters<typeof besideBroker>[1]) {
+  return besideBroker(PARTITIONS, program, { config: { "naru.journal.bytes": 0 } });
+}
+
 /** Writes 32 MB. */
 async function fill(kafka: Kafka, options: ProducerOptions, part: "value" | "header" = "value") {
   await using producer = kafka.producer(options);
@@ -39,7 +44,7 @@ const backlogs: Record<string, (kafka: Kafka) => Promise<void>> = {
 for (const [backlog, write] of Object.entries(backlogs)) {
   for (const handler of ["slow", "failing", "slow batch", "failing batch"]) {
     test(`maxBufferedBytes is respected with ${backlog} and a ${handler} handler, and no partition starves`, () =>
-      besideBroker(PARTITIONS, async (sim, kafka) => {
+      withBroker(async (sim, kafka) => {
         await write(kafka);
         const before = liveBytes();
         const keys = Array.from({ length: PARTITIONS }, (): number[] => []);
@@ -73,7 +78,7 @@ for (const [backlog, write] of Object.entries(backlogs)) {
 }
 
 test("a consumer's paused partitions count toward fetchMaxBytes, and resume where they stopped", () =>
-  besideBroker(PARTITIONS, async (_, kafka) => {
+  withBroker(async (_, kafka) => {
     await fill(kafka, { batchSize: 100_000 });
     const before = liveBytes();
     const options = { fetchMaxBytes: LIMIT_BYTES, autoOffsetReset: "earliest" } as const;
@@ -87,4 +92,34 @@ test("a consumer's paused partitions count toward fetchMaxBytes, and resume wher
       consumer.resume(...consumer.paused());
     }
     assert.deepEqual(new Set(counts), new Set([RECORDS]));
+  }));
+
+test("a paused partition does not retain the fetch response that it shared with another", () =>
+  withBroker(async (_, kafka) => {
+    // Even partitions have one large record. Odd ones have two small records.
+    const places = Array.from({ length: PARTITIONS }, (_, partition) => ({
+      topic: "t",
+      partition,
+    }));
+    await using producer = kafka.producer();
+    for (const place of places) {
+      const values = place.partition % 2 === 0 ? [Buffer.alloc(1_000_000)] : ["read", "buffered"];
+      await producer.send(values.map((value) => ({ ...place, value })));
+    }
+    const before = liveBytes();
+
+    // Each pair is fetched in a response of its own. The odd partition is paused after one record.
+    await using consumer = kafka.consumer({ autoOffsetReset: "earliest", fetchMaxWaitMs: 10 });
+    await consumer.assign(places);
+    consumer.pause(...places.slice(2));
+    let count = 0;
+    for await (const record of consumer.records()) {
+      if (record.partition % 2 === 1) consumer.pause(record);
+      count += 1;
+      if (count === PARTITIONS) break;
+      if (count % 2 === 0) consumer.resume(...places.slice(count, count + 2));
+    }
+
+    const heldBytes = liveBytes() - before;
+    assert.ok(heldBytes < SLACK_BYTES, `${heldBytes / MIB} MiB`);
   }));

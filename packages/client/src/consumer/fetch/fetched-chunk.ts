@@ -13,6 +13,7 @@ import type { Topic } from "../../serdes/topic.ts";
 import type { TopicPartition } from "../topic-partition.ts";
 import { PayloadCopies } from "./payload-copies.ts";
 import { RecordView, type RecordSource } from "./record-view.ts";
+import type { ResponseBuffers } from "./response-buffers.ts";
 
 /** Copying a larger batch costs more than reusing its response buffer saves. */
 const COPIED_BATCH_BYTES_MAX = 65_536;
@@ -25,8 +26,8 @@ export interface ChunkOptions {
   readonly maxDecompressedBatchBytes: number;
   readonly serdes: Topic | undefined;
   readonly origin?: ChunkOrigin;
-  /** Lets a later response overwrite the fetched bytes. */
-  readonly release?: (() => void) | undefined;
+  /** The pool that may reuse the response's buffer after the chunk has been read. */
+  readonly buffers?: ResponseBuffers;
 }
 
 /** The fetched size of a chunk, and the monotonic time at which its request was sent. */
@@ -53,6 +54,7 @@ export class FetchedChunk {
   /** Records before this offset are skipped. */
   #firstOffset: number;
   readonly #aborted: AbortedBatchFilter | undefined;
+  /** Lets a later response overwrite the fetched bytes. Retains the whole response. */
   #release: (() => void) | undefined;
   #at = 0;
   #batch: OpenBatch | undefined;
@@ -66,8 +68,8 @@ export class FetchedChunk {
   ) {
     this.#where = where;
     this.#options = options;
-    this.#release = options.release;
     this.#bytes = data.records ?? new Uint8Array(0);
+    this.#release = options.buffers?.hold(this.#bytes);
     this.#aborted = options.isCommittedOnly
       ? new AbortedBatchFilter(data.abortedTransactions ?? [])
       : undefined;

@@ -313,7 +313,7 @@ export class Fetcher {
       maxDecompressedBatchBytes: settings.maxDecompressedBatchBytes,
       serdes: serdesOf(partition.topic),
       origin: { sizeBytes, sentMs },
-      release: this.#buffers.hold(data.records!),
+      buffers: this.#buffers,
     });
     this.#memory.received(chunk.firstBatchBytes);
     partition.add(chunk);
