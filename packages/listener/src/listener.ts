@@ -41,15 +41,21 @@ export class Listener {
 
   constructor(kafka: Kafka, settings: ListenerSettings, handler: AnyHandler | URL) {
     const { topics, consumer, groupId, batch: isBatch = false } = settings;
-    const { logger, runtime } = kafka;
-    const { clock, random } = runtime;
+    const { logger } = kafka;
+    const { clock } = kafka.runtime;
     const events = new Emitter<ListenerEvents>(logger);
     this.settings = settings;
     this.#kafka = kafka;
     this.#events = events;
     this.#processes = new RecordProcessing(kafka, settings);
-    const open = (): Iterable<Delivery> => this.#open();
-    this.#watch = new ListenerMonitor({ ...settings, clock, logger, events, open });
+    this.#watch = new ListenerMonitor({
+      clock,
+      logger,
+      events,
+      idleAfterMs: settings.idleAfterMs,
+      stuckAfterMs: settings.stuckAfterMs,
+      open: () => this.#open(),
+    });
     const container = {
       ...limitsOf(settings),
       name: settings.id,
@@ -59,12 +65,12 @@ export class Listener {
       transactions: this.#processes.transactions,
       events,
     };
-    const typed = (this.#typed = typedTopics(settings));
-    this.#module =
-      typeof handler === "function"
-        ? undefined
-        : new ModuleHandler({ ...settings, url: handler, workers: runtime.workers, topics: typed });
-    const handled = { handler: this.#module?.handle ?? (handler as AnyHandler), topics: typed };
+    this.#typed = typedTopics(settings);
+    this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
+    const handled = {
+      handler: this.#module?.handle ?? (handler as AnyHandler),
+      topics: this.#typed,
+    };
     const handlerCall = isBatch ? new BatchCall(handled) : new HandlerCall(handled);
     const instrument = (each: Call): Call =>
       this.#watch.watched(
@@ -81,9 +87,7 @@ export class Listener {
             instrument,
             processes: this.#processes,
           });
-    const policy =
-      this.#retries?.policy ??
-      new RetryInPlace({ ...retryOf(settings), clock, random, logger, events });
+    const policy = this.#retries?.policy ?? retryInPlace(kafka, settings, events);
     const work = { call, isBatch, policy };
     this.#source = this.#createSource(
       container,
@@ -209,6 +213,12 @@ export class Listener {
     for (const each of this.#containers) each.resume(places);
   }
 
+  #loadModule(url: URL): ModuleHandler {
+    const { concurrency, reply } = this.settings;
+    const { workers } = this.#kafka.runtime;
+    return new ModuleHandler({ url, concurrency, workers, reply, topics: this.#typed });
+  }
+
   #createSource(
     container: Omit<ContainerOptions, "process">,
     work: Work,
@@ -254,9 +264,15 @@ export class Listener {
   }
 }
 
-/** A share group cannot stop a partition at a rejected record. Any limit makes it skip one. */
-function retryOf({ retry, groupType }: ListenerSettings): ListenerSettings["retry"] {
-  return groupType === "share" ? { ...retry, attempts: retry?.attempts ?? Infinity } : retry;
+/** Creates the failure policy of a listener without retry topics. */
+function retryInPlace(
+  { logger, runtime: { clock, random } }: Kafka,
+  { retry, groupType }: ListenerSettings,
+  events: Emitter<ListenerEvents>,
+): RetryInPlace {
+  // A share group cannot stop a partition at a rejected record. Any limit makes it skip one.
+  const attempts = groupType === "share" ? (retry?.attempts ?? Infinity) : retry?.attempts;
+  return new RetryInPlace({ attempts, backoff: retry?.backoff, clock, random, logger, events });
 }
 
 type Limit = "concurrency" | "ordering" | "commitIntervalMs" | "maxBufferedBytes";

@@ -39,20 +39,24 @@ export class Reading implements MetadataFollower {
   isClosed = false;
 
   constructor(options: ReadingOptions) {
+    const { cluster, settings, committed, serdesOf, watch } = options;
     this.#options = options;
     readingCount += 1;
     const onChange = (): void => this.changed();
     const onError = (error: Error): void => this.fail(error);
-    this.#positions = new Positions({ ...options, onChange, onError });
+    this.#positions = new Positions({ cluster, settings, committed, onChange, onError });
     this.#fetcher = new Fetcher({
-      ...options,
+      cluster,
+      settings,
+      serdesOf,
+      watch,
       assignment: this.assignment,
       lane: `consumer-${readingCount}`,
       onChange,
       onError,
       onOutOfRange: (partition) => this.#positions.outOfRange(partition),
     });
-    options.cluster.updates.follow(this);
+    cluster.updates.follow(this);
   }
 
   /** The topics being read, including those passed to `assign`. */
@@ -99,12 +103,17 @@ export class Reading implements MetadataFollower {
   }
 
   next(): RecordView | undefined {
-    return this.#taken(this.assignment.next());
+    const record = this.assignment.next();
+    // Refills an empty buffer while the application processes its last records.
+    this.#fetcher.wake();
+    return record;
   }
 
   nextBatch(): PartitionRecords | undefined {
     const { maxPollRecords, flowControl } = this.#options.settings;
-    return this.#taken(this.assignment.nextBatch(maxPollRecords, flowControl));
+    const batch = this.assignment.nextBatch(maxPollRecords, flowControl);
+    this.#fetcher.wake();
+    return batch;
   }
 
   metrics(): ConsumerMetrics {
@@ -192,11 +201,5 @@ export class Reading implements MetadataFollower {
     const failed = [...this.#failed];
     for (const partition of failed) partition.retryAtMs = 0;
     void this.#positions.find(failed);
-  }
-
-  /** Refills an empty buffer while the application processes its last records. */
-  #taken<Taken>(taken: Taken | undefined): Taken | undefined {
-    this.#fetcher.wake();
-    return taken;
   }
 }

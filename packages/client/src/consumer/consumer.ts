@@ -7,6 +7,7 @@ import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { PartitionRecords } from "./assignment.ts";
+import type { Reading } from "./assignment-reader.ts";
 import type { ConsumerBatch, ConsumerOrigin } from "./consumer-batch.ts";
 import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./consumer-options.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
@@ -22,6 +23,14 @@ import { OffsetQueries, type PartitionOffset } from "./offset-queries.ts";
 import { ConsumeLoop } from "./consume-loop.ts";
 
 type AnyRecord = ConsumerRecord<string, unknown, unknown>;
+
+/** The steps that turn buffered records into one item of a consume loop. */
+interface LoopSteps<Taken, Item> {
+  readonly take: () => Taken | undefined;
+  /** Runs only if a serde is asynchronous. */
+  readonly decode: (taken: Taken) => Promise<void>;
+  readonly deliver: (taken: Taken) => Item;
+}
 
 /** Options of a consume loop. */
 export interface LoopOptions {
@@ -54,6 +63,7 @@ export interface StartingPosition extends PartitionOffset {
 export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIterable<R> {
   readonly #settings: ConsumerSettings;
   readonly #membership: Membership;
+  readonly #reading: Reading;
   readonly #queries: OffsetQueries;
   readonly #cluster: Cluster;
   #serdes: ReadonlyMap<string, Topic>;
@@ -74,6 +84,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       callbacks: { onPartitionsAssigned, onPartitionsRevoked, onPartitionsLost },
       serdesOf: (topic) => this.#serdes.get(topic),
     });
+    this.#reading = this.#membership.reading;
     this.#queries = new OffsetQueries(cluster, this.#settings);
     if (topics !== undefined) this.subscribe(topics);
   }
@@ -111,9 +122,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Iterates over records one at a time. A consumer supports one loop at a time. */
   records(options: LoopOptions = {}): AsyncIterableIterator<R> {
-    const { reading } = this.#membership;
     return this.#loop(options, {
-      take: () => reading.next(),
+      take: () => this.#reading.next(),
       decode: (view) => view.decode(this.#serdeRetries(options)),
       deliver: (view) =>
         (options.lazy === true ? view : new ConsumedRecord(view)) as AnyRecord as R,
@@ -122,10 +132,9 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Iterates over single-partition batches of up to `maxPollRecords` lazy records. */
   batches(options: LoopOptions = {}): AsyncIterableIterator<ConsumerBatch<R>> {
-    const { reading } = this.#membership;
     return this.#loop(options, {
       take: () => {
-        const taken = reading.nextBatch();
+        const taken = this.#reading.nextBatch();
         return taken && batchOf(taken, this.#originOf(taken));
       },
       decode: async ({ records }) => {
@@ -140,14 +149,14 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   async poll(
     options: CallOptions & Pick<LoopOptions, "lazy"> & { readonly timeoutMs?: number } = {},
   ): Promise<readonly R[]> {
-    const { reading } = this.#membership;
+    const { clock } = this.#cluster.runtime;
     const timeoutMs = options.timeoutMs ?? POLL_TIMEOUT_MS;
-    const deadlineMs = this.#queries.monotonicMs() + timeoutMs;
+    const deadlineMs = clock.monotonicMs() + timeoutMs;
     this.#membership.polled();
-    reading.assignment.unprocessed.finish();
+    this.#reading.assignment.unprocessed.finish();
     for (;;) {
       options.signal?.throwIfAborted();
-      const taken = reading.nextBatch();
+      const taken = this.#reading.nextBatch();
       if (taken !== undefined) {
         if (this.#isAsync) {
           const retries = this.#serdeRetries(options);
@@ -158,10 +167,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
           options.lazy === true ? views : views.map((view) => new ConsumedRecord(view))
         ) as R[];
       }
-      reading.check();
-      const leftMs = deadlineMs - this.#queries.monotonicMs();
-      if (leftMs <= 0) return [];
-      await reading.wait({ timeoutMs: leftMs, signal: options.signal });
+      this.#reading.check();
+      const remainingMs = deadlineMs - clock.monotonicMs();
+      if (remainingMs <= 0) return [];
+      await this.#reading.wait({ timeoutMs: remainingMs, signal: options.signal });
     }
   }
 
@@ -171,7 +180,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    */
   stop(): void {
     this.#isStopped = true;
-    this.#membership.reading.changed();
+    this.#reading.changed();
   }
 
   /**
@@ -183,7 +192,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     what?: R | ConsumerBatch<R> | readonly OffsetToCommit[],
     options: CallOptions = {},
   ): Promise<void> {
-    const { assignment } = this.#membership.reading;
+    const { assignment } = this.#reading;
     if (Array.isArray(what)) {
       const offsets = what as readonly OffsetToCommit[];
       await this.#membership.commits.commit(offsets, options);
@@ -208,7 +217,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   seek(place: Place): void {
     const offset = firstOffsetOf(place);
     this.#unlessMoved(place)?.seek(offset);
-    this.#membership.reading.changed();
+    this.#reading.changed();
   }
 
   /** Seeks to the earliest offset of the given partitions, or of all assigned partitions. */
@@ -216,12 +225,14 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     partitions?: readonly TopicPartition[],
     options?: CallOptions,
   ): Promise<void> {
-    this.#seekAll(await this.#queries.beginningOffsets(partitions ?? this.assignment(), options));
+    const offsets = await this.#queries.beginningOffsets(partitions ?? this.assignment(), options);
+    for (const offset of offsets) this.seek(offset);
   }
 
   /** Seeks to the end of the given partitions, or of all assigned partitions. */
   async seekToEnd(partitions?: readonly TopicPartition[], options?: CallOptions): Promise<void> {
-    this.#seekAll(await this.#queries.endOffsets(partitions ?? this.assignment(), options));
+    const offsets = await this.#queries.endOffsets(partitions ?? this.assignment(), options);
+    for (const offset of offsets) this.seek(offset);
   }
 
   /**
@@ -235,17 +246,17 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   /** Resumes fetching from paused partitions. */
   resume(...places: readonly TopicPartition[]): void {
     this.#setPaused(places, false);
-    this.#membership.reading.changed();
+    this.#reading.changed();
   }
 
   /** Returns the paused partitions. */
   paused(): TopicPartition[] {
-    return this.#membership.reading.assignment.paused.map(nameOf);
+    return this.#reading.assignment.paused.map(nameOf);
   }
 
   /** Returns the currently assigned partitions. */
   assignment(): TopicPartition[] {
-    return Array.from(this.#partitions, nameOf);
+    return Array.from(this.#reading.assignment.partitions, nameOf);
   }
 
   /**
@@ -264,7 +275,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   async startingPositions(partitions: readonly TopicPartition[]): Promise<StartingPosition[]> {
     // Outside a loop and a rebalance callback, no other call would report a failed lookup.
     const throwsErrors = !this.#isLooping && this.#membership.isAssignedManually;
-    const found = await this.#membership.reading.positioned(partitions, { throwsErrors });
+    const found = await this.#reading.positioned(partitions, { throwsErrors });
     return found.map(({ topic, partition, position: offset, metadata }) => {
       return { topic, partition, offset, metadata };
     });
@@ -324,7 +335,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Returns this consumer's metrics, with the names used by the Java consumer. */
   metrics(): ConsumerMetrics {
-    return this.#membership.reading.metrics();
+    return this.#reading.metrics();
   }
 
   /** Returns the group metadata for a transaction's `sendOffsets`, which fences stale members. */
@@ -369,10 +380,6 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     await this.close();
   }
 
-  get #partitions(): Iterable<AssignedPartition> {
-    return this.#membership.reading.assignment.partitions;
-  }
-
   get #isAsync(): boolean {
     return [...this.#serdes.values()].some(({ key, value }) => key.async || value.async);
   }
@@ -391,11 +398,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   #loop<Taken, Item>(
     options: LoopOptions,
-    how: {
-      take: () => Taken | undefined;
-      decode: (taken: Taken) => Promise<void>;
-      deliver: (taken: Taken) => Item;
-    },
+    { take, decode, deliver }: LoopSteps<Taken, Item>,
   ): ConsumeLoop<Taken, Item> {
     if (this.#isLooping) {
       throw new TypeError(
@@ -403,7 +406,6 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       );
     }
     this.#isLooping = true;
-    const { reading } = this.#membership;
     // A loop that ends at once must not join the group.
     const isStoppedAtStart = this.#isStopped;
     const ends =
@@ -412,12 +414,12 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
         : undefined;
     return new ConsumeLoop<Taken, Item>(
       {
-        assignment: reading.assignment,
-        take: how.take,
-        deliver: how.deliver,
-        prepare: this.#isAsync ? how.decode : undefined,
-        check: () => reading.check(),
-        wait: (signal) => reading.wait({ signal }),
+        assignment: this.#reading.assignment,
+        take,
+        deliver,
+        prepare: this.#isAsync ? decode : undefined,
+        check: () => this.#reading.check(),
+        wait: (signal) => this.#reading.wait({ signal }),
         isOver: () => this.#isStopped || (ends?.areReached() ?? false),
         asked: () => {
           if (!isStoppedAtStart) this.#membership.polled();
@@ -434,12 +436,12 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** No further poll will mark the last result as processed, so uncommitted records are rewound. */
   #giveBackPoll(): void {
-    if (!this.#isLooping) this.#membership.reading.assignment.unprocessed.giveBack();
+    if (!this.#isLooping) this.#reading.assignment.unprocessed.giveBack();
   }
 
   #originOf({ partition, records }: PartitionRecords): ConsumerOrigin {
     const { groupId, enableAutoCommit } = this.#settings;
-    const { assignment } = this.#membership.reading;
+    const { assignment } = this.#reading;
     return {
       groupId,
       enableAutoCommit,
@@ -452,12 +454,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     };
   }
 
-  #seekAll(places: readonly Place[]): void {
-    for (const place of places) this.seek(place);
-  }
-
   #setPaused(places: readonly TopicPartition[], isPaused: boolean): void {
-    const { assignment } = this.#membership.reading;
+    const { assignment } = this.#reading;
     for (const place of places) {
       const partition = this.#unlessMoved(place) ?? assignment.findRevoked(place);
       if (partition !== undefined) partition.isPaused = isPaused;
@@ -466,14 +464,12 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Returns undefined for a reassigned partition, because a rebalance can happen at any time. */
   #unlessMoved(place: TopicPartition): AssignedPartition | undefined {
-    const hasMoved = this.#membership.reading.assignment.hasMoved(place);
-    return hasMoved ? undefined : this.#assigned(place);
-  }
+    const { assignment } = this.#reading;
+    if (assignment.hasMoved(place)) return undefined;
 
-  #assigned({ topic, partition }: TopicPartition): AssignedPartition {
-    const found = this.#membership.reading.assignment.find({ topic, partition });
+    const found = assignment.find(place);
     if (found !== undefined) return found;
-    throw new RangeError(`${topic}-${partition} is not assigned to this consumer.`);
+    throw new RangeError(`${place.topic}-${place.partition} is not assigned to this consumer.`);
   }
 }
 

@@ -26,10 +26,6 @@ export class OffsetQueries {
     this.#settings = settings;
   }
 
-  monotonicMs(): number {
-    return this.#cluster.runtime.clock.monotonicMs();
-  }
-
   beginningOffsets(
     partitions: readonly TopicPartition[],
     options: CallOptions = {},

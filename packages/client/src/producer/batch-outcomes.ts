@@ -116,7 +116,7 @@ export class BatchOutcomes {
     for (const batch of batches) {
       batch.isUnanswered = true;
       if (isTransient) this.delayed(batch.queue, error);
-      if (batch.isSettled) this.#done(batch, () => {});
+      if (batch.isSettled) this.#done(batch);
       else if (isTransient && this.#mayRetry(batch)) this.#retry(batch);
       else this.#giveUp(batch, toError(error));
     }
@@ -147,9 +147,7 @@ export class BatchOutcomes {
   /** Fails all queued batches, because the producer is closed or its transaction has failed. */
   failWaiting(error: Error): void {
     const { accumulator } = this.#options;
-    for (const { batch } of accumulator.takeExpired(() => true)) {
-      this.#giveUp(batch, error);
-    }
+    for (const batch of accumulator.takeWhile(() => true)) this.#giveUp(batch, error);
   }
 
   /** Expires batches older than `delivery.timeout.ms`, and returns the time of the next expiry. */
@@ -159,7 +157,7 @@ export class BatchOutcomes {
     // error.
     const isExpired = (batch: ProducerBatch): boolean =>
       batch.createdMs + settings.deliveryTimeoutMs <= nowMs;
-    for (const { batch } of accumulator.takeExpired(isExpired)) {
+    for (const batch of accumulator.takeWhile(isExpired)) {
       this.#giveUp(batch, this.#expiredError(batch));
     }
     let oldestMs = Number.POSITIVE_INFINITY;
@@ -192,7 +190,7 @@ export class BatchOutcomes {
     });
     if (batch.isSettled) {
       if (outcome === "written") queue.sequences.acknowledged(batch);
-      this.#done(batch, () => {});
+      this.#done(batch);
       return;
     }
     switch (outcome) {
@@ -273,7 +271,7 @@ export class BatchOutcomes {
   /** Fails and releases a batch that may or may not have been written. */
   #giveUp(batch: ProducerBatch, error: Error): void {
     this.#abandon(batch, error);
-    this.#done(batch, () => {});
+    this.#done(batch);
   }
 
   #abandon(batch: ProducerBatch, error: Error): void {
@@ -305,9 +303,9 @@ export class BatchOutcomes {
     });
   }
 
-  #done(batch: ProducerBatch, settle: () => void): void {
+  #done(batch: ProducerBatch, settle?: () => void): void {
     this.#options.accumulator.release(batch);
-    settle();
+    settle?.();
     this.#options.onBufferAvailable();
   }
 

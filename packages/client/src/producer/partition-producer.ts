@@ -70,16 +70,23 @@ export class PartitionProducer implements MetadataFollower {
     this.#missingTimeoutMs = options.missingPartitionTimeoutMs ?? Number.POSITIVE_INFINITY;
     if (transactionalId !== null) {
       this.transactions = new TransactionalIdentity({
-        ...settings,
-        transactionalId,
         cluster,
+        transactionalId,
+        transactionTimeoutMs: settings.transactionTimeoutMs,
+        maxBlockMs: settings.maxBlockMs,
         onChange,
       });
     }
     this.#identity =
       this.transactions ??
       (enableIdempotence ? new IdempotentIdentity(cluster, onChange) : noIdentity);
-    this.#accumulator = new RecordAccumulator({ ...settings, grownBatchSize: 0, batch: {} });
+    this.#accumulator = new RecordAccumulator({
+      batchSize: settings.batchSize,
+      grownBatchSize: 0,
+      bufferMemory: settings.bufferMemory,
+      compressionType: settings.compressionType,
+      batch: {},
+    });
     this.#sender = new Sender({
       cluster,
       settings,

@@ -37,9 +37,9 @@ export interface ProduceOptions {
 export function produceRequest(
   batches: readonly ProducerBatch[],
   metadata: Metadata,
-  options: ProduceOptions,
+  { acks, timeoutMs, transactionalId }: ProduceOptions,
 ): ProduceRequestDraft {
-  const isTransactional = options.transactionalId !== null;
+  const isTransactional = transactionalId !== null;
   const topics = new Map<string, { index: number; records: Uint8Array }[]>();
   for (const batch of batches) {
     const { topic, partition } = batch.queue;
@@ -49,7 +49,9 @@ export function produceRequest(
     else partitions.push(data);
   }
   return {
-    ...options,
+    acks,
+    timeoutMs,
+    transactionalId,
     topicData: Array.from(topics, ([name, partitionData]) => ({
       name,
       // Version 13 identifies topics by id.

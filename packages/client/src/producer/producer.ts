@@ -51,17 +51,20 @@ export class Producer implements MetadataFollower {
   /** The caller keeps ownership of `cluster`. `close` does not close it. */
   constructor(cluster: Cluster, options: ProducerOptions = {}) {
     const settings = producerSettings(options, cluster.requestTimeoutMs);
-    const { compressionType: compression, compressionLevel } = settings;
     producerCount += 1;
     this.#lane = `producer-${producerCount}`;
     this.#cluster = cluster;
     this.#settings = settings;
-    this.#accumulator = new RecordAccumulator({
-      ...settings,
-      batch: { compression, compressionLevel },
+
+    const accumulator = new RecordAccumulator({
+      batchSize: settings.batchSize,
+      grownBatchSize: settings.grownBatchSize,
+      bufferMemory: settings.bufferMemory,
+      compressionType: settings.compressionType,
+      batch: { compression: settings.compressionType, compressionLevel: settings.compressionLevel },
     });
     const leaders = new LeaderAvailability(settings.partitionerAvailabilityTimeoutMs);
-    const accumulator = this.#accumulator;
+    this.#accumulator = accumulator;
     this.#topics = new ProducerTopics({ cluster, accumulator, settings, leaders });
     const identity = this.#identity();
     this.#intake = new RecordIntake({
@@ -74,14 +77,8 @@ export class Producer implements MetadataFollower {
         if (identity instanceof IdempotentIdentity) identity.prefetch();
       },
     });
-    if (identity instanceof TransactionalIdentity) {
-      const records = {
-        send: (given: AnyRecords, sendOptions?: SendOptions) =>
-          this.#intake.send(given, sendOptions),
-        flush: () => this.flush(),
-      };
-      this.#transactions = new Transactions({ ...settings, cluster, identity, records });
-    }
+    if (identity instanceof TransactionalIdentity)
+      this.#transactions = this.#createTransactions(identity);
     this.#sender = new Sender({
       cluster,
       settings,
@@ -238,9 +235,28 @@ export class Producer implements MetadataFollower {
       if (identity.error !== undefined) this.#intake.waiting.fail(identity.error);
       this.#sender.wake();
     };
-    const options = { ...this.#settings, transactionalId, cluster, onChange };
-    const identity = new TransactionalIdentity(options);
+    const identity = new TransactionalIdentity({
+      cluster,
+      transactionalId,
+      transactionTimeoutMs: this.#settings.transactionTimeoutMs,
+      maxBlockMs: this.#settings.maxBlockMs,
+      onChange,
+    });
     return identity;
+  }
+
+  #createTransactions(identity: TransactionalIdentity): Transactions {
+    return new Transactions({
+      cluster: this.#cluster,
+      identity,
+      records: {
+        send: (records: AnyRecords, options?: SendOptions) => this.#intake.send(records, options),
+        flush: () => this.flush(),
+      },
+      recoverExpiredTransactionalId: this.#settings.recoverExpiredTransactionalId,
+      retryBackoffMs: this.#settings.retryBackoffMs,
+      retryBackoffMaxMs: this.#settings.retryBackoffMaxMs,
+    });
   }
 
   #transactional(): Transactions {

@@ -260,18 +260,16 @@ export class RecordAccumulator {
     return true;
   }
 
-  /** Removes and returns the expired batches at the head of each partition's queue. */
-  takeExpired(
-    isOver: (batch: ProducerBatch) => boolean,
-  ): { queue: PartitionQueue; batch: ProducerBatch }[] {
-    const expired: { queue: PartitionQueue; batch: ProducerBatch }[] = [];
+  /** Removes and returns the batches at the head of each partition's queue that match. */
+  takeWhile(matches: (batch: ProducerBatch) => boolean): ProducerBatch[] {
+    const taken: ProducerBatch[] = [];
     for (const queue of this.waiting.toArray()) {
-      while (queue.batches[0] !== undefined && isOver(queue.batches[0])) {
-        expired.push({ queue, batch: queue.batches.shift()! });
+      while (queue.batches[0] !== undefined && matches(queue.batches[0])) {
+        taken.push(queue.batches.shift()!);
       }
       if (queue.batches.length === 0) this.waiting.delete(queue);
     }
-    return expired;
+    return taken;
   }
 
   /** Returns the uncompressed size at which a batch is expected to compress to `batch.size`. */

@@ -54,9 +54,17 @@ export class Sender {
   #alive: Timer | undefined;
 
   constructor(options: SenderOptions) {
+    const { cluster, settings, accumulator, identity, counts, onBufferAvailable } = options;
     this.#options = options;
-    const errorReporter = new ErrorReporter(options.cluster.logger, "producer", this.#clock);
-    this.#outcomes = new BatchOutcomes({ ...options, errorReporter });
+    this.#outcomes = new BatchOutcomes({
+      cluster,
+      settings,
+      accumulator,
+      identity,
+      counts,
+      errorReporter: new ErrorReporter(cluster.logger, "producer", this.#clock),
+      onBufferAvailable,
+    });
   }
 
   /** Schedules a check for ready batches at the end of this event-loop iteration. */
@@ -172,7 +180,7 @@ export class Sender {
         else queues.push(queue);
       }
     }
-    for (const [leaderId, queues] of ready) this.#sendTo(leaderId, queues, { nowMs, identity });
+    for (const [leaderId, queues] of ready) this.#sendTo(leaderId, queues, identity, nowMs);
     return isLeaderMissing;
   }
 
@@ -229,30 +237,31 @@ export class Sender {
   #sendTo(
     leaderId: number,
     queues: readonly PartitionQueue[],
-    now: { readonly nowMs: number; readonly identity: ProducerIdentity | "none" },
+    identity: ProducerIdentity | "none",
+    nowMs: number,
   ): void {
     const connection = this.#connection(leaderId, queues);
     const { maxInFlightRequestsPerConnection } = this.#options.settings;
     const isAccepting =
       connection !== undefined && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection;
-    this.#options.leaders.seen(leaderId, now.nowMs, isAccepting);
+    this.#options.leaders.seen(leaderId, nowMs, isAccepting);
     if (connection === undefined) return;
-    let ready = queues.filter((queue) => this.#canSend(queue, now.identity));
+    let ready = queues.filter((queue) => this.#canSend(queue, identity));
     while (ready.length > 0 && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection) {
       const hasBacklog = ready.some(({ batches }) => batches.length > 1);
-      const budgetBytes = hasBacklog ? this.#budgetOf(connection).forBacklog(now.nowMs) : 0;
-      void this.#send(leaderId, connection, this.#drain(ready, now.identity, budgetBytes));
+      const budgetBytes = hasBacklog ? this.#budgetOf(connection).forBacklog(nowMs) : 0;
+      void this.#send(leaderId, connection, this.#drain(ready, identity, budgetBytes));
       ready = ready.filter(
         (queue) =>
           queue.batches.length > 0 &&
-          this.#readyAtMs(queue, leaderId) <= now.nowMs &&
-          this.#canSend(queue, now.identity),
+          this.#readyAtMs(queue, leaderId) <= nowMs &&
+          this.#canSend(queue, identity),
       );
     }
     // The batches that are now first in their queues have their own linger deadlines.
     for (const queue of queues) {
       const readyAtMs = queue.batches.length === 0 ? 0 : this.#readyAtMs(queue, leaderId);
-      if (readyAtMs > now.nowMs) this.#wakeAt(readyAtMs);
+      if (readyAtMs > nowMs) this.#wakeAt(readyAtMs);
     }
   }
 

@@ -35,6 +35,7 @@ const RECORDS_PER_TICK = 500;
 export class ListenerConsumer {
   /** The error that closed this consumer. */
   failure: Error | undefined;
+  readonly workers: PartitionWorkers;
   readonly #options: ContainerOptions;
   readonly #name: string;
   readonly #hasGroup: boolean;
@@ -42,7 +43,6 @@ export class ListenerConsumer {
   readonly #outages: OutageLog;
   readonly #clock: Clock;
   readonly #consumer: Consumer;
-  readonly #workers: PartitionWorkers;
   readonly #queue: WorkQueue;
   readonly #started = deferred<void>();
   /** Aborted on close, to cancel a pending backoff. */
@@ -55,7 +55,7 @@ export class ListenerConsumer {
   #closing: Promise<void> | undefined;
 
   constructor(options: ContainerOptions, isPaused: (place: TopicPartition) => boolean) {
-    const { kafka, concurrency, process, commitIntervalMs, isBatch } = options;
+    const { kafka, events, ordering, isBatch, concurrency, maxBufferedBytes } = options;
     const { clock } = kafka.runtime;
     const { testHooks } = clusterBehind(kafka);
     this.#options = options;
@@ -63,8 +63,51 @@ export class ListenerConsumer {
     this.#logger = kafka.logger;
     this.#outages = new OutageLog(kafka.logger);
     this.#clock = clock;
-    this.#queue = new WorkQueue({
+    this.#queue = this.#createQueue();
+
+    const keys = { ...consumerKeys(options), flowControl: this.#createFlowControl() };
+    this.#hasGroup = keys.groupId !== undefined;
+    this.#consumer = kafka.consumer({
+      ...keys,
+      // Not awaited, so that looking up the start offsets does not delay the rebalance.
+      onPartitionsAssigned: (partitions) => void this.#assigned(partitions),
+      onPartitionsRevoked: (partitions) => this.workers.revoked(partitions),
+      onPartitionsLost: (partitions) => this.workers.lost(partitions),
+    });
+    this.workers = new PartitionWorkers({
       clock,
+      closeClock: testHooks.closeClock,
+      logger: this.#logger,
+      consumer: this.#consumer,
+      queue: this.#queue,
+      events,
+      ordering,
+      isBatch,
+      concurrency,
+      maxBufferedBytes,
+      handOverMs: handOverMs(keys),
+      isPaused,
+      onFirstCommitFailed: (error) => this.#firstCommitFailed(error),
+    });
+    if (this.#hasGroup) {
+      this.workers.commits = new OffsetCommits({
+        clock,
+        logger: this.#logger,
+        commitIntervalMs: options.commitIntervalMs,
+        testHooks,
+        consumer: this.#consumer,
+        transactions: options.transactions,
+        workers: () => this.workers.all,
+      });
+    }
+    // Prevents an unhandled rejection if no caller awaits `started`.
+    this.#started.promise.catch(() => {});
+  }
+
+  #createQueue(): WorkQueue {
+    const { concurrency, process, isBatch } = this.#options;
+    return new WorkQueue({
+      clock: this.#clock,
       concurrency,
       process,
       onDone: (worker) => this.#done(worker),
@@ -75,45 +118,16 @@ export class ListenerConsumer {
           `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
         ),
     });
-    const flowControl: FlowControl = {
-      acceptedBytes: (place) => this.#workers.acceptedBytes(place),
+  }
+
+  #createFlowControl(): FlowControl {
+    const { concurrency, isBatch } = this.#options;
+    return {
+      acceptedBytes: (place) => this.workers.acceptedBytes(place),
       recordOverheadBytes: DELIVERY_BYTES,
       isSaturated: () => this.#queue.isSaturated,
       batches: isBatch ? { concurrency, isWanted: () => !this.#queue.hasBacklog } : undefined,
     };
-    const keys = { ...consumerKeys(options), flowControl };
-    this.#hasGroup = keys.groupId !== undefined;
-    this.#consumer = kafka.consumer({
-      ...keys,
-      // Not awaited, so that looking up the start offsets does not delay the rebalance.
-      onPartitionsAssigned: (partitions) => void this.#assigned(partitions),
-      onPartitionsRevoked: (partitions) => this.#workers.revoked(partitions),
-      onPartitionsLost: (partitions) => this.#workers.lost(partitions),
-    });
-    this.#workers = new PartitionWorkers({
-      ...options,
-      clock,
-      closeClock: testHooks.closeClock,
-      logger: this.#logger,
-      consumer: this.#consumer,
-      queue: this.#queue,
-      handOverMs: handOverMs(keys),
-      isPaused,
-      onFirstCommitFailed: (error) => this.#firstCommitFailed(error),
-    });
-    if (this.#hasGroup) {
-      this.#workers.commits = new OffsetCommits({
-        clock,
-        logger: this.#logger,
-        commitIntervalMs,
-        testHooks,
-        consumer: this.#consumer,
-        transactions: options.transactions,
-        workers: () => this.#workers.all,
-      });
-    }
-    // Prevents an unhandled rejection if no caller awaits `started`.
-    this.#started.promise.catch(() => {});
   }
 
   /**
@@ -122,10 +136,6 @@ export class ListenerConsumer {
    */
   get started(): Promise<void> {
     return this.#started.promise;
-  }
-
-  get workers(): PartitionWorkers {
-    return this.#workers;
   }
 
   get isClosing(): boolean {
@@ -153,13 +163,13 @@ export class ListenerConsumer {
     this.#onDeliveryDone?.();
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
-    await this.#workers.close(timeoutMs - leavingMs);
+    await this.workers.close(timeoutMs - leavingMs);
     await this.#consumer.close({ timeoutMs: Math.max(0, deadlineMs - this.#clock.monotonicMs()) });
-    this.#workers.commits?.stop();
+    this.workers.commits?.stop();
   }
 
   async #assigned(partitions: readonly TopicPartition[]): Promise<void> {
-    await this.#workers.assigned(partitions);
+    await this.workers.assigned(partitions);
     if (this.#hasGroup) this.#start();
   }
 
@@ -192,7 +202,7 @@ export class ListenerConsumer {
           this.#take(batch);
           this.#recordsInTick += batch.records.length;
           // The consumer frees the memory of paused partitions between event-loop iterations.
-          if (this.#recordsInTick >= RECORDS_PER_TICK || this.#workers.isFull(batch))
+          if (this.#recordsInTick >= RECORDS_PER_TICK || this.workers.isFull(batch))
             await this.#yieldToEventLoop();
         }
         if (isCatchingUp) await this.#catchUp();
@@ -208,12 +218,12 @@ export class ListenerConsumer {
   #take(batch: ConsumerBatch<RawRecord>): void {
     const { records } = batch;
     const first = records[0]!;
-    let worker = this.#workers.find(batch);
+    let worker = this.workers.find(batch);
     // The partition was lost while this batch was in flight.
     if (worker === undefined) return;
     if (first.offset < worker.position) {
       if (worker.isClosed) return;
-      worker = this.#workers.restartAt(batch, first.offset);
+      worker = this.workers.restartAt(batch, first.offset);
     }
     // Add the records even if the worker is closed. They then count as unprocessed, so no commit
     // advances past them.
@@ -225,15 +235,15 @@ export class ListenerConsumer {
     this.#failureCount = 0;
     this.#outages.recovered(this.#name);
     this.#outages.recovered(`${this.#name}: ${nameOf(worker)}`);
-    this.#workers.applyBackpressure(worker);
+    this.workers.applyBackpressure(worker);
     this.#queue.wake(worker);
     // Records that the previous member already processed advance the offset without a handler call.
-    this.#workers.commits?.soon();
+    this.workers.commits?.soon();
   }
 
   #done(worker: PartitionWorker): void {
-    this.#workers.commits?.soon();
-    this.#workers.applyBackpressure(worker);
+    this.workers.commits?.soon();
+    this.workers.applyBackpressure(worker);
     this.#onDeliveryDone?.();
   }
 
@@ -247,7 +257,7 @@ export class ListenerConsumer {
 
   /** Waits until all existing records are processed, then marks the consumer as started. */
   async #catchUp(): Promise<void> {
-    while (!this.isClosing && ![...this.#workers.all].every(({ isDone }) => isDone)) {
+    while (!this.isClosing && ![...this.workers.all].every(({ isDone }) => isDone)) {
       await new Promise<void>((resolve) => {
         this.#onDeliveryDone = resolve;
       });
@@ -260,7 +270,7 @@ export class ListenerConsumer {
     if (this.isClosing) return;
     const { code, topicPartition, message } = failure;
     const name = this.#name;
-    const worker = topicPartition === undefined ? undefined : this.#workers.find(topicPartition);
+    const worker = topicPartition === undefined ? undefined : this.workers.find(topicPartition);
     // A missing offset with autoOffsetReset "none" must fail the start instead of being retried.
     const isWithoutOffset = code === "OFFSET_OUT_OF_RANGE" && !this.#hasStarted;
     if (worker !== undefined && !isWithoutOffset) {
@@ -297,7 +307,7 @@ export class ListenerConsumer {
           `partitions are not affected. ${error.message}`,
       );
     }
-    this.#workers.backOff(worker, PARTITION_BACKOFF_MS, error.message);
+    this.workers.backOff(worker, PARTITION_BACKOFF_MS, error.message);
   }
 }
 

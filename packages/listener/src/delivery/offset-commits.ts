@@ -1,4 +1,4 @@
-import type { Consumer, GroupMetadata, OffsetToCommit, TopicPartition } from "@naru/client";
+import type { Consumer, GroupMetadata, OffsetToCommit } from "@naru/client";
 import { ErrorReporter, type TestHooks } from "@naru/client/parts";
 import { groupBy, toError, type Clock, type Logger, type Timer } from "@naru/runtime";
 import type { PartitionWorker, Progress } from "./partition-worker.ts";
@@ -101,8 +101,11 @@ export class OffsetCommits {
   }
 
   #pendingCommitOf(worker: PartitionWorker): PendingCommit[] {
-    if (!worker.hasBegun || (this.#options.transactions !== undefined && !worker.isDone)) return [];
-    const progress = worker.progress(this.#position(worker));
+    const { consumer, transactions } = this.#options;
+    if (!worker.hasBegun || (transactions !== undefined && !worker.isDone)) return [];
+
+    // The position also passes trailing markers and aborted records, so that lag can reach zero.
+    const progress = worker.progress(consumer.position(worker));
     const last = worker.committed;
     const hasChanged = progress.offset !== last?.offset || progress.metadata !== last.metadata;
     return hasChanged ? [{ worker, progress }] : [];
@@ -122,11 +125,6 @@ export class OffsetCommits {
     }
     for (const { worker, progress } of pending) worker.committed = progress;
     return undefined;
-  }
-
-  /** The position also passes trailing markers and aborted records, so that lag can reach zero. */
-  #position(place: TopicPartition): number | undefined {
-    return this.#options.consumer.position(place);
   }
 }
 

@@ -49,14 +49,15 @@ export class RetryTopics {
     const { from, attempt, thrown } = failed;
     const nowMs = clock.nowMs();
     const ageMs = nowMs - (from === undefined ? record.timestamp : firstWrittenMs(record));
-    const next = route(this.chain, retryableTopic, { ...failed, ageMs });
+    const next = route(this.chain, retryableTopic, { from, attempt, thrown, ageMs });
     const failure = failureOf(thrown);
     const delayMs =
       next.kind === "retry"
         ? randomized(next.topic.delayMs, retryableTopic.backoff ?? {}, random)
         : 0;
-    const result = { record, failure, attempt, isDead: next.kind === "dead", delayMs };
-    if (next.topic === undefined) return { ...result, copy: undefined };
+    const isDead = next.kind === "dead";
+    if (next.topic === undefined)
+      return { record, failure, attempt, isDead, delayMs, copy: undefined };
     const topic = sourceOf(record.topic, from) + next.topic.suffix;
     const headers = headersOfCopy(record, {
       groupId,
@@ -68,7 +69,8 @@ export class RetryTopics {
     });
     const partition = this.#partition(topic, record.partition);
     const { key, value } = record.raw;
-    return { ...result, copy: { topic, partition, key, value, headers } };
+    const copy = { topic, partition, key, value, headers };
+    return { record, failure, attempt, isDead, delayMs, copy };
   }
 
   /** Logs the outcome and emits its event. Called after the copy is written. */

@@ -30,7 +30,7 @@ export interface FetchWatch {
 }
 
 export interface FetcherOptions {
-  readonly watch?: FetchWatch;
+  readonly watch?: FetchWatch | undefined;
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly assignment: Assignment;
@@ -180,8 +180,7 @@ export class Fetcher {
   async #longPoll(source: FetchSource): Promise<void> {
     const { settings, lane } = this.#options;
     const fetch = source.startLongPoll(this.#positionOf);
-    const maxWaitMs = settings.fetchMaxWaitMs;
-    const response = await this.#send(source.nodeId, fetch, { maxWaitMs, lane });
+    const response = await this.#send(source.nodeId, fetch, lane, settings.fetchMaxWaitMs);
     if (response === undefined) source.session.reset();
     else if (errorByCode(response.errorCode) === "NONE") source.session.answered(response);
     else source.session.reset();
@@ -199,7 +198,7 @@ export class Fetcher {
   async #fetchImmediately(source: FetchSource, which: "lagging" | "ready"): Promise<void> {
     source.isFetchingImmediately = true;
     const fetch = source.startImmediate(which, this.#positionOf);
-    await this.#send(source.nodeId, fetch, { maxWaitMs: 0, lane: this.#immediateLane });
+    await this.#send(source.nodeId, fetch, this.#immediateLane, 0);
 
     fetch.requested.end(this.#clock.monotonicMs());
     source.isFetchingImmediately = false;
@@ -215,7 +214,8 @@ export class Fetcher {
   async #send(
     nodeId: number,
     { requested, added, fields }: PlannedFetch,
-    { maxWaitMs, lane }: { readonly maxWaitMs: number; readonly lane: string },
+    lane: string,
+    maxWaitMs: number,
   ): Promise<FetchResponse | undefined> {
     const { cluster, watch } = this.#options;
     const request = this.#request(fields, maxWaitMs);
