@@ -50,7 +50,7 @@ export class JournalRig {
   failures: unknown[] = [];
   logs!: Logs;
   readonly #options: RigOptions;
-  #folder!: DataFolder;
+  #directory!: DataFolder;
   #runtime!: SimulatedNode;
   #open: Log[] = [];
   #processCount = 0;
@@ -73,11 +73,11 @@ export class JournalRig {
     const logger = loggerInto((this.lines = []));
     const failures: unknown[] = (this.failures = []);
     this.#runtime = runtime;
-    this.#folder = await DataFolder.open({ runtime, logger, path: "/data", nodeId: 1 });
+    this.#directory = await DataFolder.open({ runtime, logger, path: "/data", nodeId: 1 });
     this.logs = new Logs({
       runtime,
       logger,
-      folder: this.#folder,
+      directory: this.#directory,
       // The tail fits two of the three logs, so that entries come from both the tail and the files.
       tail: new HotTail(32_768),
       turn: new WriteTurn(runtime.clock),
@@ -109,8 +109,8 @@ export class JournalRig {
   async stop(): Promise<void> {
     await this.logs.close({ clean: true });
     assert.deepEqual(this.failures, []);
-    await this.#folder.markClean({ brokerEpoch: 1 });
-    this.#folder.release();
+    await this.#directory.markClean({ brokerEpoch: 1 });
+    this.#directory.release();
   }
 
   /** Simulates a power loss. Without a seed, all unsynced data is lost. */

@@ -1,4 +1,4 @@
-import type { BrokerAddress } from "@naru/connection";
+import type { BrokerAddress, SecurityOptions } from "@naru/connection";
 import type { Logger, Runtime } from "@naru/runtime";
 import type { Partition } from "../partition/partition.ts";
 import type { FollowerTruncation } from "./follower-truncation.ts";
@@ -7,6 +7,8 @@ import type { ThrottledFetches } from "./throttled-fetches.ts";
 
 export interface FetchersOptions {
   readonly runtime: Runtime;
+  /** Returns the TLS and SASL settings for a new connection. */
+  readonly security?: (() => SecurityOptions) | undefined;
   readonly logger: Logger;
   readonly throttled: ThrottledFetches;
   readonly nodeId: number;

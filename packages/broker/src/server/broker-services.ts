@@ -19,10 +19,10 @@ import type { ShareGroupConfig } from "../config/share-group-config.ts";
 import type { ShareCoordinator } from "../coordinator/share/share-coordinator.ts";
 import type { ShareStatePersister } from "../coordinator/share/share-state-persister.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
-import type { DeadLetters } from "../share-partition/dead-letters/dead-letter-writer.ts";
 import { SharePartitions } from "../share-partition/share-partitions.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ClusterConfigs } from "./cluster-configs.ts";
+import type { Coordinators } from "./coordinators.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
 import type { ProducerIds } from "./producer-ids.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
@@ -39,13 +39,7 @@ export interface BrokerServicesOptions {
   readonly configs: ClusterConfigs;
   readonly replicas: Replicas;
   readonly producerIds: ProducerIds;
-  readonly groups: GroupCoordinator;
-  readonly transactions: TransactionCoordinator;
-  readonly markers: MarkerWriter;
-  readonly shareCoordinator: ShareCoordinator;
-  readonly shareState: ShareStatePersister;
-  readonly deadLetters: DeadLetters;
-  readonly latestOffsets: ApiBroker["latestOffsets"];
+  readonly coordinators: Coordinators;
   readonly kraftVersion: () => number;
   readonly security: NodeSecurity;
   readonly disk: Disk;
@@ -79,17 +73,20 @@ export class BrokerServices implements ApiBroker {
     this.logger = options.logger;
     this.controller = options.controller;
     this.replicas = options.replicas;
-    this.groups = options.groups;
-    this.transactions = options.transactions;
-    this.markers = options.markers;
-    this.shareCoordinator = options.shareCoordinator;
-    this.shareState = options.shareState;
-    this.latestOffsets = options.latestOffsets;
+
+    const { coordinators } = options;
+    this.groups = coordinators.groups;
+    this.transactions = coordinators.transactions;
+    this.markers = coordinators.markers;
+    this.shareCoordinator = coordinators.shareCoordinator;
+    this.shareState = coordinators.shareState;
+    this.latestOffsets = coordinators.latestOffsets;
+
     this.sharePartitions = new SharePartitions({
       clock: options.clock,
       logger: options.logger,
-      persister: options.shareState,
-      deadLetters: options.deadLetters,
+      persister: coordinators.shareState,
+      deadLetters: coordinators.deadLetters,
       sessionsMax: options.configs.broker.groupShareMaxShareSessions,
       catchUp: () => options.controller.catchUp(),
       configOf: (groupId) => this.shareGroupConfig(groupId),

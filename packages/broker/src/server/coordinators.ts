@@ -50,37 +50,39 @@ export interface Coordinators {
   readonly latestOffsets: ApiBroker["latestOffsets"];
 }
 
-export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
-  const { replicas, producerIds, configs, publisher, nodeId, others } = options;
-  const { clock } = options.runtime;
+export function createCoordinators(options: CoordinatorsOptions): Coordinators {
+  const { runtime, logger, nodeId, controller, publisher, configs, replicas, others } = options;
+  const { producerIds, onFailure } = options;
+  const { clock } = runtime;
+
   const shareCoordinator = shareCoordinatorOf({
-    ...options,
     clock,
-    logger: componentLogger(options.logger, "share-coordinator"),
+    logger: componentLogger(logger, "share-coordinator"),
+    replicas,
+    publisher,
+    configs,
   });
-  const creation = new CoordinatorTopicCreation(
-    { ...options, config: () => configs.broker },
-    shareStateTopic,
-  );
-  const shareState = new ClusterShareState({
-    clock,
-    nodeId,
-    others,
-    local: shareCoordinator,
-    image: () => publisher.image,
-    createTopic: () => creation.create(),
-  });
+  const shareState = createShareState(options, shareCoordinator);
+
   const groups = groupCoordinatorOf({
-    ...options,
+    runtime,
+    logger: componentLogger(logger, "group-coordinator"),
+    nodeId,
+    controller,
+    publisher,
+    configs,
+    replicas,
+    others,
     shareState,
-    logger: componentLogger(options.logger, "group-coordinator"),
   });
+
   const markers = new PartitionMarkers({ replicas, groups, clock });
-  const newProducerId = (): number | undefined => producerIds.take();
   const transactions = transactionCoordinatorOf({
-    ...options,
-    logger: componentLogger(options.logger, "transaction-coordinator"),
     clock,
+    logger: componentLogger(logger, "transaction-coordinator"),
+    publisher,
+    replicas,
+    others,
     config: () => configs.broker,
     markers: new ClusterMarkers({
       clock,
@@ -89,22 +91,59 @@ export function coordinatorsOf(options: CoordinatorsOptions): Coordinators {
       others,
       image: () => publisher.image,
     }),
-    newProducerId,
+    newProducerId: () => producerIds.take(),
+    onFailure,
   });
+
   return {
     groups,
     transactions,
     markers,
     shareCoordinator,
     shareState,
-    deadLetters: new DeadLetterWriter({
-      clock,
-      logger: options.logger,
-      topics: new ClusterDeadLetterTopics({ ...options, clock }),
-      configOf: (groupId) => configs.shareGroup(groupId),
-    }),
+    deadLetters: createDeadLetterWriter(options),
     latestOffsets: (topic, partitions) => latestOffsets(options, topic, partitions),
   };
+}
+
+function createShareState(
+  { runtime, logger, nodeId, controller, publisher, configs, others }: CoordinatorsOptions,
+  local: ShareCoordinator,
+): ClusterShareState {
+  const topicCreation = new CoordinatorTopicCreation(
+    { controller, logger, config: () => configs.broker },
+    shareStateTopic,
+  );
+
+  return new ClusterShareState({
+    clock: runtime.clock,
+    nodeId,
+    others,
+    local,
+    image: () => publisher.image,
+    createTopic: () => topicCreation.create(),
+  });
+}
+
+function createDeadLetterWriter(options: CoordinatorsOptions): DeadLetterWriter {
+  const { logger, configs } = options;
+  const { clock } = options.runtime;
+  const topics = new ClusterDeadLetterTopics({
+    clock,
+    nodeId: options.nodeId,
+    controller: options.controller,
+    publisher: options.publisher,
+    configs,
+    replicas: options.replicas,
+    deadLetterLeaders: options.deadLetterLeaders,
+  });
+
+  return new DeadLetterWriter({
+    clock,
+    logger,
+    topics,
+    configOf: (groupId) => configs.shareGroup(groupId),
+  });
 }
 
 /** Completes the pending requests of all coordinators, and cancels their timers. */

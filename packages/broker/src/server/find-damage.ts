@@ -37,7 +37,7 @@ const LOST =
 
 export interface DamageCheck {
   readonly logger: Logger;
-  readonly folder: DataFolder;
+  readonly directory: DataFolder;
   readonly logs: Logs;
   readonly topics: TopicsImage;
   readonly last: Pick<LastIncarnation, "isSynced" | "isUnknown">;
@@ -60,9 +60,9 @@ export interface DamageReport {
 
 /** Checks all replicas of this broker, and logs an error for each damaged one. */
 export async function findDamage(check: DamageCheck): Promise<DamageReport> {
-  const { logger, folder, logs, topics, last } = check;
-  const directories = folder.partitions().filter(({ kind }) => kind === "log");
-  const found = new Map(directories.map((each) => [each.name, each]));
+  const { logger, directory, logs, topics, last } = check;
+  const partitionDirs = directory.partitions().filter(({ kind }) => kind === "log");
+  const found = new Map(partitionDirs.map((each) => [each.name, each]));
   const damaged: AssignedReplica[] = [];
   const unchecked: AssignedReplica[] = [];
   const postpone = (replica: AssignedReplica, error: unknown): undefined => {
@@ -70,14 +70,14 @@ export async function findDamage(check: DamageCheck): Promise<DamageReport> {
     logs.checkWhenOpened(replica, (log) => checkLater(check, replica, log));
     unchecked.push(replica);
   };
-  const assigned = [...assignedReplicas(topics, folder.nodeId)];
+  const assigned = [...assignedReplicas(topics, directory.nodeId)];
   logs.checkDescriptors(assigned);
   await forEachConcurrently(assigned, logs.opensAtOnce, async (replica) => {
-    const directory = found.get(nameOf(replica));
+    const partitionDir = found.get(nameOf(replica));
     const damage =
-      directory?.topicId === replica.topicId
+      partitionDir?.topicId === replica.topicId
         ? await checkLog(check, replica).catch((error: unknown) => postpone(replica, error))
-        : checkMissing(check, replica, directory);
+        : checkMissing(check, replica, partitionDir);
     if (damage === undefined && !last.isUnknown && !check.isJournalLost) return;
     damaged.push(replica);
     if (damage === undefined) return;
@@ -88,14 +88,14 @@ export async function findDamage(check: DamageCheck): Promise<DamageReport> {
   });
   if (last.isUnknown) {
     logger.error(
-      `${folder.path} was not used by the last process that ran as broker ${folder.nodeId}, ` +
+      `${directory.path} was not used by the last process that ran as broker ${directory.nodeId}, ` +
         "so it may be an older copy. Its replicas will catch up from their leaders, and cannot " +
         "become leaders while other replicas may have more records.",
     );
   }
   if (check.isJournalLost) {
     logger.error(
-      `${folder.path}: the journal is missing or damaged. If the machine lost power, the last ` +
+      `${directory.path}: the journal is missing or damaged. If the machine lost power, the last ` +
         "acknowledged records may be missing. Replicated partitions will catch up from their " +
         "leaders, and cannot be led by this broker while other replicas may have more records.",
     );
@@ -120,12 +120,13 @@ export function* assignedReplicas(
  * Call this only after the registration, when no earlier process can still join an ISR.
  */
 export function outdatedReplicas(
-  check: Pick<DamageCheck, "folder" | "topics" | "configOf">,
+  check: Pick<DamageCheck, "directory" | "topics" | "configOf">,
 ): AssignedReplica[] {
-  const { folder, topics, configOf } = check;
-  return [...assignedReplicas(topics, folder.nodeId)].filter((replica) => {
+  const { directory, topics, configOf } = check;
+  return [...assignedReplicas(topics, directory.nodeId)].filter((replica) => {
     const { adding, leader } = replica.image;
-    if (!adding.includes(folder.nodeId) || leader < 0 || isElectable(check, replica)) return false;
+    if (!adding.includes(directory.nodeId) || leader < 0 || isElectable(check, replica))
+      return false;
     return configOf(replica.topic).cleanupCompact;
   });
 }
@@ -137,33 +138,37 @@ export function isReplicated({ image }: AssignedReplica): boolean {
 function checkMissing(
   check: DamageCheck,
   replica: AssignedReplica,
-  directory: FoundPartition | undefined,
+  partitionDir: FoundPartition | undefined,
 ): string | undefined {
-  const { folder, logs, last } = check;
-  if (directory?.topicId !== undefined) return checkForeign(check, replica, directory);
+  const { directory, logs, last } = check;
+  if (partitionDir?.topicId !== undefined) return checkForeign(check, replica, partitionDir);
   const name = nameOf(replica);
   const isListed = logs.checkpoints.offsetOf("recoveryPoint", name) !== undefined;
   // Only a replicated log is listed as soon as it is created.
   const isListLost = !logs.checkpoints.listsLogs && isReplicated(replica);
-  const isExpected = isElectable(check, replica) && (isListLost || folder.isNew || last.isUnknown);
+  const isExpected =
+    isElectable(check, replica) && (isListLost || directory.isNew || last.isUnknown);
   if (!isListed && !isExpected) return undefined;
-  return `${folder.path}/${name}${directory === undefined ? "" : "/partition.metadata"} is missing.`;
+  return `${directory.path}/${name}${partitionDir === undefined ? "" : "/partition.metadata"} is missing.`;
 }
 
 /** Checks a replica whose directory belongs to another topic with the same name. */
 function checkForeign(
   check: DamageCheck,
   replica: AssignedReplica,
-  directory: FoundPartition,
+  partitionDir: FoundPartition,
 ): string | undefined {
   // A topic recreated just after a crash can have this broker in its ISR without any data loss.
-  const mayBeRecreated = check.folder.cleanShutdown === undefined && !check.last.isUnknown;
+  const mayBeRecreated = check.directory.cleanShutdown === undefined && !check.last.isUnknown;
   if (mayBeRecreated || !isElectable(check, replica)) return undefined;
-  return `${directory.path} belongs to topic id ${directory.topicId}, expected ${replica.topicId}.`;
+  return `${partitionDir.path} belongs to topic id ${partitionDir.topicId}, expected ${replica.topicId}.`;
 }
 
-function isElectable({ folder }: Pick<DamageCheck, "folder">, { image }: AssignedReplica): boolean {
-  return [...image.isr, ...image.elr, ...image.lastKnownElr].includes(folder.nodeId);
+function isElectable(
+  { directory }: Pick<DamageCheck, "directory">,
+  { image }: AssignedReplica,
+): boolean {
+  return [...image.isr, ...image.elr, ...image.lastKnownElr].includes(directory.nodeId);
 }
 
 async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<string | undefined> {
@@ -199,10 +204,10 @@ function checkLater(check: DamageCheck, replica: AssignedReplica, log: Log): str
 }
 
 /** Returns whether no other replica can repair this one. Those still being added do not count. */
-function isOnlyCopy({ folder }: DamageCheck, { image }: AssignedReplica): boolean {
+function isOnlyCopy({ directory }: DamageCheck, { image }: AssignedReplica): boolean {
   const { replicas, adding, isr, elr } = image;
   const isFilling = (id: number): boolean => adding.includes(id) && ![...isr, ...elr].includes(id);
-  return replicas.every((id) => id === folder.nodeId || isFilling(id));
+  return replicas.every((id) => id === directory.nodeId || isFilling(id));
 }
 
 /**
@@ -213,7 +218,7 @@ function logGaps(check: DamageCheck, replica: ReplicaId, log: Log): void {
   if (segmentsSetAside > 0) {
     check.logger.error(
       `${nameOf(replica)}: the log has a gap at offset ${truncatedFrom}, which a power loss can cause, and was truncated there. ` +
-        `The ${segmentsSetAside} later segment(s) are not part of the log. They are kept as *.detached.log in ${check.folder.path}.`,
+        `The ${segmentsSetAside} later segment(s) are not part of the log. They are kept as *.detached.log in ${check.directory.path}.`,
     );
   }
 

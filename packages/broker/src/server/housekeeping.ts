@@ -18,7 +18,7 @@ export interface HousekeepingOptions {
   clock: Clock;
   logger: Logger;
   logs: Logs;
-  folder: Pick<DataFolder, "writePostponed">;
+  directory: Pick<DataFolder, "writePostponed">;
   publisher: MetadataPublisher;
   config: () => BrokerConfig;
   /** Returns the names of the logs that are not in their ISR. */
@@ -65,7 +65,7 @@ export class Housekeeping {
       () => {
         logs.maintain();
         publisher.createPostponedLogs();
-        return options.folder.writePostponed();
+        return options.directory.writePostponed();
       },
     );
     every(

@@ -16,7 +16,7 @@ import { logPartitionChanges } from "./log-partition-changes.ts";
 import { Logs, nameOf } from "./logs.ts";
 import { MetadataPublisher } from "./metadata-publisher.ts";
 import type { OpenedData } from "./opened-data.ts";
-import { followBrokers, replicationOf, type Replication } from "./replication.ts";
+import { applyBrokerChanges, createReplication, type Replication } from "./replication.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import { throttleOf } from "./throttles.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
@@ -45,20 +45,22 @@ export interface LocalState {
 }
 
 /** Creates and wires the components, without opening any log. */
-export function localStateOf(options: LocalStateOptions): LocalState {
+export function createLocalState(options: LocalStateOptions): LocalState {
   const { runtime, logger, settings, data, identity, onFailure } = options;
-  const { folder, controller } = data;
-  const { nodeId } = folder;
+  const { directory, controller } = data;
+  const { nodeId } = directory;
   const { clock } = runtime;
+
   const { fixed } = settings.layers;
   const configs = new ClusterConfigs({ fixed, nodeId, image: controller.image.configs });
   const onUnwritable = (replica: ReplicaId, reason: string): void => {
     options.metrics?.storage.unwritable();
     replication.offline.resign(replica, reason);
   };
-  const logs = logsOf(options, configs, onUnwritable);
+  const logs = createLogs(options, configs, onUnwritable);
+
   const replicas = new Replicas();
-  const replication: Replication = replicationOf({
+  const replication: Replication = createReplication({
     runtime,
     logger: componentLogger(logger, "replication"),
     controller,
@@ -69,14 +71,15 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     image: () => controller.image,
     config: () => configs.broker,
     followerThrottle: throttleOf("follower", { clock, configs }),
-    truncation: truncationOf(options, configs, logs),
+    truncation: createTruncation(options, configs, logs),
     offline: {
-      directoryId: folder.directoryId,
+      directoryId: directory.directoryId,
       image: () => publisher.image,
       topicConfig: (name) => configs.topic(name),
-      probeDisk: async () => logs.reserve?.isReached !== true && (await folder.isWritable()),
+      probeDisk: async () => logs.reserve?.isReached !== true && (await directory.isWritable()),
     },
   });
+
   const metadataLogger = componentLogger(logger, "metadata");
   const publisher: MetadataPublisher = new MetadataPublisher({
     clock,
@@ -92,25 +95,28 @@ export function localStateOf(options: LocalStateOptions): LocalState {
     onUnwritable,
     onFailure,
   });
+
   publisher.onPublished((delta) => {
-    followBrokers(replication, delta);
+    applyBrokerChanges(replication, delta);
     replication.offline.published(delta);
+
     // An embedded controller logs these changes itself.
     if (!hasRemoteController(settings.config)) return;
     logClusterChanges(delta, metadataLogger);
     warnOnListenerConflicts(delta, metadataLogger);
     logPartitionChanges(delta, metadataLogger, nodeId);
   });
+
   return { configs, logs, replicas, publisher, replication };
 }
 
-function logsOf(
+function createLogs(
   { runtime, logger, settings, data, isInMemory, metrics, onFailure }: LocalStateOptions,
   configs: ClusterConfigs,
   onUnwritable: (replica: ReplicaId, reason: string) => void,
 ): Logs {
   const { config } = settings;
-  const { folder } = data;
+  const { directory } = data;
   const countsSynced = config.naruAcksAllFlush === "disk";
   const backgroundBytesMin = isInMemory ? Infinity : config.naruBackgroundWriteMinBytes;
 
@@ -118,7 +124,7 @@ function logsOf(
   const reserve = new DiskReserve({
     disk: runtime.disk,
     logger: componentLogger(logger, "log"),
-    path: folder.path,
+    path: directory.path,
     tail,
     configuredBytes: config.naruDiskReserveBytes,
     isCombinedNode: isCombinedNode(config),
@@ -128,7 +134,7 @@ function logsOf(
   return new Logs({
     runtime,
     logger: componentLogger(logger, "log"),
-    folder,
+    directory,
     tail,
     reserve,
     turn: new WriteTurn(runtime.clock, { backgroundBytesMin }),
@@ -144,7 +150,7 @@ function logsOf(
     }),
     saved: new SavedRecords({
       runtime,
-      path: folder.path,
+      path: directory.path,
       bytesMax: config.naruSavedRecordsMaxBytes,
       retentionMs: config.naruSavedRecordsRetentionMs,
       reserve,
@@ -155,7 +161,7 @@ function logsOf(
   });
 }
 
-function truncationOf(
+function createTruncation(
   { logger, data }: LocalStateOptions,
   configs: ClusterConfigs,
   logs: Logs,

@@ -32,7 +32,7 @@ import type { SyncObserver } from "../log/sync-observer.ts";
 export interface LogsOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
-  readonly folder: DataFolder;
+  readonly directory: DataFolder;
   readonly tail: HotTail;
   readonly turn: WriteTurn;
   readonly decompressedBatchBytesMax: number;
@@ -87,11 +87,11 @@ export class Logs {
 
   constructor(options: LogsOptions) {
     this.#options = options;
-    const { runtime, folder, recoveryThreads } = options;
-    const recovers = !folder.isNew && folder.cleanShutdown === undefined;
+    const { runtime, directory, recoveryThreads } = options;
+    const recovers = !directory.isNew && directory.cleanShutdown === undefined;
     if (recovers) this.#recoveryWorkers = runtime.workers.threads(recoveryThreads);
     const { disk, clock, network } = runtime;
-    const { path } = folder;
+    const { path } = directory;
     this.#descriptors = new DescriptorBudget(network.descriptorsMax);
     this.#fileLimits = new FileLimits({
       spareDescriptors: () =>
@@ -108,7 +108,7 @@ export class Logs {
       clock,
       path,
       logs: this.#open,
-      isDurable: folder.cleanShutdown !== undefined,
+      isDurable: directory.cleanShutdown !== undefined,
     });
     this.rebuilds = new RebuildRequests(disk, path);
     const { journalBytes: bytesMax } = options;
@@ -122,7 +122,7 @@ export class Logs {
 
   /** Whether a full disk has prevented the recovery of a log. The next start must repeat it. */
   get hasUnrecovered(): boolean {
-    return this.#checks.size > 0 && this.#options.folder.cleanShutdown === undefined;
+    return this.#checks.size > 0 && this.#options.directory.cleanShutdown === undefined;
   }
 
   get reserve(): DiskReserve | undefined {
@@ -135,14 +135,14 @@ export class Logs {
 
   /** Restores the records that were durable only in the journal. Call it before opening any log. */
   async replayJournal(): Promise<void> {
-    const { runtime, logger, folder } = this.#options;
-    const isClean = folder.isNew || folder.cleanShutdown !== undefined;
-    if (isClean && runtime.disk.stat(`${folder.path}/${JOURNAL_FILE}`) === undefined) return;
+    const { runtime, logger, directory } = this.#options;
+    const isClean = directory.isNew || directory.cleanShutdown !== undefined;
+    if (isClean && runtime.disk.stat(`${directory.path}/${JOURNAL_FILE}`) === undefined) return;
     await replayJournal({
       runtime,
       logger,
-      folder: folder.path,
-      logs: folder.partitions().filter(({ kind }) => kind === "log"),
+      folder: directory.path,
+      logs: directory.partitions().filter(({ kind }) => kind === "log"),
       raiseRecoveryPoints: (endOffsets) => this.checkpoints.raiseRecoveryPoints(endOffsets),
     });
   }
@@ -159,11 +159,11 @@ export class Logs {
    * renames logs that are not in the metadata to `-stray`.
    */
   async tidy(topics: TopicsImage): Promise<void> {
-    const { runtime, logger, folder } = this.#options;
+    const { runtime, logger, directory } = this.#options;
     const { disk } = runtime;
-    const all = folder
+    const all = directory
       .partitions()
-      .map((found) => ({ ...found, reason: strayReason(found, topics, folder.nodeId) }));
+      .map((found) => ({ ...found, reason: strayReason(found, topics, directory.nodeId) }));
     const kept = new Set(all.filter(({ reason }) => reason === undefined).map(({ name }) => name));
     // A topic may have been deleted since its log was checked.
     for (const name of this.#open.keys()) if (!kept.has(name)) await this.#close(name);
@@ -179,14 +179,14 @@ export class Logs {
         await disk.removeFolder(found.path);
         logger.info(`${found.path}: ${reason} and no records. The directory was removed.`);
       } else {
-        const path = folder.strayPath(found);
+        const path = directory.strayPath(found);
         await renameWhenFree(disk, found.path, path);
         logger.warn(
           `${found.path}: ${reason}. The directory was renamed to ${path} and will not be loaded.`,
         );
       }
     }
-    await disk.syncFolder(folder.path);
+    await disk.syncFolder(directory.path);
   }
 
   /** Maximum number of concurrent `open` calls. */
@@ -203,8 +203,8 @@ export class Logs {
 
   /** Returns a log message that summarizes the recovery, or undefined after a clean shutdown. */
   describeRecovery(): string | undefined {
-    const { folder } = this.#options;
-    if (folder.isNew || folder.cleanShutdown !== undefined) return undefined;
+    const { directory } = this.#options;
+    if (directory.isNew || directory.cleanShutdown !== undefined) return undefined;
     const reports = Array.from(this.#open.values(), ({ log }) => log.recovery);
     return describeRecoveries(reports, this.#setAsideCount);
   }
@@ -224,7 +224,7 @@ export class Logs {
     const how = {
       config,
       recoveryPoint: recoveryPoint ?? 0,
-      cleanShutdown: this.#options.folder.cleanShutdown !== undefined,
+      cleanShutdown: this.#options.directory.cleanShutdown !== undefined,
       cutsCompactedAtGap: isReplicated && recoveryPoint !== undefined,
       acceptsGaps: !isReplicated,
     };
@@ -236,10 +236,10 @@ export class Logs {
    * later ones are saved first.
    */
   async openCut(replica: ReplicaId, config: LogConfig, offset: number): Promise<Log> {
-    const { runtime, folder, saved } = this.#options;
+    const { runtime, directory, saved } = this.#options;
     const name = nameOf(replica);
     await this.#close(name);
-    const segments = segmentsIn(runtime.disk, `${folder.path}/${name}`);
+    const segments = segmentsIn(runtime.disk, `${directory.path}/${name}`);
     const damaged = segments.findLast(({ baseOffset }) => baseOffset <= offset)!;
     for (const later of segments.slice(segments.indexOf(damaged) + 1).toReversed()) {
       await saved.moveSegment(name, later);
@@ -355,8 +355,8 @@ export class Logs {
 
   /** Removes the directory of a log that could not be opened because the disk was full. */
   async #deleteUnopened(replica: ReplicaId): Promise<void> {
-    const { runtime, folder } = this.#options;
-    const path = `${folder.path}/${nameOf(replica)}`;
+    const { runtime, directory } = this.#options;
+    const path = `${directory.path}/${nameOf(replica)}`;
     this.#checks.delete(keyOf(replica));
     if (runtime.disk.stat(path) === undefined) return;
     const renamed = await markFolderDeleted(runtime, path, replica);
@@ -393,10 +393,10 @@ export class Logs {
       "config" | "recoveryPoint" | "cleanShutdown" | "cutsCompactedAtGap" | "acceptsGaps"
     >,
   ): Promise<Log> {
-    const { runtime, logger, folder, tail, turn, decompressedBatchBytesMax } = this.#options;
+    const { runtime, logger, directory, tail, turn, decompressedBatchBytesMax } = this.#options;
     const replica = { topic, partition, topicId };
     const name = nameOf(replica);
-    const path = `${folder.path}/${name}`;
+    const path = `${directory.path}/${name}`;
     if (runtime.disk.stat(path) === undefined) {
       this.reserve?.claimOrThrow("internal", path, NEW_LOG_BYTES);
       await this.checkpoints.rewriteIfStale();

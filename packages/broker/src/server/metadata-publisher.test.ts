@@ -49,8 +49,8 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
     settings,
     onFailure,
   });
-  const { controller, folder } = data;
-  const { nodeId } = folder;
+  const { controller, directory } = data;
+  const { nodeId } = directory;
   const configs = new ClusterConfigs({
     fixed: settings.layers.fixed,
     nodeId,
@@ -59,14 +59,14 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
   const logs = new Logs({
     runtime: sim,
     logger: silentLogger,
-    folder,
+    directory,
     tail: new HotTail(1_048_576),
     turn: new WriteTurn(sim.clock),
     recoveryThreads: 2,
     decompressedBatchBytesMax: 1_048_576,
     countsSynced: true,
     journalBytes: 0,
-    saved: new SavedRecords({ runtime: sim, path: folder.path, bytesMax: 0, retentionMs: 0 }),
+    saved: new SavedRecords({ runtime: sim, path: directory.path, bytesMax: 0, retentionMs: 0 }),
     onDiskFailure: onFailure,
     onUnwritable: () => {},
   });
@@ -87,7 +87,7 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
   controller.subscribe((delta) => publisher.take(delta));
   const { brokerEpoch } = await controller.request(controllerCalls.registerBroker, {
     brokerId: nodeId,
-    clusterId: folder.clusterId,
+    clusterId: directory.clusterId,
     incarnationId: randomUuid(sim.random),
     listeners: [],
     features: [
@@ -96,7 +96,7 @@ async function open(sim: SimulatedRuntime): Promise<Rig> {
       { name: "group.version", minSupportedVersion: 0, maxSupportedVersion: 1 },
     ],
     rack: null,
-    logDirs: [folder.directoryId],
+    logDirs: [directory.directoryId],
     previousBrokerEpoch: -1,
   });
   const currentMetadataOffset = controller.image.offset;
@@ -314,7 +314,7 @@ describe("MetadataPublisher", () => {
         await create("orders", 2);
         await publisher.whenPublished(data.controller.image.offset);
         const { id } = publisher.image.topics.byName("orders")!;
-        const logs = data.folder.partitions().filter(({ kind }) => kind === "log");
+        const logs = data.directory.partitions().filter(({ kind }) => kind === "log");
         const ids = [...logs, ...replicas.all()].map(({ topicId }) => topicId);
         assert.deepEqual(ids, [id, id, id, id]);
         assert.deepEqual(failures, []);

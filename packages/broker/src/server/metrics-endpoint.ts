@@ -29,6 +29,7 @@ export async function openMetricsEndpoint(
       logger.warn("naru.metrics.host has no effect without naru.metrics.port (--metrics-port).");
     return undefined;
   }
+
   const isBroker = config.processRoles.includes("broker");
   const metrics = new NodeMetrics(runtime, { dataDir: dataPathOf(config), isBroker });
   const server = await serveText({
@@ -43,9 +44,11 @@ export async function openMetricsEndpoint(
       "Change naru.metrics.port (--metrics-port) or naru.metrics.host (--metrics-host).";
     throw new ConfigError([{ key: "naru.metrics.port", problem }], { cause });
   });
+
   const isWildcard = ["", "0.0.0.0", "::"].includes(host);
   const url = `http://${addressOf(isWildcard ? "localhost" : host, server.port)}/metrics`;
   logger.info(`Serving ${url}, /healthz and /readyz.`);
+
   const fixed = new Map(layers.fixed).set("naru.metrics.port", String(server.port));
   return {
     metrics,

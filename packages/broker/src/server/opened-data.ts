@@ -10,7 +10,7 @@ import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
 import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
 import { readBootstrapRecords } from "./data-folder/bootstrap-checkpoint.ts";
 import { recordSettings } from "./data-folder/controller-settings-file.ts";
-import { DataFolder, type DataFolderOptions } from "./data-folder/data-folder.ts";
+import { DataFolder } from "./data-folder/data-folder.ts";
 import type { VoterEndpoint } from "./data-folder/format-folder.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
 import { MetadataLog } from "./metadata-log/metadata-log.ts";
@@ -28,7 +28,7 @@ import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 
 /** An open data directory, and the node's channel to the controller. */
 export interface OpenedData {
-  readonly folder: DataFolder;
+  readonly directory: DataFolder;
   readonly controller: ControllerChannel;
   readonly kraftVersion: () => number;
   readonly uncleanElections: UncleanElections;
@@ -59,41 +59,49 @@ export function dataPathOf({ logDirs }: BrokerConfig): string {
  * embedded controller and its listener, if it has one.
  */
 export async function openData(options: OpenDataOptions): Promise<OpenedData> {
-  const { runtime, logger } = options;
-  const { config } = options.settings;
+  const { runtime, logger, settings, security } = options;
+  const { config } = settings;
+  const path = dataPathOf(config);
+
   const voterEndpoint = await voterEndpointOf(options);
-  const node = { runtime, logger, path: dataPathOf(config), nodeId: config.nodeId, voterEndpoint };
-  const folder = await openFolder(node, config);
-  const { clusterId, directoryId } = folder;
+  const directory = await openDirectory(options, path, voterEndpoint);
+
   let metadataLog: MetadataLog | undefined;
   let controller: EmbeddedController | undefined;
   let listener: ControllerListener | undefined;
   const close = async (): Promise<void> => {
     await listener?.close();
-    options.security.close();
+    security.close();
     await controller?.close();
     metadataLog?.close();
   };
   const abandon = async (): Promise<void> => {
     await listener?.close();
-    options.security.close();
+    security.close();
     void controller?.close();
     metadataLog?.close();
   };
+
   try {
     metadataLog = await MetadataLog.open({
-      ...node,
-      directoryId,
-      wasClean: folder.cleanShutdown !== undefined,
+      runtime,
+      logger,
+      path,
+      nodeId: config.nodeId,
+      voterEndpoint,
+      directoryId: directory.directoryId,
+      wasClean: directory.cleanShutdown !== undefined,
       config: metadataLogConfigOf(config),
     });
-    controller = await startEmbedded(options, folder, metadataLog);
-    await options.security.start(controller, { disk: runtime.disk, path: folder.path });
-    await recordSettings(runtime.disk, folder, controllerSettingsOf(options.settings.layers.fixed));
+
+    controller = await startEmbeddedController(options, directory, metadataLog);
+    await security.start(controller, { disk: runtime.disk, path: directory.path });
+    await recordSettings(runtime.disk, directory, controllerSettingsOf(settings.layers.fixed));
+
     if (voterEndpoint !== undefined) {
       listener = await openControllerListener({
         ...options,
-        clusterId,
+        clusterId: directory.clusterId,
         controller,
         metadataLog,
         voterEndpoint,
@@ -101,17 +109,18 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
     }
   } catch (error) {
     await abandon();
-    folder.release();
+    directory.release();
     throw error;
   }
+
   const { kraftVersion } = metadataLog.quorum;
-  const controllerEndpoint = listener?.endpoint;
   const uncleanElections = new UncleanElections();
   controller.subscribe((delta) => uncleanElections.take(delta));
+
   return {
-    folder,
+    directory,
     controller,
-    controllerEndpoint,
+    controllerEndpoint: listener?.endpoint,
     kraftVersion: () => kraftVersion,
     uncleanElections,
     close,
@@ -119,16 +128,26 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   };
 }
 
-function openFolder(node: DataFolderOptions, config: BrokerConfig): Promise<DataFolder> {
+function openDirectory(
+  { runtime, logger, settings }: OpenDataOptions,
+  path: string,
+  voterEndpoint: VoterEndpoint | undefined,
+): Promise<DataFolder> {
+  const { config } = settings;
   const isBroker = config.processRoles.includes("broker");
+
   return DataFolder.open({
-    ...node,
+    runtime,
+    logger,
+    path,
+    nodeId: config.nodeId,
+    voterEndpoint,
     features: isBroker ? undefined : featuresOfNewControllers,
     newClusterId: config.naruClusterId,
     approve: (meta) => {
       if (meta === undefined) return;
-      checkClusterId(config, { owner: node.path, clusterId: meta.clusterId });
-      return checkOwnsMetadata(node.runtime.disk, node.path, { ...meta, isBroker });
+      checkClusterId(config, { owner: path, clusterId: meta.clusterId });
+      return checkOwnsMetadata(runtime.disk, path, { ...meta, isBroker });
     },
   });
 }
@@ -139,47 +158,52 @@ async function voterEndpointOf({
 }: OpenDataOptions): Promise<VoterEndpoint | undefined> {
   const { advertisedController } = settings.listeners;
   if (advertisedController === undefined) return undefined;
+
   const { name, host, port } = listenerAddressOf(advertisedController);
   return { name, host: host === "" ? await runtime.network.canonicalHostName() : host, port };
 }
 
-async function startEmbedded(
+async function startEmbeddedController(
   options: OpenDataOptions,
-  folder: DataFolder,
+  directory: DataFolder,
   log: MetadataLog,
 ): Promise<EmbeddedController> {
   const { runtime, logger } = options;
   const { config, layers } = options.settings;
+
   const controller = await EmbeddedController.start({
     runtime,
     logger,
     log,
-    directoryId: folder.directoryId,
+    directoryId: directory.directoryId,
     bootstrapRecords:
       log.image.features.metadataVersion === 0
-        ? readBootstrapRecords(runtime.disk, folder.path)
+        ? readBootstrapRecords(runtime.disk, directory.path)
         : [],
     onFailure: (error) => options.onFailure(error),
     config: {
       nodeId: config.nodeId,
-      clusterId: folder.clusterId,
+      clusterId: directory.clusterId,
       sessionTimeoutMs: config.brokerSessionTimeoutMs,
       deleteTopicEnable: config.deleteTopicEnable,
       defaultPartitions: config.numPartitions,
       defaultReplicationFactor: config.defaultReplicationFactor,
-      isCaseInsensitive: runtime.disk.stat(`${folder.path}/META.PROPERTIES`) !== undefined,
+      isCaseInsensitive: runtime.disk.stat(`${directory.path}/META.PROPERTIES`) !== undefined,
       fixedConfigs: layers.fixed,
     },
     elections: electionIntervals(config),
     guard: options.security,
   });
+
   if (controller.image.acls.size > 0 && !options.security.hasAuthorizer)
     logger.warn(ACLS_NOT_ENFORCED);
+
   controller.subscribe((delta) => logUnsupportedMetadata(delta, logger));
   controller.subscribe((delta) => logClusterChanges(delta, logger));
   controller.subscribe((delta) => logPartitionChanges(delta, logger));
   controller.subscribe((delta) => warnOnListenerConflicts(delta, logger));
   options.metrics?.sources.push(new ControllerMetrics({ nodeId: config.nodeId, controller, log }));
+
   return controller;
 }
 
@@ -193,9 +217,9 @@ function electionIntervals(config: BrokerConfig): ElectionIntervals {
 
 /** Logs the features in the metadata that Naru does not support, at startup and on a change. */
 function logUnsupportedMetadata({ image, featuresChanged }: MetadataDelta, logger: Logger): void {
-  const unserved = featuresChanged ? [...unservedFinalizedFeatures(image.features)] : [];
-  if (unserved.length > 0) {
-    const names = unserved.map(([name, level]) => `${name}=${level}`).join(", ");
+  const unsupported = featuresChanged ? [...unservedFinalizedFeatures(image.features)] : [];
+  if (unsupported.length > 0) {
+    const names = unsupported.map(([name, level]) => `${name}=${level}`).join(", ");
     logger.warn(
       `The cluster metadata has features that Naru does not support: ${names}. Their data is ` +
         "preserved, and they are not advertised to clients.",

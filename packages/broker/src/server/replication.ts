@@ -43,52 +43,68 @@ export interface Replication {
   readonly offline: OfflineReplicas;
 }
 
-export function replicationOf(options: ReplicationOptions): Replication {
-  const { runtime, logger, image, identity, listenerName } = options;
+export function createReplication(options: ReplicationOptions): Replication {
+  const { runtime, security, logger, controller, replicas, image, identity, config } = options;
+  const { clock } = runtime;
   const nodeId = identity().brokerId;
-  const reach = (id: number): BrokerAddress => addressOf(image(), id, listenerName);
+  const addressOf = (id: number): BrokerAddress =>
+    interBrokerAddress(image(), id, options.listenerName);
+
   const fetchers = new ReplicaFetchers({
-    ...options,
+    runtime,
+    security,
+    logger,
     nodeId,
+    config,
+    addressOf,
+    truncation: options.truncation,
     throttled: new ThrottledFetches(options.followerThrottle),
     brokerEpoch: () => identity().brokerEpoch,
-    addressOf: reach,
   });
-  const connections = {
-    runtime,
-    security: options.security,
-    nodeId,
-    addressOf: reach,
-    timeoutMs: () => options.config().replicaSocketTimeoutMs,
-  };
-  const others = new OtherBrokers(connections);
-  const deadLetterLeaders = new OtherBrokers({ ...connections, purpose: "dead-letters" });
+
+  const timeoutMs = (): number => config().replicaSocketTimeoutMs;
+  const connectionOptions = { runtime, security, nodeId, addressOf, timeoutMs };
+  const others = new OtherBrokers(connectionOptions);
+  const deadLetterLeaders = new OtherBrokers({ ...connectionOptions, purpose: "dead-letters" });
+
   const isrChanges = new IsrChanges({
-    ...options,
-    clock: runtime.clock,
+    clock,
     logger,
+    controller,
+    identity,
+    config,
     brokers: () => image().brokers,
-    partitions: () => options.replicas.all(),
+    partitions: () => replicas.all(),
   });
+
   const offline = new OfflineReplicas({
-    ...options,
-    ...options.offline,
-    clock: runtime.clock,
+    clock,
+    logger,
+    controller,
+    identity,
+    replicas,
     others,
+    directoryId: options.offline.directoryId,
+    image: options.offline.image,
+    topicConfig: options.offline.topicConfig,
+    probeDisk: options.offline.probeDisk,
   });
+
   return { fetchers, isrChanges, others, deadLetterLeaders, offline };
 }
 
 /** Returns the address at which brokers reach another broker. Throws when there is none. */
-function addressOf(
+function interBrokerAddress(
   { brokers }: MetadataImage,
   nodeId: number,
   listenerName: string,
 ): BrokerAddress {
   const endpoints = brokers.get(nodeId)?.endpoints;
   if (endpoints === undefined) throw new Error(`Broker ${nodeId} is not registered.`);
+
   const endpoint = endpoints.find(({ name }) => name === listenerName);
   if (endpoint !== undefined) return endpoint;
+
   throw new Error(
     `Broker ${nodeId} has no listener ${listenerName}, only ${endpoints.map(({ name }) => name).join(", ")}. ` +
       "Set the same inter.broker.listener.name on all brokers, and add it to their listeners.",
@@ -110,8 +126,8 @@ export async function closeReplication({
   await fetchers.close();
 }
 
-/** Applies broker changes: closes the connections to fenced brokers, and rechecks all ISRs. */
-export function followBrokers(
+/** Closes the connections to fenced brokers, and rechecks all ISRs. */
+export function applyBrokerChanges(
   { isrChanges, others, deadLetterLeaders }: Replication,
   { brokers, image }: MetadataDelta,
 ): void {
@@ -119,5 +135,6 @@ export function followBrokers(
     others.forget(id);
     deadLetterLeaders.forget(id);
   }
+
   if (brokers.length > 0) isrChanges.evaluateAll();
 }

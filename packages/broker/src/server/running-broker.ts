@@ -2,14 +2,12 @@ import { deferred, isDiskError, messageOf, type Logger, type Runtime } from "@na
 import type { ListenerAddress, SocketServer } from "../network/socket-server.ts";
 import type { BrokerLifecycle } from "./broker-lifecycle.ts";
 import type { SharePartitions } from "../share-partition/share-partitions.ts";
-import type { Replicas } from "../partition/replicas.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import type { Broker } from "./broker.ts";
 import { closeCoordinators, type Coordinators } from "./coordinators.ts";
 import type { Housekeeping } from "./housekeeping.ts";
-import type { Logs } from "./logs.ts";
-import type { MetadataPublisher } from "./metadata-publisher.ts";
-import { closeReplication, type Replication } from "./replication.ts";
+import type { LocalState } from "./local-state.ts";
+import { closeReplication } from "./replication.ts";
 import type { OpenedData } from "./opened-data.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import {
@@ -18,33 +16,33 @@ import {
   type ClientOptions,
   type ClientSettings,
 } from "./security/test-security.ts";
-import type { ClusterConfigs } from "./cluster-configs.ts";
 import type { MetricsEndpoint } from "./metrics-endpoint.ts";
 
 /** Time allowed for in-flight requests to complete during shutdown. */
 const CLOSE_GRACE_MS = 1_000;
 
-export interface BrokerParts {
+/** The inputs of a broker, which exist before its startup. */
+export interface BrokerEnvironment {
   readonly runtime: Runtime;
   /** Whether the runtime was created for this broker, and is closed with it. */
   readonly ownsRuntime: boolean;
   readonly logger: Logger;
-  readonly data: OpenedData;
-  readonly logs: Logs;
-  readonly configs: ClusterConfigs;
+  readonly isInMemory: boolean;
+  readonly security: NodeSecurity;
+  readonly users: Pick<BrokerOptions, "security" | "firstUser">;
   readonly metricsEndpoint: MetricsEndpoint | undefined;
-  readonly replicas: Replicas;
-  readonly replication: Replication;
-  readonly publisher: MetadataPublisher;
+}
+
+/** The components that the startup creates. */
+export interface BrokerComponents {
+  readonly data: OpenedData;
+  readonly state: LocalState;
   readonly lifecycle: BrokerLifecycle;
   readonly housekeeping: Housekeeping;
   readonly server: SocketServer;
   readonly advertised: readonly ListenerAddress[];
   readonly coordinators: Coordinators;
   readonly sharePartitions: SharePartitions;
-  readonly isInMemory: boolean;
-  readonly security: NodeSecurity;
-  readonly users: Pick<BrokerOptions, "security" | "firstUser">;
 }
 
 /**
@@ -53,55 +51,56 @@ export interface BrokerParts {
  */
 export class RunningBroker implements Broker {
   readonly closed: Promise<void>;
-  readonly #parts: BrokerParts;
-  readonly #settle: Settle;
+  readonly #environment: BrokerEnvironment;
+  readonly #components: BrokerComponents;
+  readonly #stopped = deferred<void>();
   #closing: Promise<void> | undefined;
-  #isOver = false;
+  #isDirectoryReleased = false;
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(parts: BrokerParts) {
-    this.#parts = parts;
-    const { promise, ...settle } = deferred<void>();
-    this.closed = promise;
-    this.#settle = settle;
+  constructor(environment: BrokerEnvironment, components: BrokerComponents) {
+    this.#environment = environment;
+    this.#components = components;
+
+    this.closed = this.#stopped.promise;
     // Prevents an unhandled rejection in a program that ignores `closed`.
     this.closed.catch(() => {});
   }
 
   get endpoints(): readonly ListenerAddress[] {
-    return this.#parts.server.endpoints;
+    return this.#components.server.endpoints;
   }
 
   get bootstrapServers(): string {
-    return this.endpoints.map(({ host, port }) => `${reachable(host)}:${port}`).join(",");
+    return this.endpoints.map(({ host, port }) => `${reachableHost(host)}:${port}`).join(",");
   }
 
   get advertisedListeners(): readonly ListenerAddress[] {
-    return this.#parts.advertised;
+    return this.#components.advertised;
   }
 
   get controllerEndpoint(): ListenerAddress | undefined {
-    return this.#parts.data.controllerEndpoint;
+    return this.#components.data.controllerEndpoint;
   }
 
   get metricsUrl(): string | undefined {
-    return this.#parts.metricsEndpoint?.url;
+    return this.#environment.metricsEndpoint?.url;
   }
 
   get clusterId(): string {
-    return this.#parts.data.folder.clusterId;
+    return this.#components.data.directory.clusterId;
   }
 
   get nodeId(): number {
-    return this.#parts.data.folder.nodeId;
+    return this.#components.data.directory.nodeId;
   }
 
   get dataDir(): string | undefined {
-    return this.#parts.isInMemory ? undefined : this.#parts.data.folder.path;
+    return this.#environment.isInMemory ? undefined : this.#components.data.directory.path;
   }
 
   get isUnguarded(): boolean {
-    return this.#parts.security.isUnguarded;
+    return this.#environment.security.isUnguarded;
   }
 
   clientSettings(user?: string): ClientSettings {
@@ -109,7 +108,7 @@ export class RunningBroker implements Broker {
   }
 
   clientOptions(user?: string): ClientOptions {
-    return clientOptionsOf(this.bootstrapServers, this.#parts.users.security, user);
+    return clientOptionsOf(this.bootstrapServers, this.#environment.users.security, user);
   }
 
   close(): Promise<void> {
@@ -126,20 +125,20 @@ export class RunningBroker implements Broker {
    * startup recovers the logs.
    */
   fail(error: unknown): void {
-    // Failures after the data directory is released no longer concern this broker.
-    if (this.#failure !== undefined || this.#isOver) return;
+    if (this.#failure !== undefined || this.#isDirectoryReleased) return;
     this.#failure = { error };
-    const { logger, lifecycle } = this.#parts;
+
     const isMissing = isDiskError(error) && error.code === "ENOENT";
-    logger.error(
+    this.#environment.logger.error(
       `Stopping the broker: ${messageOf(error)} ` +
         (isMissing
           ? "Files were removed from the data directory, or its volume is gone. Check the volume and " +
             "start the broker again: it copies missing logs from the other replicas, if there are any."
           : "Acknowledged records are kept, and the next start verifies the last writes."),
     );
+
     // This also ends the controlled shutdown, if a clean shutdown is in progress.
-    lifecycle.stop();
+    this.#components.lifecycle.stop();
     this.#closing ??= this.#abandon();
     void this.#rejectOnceClosed(error);
   }
@@ -150,11 +149,13 @@ export class RunningBroker implements Broker {
     } catch {
       // The caller of `close` receives this error. `closed` rejects with the original one.
     }
-    this.#settle.reject(error);
+    this.#stopped.reject(error);
   }
 
   async #close(): Promise<void> {
-    this.#parts.logger.info("Shutting down.");
+    const { logger } = this.#environment;
+    logger.info("Shutting down.");
+
     try {
       await this.#closeCleanly();
     } catch (error) {
@@ -162,49 +163,62 @@ export class RunningBroker implements Broker {
       await this.#abandon();
       throw error;
     }
-    this.#parts.logger.info("Shutdown completed. All logs are synced.");
-    this.#settle.resolve();
+
+    logger.info("Shutdown completed. All logs are synced.");
+    this.#stopped.resolve();
   }
 
   /** Follows Kafka's order: controlled shutdown, stop serving, close logs, write the marker. */
   async #closeCleanly(): Promise<void> {
-    const { lifecycle, server, coordinators, housekeeping } = this.#parts;
-    const { publisher, replicas, replication, logs, data, metricsEndpoint } = this.#parts;
+    const { data, state, lifecycle, server, coordinators, housekeeping } = this.#components;
+    const { publisher, replicas, replication, logs } = state;
+    const { metricsEndpoint } = this.#environment;
+
     metricsEndpoint?.metrics.enter("in controlled shutdown");
     await lifecycle.controlledShutdown();
+
     metricsEndpoint?.metrics.enter("shutting down");
     // Applying the new leaders completes the waiting fetches, and the appends once they are synced.
     await publisher.whenPublished(data.controller.image.offset);
     // Responds to members that are waiting for a rebalance, and cancels the group timers.
     closeCoordinators(coordinators);
     await server.close(CLOSE_GRACE_MS);
+
     lifecycle.stop();
     await housekeeping.stop();
     await publisher.close();
     await closeReplication(replication);
+
     // Cancel the remaining reads first, or they would mistake a closed log for a disk failure.
     replicas.retireAll();
     this.#throwIfFailed();
     await logs.close({ clean: true });
     await data.close();
+
     this.#throwIfFailed();
-    if (!logs.hasUnrecovered) await data.folder.markClean({ brokerEpoch: lifecycle.brokerEpoch });
+    if (!logs.hasUnrecovered)
+      await data.directory.markClean({ brokerEpoch: lifecycle.brokerEpoch });
     await this.#release();
   }
 
   async #abandon(): Promise<void> {
-    const { lifecycle, server, coordinators, housekeeping } = this.#parts;
-    const { publisher, replicas, replication, logs, data, logger } = this.#parts;
-    this.#parts.metricsEndpoint?.metrics.enter("shutting down");
+    const { data, state, lifecycle, server, coordinators, housekeeping } = this.#components;
+    const { publisher, replicas, replication, logs } = state;
+    const { logger, metricsEndpoint } = this.#environment;
+
+    metricsEndpoint?.metrics.enter("shutting down");
     lifecycle.stop();
     void housekeeping.stop();
+
     // Close the connections first, so that no client gets a response that may be wrong.
     const closed = server.close(0);
     closeCoordinators(coordinators);
     await closed;
+
     await publisher.close();
     await closeReplication(replication);
     replicas.retireAll();
+
     await logs.close({ clean: false }).catch((error: unknown) => {
       logger.warn(`A log could not be closed: ${String(error)}`);
     });
@@ -217,21 +231,18 @@ export class RunningBroker implements Broker {
   }
 
   async #release(): Promise<void> {
-    const { data, runtime, ownsRuntime } = this.#parts;
-    data.folder.release();
-    this.#isOver = true;
-    await this.#parts.metricsEndpoint?.close();
+    const { runtime, ownsRuntime, metricsEndpoint } = this.#environment;
+
+    this.#components.data.directory.release();
+    this.#isDirectoryReleased = true;
+
+    await metricsEndpoint?.close();
     if (ownsRuntime) await runtime.workers.close();
   }
 }
 
-interface Settle {
-  resolve(this: void): void;
-  reject(this: void, error: unknown): void;
-}
-
 /** Returns a host to connect to: `localhost` for a wildcard, and IPv6 in brackets. */
-function reachable(host: string): string {
+function reachableHost(host: string): string {
   if (["", "::"].includes(host)) return "localhost";
   return host.includes(":") ? `[${host}]` : host;
 }

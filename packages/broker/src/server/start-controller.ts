@@ -35,7 +35,7 @@ export interface Controller extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-const MEMORY_FOLDER = "/naru-controller";
+const MEMORY_DATA_DIR = "/naru-controller";
 
 /**
  * Starts a standalone controller (`process.roles=controller`), which manages the cluster metadata
@@ -46,7 +46,7 @@ export async function startController(asked: ControllerOptions): Promise<Control
   const options = { ...asked, security: withSuperuser(asked.security, given.random) };
   const { logger = silentLogger } = options;
   const isInMemory = usesMemory(options);
-  const placed = isInMemory ? { ...options, dataDir: MEMORY_FOLDER } : options;
+  const placed = isInMemory ? { ...options, dataDir: MEMORY_DATA_DIR } : options;
   const own = readControllerOptions(placed);
   for (const note of own.notes) logger.warn(note);
   const runtime = isInMemory ? withMemoryDisk(given) : given;
@@ -77,14 +77,16 @@ export async function startController(asked: ControllerOptions): Promise<Control
     throw error;
   }
   metrics?.enter("running");
-  logger.info(`Controller ${data.folder.nodeId} of cluster ${data.folder.clusterId} is active.`);
+  logger.info(
+    `Controller ${data.directory.nodeId} of cluster ${data.directory.clusterId} is active.`,
+  );
   const run = async (): Promise<void> => {
     try {
       await stopped.promise;
     } finally {
       metrics?.enter("shutting down");
       await data.close();
-      data.folder.release();
+      data.directory.release();
       logger.info("The controller has stopped.");
       await endpoint?.close();
       if (options.runtime === undefined) await runtime.workers.close();
@@ -96,7 +98,7 @@ export async function startController(asked: ControllerOptions): Promise<Control
     stopped.resolve();
     return ended;
   };
-  const { nodeId, clusterId } = data.folder;
+  const { nodeId, clusterId } = data.directory;
   const { host, port } = data.controllerEndpoint!;
   return { nodeId, clusterId, host, port, metricsUrl, closed, close, [Symbol.asyncDispose]: close };
 }

@@ -85,28 +85,34 @@ export async function joinCluster(
       directoryId: meta?.directoryId,
     });
   };
-  let folder: DataFolder | undefined;
+  let directory: DataFolder | undefined;
   try {
-    folder = await DataFolder.open({ ...node, path, voterEndpoint: null, approve, held: shared });
+    directory = await DataFolder.open({
+      ...node,
+      path,
+      voterEndpoint: null,
+      approve,
+      held: shared,
+    });
     await address.keep();
-    await metadata.persistIn(folder);
+    await metadata.persistIn(directory);
     await removeRebuildMarker(runtime.disk, path);
     await security.start(metadata, { disk: runtime.disk, path });
   } catch (error) {
     await metadata.close();
-    folder?.release();
+    directory?.release();
     throw error;
   }
-  return openedData(options, { folder, address, metadata });
+  return openedData(options, { directory, address, metadata });
 }
 
 function openedData(
   { runtime, settings: { config }, security }: JoinOptions,
   {
-    folder,
+    directory,
     address,
     metadata,
-  }: { folder: DataFolder; address: ControllerAddress; metadata: FollowedMetadata },
+  }: { directory: DataFolder; address: ControllerAddress; metadata: FollowedMetadata },
 ): OpenedData {
   const remote = new RemoteController({ address, metadata, clock: runtime.clock, config });
   const controller = security.hasAuditFile
@@ -119,7 +125,7 @@ function openedData(
   };
   const { uncleanElections } = metadata;
   return {
-    folder,
+    directory,
     controller,
     uncleanElections,
     kraftVersion: () => metadata.kraftVersion,
