@@ -40,11 +40,9 @@ export function wantsRegistry(options: StartOptions): boolean {
 export async function withRegistry(
   options: StartOptions,
   findClients: FindClients,
-  {
-    services: { stop },
-    io,
-    secure,
-  }: { services: Services; io: StartOutput; secure: SecureStart | undefined },
+  { stop }: Services,
+  io: StartOutput,
+  secure: SecureStart | undefined,
 ): Promise<FindClients> {
   if (!wantsRegistry(options)) return findClients;
   const clients = await findClients();

@@ -30,7 +30,7 @@ export function nodeIdIn(entries: readonly ConfigEntry[]): number {
 }
 
 /** Prints the URL of a node's metrics, if they are enabled. */
-export function mentionMetrics(
+export function printMetricsUrl(
   { metricsUrl }: Pick<Controller, "metricsUrl">,
   io: StartOutput,
 ): void {
@@ -54,35 +54,43 @@ export function clusterEntries(options: StartOptions): ConfigEntry[] {
 }
 
 /** Runs `start --role controller`: a dedicated controller, until a stop signal arrives. */
-export async function controller(
+export async function runController(
   options: StartOptions,
   entries: readonly ConfigEntry[],
-  { services, io }: { readonly services: Services; readonly io: StartOutput },
+  services: Services,
+  io: StartOutput,
 ): Promise<number> {
-  const keepsFolder = options.memory || hasLogDirs(entries);
-  const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
+  const hasStorage = options.memory || hasLogDirs(entries);
+  const dataDir = options.dataDir ?? (hasStorage ? undefined : DEFAULT_DATA_DIR);
   const configEntries = [
     { key: "node.id", value: DEFAULT_NODE_ID, source: "the controller default" },
     ...entries,
   ];
   io.nodeId = nodeIdIn(configEntries);
-  const running = await startController({
+
+  const controller = await startController({
     ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
     ...(options.port === undefined ? {} : { port: options.port }),
-    restoreFrom: options.restoreFrom.map((folder) => resolve(folder)),
+    restoreFrom: options.restoreFrom.map((directory) => resolve(directory)),
     allowNoAuthorizer: options.allowNoAuthorizer,
     configEntries,
     insecureListen: options.insecureListen,
     logger: componentLogger(io.logger, "controller"),
   });
-  const { nodeId, host, port } = running;
+
+  const { nodeId, host, port } = controller;
   const listening = host === "127.0.0.1" ? "localhost" : host;
   io.out(`Naru ${version}: the controller, node ${nodeId}, listens on ${listening}:${port}.`);
-  mentionMetrics(running, io);
+  printMetricsUrl(controller, io);
   io.out(WITHOUT_CONTROLLER);
+
   io.out("Start brokers in other terminals, each with its own node ID, port and data directory:");
-  const reached = { host: listening, port };
-  const start = brokerCommand({ ...services, secure: options.secure, controller: reached });
+  const start = brokerCommand({
+    ...services,
+    secure: options.secure,
+    controller: { host: listening, port },
+  });
   io.out(`  ${start} --node-id 1 --port 9092 --data-dir ./broker-1`);
-  return untilStopped(running, services, io);
+
+  return untilStopped(controller, services, io);
 }

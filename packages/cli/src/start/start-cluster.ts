@@ -8,7 +8,7 @@ import type { Services } from "../services.ts";
 import { echoInto, shellLine, shellWord, userShell } from "../shell.ts";
 import { configEntries, settingOf } from "./config-entries.ts";
 import { WITHOUT_CONTROLLER } from "./controller.ts";
-import { mentionConsole, startConsole, type ConsoleClients } from "./start-console.ts";
+import { printConsoleHint, startConsole, type ConsoleClients } from "./start-console.ts";
 import type { StartOptions } from "./start-options.ts";
 import type { StartOutput } from "./start-output.ts";
 
@@ -74,7 +74,7 @@ export async function startCluster(
     if (secure === undefined) printExamples(started, options, services, io);
     else secure.printExamples(started[0]!.port, services, io);
     const clients = (): Promise<ConsoleClients> => consoleClients(started, secure);
-    const allClients = await withRegistry(options, clients, { services, io, secure });
+    const allClients = await withRegistry(options, clients, services, io, secure);
     await startConsole(options, allClients, services, io);
     await serve(all, services, io);
   }
@@ -231,7 +231,7 @@ function printExamples(
   io: StartOutput,
 ): void {
   if (options.logFormat === "json") return;
-  mentionConsole(options, io);
+  printConsoleHint(options, io);
   const kill = userShell === "posix" ? "kill -9" : "taskkill /f /pid";
   io.out(`Try in another terminal (to test failover, ${kill} any broker):`);
   const addresses = brokers.map(({ port }) => `localhost:${port}`);

@@ -33,7 +33,7 @@ export function wantsConsole(options: StartOptions): boolean {
 }
 
 /** Prints a hint about --console in the startup banner, unless the console is enabled. */
-export function mentionConsole(options: StartOptions, io: StartOutput): void {
+export function printConsoleHint(options: StartOptions, io: StartOutput): void {
   if (!wantsConsole(options))
     io.out("Add --console to browse topics, records and lag in a web console.");
 }

@@ -13,10 +13,10 @@ import { version } from "../version.ts";
 import { configEntries, hasLogDirs, hasListeners } from "./config-entries.ts";
 import {
   clusterEntries,
-  controller,
   isController,
-  mentionMetrics,
   nodeIdIn,
+  printMetricsUrl,
+  runController,
   WITHOUT_CONTROLLER,
 } from "./controller.ts";
 import { KafkaControllerLauncher } from "./controller-launcher.ts";
@@ -24,7 +24,7 @@ import { withHostListeners } from "./host-listeners.ts";
 import { isCombined, voterEntries } from "./voters.ts";
 import { MEMBER_VARIABLE, startCluster } from "./start-cluster.ts";
 import {
-  mentionConsole,
+  printConsoleHint,
   startConsole,
   wantsConsole,
   type ConsoleClients,
@@ -37,7 +37,7 @@ import { handleHangup } from "./handle-hangup.ts";
 
 const DEFAULT_DATA_DIR = "naru-data";
 const DEFAULT_PORT = 9092;
-const clashes = [
+const conflictingFlags = [
   ["--memory", "--data-dir"],
   ["--secure", "--config"],
   ["--voters", "--brokers"],
@@ -54,6 +54,7 @@ const clashes = [
 export async function start(options: StartOptions, services: Services, io: Io): Promise<number> {
   const output = startOutput(options, io);
   handleHangup(services.stop, output.logger);
+
   try {
     return await startNodes(options, services, output);
   } catch (error) {
@@ -68,23 +69,28 @@ async function startNodes(
   services: Services,
   io: StartOutput,
 ): Promise<number> {
-  const clash = clashOf(options);
-  if (clash !== undefined) {
-    io.err(clash);
+  const flagError = checkFlags(options);
+  if (flagError !== undefined) {
+    io.err(flagError);
     return 1;
   }
+
   if (process.env[MEMBER_VARIABLE] === undefined) {
     for (const warning of environmentWarnings(process.env, options)) io.logger.warn(warning);
   }
+
   const secure = options.secure
     ? await (await import("../secure/secure-start.ts")).SecureStart.prepare(options, services)
     : undefined;
   if (options.brokers !== undefined) return startCluster(options, services, io, secure);
+
   const entries = secure?.entries ?? (await plainEntries(options, services, io));
   // Listeners from --secure and --host already include the port. The option would replace them.
-  const placed = hasListeners(entries) ? { ...options, port: undefined } : options;
-  const run = isController(options, entries) ? controller : runBroker;
-  return run(placed, entries, { services, io, secure });
+  const nodeOptions = hasListeners(entries) ? { ...options, port: undefined } : options;
+
+  return isController(options, entries)
+    ? runController(nodeOptions, entries, services, io)
+    : runBroker(nodeOptions, entries, services, io, secure);
 }
 
 async function plainEntries(
@@ -98,7 +104,7 @@ async function plainEntries(
 }
 
 /** Returns the launcher of a combined node's controller, and undefined for any other node. */
-async function launcherOf(
+async function findControllerLauncher(
   { memory, kafkaHome }: StartOptions,
   entries: readonly ConfigEntry[],
   { stop }: Services,
@@ -107,6 +113,7 @@ async function launcherOf(
     if (kafkaHome === undefined) return undefined;
     throw new Error("--kafka-home requires --voters, or several controller.quorum.voters.");
   }
+
   if (memory)
     throw new Error("A node with several voters needs a data directory. Remove --memory.");
   return KafkaControllerLauncher.find(kafkaHome, stop);
@@ -115,25 +122,25 @@ async function launcherOf(
 async function runBroker(
   options: StartOptions,
   entries: readonly ConfigEntry[],
-  {
-    services,
-    io,
-    secure,
-  }: { services: Services; io: StartOutput; secure: SecureStart | undefined },
+  services: Services,
+  io: StartOutput,
+  secure: SecureStart | undefined,
 ): Promise<number> {
-  const keepsFolder = options.memory || hasLogDirs(entries);
-  const dataDir = options.dataDir ?? (keepsFolder ? undefined : DEFAULT_DATA_DIR);
-  const stopLater = (): void => {
+  secure?.mentionCopy(io);
+  const controllerLauncher = await findControllerLauncher(options, entries, services);
+  if (services.stop.aborted) return 0;
+
+  const onStopDuringStartup = (): void => {
     io.status("Stopping as soon as startup completes. Send a second signal to exit immediately.");
   };
-  secure?.mentionCopy(io);
-  const controllerLauncher = await launcherOf(options, entries, services);
-  if (services.stop.aborted) return 0;
-  services.stop.addEventListener("abort", stopLater);
+  services.stop.addEventListener("abort", onStopDuringStartup);
   io.nodeId = nodeIdIn(entries);
+
+  const hasStorage = options.memory || hasLogDirs(entries);
+  const dataDir = options.dataDir ?? (hasStorage ? undefined : DEFAULT_DATA_DIR);
   const brokerOptions: HookedBrokerOptions = {
     ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
-    ...placeOf(options, entries),
+    ...portOption(options, entries),
     configEntries: entries,
     firstUser: secure?.firstUser,
     insecureListen: options.insecureListen,
@@ -141,26 +148,29 @@ async function runBroker(
     controllerLauncher,
   };
   const broker = await startBroker(brokerOptions);
-  services.stop.removeEventListener("abort", stopLater);
+  services.stop.removeEventListener("abort", onStopDuringStartup);
+
   if (controllerLauncher !== undefined) io.out(controllerLauncher.description);
   if (secure === undefined) printBanner(broker, options, services, io);
   else {
     secure.printBanner(broker, services, io);
-    mentionMetrics(broker, io);
+    printMetricsUrl(broker, io);
   }
   // The parent process of `--brokers` waits for this message.
   if (process.connected) process.send?.(broker.advertisedListeners);
+
   const clients = async (): Promise<ConsoleClients> =>
     secure === undefined
       ? { client: { bootstrapServers: broker.bootstrapServers } }
       : secure.consoleClients(broker.advertisedListeners);
-  const allClients = await withRegistry(options, clients, { services, io, secure });
+  const allClients = await withRegistry(options, clients, services, io, secure);
   await startConsole(options, allClients, services, io);
+
   return untilStopped(broker, services, io);
 }
 
 /** Returns an error message if the flags conflict. */
-function clashOf(options: StartOptions): string | undefined {
+function checkFlags(options: StartOptions): string | undefined {
   const isGiven = {
     "--console": wantsConsole(options),
     "--schema-registry": wantsRegistry(options),
@@ -175,9 +185,11 @@ function clashOf(options: StartOptions): string | undefined {
     "--node-id": options.nodeId !== undefined,
     "--controllers": options.controllers !== undefined,
   };
-  const clash = clashes.find((flags) => flags.every((flag) => isGiven[flag]));
-  if (clash !== undefined)
-    return `${clash.join(" and ")} cannot be used together. Remove one of them.`;
+
+  const conflict = conflictingFlags.find((flags) => flags.every((flag) => isGiven[flag]));
+  if (conflict !== undefined)
+    return `${conflict.join(" and ")} cannot be used together. Remove one of them.`;
+
   if (options.resetPassword && isGiven["--role"])
     return "--reset-password can only be used when starting a broker.";
   if (options.allowNoAuthorizer && options.restoreFrom.length === 0)
@@ -185,10 +197,11 @@ function clashOf(options: StartOptions): string | undefined {
   if (options.restoreFrom.length > 0 && !isGiven["--role"]) {
     return "--restore-from rebuilds a controller's data directory and requires --role controller.";
   }
-  return secureFlagProblem(options);
+
+  return checkSecureFlags(options);
 }
 
-function secureFlagProblem(options: StartOptions): string | undefined {
+function checkSecureFlags(options: StartOptions): string | undefined {
   const { secure, host, resetPassword, secureDir, subjectAcls } = options;
   if (!secure && (resetPassword || secureDir !== undefined))
     return "--reset-password and --secure-dir require --secure.";
@@ -198,7 +211,7 @@ function secureFlagProblem(options: StartOptions): string | undefined {
   return undefined;
 }
 
-function placeOf(
+function portOption(
   { port }: StartOptions,
   entries: readonly ConfigEntry[],
 ): { readonly port?: number } {
@@ -212,25 +225,25 @@ function printBanner(
   { commandName }: Services,
   io: StartOutput,
 ): void {
-  const where =
-    broker.dataDir === undefined
-      ? "in memory and is lost when the broker stops"
-      : `in ${broker.dataDir}`;
-  const port = broker.endpoints[0]?.port ?? DEFAULT_PORT;
-  const there = port === DEFAULT_PORT ? "" : ` --bootstrap-server localhost:${port}`;
   const listening = broker.endpoints.map(addressText).join(", ");
   const advertised = broker.advertisedListeners.map(addressText).join(", ");
   io.out(`Naru ${version} listens on ${listening}.`);
   if (advertised !== listening) {
     io.out(`Advertised to clients as ${advertised} (advertised.listeners).`);
   }
-  io.out(`Data is stored ${where}.`);
+
+  const location =
+    broker.dataDir === undefined
+      ? "in memory and is lost when the broker stops"
+      : `in ${broker.dataDir}`;
+  io.out(`Data is stored ${location}.`);
   if (broker.isUnguarded) {
     io.out(
       "Warning: the data directory contains users or ACLs, but authentication is disabled. " +
         "Start with --secure to enforce them.",
     );
   }
+
   if (broker.controllerEndpoint !== undefined) {
     io.out(
       "To add brokers, start them with --controllers " +
@@ -239,13 +252,17 @@ function printBanner(
     );
     io.out(`Stopping this node also stops the controller. ${WITHOUT_CONTROLLER}`);
   }
-  mentionMetrics(broker, io);
+
+  printMetricsUrl(broker, io);
   if (options.logFormat === "json") return;
-  mentionConsole(options, io);
+  printConsoleHint(options, io);
+
+  const port = broker.endpoints[0]?.port ?? DEFAULT_PORT;
+  const serverFlag = port === DEFAULT_PORT ? "" : ` --bootstrap-server localhost:${port}`;
   io.out("Try in another terminal:");
-  io.out(`  ${commandName} topic create greetings --partitions 3${there}`);
-  io.out(`  ${echoInto("hello")} ${commandName} produce greetings${there}`);
-  io.out(`  ${commandName} consume greetings --from-beginning${there}`);
+  io.out(`  ${commandName} topic create greetings --partitions 3${serverFlag}`);
+  io.out(`  ${echoInto("hello")} ${commandName} produce greetings${serverFlag}`);
+  io.out(`  ${commandName} consume greetings --from-beginning${serverFlag}`);
 }
 
 function addressText({ host, port }: Broker["endpoints"][number]): string {
