@@ -56,7 +56,7 @@ export type {
   WriteOutcome,
   Written,
 } from "./producer/partition-producer.ts";
-export type { WriteTerms } from "./producer/producer-batch.ts";
+export type { WriteSettings } from "./producer/producer-batch.ts";
 export { isRetriable } from "./retry.ts";
 export type { AcquisitionLock } from "./share/acquisition-lock.ts";
 export { groupConfigOptions, shareDefaults } from "./share/share-consumer-options.ts";

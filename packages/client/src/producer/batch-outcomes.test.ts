@@ -263,15 +263,15 @@ test("the buffer of a batch without a response is not reused, because a socket m
     onBufferAvailable() {},
   });
   const queue = accumulator.queue("t", 0);
-  const terms = { acks: 0, timeoutMs: 0, compression: "none" } as const;
+  const writeSettings = { acks: 0, timeoutMs: 0, compression: "none" } as const;
   const send = () => {
-    accumulator.batchFor(queue, terms, brokers.sim.clock);
+    accumulator.batchFor(queue, writeSettings, brokers.sim.clock);
     return accumulator.take(queue)!;
   };
   const first = send();
-  outcomes.unanswered([first]);
+  outcomes.completeWithoutAcks([first]);
   const second = send();
-  outcomes.failed([second], new Error("failed"));
+  outcomes.handleRequestFailure([second], new Error("failed"));
   assert.equal(new Set([first, second, send()].map(({ builder }) => builder)).size, 3);
 });
 

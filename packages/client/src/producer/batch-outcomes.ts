@@ -19,7 +19,7 @@ import type { ProducerSettings } from "./producer-options.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
 import { REJECTED_BEFORE_APPEND } from "./send-error.ts";
 
-const ends = diagnostics["naru:client:batch"];
+const batchChannel = diagnostics["naru:client:batch"];
 
 export interface BatchOutcomesOptions {
   readonly cluster: Cluster;
@@ -41,8 +41,7 @@ export class BatchOutcomes {
   /** Partitions with a failed batch that the broker may still have written. */
   readonly #unresolved = new Set<PartitionQueue>();
   #lastError: unknown;
-  /** When true, no batch is retried. */
-  hasGivenUp = false;
+  areRetriesDisabled = false;
 
   constructor(options: BatchOutcomesOptions) {
     this.#options = options;
@@ -52,25 +51,28 @@ export class BatchOutcomes {
    * Returns the producer id and epoch for new batches, after resetting the sequences of partitions
    * with a gap. Returns "none" without idempotence, and undefined while the id is pending.
    */
-  identity(): ProducerIdentity | "none" | undefined {
+  resolveIdentity(): ProducerIdentity | "none" | undefined {
     const { identity, settings } = this.#options;
     if (!settings.enableIdempotence) return "none";
+
     for (const queue of this.#unresolved) {
       const resolution = queue.sequences.resolve();
       if (resolution !== "open") this.#unresolved.delete(queue);
       if (resolution === "gap") this.#renumbered.add(queue);
     }
+
     if (this.#renumbered.size > 0) {
       const next = identity.next();
       if (next === undefined) return undefined;
       for (const queue of this.#renumbered) queue.sequences.renumber(next);
       this.#renumbered.clear();
     }
+
     if (identity.current === undefined) identity.acquire();
     return identity.current;
   }
 
-  sent(batches: readonly ProducerBatch[], leaderId: number): void {
+  markInFlight(batches: readonly ProducerBatch[], leaderId: number): void {
     for (const batch of batches) {
       batch.sentTo = leaderId;
       batch.possibleAppends += 1;
@@ -79,17 +81,17 @@ export class BatchOutcomes {
   }
 
   /** Completes batches that were sent with acks=0, for which there is no response. */
-  unanswered(batches: readonly ProducerBatch[]): void {
+  completeWithoutAcks(batches: readonly ProducerBatch[]): void {
     this.#removeInFlight(batches);
     for (const batch of batches) {
-      batch.isUnanswered = true;
+      batch.hadNoResponse = true;
       this.#options.errorReporter.recovered(nameOf(batch.queue));
       this.#options.counts.delivered(batch);
-      this.#done(batch, () => batch.complete(-1, -1));
+      this.#release(batch, () => batch.complete(-1, -1));
     }
   }
 
-  answered(
+  handleResponse(
     batches: readonly ProducerBatch[],
     request: ProduceRequestDraft,
     response: ProduceResponse,
@@ -98,56 +100,60 @@ export class BatchOutcomes {
     metadata.learnBrokers(response.nodeEndpoints);
     const responses = partitionResponses(request, response);
     this.#removeInFlight(batches);
-    let isMetadataOld = false;
+
+    let isMetadataStale = false;
     for (const batch of batches) {
       const result =
         responses.get(batch.queue.topic)?.get(batch.queue.partition) ?? missingResponse(batch);
       const hasNewLeader = metadata.learnLeader(batch.queue, result.currentLeader);
-      isMetadataOld ||= !hasNewLeader && STALE_LEADER_ERRORS.has(result.errorCode);
-      this.#handleResponse(batch, result);
+      isMetadataStale ||= !hasNewLeader && STALE_LEADER_ERRORS.has(result.errorCode);
+      this.#handlePartitionResponse(batch, result);
     }
-    if (isMetadataOld) void updates.update();
+
+    if (isMetadataStale) void updates.update();
   }
 
   /** Handles a request that failed without a response. Its batches may or may not be written. */
-  failed(batches: readonly ProducerBatch[], error: unknown): void {
+  handleRequestFailure(batches: readonly ProducerBatch[], error: unknown): void {
     const isTransient = isRetriable(error);
     this.#removeInFlight(batches);
+
     for (const batch of batches) {
-      batch.isUnanswered = true;
-      if (isTransient) this.delayed(batch.queue, error);
-      if (batch.isSettled) this.#done(batch);
+      batch.hadNoResponse = true;
+      if (isTransient) this.reportDelay(batch.queue, error);
+
+      if (batch.isSettled) this.#release(batch);
       else if (isTransient && this.#mayRetry(batch)) this.#retry(batch);
-      else this.#giveUp(batch, toError(error));
+      else this.#abandonAndRelease(batch, toError(error));
     }
+
     void this.#options.cluster.updates.update();
   }
 
   /** Records and reports an error that delays a partition's batches. */
-  delayed(queue: PartitionQueue, error: unknown): void {
+  reportDelay(queue: PartitionQueue, error: unknown): void {
     this.#lastError = error;
     this.#options.errorReporter.failed(error, nameOf(queue));
   }
 
   /** Counts an attempt for the batches of a partition whose leader is missing or unreachable. */
-  notSent(queue: PartitionQueue, leaderId: number, error: unknown): void {
+  countUnsentAttempt(queue: PartitionQueue, leaderId: number, error: unknown): void {
     for (const batch of queue.batches.slice()) {
       batch.closedBy ??= "idle";
       batch.sentTo = leaderId;
       if (isRetriable(error) && this.#mayRetry(batch)) this.#backOff(batch);
-      else this.failOne(batch, toError(error));
+      else this.failIfQueued(batch, toError(error));
     }
   }
 
-  /** Fails a batch if it is still queued. */
-  failOne(batch: ProducerBatch, error: Error): void {
-    if (this.#options.accumulator.remove(batch)) this.#giveUp(batch, error);
+  failIfQueued(batch: ProducerBatch, error: Error): void {
+    if (this.#options.accumulator.remove(batch)) this.#abandonAndRelease(batch, error);
   }
 
   /** Fails all queued batches, because the producer is closed or its transaction has failed. */
-  failWaiting(error: Error): void {
+  failAllQueued(error: Error): void {
     const { accumulator } = this.#options;
-    for (const batch of accumulator.takeWhile(() => true)) this.#giveUp(batch, error);
+    for (const batch of accumulator.takeWhile(() => true)) this.#abandonAndRelease(batch, error);
   }
 
   /** Expires batches older than `delivery.timeout.ms`, and returns the time of the next expiry. */
@@ -157,9 +163,11 @@ export class BatchOutcomes {
     // error.
     const isExpired = (batch: ProducerBatch): boolean =>
       batch.createdMs + settings.deliveryTimeoutMs <= nowMs;
+
     for (const batch of accumulator.takeWhile(isExpired)) {
-      this.#giveUp(batch, this.#expiredError(batch));
+      this.#abandonAndRelease(batch, this.#expiredError(batch));
     }
+
     let oldestMs = Number.POSITIVE_INFINITY;
     for (const batches of this.#inFlight) {
       for (const batch of batches) {
@@ -169,13 +177,14 @@ export class BatchOutcomes {
         else oldestMs = Math.min(oldestMs, batch.createdMs);
       }
     }
-    for (const { batches } of accumulator.waiting.toArray()) {
+
+    for (const { batches } of accumulator.queuedPartitions.toArray()) {
       oldestMs = Math.min(oldestMs, batches[0]?.createdMs ?? oldestMs);
     }
     return oldestMs + settings.deliveryTimeoutMs;
   }
 
-  #handleResponse(batch: ProducerBatch, result: PartitionResponse): void {
+  #handlePartitionResponse(batch: ProducerBatch, result: PartitionResponse): void {
     const queue = batch.queue;
     const error = errorByCode(result.errorCode);
     if (REJECTED_BEFORE_APPEND.has(error)) batch.possibleAppends -= 1;
@@ -188,11 +197,13 @@ export class BatchOutcomes {
       isTransactional: this.#options.identity.isTransactional,
       splitRejectedBatches: this.#options.settings.splitRejectedBatches,
     });
+
     if (batch.isSettled) {
       if (outcome === "written") queue.sequences.acknowledged(batch);
-      this.#done(batch);
+      this.#release(batch);
       return;
     }
+
     switch (outcome) {
       case "written":
         this.#options.errorReporter.recovered(nameOf(queue));
@@ -200,8 +211,9 @@ export class BatchOutcomes {
         if (result.baseOffset >= 0) queue.lastOffset = result.baseOffset + batch.count - 1;
         queue.growth.accepted(batch.sizeBytes);
         queue.sequences.acknowledged(batch);
+
         this.#options.counts.delivered(batch);
-        this.#done(batch, () => batch.complete(result.baseOffset, result.logAppendTimeMs));
+        this.#release(batch, () => batch.complete(result.baseOffset, result.logAppendTimeMs));
         this.#publishOutcome(batch, result.baseOffset);
         return;
       case "split":
@@ -210,11 +222,11 @@ export class BatchOutcomes {
         return;
       case "renumber":
         this.#renumbered.add(queue);
-        this.delayed(queue, produceError(this.#placeOf(batch), result));
+        this.reportDelay(queue, produceError(this.#placeOf(batch), result));
         this.#retry(batch);
         return;
       case "retry":
-        this.delayed(queue, produceError(this.#placeOf(batch), result));
+        this.reportDelay(queue, produceError(this.#placeOf(batch), result));
         this.#retry(batch);
         return;
       case "failed":
@@ -229,21 +241,24 @@ export class BatchOutcomes {
   #failRejected(batch: ProducerBatch, result: PartitionResponse, isDefinite: boolean): void {
     const error = produceError(this.#placeOf(batch), result);
     if (!isDefinite) {
-      this.#giveUp(batch, error);
+      this.#abandonAndRelease(batch, error);
       return;
     }
+
     batch.queue.sequences.remove(batch);
     if (batch.identity !== undefined) {
       this.#renumbered.add(batch.queue);
       this.#options.identity.batchFailed(error);
     }
+
     this.#options.counts.failed(batch);
-    this.#done(batch, () => batch.fail(error, recordErrorOf(this.#placeOf(batch), result)));
+    this.#release(batch, () => batch.fail(error, recordErrorOf(this.#placeOf(batch), result)));
     this.#publishOutcome(batch, -1, error);
   }
 
   #mayRetry(batch: ProducerBatch): boolean {
-    if (this.hasGivenUp) return false;
+    if (this.areRetriesDisabled) return false;
+
     const { cluster, settings } = this.#options;
     const ageMs = cluster.runtime.clock.monotonicMs() - batch.createdMs;
     return ageMs < settings.deliveryTimeoutMs && batch.attempts < settings.retries;
@@ -259,8 +274,10 @@ export class BatchOutcomes {
     const { retryBackoffMs, retryBackoffMaxMs } = settings;
     const backoff = { initialMs: retryBackoffMs, maxMs: retryBackoffMaxMs };
     const ceilingMs = exponentialBackoffMs(batch.attempts, backoff);
+
     batch.attempts += 1;
     this.#options.counts.retried(batch);
+
     // Jitter of 20% keeps producers that failed together from retrying at the same time.
     const waitMs =
       settings.backoffMsAfter?.(batch.attempts - 1) ??
@@ -269,17 +286,18 @@ export class BatchOutcomes {
   }
 
   /** Fails and releases a batch that may or may not have been written. */
-  #giveUp(batch: ProducerBatch, error: Error): void {
+  #abandonAndRelease(batch: ProducerBatch, error: Error): void {
     this.#abandon(batch, error);
-    this.#done(batch);
+    this.#release(batch);
   }
 
   #abandon(batch: ProducerBatch, error: Error): void {
     if (batch.identity !== undefined) {
-      batch.queue.sequences.giveUp(batch);
+      batch.queue.sequences.abandon(batch);
       this.#unresolved.add(batch.queue);
       this.#options.identity.batchFailed(error);
     }
+
     this.#options.counts.failed(batch);
     batch.fail(error);
     this.#publishOutcome(batch, -1, error);
@@ -287,11 +305,12 @@ export class BatchOutcomes {
 
   /** Publishes the outcome of a batch on the diagnostics channel. */
   #publishOutcome(batch: ProducerBatch, baseOffset: number, error?: Error): void {
-    if (!ends.hasSubscribers) return;
+    if (!batchChannel.hasSubscribers) return;
+
     const { topic, partition } = batch.queue;
     const durationMs = this.#options.cluster.runtime.clock.monotonicMs() - batch.createdMs;
     const { count: records, sizeBytes: bytes, attempts } = batch;
-    ends.publish({
+    batchChannel.publish({
       topic,
       partition,
       records,
@@ -303,16 +322,18 @@ export class BatchOutcomes {
     });
   }
 
-  #done(batch: ProducerBatch, settle?: () => void): void {
+  /** Frees a batch's memory, settles its records with `settle`, and retries blocked sends. */
+  #release(batch: ProducerBatch, settle?: () => void): void {
     this.#options.accumulator.release(batch);
     settle?.();
     this.#options.onBufferAvailable();
   }
 
   #removeInFlight(batches: readonly ProducerBatch[]): void {
-    const at = this.#inFlight.indexOf(batches);
-    if (at === -1) return;
-    this.#inFlight.splice(at, 1);
+    const index = this.#inFlight.indexOf(batches);
+    if (index === -1) return;
+
+    this.#inFlight.splice(index, 1);
     for (const batch of batches) {
       batch.queue.inFlightCount -= 1;
       if (batch.queue.probe === batch) batch.queue.probe = undefined;

@@ -14,7 +14,7 @@ import {
 } from "./partition-producer.ts";
 import { startLeaders } from "./scripted-leaders.fixture.ts";
 
-const terms = { acks: -1, timeoutMs: 1_000, compression: "none" } as const;
+const writeSettings = { acks: -1, timeoutMs: 1_000, compression: "none" } as const;
 
 async function start(options: Partial<PartitionProducerOptions> = {}) {
   const [cluster, leaders] = await startLeaders([1, 1], { networkLatencyMsMax: 0 });
@@ -32,7 +32,7 @@ async function start(options: Partial<PartitionProducerOptions> = {}) {
       value: Buffer.from(each),
       timestamp: 0,
     }));
-    producer.write({ topic: "t", partition }, records, terms, {
+    producer.write({ topic: "t", partition }, records, writeSettings, {
       written(result) {
         results.push(result);
         outcomes.push(`${letters} at ${result.baseOffset}`);
@@ -63,7 +63,7 @@ test("a write with acks=0 has no position", async () => {
   const where = { topic: "t", partition: 0 };
   const written = new Promise((resolve, failed) => {
     const records = [{ key: null, value: null, timestamp: 0 }];
-    producer.write(where, records, { ...terms, acks: 0 }, { written: resolve, failed });
+    producer.write(where, records, { ...writeSettings, acks: 0 }, { written: resolve, failed });
   });
   const position = { baseOffset: -1, logAppendTimeMs: -1, logStartOffset: -1 };
   assert.deepEqual(await cluster.run(written), { ...where, ...position });
@@ -237,7 +237,7 @@ test("giveUp fails the queued writes, and waits for those in flight without retr
   write("a");
   await cluster.pass(10);
   write("b");
-  await cluster.run(producer.giveUp(new Error("abandoned")));
+  await cluster.run(producer.abort(new Error("abandoned")));
   assert.deepEqual(outcomes, ["b abandoned", "a NOT_ENOUGH_REPLICAS"]);
 });
 
@@ -249,7 +249,7 @@ test("close fails all pending writes, sends nothing more and closes its own conn
   await cluster.pass(10);
   const written = new Promise((resolve, failed) => {
     const records = [{ key: null, value: Buffer.from("other"), timestamp: 0 }];
-    other.write({ topic: "t", partition: 1 }, records, terms, { written: resolve, failed });
+    other.write({ topic: "t", partition: 1 }, records, writeSettings, { written: resolve, failed });
   });
   await cluster.run(written);
   write("b", 1);

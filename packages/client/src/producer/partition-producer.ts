@@ -5,7 +5,7 @@ import type { MetadataFollower } from "../cluster/metadata-updates.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { TransactionalIdentity } from "../transactions/transactional-identity.ts";
 import { LeaderAvailability } from "./leader-availability.ts";
-import type { PartitionQueue, SendCall, WriteTerms } from "./producer-batch.ts";
+import type { PartitionQueue, SendCall, WriteSettings } from "./producer-batch.ts";
 import { IdempotentIdentity, noIdentity, type IdentitySource } from "./producer-identity.ts";
 import { ProducerCounts } from "./producer-metrics.ts";
 import { producerSettings, type ProducerSettings } from "./producer-options.ts";
@@ -38,8 +38,8 @@ let producerCount = 0;
 
 /**
  * A producer for callers that choose partitions themselves. The records of one write stay in one
- * batch, so they are appended atomically. Writes with the same `WriteTerms` share batches. There is
- * no `buffer.memory` limit, so callers apply backpressure by awaiting their writes.
+ * batch, so they are appended atomically. Writes with the same `WriteSettings` share batches. There
+ * is no `buffer.memory` limit, so callers apply backpressure by awaiting their writes.
  */
 export class PartitionProducer implements MetadataFollower {
   /** Begins and ends transactions. Undefined without a `transactionalId`. */
@@ -63,11 +63,13 @@ export class PartitionProducer implements MetadataFollower {
       this.#identified.resolve();
       this.#sender.wake();
     };
+
     producerCount += 1;
     this.#lane = `partition-producer-${producerCount}`;
     this.#cluster = cluster;
     this.#mayCreateTopics = options.allowAutoTopicCreation;
     this.#missingTimeoutMs = options.missingPartitionTimeoutMs ?? Number.POSITIVE_INFINITY;
+
     if (transactionalId !== null) {
       this.transactions = new TransactionalIdentity({
         cluster,
@@ -80,6 +82,7 @@ export class PartitionProducer implements MetadataFollower {
     this.#identity =
       this.transactions ??
       (enableIdempotence ? new IdempotentIdentity(cluster, onChange) : noIdentity);
+
     this.#accumulator = new RecordAccumulator({
       batchSize: settings.batchSize,
       grownBatchSize: 0,
@@ -98,6 +101,7 @@ export class PartitionProducer implements MetadataFollower {
       onBufferAvailable: () => {},
       onFirstSend: () => {},
     });
+
     cluster.updates.follow(this);
     // The first update starts the periodic refresh (`metadata.max.age.ms`).
     void cluster.updates.update();
@@ -108,12 +112,14 @@ export class PartitionProducer implements MetadataFollower {
   }
 
   metadataChanged(): void {
-    const missing = this.#accumulator.waiting.toArray().filter((queue) => this.#isMissing(queue));
+    const queued = this.#accumulator.queuedPartitions.toArray();
+    const missing = queued.filter((queue) => this.#isMissing(queue));
     this.#expire(missing);
     if (missing.length > 0) {
       const topics = missing.map(({ topic }) => topic);
       void this.#cluster.updates.update(topics, { allowAutoTopicCreation: this.#mayCreateTopics });
     }
+
     this.#sender.wake();
   }
 
@@ -126,19 +132,20 @@ export class PartitionProducer implements MetadataFollower {
   }
 
   /**
-   * Sends one or more records. `terms` is compared by reference, so reuse one object for equal
-   * values.
+   * Sends one or more records. `writeSettings` is compared by reference, so reuse one object for
+   * equal values.
    */
   write(
     { topic, partition }: TopicPartition,
     records: readonly RecordToWrite[],
-    terms: WriteTerms,
+    writeSettings: WriteSettings,
     outcome: WriteOutcome,
   ): void {
     let queues = this.#queues.get(topic);
     if (queues === undefined) this.#queues.set(topic, (queues = []));
     const queue = (queues[partition] ??= this.#accumulator.queue(topic, partition));
-    const batch = this.#accumulator.batchFor(queue, terms, this.#cluster.runtime.clock);
+
+    const batch = this.#accumulator.batchFor(queue, writeSettings, this.#cluster.runtime.clock);
     batch.appendAll(records, new WriteCall(queue, outcome));
     this.#sender.wake();
   }
@@ -147,8 +154,8 @@ export class PartitionProducer implements MetadataFollower {
    * Fails the queued writes and disables retries. Resolves when the in-flight writes have
    * completed.
    */
-  async giveUp(reason: Error): Promise<void> {
-    this.#sender.giveUp(reason);
+  async abort(reason: Error): Promise<void> {
+    this.#sender.abort(reason);
     await Promise.all(Array.from(this.#accumulator.incomplete, (batch) => batch.settled()));
   }
 
@@ -176,6 +183,7 @@ export class PartitionProducer implements MetadataFollower {
     const nowMs = runtime.clock.monotonicMs();
     const before = this.#missingSinceMs;
     this.#missingSinceMs = new Map(missing.map((queue) => [queue, before.get(queue) ?? nowMs]));
+
     for (const [queue, sinceMs] of this.#missingSinceMs) {
       const { topic, partition } = queue;
       const message = `${topic}-${partition}: the partition no longer exists.`;

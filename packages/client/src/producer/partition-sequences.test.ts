@@ -13,7 +13,7 @@ function batch(count = 1): NumberedBatch {
 function partitionAfter(...counts: number[]): [PartitionSequences, ...NumberedBatch[]] {
   const sequences = new PartitionSequences();
   const batches = counts.map((count) => batch(count));
-  for (const each of batches) sequences.number(each, identity);
+  for (const each of batches) sequences.assign(each, identity);
   sequences.acknowledged(batches[0]!);
   return [sequences, ...batches.slice(1)];
 }
@@ -26,7 +26,7 @@ function fill(sequences: PartitionSequences, as = identity): number[] {
     baseSequences.length < 9 && sequences.canSend(next, as);
     next = batch()
   ) {
-    sequences.number(next, as);
+    sequences.assign(next, as);
     baseSequences.push(next.baseSequence);
   }
   return baseSequences;
@@ -37,13 +37,13 @@ function fill(sequences: PartitionSequences, as = identity): number[] {
 test("a new batch waits if it would push an unacknowledged one out of the broker's five-batch window", () => {
   const sequences = new PartitionSequences();
   const first = batch();
-  sequences.number(first, identity);
+  sequences.assign(first, identity);
   assert.equal(sequences.canSend(batch(), identity), false, "the first batch is sent alone");
   sequences.acknowledged(first);
   const [oldest, ...others] = Array.from({ length: 5 }, () => batch());
   for (const each of [oldest!, ...others]) {
     assert.equal(sequences.canSend(each, identity), true);
-    sequences.number(each, identity);
+    sequences.assign(each, identity);
   }
   for (const each of others) sequences.acknowledged(each);
   assert.equal(sequences.canSend(batch(), identity), false);
@@ -96,7 +96,7 @@ test("sequences wrap from 2^31 - 1 to 0", () => {
 
 test("an abandoned batch blocks new batches until a later acknowledgement proves that it was written", () => {
   const [sequences, a, b, c] = partitionAfter(1, 2, 1, 1);
-  sequences.giveUp(a!);
+  sequences.abandon(a!);
   assert.deepEqual([sequences.isNext(b!), sequences.isNext(c!)], [true, false]);
   assert.equal(sequences.resolve(), "open");
   sequences.acknowledged(b!);
@@ -110,13 +110,13 @@ test("an abandoned batch blocks new batches until a later acknowledgement proves
 
 test("an abandoned batch leaves a sequence gap if no later batch is acknowledged", () => {
   const [sequences, a] = partitionAfter(1, 2);
-  sequences.giveUp(a!);
+  sequences.abandon(a!);
   assert.equal(sequences.resolve(), "gap");
 });
 
 test("renumbering restarts the in-flight batches at sequence 0, in order", () => {
   const [sequences, abandoned, a, b] = partitionAfter(4, 1, 2, 3);
-  sequences.giveUp(abandoned!);
+  sequences.abandon(abandoned!);
   sequences.renumber(nextEpoch);
   assert.deepEqual(
     [a!, b!].map((each) => [each.identity, each.baseSequence, each.isRenumbered]),

@@ -65,6 +65,7 @@ export class PartitionSequences {
     if (batch.identity !== undefined) return oldest === undefined || oldest === batch;
     if (this.#isUnresolved) return false;
     if (oldest === undefined) return true;
+
     // A leader accepts any sequence from an unknown producer. If it rejected the first batch and
     // accepted the second, the first could never be written.
     if (this.#lastAcked === -1) return false;
@@ -73,13 +74,14 @@ export class PartitionSequences {
   }
 
   /** Assigns the next sequence to a batch that is sent for the first time. */
-  number(batch: NumberedBatch, identity: ProducerIdentity): void {
+  assign(batch: NumberedBatch, identity: ProducerIdentity): void {
     if (this.#identity !== identity) this.#restart(identity);
+
     batch.identity = identity;
     batch.baseSequence = this.#next;
     this.#next = addToSequence(this.#next, batch.count);
     this.#inFlight.push(batch);
-    this.#count(batch);
+    this.#assignOrdinal(batch);
   }
 
   /** Records that the leader has written the batch. */
@@ -106,7 +108,7 @@ export class PartitionSequences {
   }
 
   /** Stops tracking a failed batch that the leader may still have written. */
-  giveUp(batch: NumberedBatch): void {
+  abandon(batch: NumberedBatch): void {
     this.remove(batch);
     this.#isUnresolved = true;
     this.#afterAbandoned = addToSequence(batch.baseSequence, batch.count);
@@ -126,31 +128,33 @@ export class PartitionSequences {
   renumber(identity: ProducerIdentity): void {
     this.#restart(identity);
     this.#isUnresolved = false;
+
     for (const batch of this.#inFlight) {
       batch.identity = identity;
       batch.baseSequence = this.#next;
       batch.isRenumbered = true;
       this.#next = addToSequence(this.#next, batch.count);
-      this.#count(batch);
+      this.#assignOrdinal(batch);
     }
   }
 
-  /** Replaces a split batch with its parts, which cover the same sequence range. */
-  replace(batch: NumberedBatch, parts: readonly NumberedBatch[]): void {
-    const index = this.#inFlight.indexOf(batch);
+  /** Replaces a split batch with its halves, which cover the same sequence range. */
+  replace(batch: NumberedBatch, halves: readonly NumberedBatch[]): void {
     let sequence = batch.baseSequence;
-    for (const part of parts) {
-      part.identity = batch.identity;
-      part.baseSequence = sequence;
-      sequence = addToSequence(sequence, part.count);
+    for (const half of halves) {
+      half.identity = batch.identity;
+      half.baseSequence = sequence;
+      sequence = addToSequence(sequence, half.count);
     }
+
+    const index = this.#inFlight.indexOf(batch);
     if (index < 0) return;
-    this.#inFlight.splice(index, 1, ...parts);
-    for (const part of parts) part.ordinal = batch.ordinal;
-    this.#numberedCount += parts.length - 1;
+    this.#inFlight.splice(index, 1, ...halves);
+    for (const half of halves) half.ordinal = batch.ordinal;
+    this.#numberedCount += halves.length - 1;
   }
 
-  #count(batch: NumberedBatch): void {
+  #assignOrdinal(batch: NumberedBatch): void {
     batch.ordinal = this.#numberedCount;
     this.#numberedCount += 1;
   }

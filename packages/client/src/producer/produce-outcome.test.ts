@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { apis, codeOf, type ErrorName } from "@naru/protocol";
 import { PartitionSequences } from "./partition-sequences.ts";
-import { outcomeOf, type ProduceVerdict } from "./produce-outcome.ts";
+import { outcomeOf, type OutcomeContext } from "./produce-outcome.ts";
 import type { ProducerBatch } from "./producer-batch.ts";
 import type { ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
@@ -114,19 +114,19 @@ type Earlier = readonly ("in flight" | "abandoned")[];
 
 /** Returns the outcomes for an idempotent and for a transactional producer. */
 function outcomes(
-  verdict: Partial<ProduceVerdict> & Pick<ProduceVerdict, "error">,
+  context: Partial<OutcomeContext> & Pick<OutcomeContext, "error">,
   { earlier = [], isRenumbered = false }: { earlier?: Earlier; isRenumbered?: boolean } = {},
 ): string {
   const sequences = new PartitionSequences();
   const identity = { producerId: 1, producerEpoch: 0 };
   const send = (): ProducerBatch => {
     const batch = { count: 1, splitIndex: 0, isRenumbered, queue: {} } as ProducerBatch;
-    sequences.number(batch, identity);
+    sequences.assign(batch, identity);
     return batch;
   };
   for (const state of earlier) {
     const batch = send();
-    if (state === "abandoned") sequences.giveUp(batch);
+    if (state === "abandoned") sequences.abandon(batch);
   }
   const rejected = send();
   const outcome = (isTransactional: boolean): string =>
@@ -134,13 +134,13 @@ function outcomes(
       logStartOffset: 1,
       mayRetry: true,
       isTransactional,
-      ...verdict,
+      ...context,
     });
   return `${outcome(false)}, ${outcome(true)}`;
 }
 
 test("OUT_OF_ORDER_SEQUENCE_NUMBER is retried if an earlier batch explains the gap", () => {
-  const verdict = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" } as const;
+  const context = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" } as const;
   for (const [earlier, isRenumbered, expected] of [
     [[], false, "renumber, failed"],
     [[], true, "retry, retry"],
@@ -150,9 +150,9 @@ test("OUT_OF_ORDER_SEQUENCE_NUMBER is retried if an earlier batch explains the g
     [["abandoned"], true, "renumber, failed"],
     [["abandoned", "in flight"], false, "retry, failed"],
   ] as const) {
-    assert.equal(outcomes(verdict, { earlier, isRenumbered }), expected, `after ${earlier.join()}`);
+    assert.equal(outcomes(context, { earlier, isRenumbered }), expected, `after ${earlier.join()}`);
   }
-  assert.equal(outcomes({ ...verdict, mayRetry: false }), "failed, failed");
+  assert.equal(outcomes({ ...context, mayRetry: false }), "failed, failed");
 });
 
 test("UNKNOWN_PRODUCER_ID is retried as is if logStartOffset is unknown or the batch was renumbered", () => {

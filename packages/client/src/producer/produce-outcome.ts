@@ -14,7 +14,8 @@ import type { ProducerBatch } from "./producer-batch.ts";
 
 export type ProduceOutcome = "written" | "split" | "retry" | "renumber" | "failed";
 
-export interface ProduceVerdict {
+/** The response for one batch, and the producer's settings that affect its outcome. */
+export interface OutcomeContext {
   readonly error: ErrorName;
   /** The partition's log start offset from the response, or -1 if it has none. */
   readonly logStartOffset: number;
@@ -32,22 +33,23 @@ export function isTooLarge(error: ErrorName): boolean {
 export function outcomeOf(
   batch: ProducerBatch,
   sequences: PartitionSequences,
-  verdict: ProduceVerdict,
+  context: OutcomeContext,
 ): ProduceOutcome {
-  const { error, mayRetry } = verdict;
+  const { error, mayRetry } = context;
   if (error === "NONE" || error === "DUPLICATE_SEQUENCE_NUMBER") return "written";
-  if (helpsToSplit(batch, verdict) && batch.splitIndex > 0) return "split";
+  if (helpsToSplit(batch, context) && batch.splitIndex > 0) return "split";
   if (!mayRetry) return "failed";
-  if (error === "UNKNOWN_PRODUCER_ID") return outcomeOfUnknownProducer(batch, verdict);
+
+  if (error === "UNKNOWN_PRODUCER_ID") return outcomeOfUnknownProducer(batch, context);
   if (error === "OUT_OF_ORDER_SEQUENCE_NUMBER")
-    return outcomeOfSequenceGap(batch, sequences, verdict);
+    return outcomeOfSequenceGap(batch, sequences, context);
   return isRetriable(error) ? "retry" : "failed";
 }
 
-function helpsToSplit({ terms }: ProducerBatch, verdict: ProduceVerdict): boolean {
-  const { error, splitRejectedBatches } = verdict;
+function helpsToSplit({ writeSettings }: ProducerBatch, context: OutcomeContext): boolean {
+  const { error, splitRejectedBatches } = context;
   // An invalid record must not fail other writes that share its batch.
-  const isolates = terms !== undefined || splitRejectedBatches === true;
+  const isolates = writeSettings !== undefined || splitRejectedBatches === true;
   const isInvalid = error === "INVALID_RECORD" || error === "INVALID_TIMESTAMP";
   return isTooLarge(error) || (isolates && isInvalid);
 }
@@ -58,7 +60,7 @@ function helpsToSplit({ terms }: ProducerBatch, verdict: ProduceVerdict): boolea
  */
 function outcomeOfUnknownProducer(
   batch: ProducerBatch,
-  { logStartOffset, isTransactional }: ProduceVerdict,
+  { logStartOffset, isTransactional }: OutcomeContext,
 ): ProduceOutcome {
   // The partition moved while the response was built, or the error is for the batch's old sequence.
   if (logStartOffset === -1 || batch.isRenumbered) return "retry";
@@ -72,7 +74,7 @@ function outcomeOfUnknownProducer(
 function outcomeOfSequenceGap(
   batch: ProducerBatch,
   sequences: PartitionSequences,
-  { isTransactional }: ProduceVerdict,
+  { isTransactional }: OutcomeContext,
 ): ProduceOutcome {
   const isNext = sequences.isNext(batch);
   // An earlier batch has failed, so this one arrived too early or with its old sequence.

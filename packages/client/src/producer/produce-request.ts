@@ -48,6 +48,7 @@ export function produceRequest(
     if (partitions === undefined) topics.set(topic, [data]);
     else partitions.push(data);
   }
+
   return {
     acks,
     timeoutMs,
@@ -70,6 +71,7 @@ export function partitionResponses(
   { responses }: ProduceResponse,
 ): Map<string | undefined, Map<number, PartitionResponse>> {
   const names = new Map(topicData.map(({ topicId, name }) => [topicId, name]));
+
   const topics = new Map<string | undefined, Map<number, PartitionResponse>>();
   for (const topic of responses) {
     const partitions = new Map<number, PartitionResponse>();
@@ -85,8 +87,8 @@ export function produceError(
   { errorCode, errorMessage }: PartitionResponse,
 ): ProtocolError {
   const error = errorByCode(errorCode);
-  const said = errorMessage ?? `Produce failed with ${error}.`;
-  return new ProtocolError(error, `${place.topic}-${place.partition}: ${said}`, place);
+  const reason = errorMessage ?? `Produce failed with ${error}.`;
+  return new ProtocolError(error, `${place.topic}-${place.partition}: ${reason}`, place);
 }
 
 /** Returns a lookup of each record's error, if the broker identified invalid records (KIP-467). */
@@ -95,18 +97,20 @@ export function recordErrorOf(
   { errorCode, recordErrors }: PartitionResponse,
 ): (index: number) => Error | undefined {
   if (recordErrors.length === 0) return () => undefined;
-  const said = new Map(
+
+  const reasons = new Map(
     recordErrors.map((record) => [record.batchIndex, record.batchIndexErrorMessage]),
   );
   const name = `${place.topic}-${place.partition}`;
   const code = errorByCode(errorCode);
   const ownError = (index: number): Error => {
-    const reason = said.get(index) ?? "the broker rejected this record as invalid.";
+    const reason = reasons.get(index) ?? "the broker rejected this record as invalid.";
     return new ProtocolError(code, `${name}: ${reason}`, place);
   };
+
   // Only the errors of valid records have a `cause`, so callers can distinguish them.
   const cause = ownError(recordErrors[0]!.batchIndex);
   const message = `${name}: not written, because another record in its batch was invalid.`;
   return (index) =>
-    said.has(index) ? ownError(index) : new ProtocolError(code, message, { ...place, cause });
+    reasons.has(index) ? ownError(index) : new ProtocolError(code, message, { ...place, cause });
 }

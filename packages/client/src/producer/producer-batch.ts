@@ -19,7 +19,7 @@ export interface SendCall {
 }
 
 /** Per-write settings of a `PartitionProducer`, which override the producer's settings. */
-export interface WriteTerms {
+export interface WriteSettings {
   readonly acks: -1 | 0 | 1;
   /** How long the leader waits for replication. */
   readonly timeoutMs: number;
@@ -67,6 +67,12 @@ export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   lastOffset?: number;
 }
 
+interface ProducerBatchOptions {
+  readonly createdMs: number;
+  readonly reservedBytes: number;
+  readonly writeSettings?: WriteSettings | undefined;
+}
+
 /** The producer id and epoch of a non-idempotent batch. */
 const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 
@@ -77,8 +83,9 @@ const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   readonly queue: PartitionQueue;
   readonly createdMs: number;
-  readonly terms: WriteTerms | undefined;
-  /** The progress of `terms.compress`. The batch can be sent only when this is "done". */
+  /** Set only for the batches of a `PartitionProducer`. */
+  readonly writeSettings: WriteSettings | undefined;
+  /** The progress of `writeSettings.compress`. The batch can be sent only when this is "done". */
   compressing: "due" | "running" | "done";
   /** Bytes reserved from `buffer.memory` until the batch is released. */
   reservedBytes: number;
@@ -98,7 +105,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   previous: ProducerBatch | undefined;
   next: ProducerBatch | undefined;
   /** Whether it is the result of a split. It may have to be split again. */
-  isHalf = false;
+  isSplitBatch = false;
   /** Whether other batches were merged into it, or it was split from such a batch. */
   hasGrown = false;
   /** The batch that has taken over its records. */
@@ -106,7 +113,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   /**
    * Whether a request with this batch got no response. A socket may still be reading its buffer.
    */
-  isUnanswered = false;
+  hadNoResponse = false;
   #isSettled = false;
   #settled: { readonly promise: Promise<void>; readonly resolve: () => void } | undefined;
   #builder: RecordBatchBuilder;
@@ -125,14 +132,10 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   constructor(
     queue: PartitionQueue,
     builder: RecordBatchBuilder,
-    {
-      createdMs,
-      reservedBytes,
-      terms,
-    }: { createdMs: number; reservedBytes: number; terms?: WriteTerms | undefined },
+    { createdMs, reservedBytes, writeSettings }: ProducerBatchOptions,
   ) {
-    this.terms = terms;
-    this.compressing = terms?.compress === undefined ? "done" : "due";
+    this.writeSettings = writeSettings;
+    this.compressing = writeSettings?.compress === undefined ? "done" : "due";
     this.queue = queue;
     this.#builder = builder;
     this.createdMs = createdMs;
@@ -153,7 +156,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
 
   /** Whether none of its records was ever sent. */
   get isNew(): boolean {
-    return this.sentTo === -1 && !this.isHalf;
+    return this.sentTo === -1 && !this.isSplitBatch;
   }
 
   get mayHaveBeenWritten(): boolean {
@@ -177,6 +180,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   tryAppend(record: OutgoingRecord, limitBytes: number): boolean {
     const limit = this.count === 0 ? Number.POSITIVE_INFINITY : limitBytes;
     if (!this.#builder.tryAppend(record, limit)) return false;
+
     this.#calls.push(record.call);
     this.#indexes.push(record.index);
     return true;
@@ -197,9 +201,10 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
    */
   get splitIndex(): number {
     const middle = this.count >> 1;
-    if (this.terms === undefined) return middle;
-    const after = this.#indexes.indexOf(0, middle);
-    return after === -1 ? this.#indexes.lastIndexOf(0) : after;
+    if (this.writeSettings === undefined) return middle;
+
+    const nextWriteIndex = this.#indexes.indexOf(0, middle);
+    return nextWriteIndex === -1 ? this.#indexes.lastIndexOf(0) : nextWriteIndex;
   }
 
   /**
@@ -209,6 +214,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   bytes(isTransactional: boolean): Uint8Array {
     const { identity, baseSequence } = this;
     const { producerId, producerEpoch } = identity ?? NO_IDENTITY;
+
     if (this.#bytes === undefined) {
       this.#builder.setProducer({ producerId, producerEpoch, baseSequence, isTransactional });
       this.#bytes = this.#builder.buildView();
@@ -218,6 +224,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     ) {
       RecordBatch.at(this.#bytes).setProducer({ producerId, producerEpoch, baseSequence });
     }
+
     this.#builtAs = { identity, baseSequence };
     return this.#bytes;
   }
@@ -226,10 +233,12 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   complete(baseOffset: number, logAppendTimeMs: number): void {
     if (this.#isSettled) return;
     this.#isSettled = true;
+
     for (let index = 0; index < this.#calls.length; index += 1) {
       const offset = baseOffset < 0 ? -1 : baseOffset + index;
       this.#calls[index]!.delivered(this.#indexes[index]!, this.queue, offset, logAppendTimeMs);
     }
+
     this.#calls.length = 0;
     this.#settled?.resolve();
   }
@@ -238,6 +247,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   fail(error: Error, errorOf: (index: number) => Error | undefined = () => undefined): void {
     if (this.#isSettled) return;
     this.#isSettled = true;
+
     for (let index = 0; index < this.#calls.length; index += 1) {
       this.#calls[index]!.failed(
         this.#indexes[index]!,
@@ -245,6 +255,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
         this.mayHaveBeenWritten,
       );
     }
+
     this.#calls.length = 0;
     this.#settled?.resolve();
   }
@@ -268,16 +279,18 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   }
 
   /** Splits a batch that the broker rejected into two batches. */
-  split(builders: () => RecordBatchBuilder, options: BatchOptions): ProducerBatch[] {
+  split(takeBuilder: () => RecordBatchBuilder, options: BatchOptions): ProducerBatch[] {
     this.#builder.setCompression("none");
     const records = readRecords(RecordBatch.at(this.#builder.buildView()));
-    const { splitIndex: middle, terms } = this;
-    const part = (from: number, to: number, reservedBytes: number): ProducerBatch => {
-      const batch = new ProducerBatch(this.queue, builders().begin(terms ?? options), {
-        terms,
+    const { splitIndex, writeSettings } = this;
+
+    const createHalf = (from: number, to: number, reservedBytes: number): ProducerBatch => {
+      const batch = new ProducerBatch(this.queue, takeBuilder().begin(writeSettings ?? options), {
+        writeSettings,
         createdMs: this.createdMs,
         reservedBytes,
       });
+
       for (let at = from; at < to; at += 1) {
         const { timestamp, key, value, headers } = records[at]!;
         const call = this.#calls[at]!;
@@ -286,13 +299,18 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
         const record = { timestamp, key, value, headers, call, index, partition, isPlaced: true };
         batch.tryAppend(record, Number.POSITIVE_INFINITY);
       }
+
       batch.closedBy = "full";
-      batch.isHalf = true;
+      batch.isSplitBatch = true;
       batch.possibleAppends = this.possibleAppends;
       batch.hasGrown = this.hasGrown;
       return batch;
     };
-    const halves = [part(0, middle, this.reservedBytes), part(middle, records.length, 0)];
+    const halves = [
+      createHalf(0, splitIndex, this.reservedBytes),
+      createHalf(splitIndex, records.length, 0),
+    ];
+
     this.#isSettled = true;
     if (this.#settled !== undefined) {
       void Promise.all(halves.map((half) => half.settled())).then(this.#settled.resolve);

@@ -46,7 +46,7 @@ export class Producer implements MetadataFollower {
   /** Defined only if the producer has a `transactionalId`. */
   readonly #transactions: Transactions | undefined;
   #closing: Promise<void> | undefined;
-  readonly #isLate = deferred<void>();
+  readonly #closeTimedOut = deferred<void>();
 
   /** The caller keeps ownership of `cluster`. `close` does not close it. */
   constructor(cluster: Cluster, options: ProducerOptions = {}) {
@@ -66,7 +66,8 @@ export class Producer implements MetadataFollower {
     const leaders = new LeaderAvailability(settings.partitionerAvailabilityTimeoutMs);
     this.#accumulator = accumulator;
     this.#topics = new ProducerTopics({ cluster, accumulator, settings, leaders });
-    const identity = this.#identity();
+
+    const identity = this.#createIdentity();
     this.#intake = new RecordIntake({
       cluster,
       settings,
@@ -79,6 +80,7 @@ export class Producer implements MetadataFollower {
     });
     if (identity instanceof TransactionalIdentity)
       this.#transactions = this.#createTransactions(identity);
+
     this.#sender = new Sender({
       cluster,
       settings,
@@ -90,6 +92,7 @@ export class Producer implements MetadataFollower {
       onBufferAvailable: () => this.#intake.retryWaiting(),
       onFirstSend: (batch) => this.#topics.get(batch.queue.topic)?.reportBuilder.sent(batch),
     });
+
     cluster.updates.follow(this);
   }
 
@@ -109,8 +112,8 @@ export class Producer implements MetadataFollower {
   }
 
   /** Sends a record or an array of records. Returns one promise for the whole call. */
-  readonly send = ((given: AnyRecords, options?: SendOptions) => {
-    if (this.#transactions === undefined) return this.#intake.send(given, options);
+  readonly send = ((records: AnyRecords, options?: SendOptions) => {
+    if (this.#transactions === undefined) return this.#intake.send(records, options);
     return Promise.reject(outsideTransaction());
   }) as SendRecords;
 
@@ -119,7 +122,7 @@ export class Producer implements MetadataFollower {
    * producer with this `transactionalId` and waits until its open transaction has completed.
    */
   async beginTransaction(options: SendOptions = {}): Promise<Transaction> {
-    return this.#transactional().begin(options.signal);
+    return this.#requireTransactions().begin(options.signal);
   }
 
   /**
@@ -145,7 +148,7 @@ export class Producer implements MetadataFollower {
    */
   async transaction(batch: AnyBatch, work: Work<unknown>): Promise<boolean>;
   async transaction(first: AnyBatch | Work<unknown>, work?: Work<unknown>): Promise<unknown> {
-    const transactions = this.#transactional();
+    const transactions = this.#requireTransactions();
     return typeof first === "function"
       ? transactions.run(first)
       : transactions.runWith(first, work!);
@@ -165,9 +168,9 @@ export class Producer implements MetadataFollower {
 
   /** Returns a topic's partitions, leaders and replicas. The broker may auto-create the topic. */
   async partitionsFor(topic: string, options: CallOptions = {}): Promise<TopicView["partitions"]> {
-    const ask = (): Promise<TopicView> =>
+    const fetchMetadata = (): Promise<TopicView> =>
       this.#cluster.topic(topic, { allowAutoTopicCreation: true });
-    return (await abortable(options, ask)).partitions;
+    return (await abortable(options, fetchMetadata)).partitions;
   }
 
   /**
@@ -194,6 +197,7 @@ export class Producer implements MetadataFollower {
   async #flush(): Promise<void> {
     this.#accumulator.flushCount += 1;
     this.#sender.wake();
+
     try {
       await this.#intake.waiting.drained();
       await Promise.all(Array.from(this.#accumulator.incomplete, (batch) => batch.settled()));
@@ -209,12 +213,13 @@ export class Producer implements MetadataFollower {
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     const timeoutMs = options.timeoutMs ?? CLOSE_TIMEOUT_MS;
     const { closeClock } = this.#cluster.testHooks;
-    const timer = closeClock.schedule(timeoutMs, () => this.#failLate(timeoutMs));
-    const alive = this.#clock.keepAlive();
+    const timer = closeClock.schedule(timeoutMs, () => this.#failUndelivered(timeoutMs));
+    const keepAlive = this.#clock.keepAlive();
+
     this.#closing ??= this.#close();
     await this.#closing.finally(() => {
       timer.cancel();
-      alive.cancel();
+      keepAlive.cancel();
     });
   }
 
@@ -222,7 +227,7 @@ export class Producer implements MetadataFollower {
     await this.close();
   }
 
-  #identity(): IdentitySource {
+  #createIdentity(): IdentitySource {
     const { transactionalId, enableIdempotence } = this.#settings;
     const cluster = this.#cluster;
     if (transactionalId === null) {
@@ -230,6 +235,7 @@ export class Producer implements MetadataFollower {
         ? new IdempotentIdentity(cluster, () => this.#sender.wake())
         : noIdentity;
     }
+
     const onChange = (): void => {
       // Records of a failed transaction must fail now instead of waiting.
       if (identity.error !== undefined) this.#intake.waiting.fail(identity.error);
@@ -259,24 +265,26 @@ export class Producer implements MetadataFollower {
     });
   }
 
-  #transactional(): Transactions {
+  #requireTransactions(): Transactions {
     if (this.#transactions !== undefined) return this.#transactions;
     throw new TypeError("transactions need a producer with a transactionalId.");
   }
 
   async #close(): Promise<void> {
     this.#intake.isClosed = true;
-    const done = Promise.all([this.flush(), this.#transactions?.close()]);
-    await Promise.race([done, this.#isLate.promise]);
+    const flushed = Promise.all([this.flush(), this.#transactions?.close()]);
+    await Promise.race([flushed, this.#closeTimedOut.promise]);
+
     this.#transactions?.stop();
     this.#intake.waiting.cancelIdleTimer();
-    await Promise.race([this.#sender.stop(), this.#isLate.promise]);
+    await Promise.race([this.#sender.stop(), this.#closeTimedOut.promise]);
+
     this.#cluster.updates.unfollow(this);
     this.#cluster.clients.delete(this);
     this.#cluster.closeLane(this.#lane);
   }
 
-  #failLate(timeoutMs: number): void {
+  #failUndelivered(timeoutMs: number): void {
     const { isBrokerClosed } = this.#cluster.testHooks;
     const when = isBrokerClosed ? "before the test broker was closed" : `within ${timeoutMs} ms`;
     const message = `the producer was closed, and this record was not delivered ${when}.`;
@@ -286,9 +294,10 @@ export class Producer implements MetadataFollower {
     this.#intake.waiting.fail(unwritten);
     for (const batch of this.#accumulator.incomplete)
       batch.fail(batch.mayHaveBeenWritten ? inDoubt : unwritten);
+
     // The failed batches are still queued, and must not be sent.
     this.#sender.halt();
-    this.#isLate.resolve();
+    this.#closeTimedOut.resolve();
   }
 }
 

@@ -29,7 +29,7 @@ test("the buffer of a split batch is not reused while a socket may still read it
   const batch = accumulator.take(queue)!;
   const bytes = batch.bytes(false);
   const sent = bytes.slice();
-  batch.isUnanswered = true;
+  batch.hadNoResponse = true;
   accumulator.split(queue, batch);
   accumulator.append(accumulator.queue("t", 1), record("something else"), clock);
   assert.deepEqual(bytes, sent);

@@ -9,7 +9,7 @@ import {
   ProducerBatch,
   type OutgoingRecord,
   type PartitionQueue,
-  type WriteTerms,
+  type WriteSettings,
 } from "./producer-batch.ts";
 
 export interface AccumulatorOptions {
@@ -31,7 +31,7 @@ export class RecordAccumulator {
   readonly #memory: BatchMemory;
   readonly #ratio: CompressionRatio;
   /** Partitions with queued batches, in the order in which they are drained. */
-  readonly waiting = new LinkedSet<PartitionQueue>();
+  readonly queuedPartitions = new LinkedSet<PartitionQueue>();
   readonly #incomplete = new LinkedSet<ProducerBatch>();
   /**
    * Never evicted. A new queue would restart its sequences, and the leader would treat its batches
@@ -64,9 +64,11 @@ export class RecordAccumulator {
     const name = `${topic}-${partition}`;
     const known = this.#queues.get(name);
     if (known !== undefined) return known;
+
     const sequences = new PartitionSequences();
     const growth = this.#growthByTopic.get(topic) ?? new BatchGrowth(this.#options);
     this.#growthByTopic.set(topic, growth);
+
     const queue = {
       topic,
       partition,
@@ -83,7 +85,7 @@ export class RecordAccumulator {
   }
 
   /** Whether all batches are ready, regardless of `linger.ms`. */
-  get isUrgent(): boolean {
+  get skipsLinger(): boolean {
     return this.flushCount > 0 || this.isBufferExhausted;
   }
 
@@ -108,11 +110,13 @@ export class RecordAccumulator {
       if (last.tryAppend(record, this.#limitBytes())) return last;
       last.closedBy = "full";
     }
+
     const { builder, reservedBytes } = this.#builderFor(queue, record);
     if (!this.#memory.reserve(reservedBytes)) {
       this.#memory.recycle(builder);
       return undefined;
     }
+
     const batch = new ProducerBatch(queue, builder, {
       createdMs: clock.monotonicMs(),
       reservedBytes,
@@ -165,28 +169,31 @@ export class RecordAccumulator {
   }
 
   /**
-   * Returns the batch for a write: the last batch if it has the same terms and is not full, or a
+   * Returns the batch for a write: the last batch if it has the same settings and is not full, or a
    * new one. Reserves no memory.
    */
   batchFor(
     queue: PartitionQueue,
-    terms: WriteTerms,
+    writeSettings: WriteSettings,
     clock: Pick<Clock, "monotonicMs">,
   ): ProducerBatch {
     const last = queue.batches.at(-1);
     if (last !== undefined && last.closedBy === undefined) {
-      if (last.terms === terms && last.sizeBytes < this.#options.batchSize) return last;
+      if (last.writeSettings === writeSettings && last.sizeBytes < this.#options.batchSize)
+        return last;
       last.closedBy = "full";
     }
-    const options = { createdMs: clock.monotonicMs(), reservedBytes: 0, terms };
-    return this.#enqueue(new ProducerBatch(queue, this.#memory.take().begin(terms), options));
+
+    const options = { createdMs: clock.monotonicMs(), reservedBytes: 0, writeSettings };
+    const builder = this.#memory.take().begin(writeSettings);
+    return this.#enqueue(new ProducerBatch(queue, builder, options));
   }
 
   #enqueue(batch: ProducerBatch): ProducerBatch {
     const { queue } = batch;
     queue.batches.push(batch);
     this.#incomplete.add(batch);
-    this.waiting.add(queue);
+    this.queuedPartitions.add(queue);
     return batch;
   }
 
@@ -203,8 +210,8 @@ export class RecordAccumulator {
   take(queue: PartitionQueue): ProducerBatch | undefined {
     const batch = queue.batches.shift();
     // Moves the partition to the end, so that partitions are drained fairly.
-    this.waiting.delete(queue);
-    if (queue.batches.length > 0) this.waiting.add(queue);
+    this.queuedPartitions.delete(queue);
+    if (queue.batches.length > 0) this.queuedPartitions.add(queue);
     return batch;
   }
 
@@ -222,11 +229,11 @@ export class RecordAccumulator {
 
   /** Requeues a batch for a retry, ahead of all batches with a higher or no sequence. */
   requeue(queue: PartitionQueue, batch: ProducerBatch): void {
-    const isBefore = (other: ProducerBatch): boolean =>
+    const isLater = (other: ProducerBatch): boolean =>
       other.identity === undefined || isLower(batch.baseSequence, other.baseSequence);
-    const at = queue.batches.findIndex(isBefore);
-    queue.batches.splice(at === -1 ? queue.batches.length : at, 0, batch);
-    this.waiting.add(queue);
+    const index = queue.batches.findIndex(isLater);
+    queue.batches.splice(index === -1 ? queue.batches.length : index, 0, batch);
+    this.queuedPartitions.add(queue);
   }
 
   /** Splits a batch that the broker rejected, and queues both halves. */
@@ -235,8 +242,10 @@ export class RecordAccumulator {
     queue.sequences.replace(batch, halves);
     this.#incomplete.delete(batch);
     for (const half of halves) this.#incomplete.add(half);
+
     // A socket may still be reading the buffer. See `release`.
-    if (!batch.isUnanswered) this.#memory.recycle(batch.builder);
+    if (!batch.hadNoResponse) this.#memory.recycle(batch.builder);
+
     for (const half of halves.toReversed()) this.requeue(queue, half);
   }
 
@@ -247,27 +256,28 @@ export class RecordAccumulator {
   release(batch: ProducerBatch): void {
     if (!this.#incomplete.delete(batch)) return;
     this.#memory.release(batch.reservedBytes);
-    if (!batch.isUnanswered) this.#memory.recycle(batch.builder);
+    if (!batch.hadNoResponse) this.#memory.recycle(batch.builder);
   }
 
   /** Removes a queued batch. Returns false if it is not queued. */
   remove(batch: ProducerBatch): boolean {
     const { batches } = batch.queue;
-    const at = batches.indexOf(batch);
-    if (at === -1) return false;
-    batches.splice(at, 1);
-    if (batches.length === 0) this.waiting.delete(batch.queue);
+    const index = batches.indexOf(batch);
+    if (index === -1) return false;
+
+    batches.splice(index, 1);
+    if (batches.length === 0) this.queuedPartitions.delete(batch.queue);
     return true;
   }
 
   /** Removes and returns the batches at the head of each partition's queue that match. */
   takeWhile(matches: (batch: ProducerBatch) => boolean): ProducerBatch[] {
     const taken: ProducerBatch[] = [];
-    for (const queue of this.waiting.toArray()) {
+    for (const queue of this.queuedPartitions.toArray()) {
       while (queue.batches[0] !== undefined && matches(queue.batches[0])) {
         taken.push(queue.batches.shift()!);
       }
-      if (queue.batches.length === 0) this.waiting.delete(queue);
+      if (queue.batches.length === 0) this.queuedPartitions.delete(queue);
     }
     return taken;
   }

@@ -62,12 +62,15 @@ export class RecordIntake {
     );
   }
 
-  send(given: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords> {
+  send(records: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords> {
     const signal = options?.signal;
     if (signal?.aborted === true) return Promise.reject(sendError(toError(signal.reason), false));
+
     // The waiting records are tracked only if a signal can cancel them.
     const waiting: WaitingRecord[] | undefined = signal === undefined ? undefined : [];
-    const sent = isMany(given) ? this.#sendMany(given, waiting) : this.#sendOne(given, waiting);
+    const sent = isMany(records)
+      ? this.#sendMany(records, waiting)
+      : this.#sendOne(records, waiting);
     if (signal !== undefined && waiting !== undefined) this.#cancelOnAbort(waiting, signal, sent);
     return sent;
   }
@@ -79,7 +82,12 @@ export class RecordIntake {
     const waiting: WaitingRecord[] = [];
     return sendAllOf(source, signal, (record, call) => {
       const nowMs = this.#clock.nowMs();
-      this.#put(record as ProducerRecord<string | Topic>, { call, index: 0, nowMs }, waiting);
+      this.#appendOrWait(
+        record as ProducerRecord<string | Topic>,
+        { call, index: 0, nowMs },
+        waiting,
+      );
+
       // Waiting records do not count toward `buffer.memory`, so the source must pause for them.
       if (waiting.at(-1)?.isReady !== true && waiting.length < SERIALIZING_COUNT_MAX)
         return undefined;
@@ -89,27 +97,28 @@ export class RecordIntake {
   }
 
   #sendOne(
-    given: ProducerRecord<string | Topic>,
+    record: ProducerRecord<string | Topic>,
     waiting: WaitingRecord[] | undefined,
   ): Promise<RecordMetadata> {
     const nowMs = this.#clock.nowMs();
     return new Promise((resolve, reject) => {
-      const call = new SingleSend(given.timestamp ?? nowMs, resolve, reject);
-      this.#put(given, { call, index: 0, nowMs }, waiting);
+      const call = new SingleSend(record.timestamp ?? nowMs, resolve, reject);
+      this.#appendOrWait(record, { call, index: 0, nowMs }, waiting);
     });
   }
 
   #sendMany(
-    given: readonly ProducerRecord<string | Topic>[],
+    records: readonly ProducerRecord<string | Topic>[],
     waiting: WaitingRecord[] | undefined,
   ): Promise<SentRecords> {
     const nowMs = this.#clock.nowMs();
     return new Promise((resolve, reject) => {
-      const timestamps = given.map(({ timestamp }) => timestamp ?? nowMs);
+      const timestamps = records.map(({ timestamp }) => timestamp ?? nowMs);
       const call = new ManySend(timestamps, resolve, reject);
-      if (given.length === 0) resolve(call);
-      for (let index = 0; index < given.length; index += 1) {
-        this.#put(given[index]!, { call, index, nowMs }, waiting);
+      if (records.length === 0) resolve(call);
+
+      for (let index = 0; index < records.length; index += 1) {
+        this.#appendOrWait(records[index]!, { call, index, nowMs }, waiting);
       }
     });
   }
@@ -118,24 +127,26 @@ export class RecordIntake {
    * Appends a record to a batch, or adds it to the waiting records. An error fails only this
    * record.
    */
-  #put(
-    given: ProducerRecord<string | Topic>,
-    plain: SendContext,
+  #appendOrWait(
+    record: ProducerRecord<string | Topic>,
+    untraced: SendContext,
     waiting: WaitingRecord[] | undefined,
   ): void {
-    let context = plain;
+    let context = untraced;
     try {
-      const topic = topicNameOf(given);
-      context = traceSend(given, plain, this.#clock);
+      const topic = topicNameOf(record);
+      context = traceSend(record, untraced, this.#clock);
       if (this.isClosed) throw new ClosedError("the producer is closed and cannot send records.");
-      let outgoing = outgoingRecord(given, context);
-      if (given.partition !== undefined) outgoing = this.#withPartitionKnown(topic, outgoing);
+
+      let outgoing = outgoingRecord(record, context);
+      if (record.partition !== undefined) outgoing = this.#withPartitionKnown(topic, outgoing);
+
       if ("ready" in outgoing) {
-        const one = this.#waitUntilReady(topic, outgoing);
-        waiting?.push(one);
-      } else if (this.waiting.has(topic) || !this.#accept(topic, outgoing)) {
-        const one = this.waiting.add(topic, outgoing);
-        waiting?.push(one);
+        const entry = this.#waitUntilReady(topic, outgoing);
+        waiting?.push(entry);
+      } else if (this.waiting.has(topic) || !this.#tryAppend(topic, outgoing)) {
+        const entry = this.waiting.add(topic, outgoing);
+        waiting?.push(entry);
         this.#requestMetadata(topic);
       }
     } catch (error) {
@@ -153,33 +164,36 @@ export class RecordIntake {
   ): OutgoingRecord | PendingRecord {
     const { metadata, updates } = this.#options.cluster;
     const record = "ready" in outgoing ? outgoing.record : outgoing;
-    const count =
+    const partitionCount =
       this.#options.topics.known(topic)?.numPartitions ?? metadata.topic(topic)?.partitions.length;
-    if (count === undefined || record.partition < count) return outgoing;
+    if (partitionCount === undefined || record.partition < partitionCount) return outgoing;
+
     const ready = "ready" in outgoing ? outgoing.ready : Promise.resolve();
-    const update = (): Promise<void> => updates.update([topic]);
-    const again = "ready" in outgoing ? outgoing.serializeAgain : undefined;
+    const refresh = (): Promise<void> => updates.update([topic]);
+    const serializeAgain = "ready" in outgoing ? outgoing.serializeAgain : undefined;
     return {
       record,
-      ready: ready.then(update),
-      serializeAgain: again && (() => again().then(update)),
+      ready: ready.then(refresh),
+      serializeAgain: serializeAgain && (() => serializeAgain().then(refresh)),
     };
   }
 
   #waitUntilReady(topic: string, { record, ready, serializeAgain }: PendingRecord): WaitingRecord {
     const waiting = this.waiting.add(topic, record);
     waiting.isReady = false;
-    const retried = (error: unknown): Promise<void> => {
+
+    const retrySerde = (error: unknown): Promise<void> => {
       if (serializeAgain === undefined) throw error;
       const clock = this.#clock;
       return new SerdeRetries({
         clock,
         logger: this.#options.cluster.logger,
         timeoutMs: waiting.deadlineMs - clock.monotonicMs(),
-        isCancelled: () => waiting.isOver,
+        isCancelled: () => waiting.hasFailed,
       }).after(error, serializeAgain);
     };
-    ready.catch(retried).then(
+
+    ready.catch(retrySerde).then(
       () => {
         waiting.isReady = true;
         this.retryWaiting();
@@ -195,7 +209,7 @@ export class RecordIntake {
   /**
    * Tries to append a record. Returns true if it was appended or failed, and false if it must wait.
    */
-  #accept(topic: string, record: OutgoingRecord): boolean {
+  #tryAppend(topic: string, record: OutgoingRecord): boolean {
     try {
       this.#checkSize(topic, record);
       const known = this.#options.topics.get(topic);
@@ -207,37 +221,43 @@ export class RecordIntake {
   }
 
   #append(topic: ProducerTopic, record: OutgoingRecord): boolean {
+    const { accumulator, wake } = this.#options;
     const queue = topic.queueFor(record);
     const last = queue.batches.at(-1);
     const lastBytes = last?.sizeBytes ?? 0;
-    const batch = this.#options.accumulator.append(queue, record, this.#clock);
+
+    const batch = accumulator.append(queue, record, this.#clock);
     if (batch === undefined) {
       // Queued batches must be sent to free memory.
-      this.#options.accumulator.isBufferExhausted = true;
-      this.#options.wake();
+      accumulator.isBufferExhausted = true;
+      wake();
       return false;
     }
+
     if (record.isPlaced) topic.produced(batch.sizeBytes - (batch === last ? lastBytes : 0));
     topic.reportBuilder.appended(batch);
     topic.usedMs = batch.createdMs;
+
     // For the other records of a batch, the sender has already been woken.
-    if (batch.count === 1 || this.#options.accumulator.isFull(queue)) this.#options.wake();
+    if (batch.count === 1 || accumulator.isFull(queue)) wake();
     return true;
   }
 
   #checkSize(topic: string, record: OutgoingRecord): void {
     const { maxRequestSize, bufferMemory } = this.#options.settings;
     if (recordBytesAtMost(record) <= Math.min(maxRequestSize, bufferMemory)) return;
+
     const bytes = recordBytes(record);
     if (bytes <= maxRequestSize && bytes <= bufferMemory) return;
-    const [most, key] =
+
+    const [limitBytes, configKey] =
       bytes > maxRequestSize
         ? [maxRequestSize, "max.request.size"]
         : [bufferMemory, "buffer.memory"];
     throw new ProtocolError(
       "MESSAGE_TOO_LARGE",
       `topic ${topic}: a record of up to ${bytes} bytes is too large, expected at most ` +
-        `${most} (${key}).`,
+        `${limitBytes} (${configKey}).`,
       { topic },
     );
   }
@@ -246,6 +266,7 @@ export class RecordIntake {
   #requestMetadata(topic: string): void {
     const { metadata, updates } = this.#options.cluster;
     if (metadata.topic(topic) !== undefined) return;
+
     void updates.update([topic], { allowAutoTopicCreation: true });
     this.#options.onMetadataRequest();
   }
@@ -257,20 +278,23 @@ export class RecordIntake {
     sent: Promise<unknown>,
   ): void {
     if (waiting.length === 0) return;
-    const end = (): void => {
-      for (const one of waiting) failWaitingRecord(one, toError(signal.reason));
+
+    const cancel = (): void => {
+      for (const entry of waiting) failWaitingRecord(entry, toError(signal.reason));
       this.retryWaiting();
     };
-    const forget = (): void => signal.removeEventListener("abort", end);
-    signal.addEventListener("abort", end, { once: true });
-    sent.then(forget, forget);
+    const removeListener = (): void => signal.removeEventListener("abort", cancel);
+    signal.addEventListener("abort", cancel, { once: true });
+    sent.then(removeListener, removeListener);
   }
 
   /** Retries the waiting records after memory was freed or the metadata changed. */
   retryWaiting(): void {
     this.#options.accumulator.isBufferExhausted = false;
     if (this.waiting.isEmpty) return;
-    this.waiting.retry((topic, record) => this.#accept(topic, record));
+
+    this.waiting.retry((topic, record) => this.#tryAppend(topic, record));
+
     for (const topic of this.waiting.topics) {
       const fatalError = this.#options.topics.fatalErrorOf(topic);
       if (fatalError === undefined) this.#requestMetadata(topic);
@@ -279,6 +303,6 @@ export class RecordIntake {
   }
 }
 
-function isMany(given: AnyRecords): given is readonly ProducerRecord<string | Topic>[] {
-  return Array.isArray(given);
+function isMany(records: AnyRecords): records is readonly ProducerRecord<string | Topic>[] {
+  return Array.isArray(records);
 }

@@ -41,17 +41,18 @@ const BUSY_LINGER_MS = 5;
 export class Sender {
   readonly #options: SenderOptions;
   readonly #outcomes: BatchOutcomes;
-  readonly #inFlight = new Map<number, number>();
+  /** The number of requests in flight, by leader id. */
+  readonly #inFlightCounts = new Map<number, number>();
   readonly #connecting = new Set<number>();
   readonly #budgets = new WeakMap<BrokerConnection, GrowthBudget>();
   #isWoken = false;
   #isStopped = false;
   #isFindingLeaders = false;
-  #hasSentUnanswered = false;
+  #hasSentWithoutAcks = false;
   #timer: Timer | undefined;
   #timerAtMs = Number.POSITIVE_INFINITY;
   /** Keeps the process alive while batches are queued, because there may be no open socket. */
-  #alive: Timer | undefined;
+  #keepAlive: Timer | undefined;
 
   constructor(options: SenderOptions) {
     const { cluster, settings, accumulator, identity, counts, onBufferAvailable } = options;
@@ -83,31 +84,32 @@ export class Sender {
    */
   async stop(): Promise<void> {
     this.halt();
+    if (!this.#hasSentWithoutAcks) return;
+
     const { cluster, lane } = this.#options;
-    if (!this.#hasSentUnanswered) return;
-    const asked = Array.from(this.#inFlight.keys(), (leaderId) =>
+    const responses = Array.from(this.#inFlightCounts.keys(), (leaderId) =>
       // Errors are ignored, because acks=0 reports no failures.
       cluster.requestNode(leaderId, metadataCall, { topics: [] }, { lane }).catch(() => undefined),
     );
-    await Promise.all(asked);
+    await Promise.all(responses);
   }
 
   /** Sends no further request. */
   halt(): void {
     this.#isStopped = true;
     this.#timer?.cancel();
-    this.#alive?.cancel();
+    this.#keepAlive?.cancel();
   }
 
   /** Fails the queued batches, and disables retries of in-flight batches. */
-  giveUp(error: Error): void {
-    this.#outcomes.hasGivenUp = true;
-    this.#outcomes.failWaiting(error);
+  abort(error: Error): void {
+    this.#outcomes.areRetriesDisabled = true;
+    this.#outcomes.failAllQueued(error);
   }
 
   /** Fails the queued batches of one partition. */
   failQueue(queue: PartitionQueue, error: Error): void {
-    for (const batch of queue.batches.slice()) this.#outcomes.failOne(batch, error);
+    for (const batch of queue.batches.slice()) this.#outcomes.failIfQueued(batch, error);
   }
 
   get #clock(): Clock {
@@ -116,27 +118,34 @@ export class Sender {
 
   #run(): void {
     if (this.#isStopped) return;
-    this.#sendWhatIsDue();
-    if (!this.#options.accumulator.waiting.isEmpty) this.#alive ??= this.#clock.keepAlive();
-    else {
-      this.#alive?.cancel();
-      this.#alive = undefined;
+
+    this.#expireAndSend();
+
+    if (this.#options.accumulator.queuedPartitions.isEmpty) {
+      this.#keepAlive?.cancel();
+      this.#keepAlive = undefined;
+    } else {
+      this.#keepAlive ??= this.#clock.keepAlive();
     }
   }
 
-  #sendWhatIsDue(): void {
+  #expireAndSend(): void {
     const { accumulator, identity, settings } = this.#options;
     const nowMs = this.#clock.monotonicMs();
+
     this.#timerAtMs = Number.POSITIVE_INFINITY;
     this.#wakeAt(this.#outcomes.expire(nowMs));
-    if (accumulator.waiting.isEmpty) return;
+    if (accumulator.queuedPartitions.isEmpty) return;
+
     const error = identity.error ?? settings.fence?.();
     if (error !== undefined) {
-      this.#outcomes.failWaiting(error);
+      this.#outcomes.failAllQueued(error);
       return;
     }
-    const current = this.#outcomes.identity();
+
+    const current = this.#outcomes.resolveIdentity();
     if (current === undefined) return;
+
     const isLeaderMissing = this.#sendReady(nowMs, current);
     if (isLeaderMissing) void this.#findLeaders();
   }
@@ -144,17 +153,18 @@ export class Sender {
   /** Refreshes the metadata, and reports the partitions that still have no leader. */
   async #findLeaders(): Promise<void> {
     if (this.#isFindingLeaders) return;
+
     const { cluster, accumulator } = this.#options;
     this.#isFindingLeaders = true;
     await cluster.updates.update();
     this.#isFindingLeaders = false;
 
-    for (const queue of accumulator.waiting.toArray()) {
+    for (const queue of accumulator.queuedPartitions.toArray()) {
       const { topic, partition } = queue;
       if ((cluster.metadata.leaderOf(topic, partition) ?? -1) !== -1) continue;
       const code = cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
       const message = `${topic}-${partition}: the partition has no leader (${code}).`;
-      this.#outcomes.delayed(queue, new ProtocolError(code, message, { topic, partition }));
+      this.#outcomes.reportDelay(queue, new ProtocolError(code, message, { topic, partition }));
     }
     this.wake();
   }
@@ -162,25 +172,28 @@ export class Sender {
   /** Sends the ready batches. Returns whether a ready partition has no known leader. */
   #sendReady(nowMs: number, identity: ProducerIdentity | "none"): boolean {
     const { metadata } = this.#options.cluster;
-    const ready = new Map<number, PartitionQueue[]>();
+    const readyByLeader = new Map<number, PartitionQueue[]>();
     let isLeaderMissing = false;
-    for (const queue of this.#options.accumulator.waiting.toArray()) {
+
+    for (const queue of this.#options.accumulator.queuedPartitions.toArray()) {
       // The callback of a failed write may have emptied a later queue.
       if (queue.batches.length === 0 || !this.#options.identity.mayWrite(queue)) continue;
+
       const leaderId = metadata.leaderOf(queue.topic, queue.partition) ?? -1;
       const readyAtMs = this.#readyAtMs(queue, leaderId);
       if (readyAtMs > nowMs) {
         this.#wakeAt(readyAtMs);
       } else if (leaderId === -1) {
         isLeaderMissing = true;
-        this.#notSent([queue], leaderId);
+        this.#countUnreachable([queue], leaderId);
       } else {
-        const queues = ready.get(leaderId);
-        if (queues === undefined) ready.set(leaderId, [queue]);
+        const queues = readyByLeader.get(leaderId);
+        if (queues === undefined) readyByLeader.set(leaderId, [queue]);
         else queues.push(queue);
       }
     }
-    for (const [leaderId, queues] of ready) this.#sendTo(leaderId, queues, identity, nowMs);
+
+    for (const [leaderId, queues] of readyByLeader) this.#sendTo(leaderId, queues, identity, nowMs);
     return isLeaderMissing;
   }
 
@@ -189,7 +202,7 @@ export class Sender {
     const { accumulator, settings } = this.#options;
     const first = queue.batches[0]!;
     if (first.attempts > 0) return first.sentTo === leaderId ? first.retryAtMs : 0;
-    if (accumulator.isUrgent || accumulator.isFull(queue)) return 0;
+    if (accumulator.skipsLinger || accumulator.isFull(queue)) return 0;
     if (settings.lingerMs !== undefined) return first.createdMs + settings.lingerMs;
     return this.#inFlightTo(leaderId) === 0 ? 0 : first.createdMs + BUSY_LINGER_MS;
   }
@@ -197,28 +210,31 @@ export class Sender {
   /**
    * Counts a failed attempt if `countsUnreachable` is set. Without `error`, the leader is unknown.
    */
-  #notSent(queues: readonly PartitionQueue[], leaderId: number, error?: unknown): void {
+  #countUnreachable(queues: readonly PartitionQueue[], leaderId: number, error?: unknown): void {
     const { settings, cluster } = this.#options;
     if (settings.countsUnreachable !== true) return;
+
     for (const queue of queues) {
       const code = cluster.metadata.errorOf(queue.topic) ?? "LEADER_NOT_AVAILABLE";
-      this.#outcomes.notSent(queue, leaderId, error ?? new ProtocolError(code));
+      this.#outcomes.countUnsentAttempt(queue, leaderId, error ?? new ProtocolError(code));
     }
   }
 
   /** Closes a batch, and compresses it with the caller's codec. */
   async #compress(batch: ProducerBatch): Promise<void> {
-    const { compression, compress } = batch.terms!;
+    const { compression, compress } = batch.writeSettings!;
     batch.compressing = "running";
     batch.closedBy ??= this.#closingReason();
+
     try {
       // Copies the bytes, because the builder is reused if the batch expires in the meantime.
       const records = await compress!(batch.builder.recordsBytes.slice());
       if (!batch.isSettled) batch.builder.setCompression(compression, records);
       batch.compressing = "done";
     } catch (error) {
-      this.#outcomes.failOne(batch, toError(error));
+      this.#outcomes.failIfQueued(batch, toError(error));
     }
+
     this.wake();
   }
 
@@ -227,10 +243,13 @@ export class Sender {
     const first = queue.batches[0]!;
     if (first.compressing === "due") void this.#compress(first);
     if (first.compressing !== "done") return false;
+
     if (identity !== "none") return queue.sequences.canSend(first, identity);
+
     // Without sequence numbers, a batch would overtake an earlier one that has to be split.
     if (queue.probe !== undefined) return false;
-    const isOrdered = first.isHalf || this.#options.settings.maxInFlightRequestsPerConnection === 1;
+    const isOrdered =
+      first.isSplitBatch || this.#options.settings.maxInFlightRequestsPerConnection === 1;
     return !isOrdered || queue.inFlightCount === 0;
   }
 
@@ -246,11 +265,13 @@ export class Sender {
       connection !== undefined && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection;
     this.#options.leaders.seen(leaderId, nowMs, isAccepting);
     if (connection === undefined) return;
+
     let ready = queues.filter((queue) => this.#canSend(queue, identity));
     while (ready.length > 0 && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection) {
       const hasBacklog = ready.some(({ batches }) => batches.length > 1);
       const budgetBytes = hasBacklog ? this.#budgetOf(connection).forBacklog(nowMs) : 0;
       void this.#send(leaderId, connection, this.#drain(ready, identity, budgetBytes));
+
       ready = ready.filter(
         (queue) =>
           queue.batches.length > 0 &&
@@ -258,6 +279,7 @@ export class Sender {
           this.#canSend(queue, identity),
       );
     }
+
     // The batches that are now first in their queues have their own linger deadlines.
     for (const queue of queues) {
       const readyAtMs = queue.batches.length === 0 ? 0 : this.#readyAtMs(queue, leaderId);
@@ -271,9 +293,11 @@ export class Sender {
   #connection(leaderId: number, queues: readonly PartitionQueue[]): BrokerConnection | undefined {
     const { cluster, lane } = this.#options;
     if (this.#connecting.has(leaderId)) return undefined;
+
     cluster.adoptConnection(leaderId, lane);
     const connection = cluster.connection(leaderId, lane);
     if (connection instanceof BrokerConnection) return connection;
+
     this.#connecting.add(leaderId);
     connection.then(
       () => {
@@ -282,8 +306,8 @@ export class Sender {
       },
       (error: unknown) => {
         this.#connecting.delete(leaderId);
-        for (const queue of queues) this.#outcomes.delayed(queue, error);
-        this.#notSent(queues, leaderId, error);
+        for (const queue of queues) this.#outcomes.reportDelay(queue, error);
+        this.#countUnreachable(queues, leaderId, error);
         // The leader may have changed. If not, the reconnect backoff delays the next attempt.
         void cluster.updates.update().then(() => this.wake());
       },
@@ -303,21 +327,25 @@ export class Sender {
     const { accumulator, settings } = this.#options;
     const batches: ProducerBatch[] = [];
     let bytes = 0;
+
     for (const queue of queues) {
       const first = queue.batches[0]!;
-      if (batches.length > 0 && first.terms !== batches[0]!.terms) continue;
+      if (batches.length > 0 && first.writeSettings !== batches[0]!.writeSettings) continue;
+
       accumulator.grow(queue, Math.min(budgetBytes, settings.maxRequestSize) - bytes);
       bytes += accumulator.requestBytes(first);
       if (batches.length > 0 && bytes > settings.maxRequestSize) break;
+
       first.closedBy ??= this.#closingReason();
-      if (first.attempts === 0 && !first.isHalf) this.#options.onFirstSend(first);
+      if (first.attempts === 0 && !first.isSplitBatch) this.#options.onFirstSend(first);
       accumulator.take(queue);
       if (identity !== "none" && first.identity === undefined) {
-        queue.sequences.number(first, identity);
+        queue.sequences.assign(first, identity);
       }
       queue.inFlightCount += 1;
       batches.push(first);
     }
+
     return batches;
   }
 
@@ -333,33 +361,39 @@ export class Sender {
     connection: BrokerConnection,
     batches: readonly ProducerBatch[],
   ): Promise<void> {
-    const { cluster, settings, accumulator, identity } = this.#options;
+    const { cluster, settings, accumulator, identity, counts } = this.#options;
     const { requestTimeoutMs: timeoutMs, transactionalId } = settings;
-    const { terms } = batches[0]!;
-    const { acks } = terms ?? settings;
+    const { writeSettings } = batches[0]!;
+    const { acks } = writeSettings ?? settings;
+
     const inFlightCount = this.#inFlightTo(leaderId) + 1;
-    this.#inFlight.set(leaderId, inFlightCount);
-    this.#outcomes.sent(batches, leaderId);
-    this.#options.counts.requested(batches);
+    this.#inFlightCounts.set(leaderId, inFlightCount);
+    this.#outcomes.markInFlight(batches, leaderId);
+    counts.requested(batches);
     const sentMs = this.#clock.monotonicMs();
+
     try {
-      const options = { acks, timeoutMs: terms?.timeoutMs ?? timeoutMs, transactionalId };
+      const options = { acks, timeoutMs: writeSettings?.timeoutMs ?? timeoutMs, transactionalId };
       const request = produceRequest(batches, cluster.metadata, options);
       for (const batch of batches) accumulator.built(batch);
+
       const isUnanswered = acks === 0;
-      this.#hasSentUnanswered ||= isUnanswered;
+      this.#hasSentWithoutAcks ||= isUnanswered;
       const call = produceCallFor(request, identity);
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
+
       const bytes = batches.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       const durationMs = (this.#clock.monotonicMs() - sentMs) / inFlightCount;
       this.#budgetOf(connection).responded(bytes, durationMs);
-      if (isUnanswered) this.#outcomes.unanswered(batches);
-      else this.#outcomes.answered(batches, request, response);
+
+      if (isUnanswered) this.#outcomes.completeWithoutAcks(batches);
+      else this.#outcomes.handleResponse(batches, request, response);
     } catch (error) {
-      this.#outcomes.failed(batches, error);
+      this.#outcomes.handleRequestFailure(batches, error);
     }
-    this.#options.counts.responded(this.#clock.monotonicMs() - sentMs);
-    this.#inFlight.set(leaderId, this.#inFlightTo(leaderId) - 1);
+
+    counts.responded(this.#clock.monotonicMs() - sentMs);
+    this.#inFlightCounts.set(leaderId, this.#inFlightTo(leaderId) - 1);
     this.wake();
   }
 
@@ -373,7 +407,7 @@ export class Sender {
   }
 
   #inFlightTo(leaderId: number): number {
-    return this.#inFlight.get(leaderId) ?? 0;
+    return this.#inFlightCounts.get(leaderId) ?? 0;
   }
 
   /**

@@ -8,9 +8,9 @@ export interface WaitingRecord {
   /** Whether its serialization, and any metadata refresh for its partition, has finished. */
   isReady: boolean;
   /** Whether it has failed or was cancelled by its signal. Such a record is skipped. */
-  isOver: boolean;
+  hasFailed: boolean;
   /** Called when it leaves its queue, after all earlier records. */
-  onEnd: (() => void) | undefined;
+  onDequeue: (() => void) | undefined;
 }
 
 /**
@@ -50,10 +50,11 @@ export class WaitingRecords {
   add(topic: string, record: OutgoingRecord): WaitingRecord {
     const queue = this.#topics.get(topic) ?? new Fifo<WaitingRecord>();
     this.#topics.set(topic, queue);
+
     const deadlineMs = this.#clock.monotonicMs() + this.#maxBlockMs;
-    const waiting = { record, deadlineMs, isReady: true, isOver: false, onEnd: undefined };
+    const waiting = { record, deadlineMs, isReady: true, hasFailed: false, onDequeue: undefined };
     queue.push(waiting);
-    this.#timer ??= this.#armed(this.#maxBlockMs);
+    this.#timer ??= this.#scheduleExpiry(this.#maxBlockMs);
     return waiting;
   }
 
@@ -61,9 +62,9 @@ export class WaitingRecords {
   retry(accept: (topic: string, record: OutgoingRecord) => boolean): void {
     for (const [topic, queue] of this.#topics) {
       for (let first = queue.peek(); first !== undefined; first = queue.peek()) {
-        if (!first.isOver && !(first.isReady && accept(topic, first.record))) break;
+        if (!first.hasFailed && !(first.isReady && accept(topic, first.record))) break;
         queue.shift();
-        first.onEnd?.();
+        first.onDequeue?.();
       }
       if (queue.size === 0) this.#topics.delete(topic);
     }
@@ -71,21 +72,22 @@ export class WaitingRecords {
 
   /** Resolves when all currently waiting records have been appended or have failed. */
   async drained(): Promise<void> {
-    const ends = Array.from(this.#topics.values(), (queue) => {
+    const dequeued = Array.from(this.#topics.values(), (queue) => {
       const last = queue.last();
       return new Promise<void>((resolve) => {
         if (last === undefined) {
           resolve();
           return;
         }
-        const before = last.onEnd;
-        last.onEnd = () => {
-          before?.();
+
+        const previous = last.onDequeue;
+        last.onDequeue = () => {
+          previous?.();
           resolve();
         };
       });
     });
-    await Promise.all(ends);
+    await Promise.all(dequeued);
   }
 
   /** Fails the waiting records of one topic, or of all topics. */
@@ -95,9 +97,10 @@ export class WaitingRecords {
       this.#topics.delete(name);
       for (const waiting of queue) {
         failWaitingRecord(waiting, error);
-        waiting.onEnd?.();
+        waiting.onDequeue?.();
       }
     }
+
     this.cancelIdleTimer();
   }
 
@@ -113,28 +116,30 @@ export class WaitingRecords {
   #expire(): void {
     this.#timer = undefined;
     const nowMs = this.#clock.monotonicMs();
+
     let nextMs = Number.POSITIVE_INFINITY;
     for (const [topic, queue] of this.#topics) {
       let first = queue.peek();
       for (; first !== undefined && first.deadlineMs <= nowMs; first = queue.peek()) {
         queue.shift();
         failWaitingRecord(first, this.#errorFor(topic));
-        first.onEnd?.();
+        first.onDequeue?.();
       }
       if (first === undefined) this.#topics.delete(topic);
       else nextMs = Math.min(nextMs, first.deadlineMs);
     }
-    if (nextMs !== Number.POSITIVE_INFINITY) this.#timer = this.#armed(nextMs - nowMs);
+
+    if (nextMs !== Number.POSITIVE_INFINITY) this.#timer = this.#scheduleExpiry(nextMs - nowMs);
   }
 
-  #armed(delayMs: number): Timer {
+  #scheduleExpiry(delayMs: number): Timer {
     return scheduleExpiry(this.#clock, delayMs, () => this.#expire());
   }
 }
 
 /** Fails a waiting record. It stays in its queue, and is skipped when it reaches the head. */
 export function failWaitingRecord(waiting: WaitingRecord, error: Error): void {
-  if (waiting.isOver) return;
-  waiting.isOver = true;
+  if (waiting.hasFailed) return;
+  waiting.hasFailed = true;
   waiting.record.call.failed(waiting.record.index, error, false);
 }

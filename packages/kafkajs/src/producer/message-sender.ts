@@ -3,7 +3,7 @@ import {
   PartitionProducer,
   type Cluster,
   type PartitionProducerOptions,
-  type WriteTerms,
+  type WriteSettings,
 } from "@naru/client/parts";
 import type { RecordToWrite } from "@naru/protocol";
 import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
@@ -15,7 +15,7 @@ import { protocolError, translate } from "../errors/translate.ts";
 import type { Partitioner } from "./partitioners.ts";
 import { recordOf } from "./record-of.ts";
 import { SendOutcome } from "./send-outcome.ts";
-import { TermsCache } from "./terms-cache.ts";
+import { WriteSettingsCache } from "./write-settings-cache.ts";
 
 /** How long pending sends are still retried after `disconnect` is called. */
 const CLOSING_RETRIES_MS = 3_000;
@@ -35,7 +35,7 @@ export class MessageSender {
   readonly #link: ClusterLink;
   readonly #cluster: Cluster;
   readonly #partitioner: Partitioner;
-  readonly #terms = new TermsCache();
+  readonly #writeSettings = new WriteSettingsCache();
   /** Requests for the metadata of new topics. */
   readonly #loading = new Map<string, Promise<void>>();
   /** By topic, the last send that waits for metadata. Later sends wait behind it. */
@@ -59,17 +59,17 @@ export class MessageSender {
 
   send(topics: readonly TopicMessages[], options: ProducerBatch): Promise<RecordMetadata[]> {
     return new Promise((resolve, reject) => {
-      const terms = this.#terms.of(options);
+      const writeSettings = this.#writeSettings.of(options);
       const outcome = new SendOutcome((error, results) => {
-        if (error === undefined) resolve(terms.acks === 0 ? [] : results);
+        if (error === undefined) resolve(writeSettings.acks === 0 ? [] : results);
         else reject(this.#failure(error));
         this.#ended();
       });
       // A send that waits for a retry may have no socket to keep the process alive.
       if (this.#openCount === 0) this.#alive = this.#link.clock.keepAlive();
       this.#openCount += 1;
-      if (topics.every(this.#isReady)) this.#write(topics, terms, outcome);
-      else this.#writeLater(topics, terms, outcome);
+      if (topics.every(this.#isReady)) this.#write(topics, writeSettings, outcome);
+      else this.#writeLater(topics, writeSettings, outcome);
     });
   }
 
@@ -84,7 +84,7 @@ export class MessageSender {
     this.#closedBy = new KafkaJSNonRetriableError(
       "The producer was disconnected before the messages were acknowledged",
     );
-    await this.#link.drain(CLOSING_RESPONSE_MS, this.producer.giveUp(this.#closedBy));
+    await this.#link.drain(CLOSING_RESPONSE_MS, this.producer.abort(this.#closedBy));
     await this.#link.drain(CLOSING_RETRIES_MS, this.producer.close(this.#closedBy));
   }
 
@@ -97,7 +97,11 @@ export class MessageSender {
     return count !== undefined && !messages.some(({ partition = 0 }) => partition >= count);
   }
 
-  #writeLater(given: readonly TopicMessages[], terms: WriteTerms, outcome: SendOutcome): void {
+  #writeLater(
+    given: readonly TopicMessages[],
+    writeSettings: WriteSettings,
+    outcome: SendOutcome,
+  ): void {
     // Copy the arrays, because the application may reuse them as soon as `send` returns.
     const topics = given.map(({ topic, messages }) => ({ topic, messages: [...messages] }));
     const loads = topics
@@ -110,7 +114,7 @@ export class MessageSender {
         if (this.#lastWaiting.get(name) === turn) this.#lastWaiting.delete(name);
       const error: unknown =
         waits.find((wait) => wait.status === "rejected")?.reason ?? this.#closedBy;
-      if (error === undefined) this.#write(topics, terms, outcome);
+      if (error === undefined) this.#write(topics, writeSettings, outcome);
       else outcome.failed(toError(error));
     });
     for (const name of names) this.#lastWaiting.set(name, turn);
@@ -135,7 +139,11 @@ export class MessageSender {
   }
 
   /** Writes nothing if any message is invalid or the partitioner throws. */
-  #write(topics: readonly TopicMessages[], terms: WriteTerms, outcome: SendOutcome): void {
+  #write(
+    topics: readonly TopicMessages[],
+    writeSettings: WriteSettings,
+    outcome: SendOutcome,
+  ): void {
     const writes: Write[] = [];
     try {
       for (const each of topics) this.#place(each, writes);
@@ -143,7 +151,8 @@ export class MessageSender {
       outcome.failed(toError(error));
       return;
     }
-    for (const write of writes) this.producer.write(write, write.records, terms, outcome.expect());
+    for (const write of writes)
+      this.producer.write(write, write.records, writeSettings, outcome.expect());
     outcome.done();
   }
 

@@ -1,4 +1,4 @@
-import type { WriteTerms } from "@naru/client/parts";
+import type { WriteSettings } from "@naru/client/parts";
 import { compressionTypeOf } from "@naru/protocol";
 import type { ProducerBatch } from "../../types/index.js";
 import { asBuffer } from "../as-buffer.ts";
@@ -10,11 +10,11 @@ import { protocolError } from "../errors/translate.ts";
 /** Bounds the cache, because an application may compute a new `timeout` for each send. */
 const KEPT_COUNT_MAX = 16;
 
-/** Returns the same `WriteTerms` for sends with equal options, so that they can share batches. */
-export class TermsCache {
-  readonly #kept: (WriteTerms & { readonly codec: unknown })[] = [];
+/** Returns the same `WriteSettings` for sends with equal options, so that they can share batches. */
+export class WriteSettingsCache {
+  readonly #kept: (WriteSettings & { readonly codec: unknown })[] = [];
 
-  of(options: ProducerBatch): WriteTerms {
+  of(options: ProducerBatch): WriteSettings {
     const acks = numberOf(options.acks, -1);
     const timeoutMs = numberOf(options.timeout, 30_000);
     const type = options.compression ?? 0;
