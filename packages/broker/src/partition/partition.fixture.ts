@@ -4,7 +4,8 @@ import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/si
 import type { LogConfig } from "../log/log.ts";
 import { LogRig, TOPIC_ID, batch, type RigOptions } from "../log/log.fixture.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
-import { Partition, type AcksAllFlush, type PartitionOptions } from "./partition.ts";
+import type { AcksAllFlush, PartitionOptions } from "./partition-options.ts";
+import { Partition } from "./partition.ts";
 
 /** The maximum duration of a sync. Each sync takes a random time up to this. */
 export const SYNC_MS = 10;

@@ -12,16 +12,10 @@ import type {
 import { lostReplicas, type PartitionImage } from "../metadata/partition-image.ts";
 import type { AppendRequest } from "./append-request.ts";
 import { InSyncReplicas, type FollowerFetch } from "./in-sync-replicas.ts";
+import type { AcksAllFlush, PartitionOptions } from "./partition-options.ts";
 import { PendingAcks } from "./pending-acks.ts";
-import { ValidationQueue } from "./validation-queue.ts";
-import type { ValidatedAppend } from "./validation-queue.ts";
+import { ValidationQueue, type ValidatedAppend } from "./validation-queue.ts";
 import type { TopicCounters } from "./topic-counters.ts";
-
-/**
- * When an acks=all append is acknowledged: after fsync, or, as in Kafka, once it is in the page
- * cache.
- */
-export type AcksAllFlush = "disk" | "page-cache";
 
 /**
  * A delayed Fetch or another reader that waits on a partition. It is notified when the readable
@@ -72,7 +66,7 @@ export class Partition {
   readonly #nodeId: number;
   readonly #flush: AcksAllFlush;
   readonly #onDiskFailure: (error: unknown) => void;
-  readonly #onCaughtUp: (partition: Partition) => void;
+  readonly #onCaughtUp: (() => void) | undefined;
   readonly #pending = new PendingAcks();
   readonly #validations: ValidationQueue;
   readonly #waiters = new Set<PartitionWaiter>();
@@ -89,16 +83,13 @@ export class Partition {
     this.#clock = options.clock;
     this.inSync = new InSyncReplicas(options.nodeId);
     this.#flush = options.acksAllFlush;
-    this.#onDiskFailure = (error) => options.onDiskFailure(error);
-    this.#onCaughtUp = (partition) => options.onCaughtUp?.(partition);
-    this.#validations = new ValidationQueue({
-      log: this.log,
-      append: (request) => {
-        if (this.isLeader) return this.#append(request);
-        const { logStartOffset } = this.log;
-        const refused = refusedAppend({ error: "NOT_LEADER_OR_FOLLOWER" }, logStartOffset);
-        request.done("NOT_LEADER_OR_FOLLOWER", refused);
-      },
+    this.#onDiskFailure = options.onDiskFailure;
+    this.#onCaughtUp = options.onCaughtUp;
+    this.#validations = new ValidationQueue(this.log, (request) => {
+      if (this.isLeader) return this.#append(request);
+      const { logStartOffset } = this.log;
+      const refused = refusedAppend({ error: "NOT_LEADER_OR_FOLLOWER" }, logStartOffset);
+      request.done("NOT_LEADER_OR_FOLLOWER", refused);
     });
   }
 
@@ -180,7 +171,7 @@ export class Partition {
     if (this.inSync.isIdle(fetch.replicaId)) this.#notify();
     this.inSync.fetched(fetch, this.effectiveEndOffset);
     if (fetch.offset > this.highWatermark) this.#advance();
-    if (!this.isr.includes(fetch.replicaId)) this.#onCaughtUp(this);
+    if (!this.isr.includes(fetch.replicaId)) this.#onCaughtUp?.();
   }
 
   /** Applies an ISR that the controller has committed. */
@@ -227,12 +218,12 @@ export class Partition {
     const needsAll = request.requiredAcks === -1;
     let waits = false;
     const result = this.#appendToLog(request, (outcome) => {
-      if (outcome === "NONE") this.writtenBytes += result.storedBytes;
-      if (waits) this.#written(result.firstOffset, outcome);
-      else {
-        if (outcome === "NONE") this.#onAppendWritten();
-        request.done(outcome, result);
+      if (outcome === "NONE") {
+        this.writtenBytes += result.storedBytes;
+        this.#onAppendWritten();
       }
+      if (!waits) request.done(outcome, result);
+      else if (outcome !== "NONE") this.#pending.fail(result.firstOffset, outcome);
     });
     if (
       result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER" &&
@@ -359,15 +350,6 @@ export class Partition {
     }
   }
 
-  #written(baseOffset: number, outcome: ErrorName): void {
-    if (outcome !== "NONE") {
-      this.#pending.fail(baseOffset, outcome);
-      return;
-    }
-    this.#onAppendWritten();
-  }
-
-  /** Called after an append has been written. */
   #onAppendWritten(): void {
     this.#syncIfNeeded();
     this.#advance();
@@ -465,21 +447,4 @@ export class Partition {
 export interface LeaderOffsets {
   readonly highWatermark: number;
   readonly logStartOffset: number;
-}
-
-export interface PartitionOptions {
-  readonly topic: string;
-  readonly index: number;
-  readonly topicId: string;
-  readonly log: Log;
-  readonly clock: Clock;
-  readonly nodeId: number;
-  readonly acksAllFlush: AcksAllFlush;
-  readonly counters?: TopicCounters | undefined;
-  /**
-   * Called on a read error. The broker must shut down, because an empty response would be wrong.
-   */
-  onDiskFailure(error: unknown): void;
-  /** Called when a follower outside the ISR has fetched, and may be eligible to join. */
-  onCaughtUp?(partition: Partition): void;
 }

@@ -32,9 +32,9 @@ export class ValidationQueue {
   #waiting: Waiting[] = [];
   #waitingBytes = 0;
 
-  constructor(options: { log: Log; append(request: ValidatedAppend): void }) {
-    this.#log = options.log;
-    this.#append = (request) => options.append(request);
+  constructor(log: Log, append: (request: ValidatedAppend) => void) {
+    this.#log = log;
+    this.#append = append;
   }
 
   /** Queues or rejects the request. Returns false if the caller can append it immediately. */

@@ -21,7 +21,8 @@ import {
 } from "../metadata/metadata-delta.ts";
 import { emptyImage, type MetadataImage } from "../metadata/metadata-image.ts";
 import { NO_LEADER } from "../metadata/partition-image.ts";
-import { Partition, type AcksAllFlush } from "../partition/partition.ts";
+import type { AcksAllFlush } from "../partition/partition-options.ts";
+import { Partition } from "../partition/partition.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import type { ReplicaFetchers } from "../replication/replica-fetchers.ts";
@@ -335,18 +336,20 @@ export class MetadataPublisher {
     const { clock, replicas, nodeId, acksAllFlush } = this.#options;
     const { topic, partition: index } = change;
     this.#postponed.delete(nameOf(idOf(change)));
-    const identity = { topic: topic.name, index, topicId: topic.id };
-    const onDiskFailure = (error: unknown): void => this.#options.onFailure(error);
-    const partition = new Partition({
-      ...identity,
+
+    const partition: Partition = new Partition({
+      topic: topic.name,
+      index,
+      topicId: topic.id,
       log,
       clock,
       nodeId,
       acksAllFlush,
       counters: this.#options.topicMetrics?.countersOf(topic),
-      onDiskFailure,
-      onCaughtUp: (caughtUp) => this.#options.onCaughtUp(caughtUp),
+      onDiskFailure: (error) => this.#options.onFailure(error),
+      onCaughtUp: () => this.#options.onCaughtUp(partition),
     });
+
     replicas.add(partition);
     return partition;
   }
