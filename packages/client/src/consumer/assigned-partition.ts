@@ -70,7 +70,7 @@ export class AssignedPartition implements TopicPartition {
   /** Number of consecutive errors. */
   attempts = 0;
   /** The preferred read replica (KIP-392), and when the preference expires. */
-  nearest: { readonly nodeId: number; readonly untilMs: number } | undefined;
+  preferredReplica: { readonly nodeId: number; readonly untilMs: number } | undefined;
   /** The leader epochs of the records fetched from `done` onwards. */
   #epochs: readonly EpochSpan[] = [];
   readonly #buffered: FetchedChunk[] = [];
@@ -223,14 +223,14 @@ export class AssignedPartition implements TopicPartition {
   /**
    * Restarts at offset 0 after the topic was deleted and recreated, which also deletes its commits.
    */
-  beginAnew(topicId: string): void {
+  resetForRecreatedTopic(topicId: string): void {
     this.topicId = topicId;
     this.seek(0);
     this.committed = -1;
     this.highWatermark = -1;
     this.lastStableOffset = -1;
     this.stopOffset = Number.POSITIVE_INFINITY;
-    this.nearest = undefined;
+    this.preferredReplica = undefined;
     this.changed();
   }
 
@@ -253,6 +253,7 @@ export class AssignedPartition implements TopicPartition {
     this.fetchOffset = this.position;
     // A long poll for the old offset must not delay the new fetch.
     this.leaveRequest();
+
     this.fetchEpoch = this.#epochBefore(this.position);
     this.#epochs = this.#epochs.filter(({ from }) => from < this.position);
     for (const span of this.#epochs) span.to = Math.min(span.to, this.position);
@@ -266,8 +267,9 @@ export class AssignedPartition implements TopicPartition {
 
   add(chunk: FetchedChunk): void {
     this.attempts = 0;
-    const { offset, epochs, isDamaged } = chunk.end();
-    if (offset === this.fetchOffset && !isDamaged) return;
+    const { offset, epochs, isCorrupt } = chunk.scan();
+    if (offset === this.fetchOffset && !isCorrupt) return;
+
     this.fetchOffset = offset;
     this.fetchEpoch = epochs.at(-1)?.leaderEpoch ?? this.fetchEpoch;
     this.#epochs = [...this.#epochs.filter(({ to }) => to >= this.done), ...epochs];
@@ -292,8 +294,9 @@ export class AssignedPartition implements TopicPartition {
    * Returns the next record, or undefined if none is buffered or deliverable. With "this fetch",
    * also returns undefined at the end of each chunk, so that other partitions are not starved.
    */
-  next(of: "this fetch" | "any fetch"): RecordView | undefined {
+  next(scope: "this fetch" | "any fetch"): RecordView | undefined {
     if (!this.isReadable) return undefined;
+
     for (let chunk = this.#buffered[0]; chunk !== undefined; chunk = this.#buffered[0]) {
       const isDone = this.done === this.position;
       try {
@@ -301,6 +304,7 @@ export class AssignedPartition implements TopicPartition {
         // Skipped offsets count as processed, unless an earlier record is still unprocessed.
         this.position = record?.offset ?? chunk.nextOffset;
         if (isDone) this.done = this.position;
+
         if (record !== undefined && record.offset >= this.stopOffset) {
           // Compaction removed the records up to the stop offset. Refetch this one for the next
           // loop.
@@ -316,10 +320,11 @@ export class AssignedPartition implements TopicPartition {
         this.move(chunk.nextOffset);
         throw ofPartition(toError(error), this);
       }
+
       this.lastRead = chunk.origin;
       this.#buffered.shift();
       this.changed();
-      if (of === "this fetch") break;
+      if (scope === "this fetch") break;
     }
     return undefined;
   }

@@ -14,9 +14,9 @@ import type { TopicPartition } from "./topic-partition.ts";
 import { Positions, type PositionsOptions } from "./positions.ts";
 
 /** A counter that gives each consumer its own connections. */
-let readingCount = 0;
+let readerCount = 0;
 
-export interface ReadingOptions {
+export interface AssignmentReaderOptions {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly committed: PositionsOptions["committed"];
@@ -25,9 +25,9 @@ export interface ReadingOptions {
 }
 
 /** Reads the assigned partitions: resolves positions, fetches, and returns records on demand. */
-export class Reading implements MetadataFollower {
+export class AssignmentReader implements MetadataFollower {
   readonly assignment = new Assignment();
-  readonly #options: ReadingOptions;
+  readonly #options: AssignmentReaderOptions;
   readonly #fetcher: Fetcher;
   readonly #positions: Positions;
   readonly #errors: Error[] = [];
@@ -38,10 +38,11 @@ export class Reading implements MetadataFollower {
   #waiters: (() => void)[] = [];
   isClosed = false;
 
-  constructor(options: ReadingOptions) {
+  constructor(options: AssignmentReaderOptions) {
     const { cluster, settings, committed, serdesOf, watch } = options;
     this.#options = options;
-    readingCount += 1;
+    readerCount += 1;
+
     const onChange = (): void => this.changed();
     const onError = (error: Error): void => this.fail(error);
     this.#positions = new Positions({ cluster, settings, committed, onChange, onError });
@@ -51,11 +52,12 @@ export class Reading implements MetadataFollower {
       serdesOf,
       watch,
       assignment: this.assignment,
-      lane: `consumer-${readingCount}`,
+      lane: `consumer-${readerCount}`,
       onChange,
       onError,
       onOutOfRange: (partition) => this.#positions.outOfRange(partition),
     });
+
     cluster.updates.follow(this);
   }
 
@@ -70,10 +72,11 @@ export class Reading implements MetadataFollower {
     for (const partition of this.assignment.partitions) {
       const topicId = topicIdOf(metadata, partition.topic);
       if (topicId === undefined || topicId === (partition.topicId ?? topicId)) continue;
+
       logger.warn(
         `${partition.name}: the topic was deleted and recreated. Consuming from offset 0.`,
       );
-      partition.beginAnew(topicId);
+      partition.resetForRecreatedTopic(topicId);
       this.changed();
     }
   }
@@ -90,13 +93,13 @@ export class Reading implements MetadataFollower {
    * Resolves when these partitions have positions, omitting any that were revoked meanwhile. With
    * `throwsErrors`, a failed lookup is thrown here instead of to the caller that reads records.
    */
-  async positioned(
+  async waitForPositions(
     partitions: readonly TopicPartition[],
     { throwsErrors = false } = {},
   ): Promise<AssignedPartition[]> {
     const found = partitions.flatMap((each) => this.assignment.find(each) ?? []);
     while (!this.isClosed && found.some(({ hasPosition, isGone }) => !hasPosition && !isGone)) {
-      if (throwsErrors) this.check();
+      if (throwsErrors) this.throwIfFailed();
       await this.wait({});
     }
     return found.filter(({ hasPosition, isGone }) => hasPosition && !isGone);
@@ -128,9 +131,9 @@ export class Reading implements MetadataFollower {
 
   /** Wakes waiters, because records, an error or the end of the loop may have arrived. */
   changed(): void {
-    const waiting = this.#waiters;
+    const waiters = this.#waiters;
     this.#waiters = [];
-    for (const resolve of waiting) resolve();
+    for (const resolve of waiters) resolve();
     this.#fetcher.wake();
   }
 
@@ -160,28 +163,33 @@ export class Reading implements MetadataFollower {
     signal?: AbortSignal | undefined;
   }): Promise<void> {
     const { clock } = this.#options.cluster.runtime;
-    const alive = clock.keepAlive();
+    const keepAlive = clock.keepAlive();
+
     let timer: Timer | undefined;
     let resolve = (): void => {};
-    const news = new Promise<void>((done) => {
+    const woken = new Promise<void>((done) => {
       resolve = done;
     });
     this.#waiters.push(resolve);
     if (timeoutMs !== undefined) timer = clock.schedule(timeoutMs, resolve);
     signal?.addEventListener("abort", resolve, { once: true });
+
     this.#fetcher.wake();
-    await news;
+    await woken;
+
     this.#waiters = this.#waiters.filter((each) => each !== resolve);
     timer?.cancel();
-    alive.cancel();
+    keepAlive.cancel();
     signal?.removeEventListener("abort", resolve);
   }
 
   /** Throws the error that blocks reading, if there is one. */
-  check(): void {
+  throwIfFailed(): void {
     if (this.isClosed) throw new ClosedError("the consumer is closed and cannot read records.");
+
     const error = this.#errors.shift();
     if (error !== undefined) throw error;
+
     this.#retryFailed();
   }
 

@@ -1,5 +1,4 @@
-import type { AssignedPartition } from "./assigned-partition.ts";
-import { AssignedPartition as Partition } from "./assigned-partition.ts";
+import { AssignedPartition } from "./assigned-partition.ts";
 import type { FlowControl } from "./flow-control.ts";
 import { RecordView } from "./fetch/record-view.ts";
 import { PartitionSubset } from "./partition-subset.ts";
@@ -87,7 +86,8 @@ export class Assignment {
     const added: AssignedPartition[] = [];
     for (const place of partitions) {
       if (this.find(place) !== undefined) continue;
-      const partition = new Partition(place, this.#changed);
+
+      const partition = new AssignedPartition(place, this.#changed);
       added.push(partition);
       partition.readOrder = this.#lastReadOrder += 1;
       this.#partitions.set(partition.name, partition);
@@ -95,6 +95,7 @@ export class Assignment {
       partition.isPaused = this.findRevoked(partition)?.isPaused ?? false;
       partition.changed();
     }
+
     this.forgetRevoked();
     return added;
   }
@@ -104,6 +105,7 @@ export class Assignment {
       const name = `${topic}-${partition}`;
       const found = this.#partitions.get(name);
       if (found === undefined) continue;
+
       if (this.#current === found) this.#current = undefined;
       found.isGone = true;
       found.isRevoked = true;
@@ -149,26 +151,28 @@ export class Assignment {
 
   #nextBatch(
     countMax: number,
-    of: "this fetch" | "any fetch",
+    scope: "this fetch" | "any fetch",
     flowControl?: FlowControl,
   ): PartitionRecords | undefined {
     const first = this.next();
     const partition = this.#current;
     if (first === undefined || partition === undefined) return undefined;
+
     const records = [first];
     const overheadBytes = flowControl?.recordOverheadBytes ?? 0;
-    let leftBytes =
+    let remainingBytes =
       (flowControl?.acceptedBytes(partition) ?? Infinity) - first.sizeBytes - overheadBytes;
+
     try {
-      while (records.length < countMax && leftBytes > 0) {
-        const record = partition.next(of);
+      while (records.length < countMax && remainingBytes > 0) {
+        const record = partition.next(scope);
         if (record === undefined) {
           this.#current = undefined;
           break;
         }
         this.takenCount += 1;
         records.push(record);
-        leftBytes -= record.sizeBytes + overheadBytes;
+        remainingBytes -= record.sizeBytes + overheadBytes;
       }
     } catch {
       // The next call starts at the unreadable batch and throws the error then.
@@ -182,11 +186,13 @@ export class Assignment {
     for (const partition of this.buffered) {
       const record = partition.next("any fetch");
       if (record === undefined) continue;
+
       this.#current = partition;
       this.served(partition);
       this.unprocessed.add(partition);
       return record;
     }
+
     this.#current = undefined;
     return undefined;
   }

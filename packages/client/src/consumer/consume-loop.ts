@@ -2,22 +2,21 @@ import { toError } from "@naru/runtime";
 
 /** The operations that a loop needs from its consumer. */
 export interface LoopSource<Taken, Item> {
-  readonly assignment: { readonly unprocessed: { finish(): void; giveBack(): void } };
+  readonly unprocessed: { markProcessed(): void; rewind(): void };
   /** Returns the next buffered item, if there is one. */
   take(): Taken | undefined;
   /** Completes an item before delivery, if a serde requires that. */
   readonly prepare: ((taken: Taken) => Promise<void>) | undefined;
   /** Converts a prepared item to the form that the application receives. */
   readonly deliver: (taken: Taken) => Item;
-  /** Throws a pending fatal error. */
-  check(): void;
+  throwIfFailed(): void;
   wait(signal: AbortSignal | undefined): Promise<void>;
   /** Returns whether the loop ends, because the consumer stopped or all records were read. */
-  isOver(): Promise<boolean> | boolean;
+  isFinished(): Promise<boolean> | boolean;
   /** Called when the application requests the next item. */
-  asked?(): void;
+  onPoll?(): void;
   /** Called when the application leaves the loop. */
-  ended(): void;
+  onEnd(): void;
 }
 
 /**
@@ -40,12 +39,14 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
 
   next(): Promise<IteratorResult<Item, undefined>> {
     if (this.#isEnded) return Promise.resolve(this.#end());
+
     const source = this.#source;
-    source.asked?.();
-    source.assignment.unprocessed.finish();
-    const isOver = source.isOver();
+    source.onPoll?.();
+    source.unprocessed.markProcessed();
+    const isFinished = source.isFinished();
+
     // Fast path: a buffered item is returned with a single resolved promise.
-    if (source.prepare === undefined && isOver === false && !this.#isAborted) {
+    if (source.prepare === undefined && isFinished === false && !this.#isAborted) {
       try {
         const taken = source.take();
         if (taken !== undefined)
@@ -55,11 +56,12 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
         return Promise.reject(toError(error));
       }
     }
-    return this.#nextLater(isOver);
+
+    return this.#waitForNext(isFinished);
   }
 
   return(): Promise<IteratorResult<Item, undefined>> {
-    this.#source.assignment.unprocessed.giveBack();
+    this.#source.unprocessed.rewind();
     return Promise.resolve(this.#end());
   }
 
@@ -67,30 +69,35 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
     return this.#signal?.aborted === true;
   }
 
-  async #nextLater(isOver: Promise<boolean> | boolean): Promise<IteratorResult<Item, undefined>> {
+  async #waitForNext(
+    isFinished: Promise<boolean> | boolean,
+  ): Promise<IteratorResult<Item, undefined>> {
     const source = this.#source;
     try {
-      for (let over = await isOver; !this.#isEnded; over = await source.isOver()) {
-        if (this.#isAborted || over) return this.#end();
+      for (let done = await isFinished; !this.#isEnded; done = await source.isFinished()) {
+        if (this.#isAborted || done) return this.#end();
+
         const taken = source.take();
         if (taken !== undefined) {
           await source.prepare?.(taken);
           return { value: source.deliver(taken), done: false };
         }
-        source.check();
+
+        source.throwIfFailed();
         // `take` skips control batches and aborted records, so it may have reached the end.
-        const isOverNow = source.isOver();
-        await (isOverNow === false ? source.wait(this.#signal) : isOverNow);
+        const isFinishedNow = source.isFinished();
+        await (isFinishedNow === false ? source.wait(this.#signal) : isFinishedNow);
       }
     } catch (error) {
       this.#end();
       throw error;
     }
+
     return this.#end();
   }
 
   #end(): IteratorResult<Item, undefined> {
-    if (!this.#isEnded) this.#source.ended();
+    if (!this.#isEnded) this.#source.onEnd();
     this.#isEnded = true;
     return { value: undefined, done: true };
   }

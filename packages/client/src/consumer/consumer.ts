@@ -7,7 +7,7 @@ import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { PartitionRecords } from "./assignment.ts";
-import type { Reading } from "./assignment-reader.ts";
+import type { AssignmentReader } from "./assignment-reader.ts";
 import type { ConsumerBatch, ConsumerOrigin } from "./consumer-batch.ts";
 import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./consumer-options.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
@@ -63,7 +63,7 @@ export interface StartingPosition extends PartitionOffset {
 export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIterable<R> {
   readonly #settings: ConsumerSettings;
   readonly #membership: Membership;
-  readonly #reading: Reading;
+  readonly #reader: AssignmentReader;
   readonly #queries: OffsetQueries;
   readonly #cluster: Cluster;
   #serdes: ReadonlyMap<string, Topic>;
@@ -75,6 +75,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   constructor(cluster: Cluster, options: ConsumerOptions<string | Topic>) {
     const { topics, onPartitionsAssigned, onPartitionsRevoked, onPartitionsLost, ...keys } =
       options;
+
     this.#cluster = cluster;
     this.#settings = consumerSettings(keys);
     this.#serdes = serdesOf(topics ?? []);
@@ -84,8 +85,9 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       callbacks: { onPartitionsAssigned, onPartitionsRevoked, onPartitionsLost },
       serdesOf: (topic) => this.#serdes.get(topic),
     });
-    this.#reading = this.#membership.reading;
+    this.#reader = this.#membership.reader;
     this.#queries = new OffsetQueries(cluster, this.#settings);
+
     if (topics !== undefined) this.subscribe(topics);
   }
 
@@ -112,7 +114,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    */
   unsubscribe(): Promise<void> {
     this.#topics = [];
-    this.#giveBackPoll();
+    this.#rewindLastPoll();
     return this.#membership.unsubscribe();
   }
 
@@ -123,7 +125,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   /** Iterates over records one at a time. A consumer supports one loop at a time. */
   records(options: LoopOptions = {}): AsyncIterableIterator<R> {
     return this.#loop(options, {
-      take: () => this.#reading.next(),
+      take: () => this.#reader.next(),
       decode: (view) => view.decode(this.#serdeRetries(options)),
       deliver: (view) =>
         (options.lazy === true ? view : new ConsumedRecord(view)) as AnyRecord as R,
@@ -134,8 +136,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   batches(options: LoopOptions = {}): AsyncIterableIterator<ConsumerBatch<R>> {
     return this.#loop(options, {
       take: () => {
-        const taken = this.#reading.nextBatch();
-        return taken && batchOf(taken, this.#originOf(taken));
+        const next = this.#reader.nextBatch();
+        return next && batchOf(next, this.#originOf(next));
       },
       decode: async ({ records }) => {
         const retries = this.#serdeRetries(options);
@@ -152,25 +154,29 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     const { clock } = this.#cluster.runtime;
     const timeoutMs = options.timeoutMs ?? POLL_TIMEOUT_MS;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
+
     this.#membership.polled();
-    this.#reading.assignment.unprocessed.finish();
+    this.#reader.assignment.unprocessed.markProcessed();
+
     for (;;) {
       options.signal?.throwIfAborted();
-      const taken = this.#reading.nextBatch();
-      if (taken !== undefined) {
-        if (this.#isAsync) {
+
+      const batch = this.#reader.nextBatch();
+      if (batch !== undefined) {
+        if (this.#hasAsyncSerde) {
           const retries = this.#serdeRetries(options);
-          for (const record of taken.records) await record.decode(retries);
+          for (const record of batch.records) await record.decode(retries);
         }
-        const views: readonly AnyRecord[] = taken.records;
+        const views: readonly AnyRecord[] = batch.records;
         return (
           options.lazy === true ? views : views.map((view) => new ConsumedRecord(view))
         ) as R[];
       }
-      this.#reading.check();
+
+      this.#reader.throwIfFailed();
       const remainingMs = deadlineMs - clock.monotonicMs();
       if (remainingMs <= 0) return [];
-      await this.#reading.wait({ timeoutMs: remainingMs, signal: options.signal });
+      await this.#reader.wait({ timeoutMs: remainingMs, signal: options.signal });
     }
   }
 
@@ -180,7 +186,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    */
   stop(): void {
     this.#isStopped = true;
-    this.#reading.changed();
+    this.#reader.changed();
   }
 
   /**
@@ -192,19 +198,21 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     what?: R | ConsumerBatch<R> | readonly OffsetToCommit[],
     options: CallOptions = {},
   ): Promise<void> {
-    const { assignment } = this.#reading;
+    const { assignment } = this.#reader;
     if (Array.isArray(what)) {
       const offsets = what as readonly OffsetToCommit[];
       await this.#membership.commits.commit(offsets, options);
       for (const place of offsets) assignment.find(place)?.doneUpTo(place.offset);
       return;
     }
+
     const place = what as Place | undefined;
     if (place === undefined) {
       await this.#membership.commits.commitDelivered(options);
       return;
     }
-    const partition = this.#unlessMoved(place);
+
+    const partition = this.#findUnlessMoved(place);
     if (partition === undefined) throw movedBeforeCommit(place);
     partition.done = Math.max(partition.done, lastOffsetOf(place) + 1);
     await this.#membership.commits.commitDone([partition], options);
@@ -216,8 +224,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    */
   seek(place: Place): void {
     const offset = firstOffsetOf(place);
-    this.#unlessMoved(place)?.seek(offset);
-    this.#reading.changed();
+    this.#findUnlessMoved(place)?.seek(offset);
+    this.#reader.changed();
   }
 
   /** Seeks to the earliest offset of the given partitions, or of all assigned partitions. */
@@ -246,17 +254,17 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   /** Resumes fetching from paused partitions. */
   resume(...places: readonly TopicPartition[]): void {
     this.#setPaused(places, false);
-    this.#reading.changed();
+    this.#reader.changed();
   }
 
   /** Returns the paused partitions. */
   paused(): TopicPartition[] {
-    return this.#reading.assignment.paused.map(nameOf);
+    return this.#reader.assignment.paused.map(topicPartitionOf);
   }
 
   /** Returns the currently assigned partitions. */
   assignment(): TopicPartition[] {
-    return Array.from(this.#reading.assignment.partitions, nameOf);
+    return Array.from(this.#reader.assignment.partitions, topicPartitionOf);
   }
 
   /**
@@ -264,7 +272,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * looked up, or if the partition has been reassigned to another member.
    */
   position(place: TopicPartition): number | undefined {
-    const partition = this.#unlessMoved(place);
+    const partition = this.#findUnlessMoved(place);
     return partition?.hasPosition === true ? partition.position : undefined;
   }
 
@@ -275,7 +283,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   async startingPositions(partitions: readonly TopicPartition[]): Promise<StartingPosition[]> {
     // Outside a loop and a rebalance callback, no other call would report a failed lookup.
     const throwsErrors = !this.#isLooping && this.#membership.isAssignedManually;
-    const found = await this.#reading.positioned(partitions, { throwsErrors });
+    const found = await this.#reader.waitForPositions(partitions, { throwsErrors });
     return found.map(({ topic, partition, position: offset, metadata }) => {
       return { topic, partition, offset, metadata };
     });
@@ -283,12 +291,13 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Returns the lag in records as of the last fetch, or undefined before the first fetch. */
   currentLag(place: TopicPartition): number | undefined {
-    const partition = this.#unlessMoved(place);
+    const partition = this.#findUnlessMoved(place);
     if (partition?.hasPosition !== true) return undefined;
+
     const { position, lastStableOffset, highWatermark } = partition;
     const isCommittedOnly = this.#settings.isolationLevel === "read_committed";
-    const end = isCommittedOnly ? lastStableOffset : highWatermark;
-    return end >= 0 ? Math.max(0, end - position) : undefined;
+    const endOffset = isCommittedOnly ? lastStableOffset : highWatermark;
+    return endOffset >= 0 ? Math.max(0, endOffset - position) : undefined;
   }
 
   /** Returns the group's committed offsets for the given partitions. */
@@ -335,7 +344,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Returns this consumer's metrics, with the names used by the Java consumer. */
   metrics(): ConsumerMetrics {
-    return this.#reading.metrics();
+    return this.#reader.metrics();
   }
 
   /** Returns the group metadata for a transaction's `sendOffsets`, which fences stale members. */
@@ -369,10 +378,11 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   async close(
     options: { readonly timeoutMs?: number; readonly leaveGroup?: true } = {},
   ): Promise<void> {
-    const { timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup: isForGood = false } = options;
+    const { timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup: isPermanent = false } = options;
     if (this.#isLooping) this.stop();
-    this.#giveBackPoll();
-    await this.#membership.close({ timeoutMs, isForGood });
+    this.#rewindLastPoll();
+
+    await this.#membership.close({ timeoutMs, isPermanent });
     this.#cluster.clients.delete(this);
   }
 
@@ -380,7 +390,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     await this.close();
   }
 
-  get #isAsync(): boolean {
+  get #hasAsyncSerde(): boolean {
     return [...this.#serdes.values()].some(({ key, value }) => key.async || value.async);
   }
 
@@ -406,28 +416,30 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       );
     }
     this.#isLooping = true;
+
     // A loop that ends at once must not join the group.
     const isStoppedAtStart = this.#isStopped;
-    const ends =
+    const stopOffsets =
       options.until === "end"
         ? new StopOffsets(this.#cluster, this.#membership, this.#queries)
         : undefined;
+
     return new ConsumeLoop<Taken, Item>(
       {
-        assignment: this.#reading.assignment,
+        unprocessed: this.#reader.assignment.unprocessed,
         take,
         deliver,
-        prepare: this.#isAsync ? decode : undefined,
-        check: () => this.#reading.check(),
-        wait: (signal) => this.#reading.wait({ signal }),
-        isOver: () => this.#isStopped || (ends?.areReached() ?? false),
-        asked: () => {
+        prepare: this.#hasAsyncSerde ? decode : undefined,
+        throwIfFailed: () => this.#reader.throwIfFailed(),
+        wait: (signal) => this.#reader.wait({ signal }),
+        isFinished: () => this.#isStopped || (stopOffsets?.areReached() ?? false),
+        onPoll: () => {
           if (!isStoppedAtStart) this.#membership.polled();
         },
-        ended: () => {
+        onEnd: () => {
           this.#isLooping = false;
           this.#isStopped = false;
-          ends?.forget();
+          stopOffsets?.forget();
         },
       },
       options.signal,
@@ -435,19 +447,19 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   }
 
   /** No further poll will mark the last result as processed, so uncommitted records are rewound. */
-  #giveBackPoll(): void {
-    if (!this.#isLooping) this.#reading.assignment.unprocessed.giveBack();
+  #rewindLastPoll(): void {
+    if (!this.#isLooping) this.#reader.assignment.unprocessed.rewind();
   }
 
   #originOf({ partition, records }: PartitionRecords): ConsumerOrigin {
     const { groupId, enableAutoCommit } = this.#settings;
-    const { assignment } = this.#reading;
+    const { assignment } = this.#reader;
     return {
       groupId,
       enableAutoCommit,
       isOwned: () => assignment.find(partition) === partition,
       groupMetadata: () => this.groupMetadata(),
-      giveBack: () => assignment.unprocessed.giveBack(),
+      giveBack: () => assignment.unprocessed.rewind(),
       committed: () => {
         partition.doneUpTo(records.at(-1)!.offset + 1);
       },
@@ -455,16 +467,16 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   }
 
   #setPaused(places: readonly TopicPartition[], isPaused: boolean): void {
-    const { assignment } = this.#reading;
+    const { assignment } = this.#reader;
     for (const place of places) {
-      const partition = this.#unlessMoved(place) ?? assignment.findRevoked(place);
+      const partition = this.#findUnlessMoved(place) ?? assignment.findRevoked(place);
       if (partition !== undefined) partition.isPaused = isPaused;
     }
   }
 
   /** Returns undefined for a reassigned partition, because a rebalance can happen at any time. */
-  #unlessMoved(place: TopicPartition): AssignedPartition | undefined {
-    const { assignment } = this.#reading;
+  #findUnlessMoved(place: TopicPartition): AssignedPartition | undefined {
+    const { assignment } = this.#reader;
     if (assignment.hasMoved(place)) return undefined;
 
     const found = assignment.find(place);
@@ -476,6 +488,6 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 const POLL_TIMEOUT_MS = 5_000;
 const CLOSE_TIMEOUT_MS = 30_000;
 
-function nameOf({ topic, partition }: TopicPartition): TopicPartition {
+function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition {
   return { topic, partition };
 }

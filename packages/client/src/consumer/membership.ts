@@ -16,7 +16,7 @@ import type {
 } from "./group/group-member.ts";
 import { memberFor } from "./group/create-member.ts";
 import { OffsetCommits } from "./offset-commits.ts";
-import { Reading } from "./assignment-reader.ts";
+import { AssignmentReader } from "./assignment-reader.ts";
 
 type Callbacks = Pick<
   ConsumerOptions,
@@ -42,7 +42,7 @@ export interface MembershipOptions {
  * records are processed and their offsets are committed.
  */
 export class Membership implements PartitionOwner {
-  readonly reading: Reading;
+  readonly reader: AssignmentReader;
   readonly commits: OffsetCommits;
   readonly #options: MembershipOptions;
   readonly #member: GroupMember;
@@ -63,7 +63,7 @@ export class Membership implements PartitionOwner {
   constructor(options: MembershipOptions) {
     const { cluster, settings } = options;
     this.#options = options;
-    this.reading = new Reading({
+    this.reader = new AssignmentReader({
       cluster,
       settings,
       serdesOf: options.serdesOf,
@@ -74,7 +74,7 @@ export class Membership implements PartitionOwner {
       cluster,
       settings,
       member: this.#member,
-      assignment: this.reading.assignment,
+      assignment: this.reader.assignment,
     });
   }
 
@@ -124,20 +124,20 @@ export class Membership implements PartitionOwner {
     this.#isStarted = true;
     this.#isAssigned = true;
     const kept = new Set(partitions.map(({ topic, partition }) => `${topic}-${partition}`));
-    const gone = [...this.reading.assignment.partitions].filter(({ name }) => !kept.has(name));
+    const gone = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));
     await this.commits.beforeLeaving(gone);
-    this.reading.assignment.remove(gone);
-    this.reading.add(partitions);
-    this.reading.changed();
+    this.reader.assignment.remove(gone);
+    this.reader.add(partitions);
+    this.reader.changed();
   }
 
   async unsubscribe(): Promise<void> {
     await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "the consumer unsubscribed" });
-    const partitions = [...this.reading.assignment.partitions];
+    const partitions = [...this.reader.assignment.partitions];
     // Partitions assigned by the group were already committed when they were revoked.
     if (this.#choice === "assign") await this.commits.beforeLeaving(partitions);
-    this.reading.assignment.remove(partitions);
-    this.reading.assignment.forgetRevoked();
+    this.reader.assignment.remove(partitions);
+    this.reader.assignment.forgetRevoked();
     this.#topicNames = [];
     this.#pollTimer?.cancel();
     this.#isStarted = false;
@@ -154,7 +154,7 @@ export class Membership implements PartitionOwner {
     if (updates.refusal !== undefined) void updates.update();
     if (this.#isStarted || this.#isLeavingLate) return;
     if (this.#choice === undefined) {
-      this.reading.fail(
+      this.reader.fail(
         new TypeError(
           "this consumer has no subscription or assignment. Call subscribe or assign first.",
         ),
@@ -177,17 +177,17 @@ export class Membership implements PartitionOwner {
 
   async partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
     this.#isAssigned = true;
-    const added = this.reading.add(partitions);
+    const added = this.reader.add(partitions);
     // Hold back records, so that a seek or pause in the callback applies from the first record.
     for (const partition of added) partition.isRevoked = true;
     await this.#call("onPartitionsAssigned", partitions);
     for (const partition of added) partition.isRevoked = false;
-    this.reading.changed();
+    this.reader.changed();
   }
 
   async partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {
     this.#isAssigned = false;
-    const { assignment } = this.reading;
+    const { assignment } = this.reader;
     const revoked = partitions.flatMap((each) => assignment.find(each) ?? []);
     for (const partition of revoked) partition.isRevoked = true;
     await assignment.unprocessed.released(revoked);
@@ -201,7 +201,7 @@ export class Membership implements PartitionOwner {
   async partitionsLost(partitions: readonly TopicPartition[]): Promise<void> {
     // Without a group, partitions are lost only by topic deletion, and no assignment follows.
     if (this.#options.settings.groupId !== null) this.#isAssigned = false;
-    this.reading.assignment.remove(partitions);
+    this.reader.assignment.remove(partitions);
     await this.#call("onPartitionsLost", partitions);
   }
 
@@ -216,12 +216,12 @@ export class Membership implements PartitionOwner {
   membershipFailed(error: Error): void {
     // The next poll or loop rejoins the group.
     this.#isStarted = false;
-    this.reading.fail(error);
+    this.reader.fail(error);
   }
 
   async close(options: Omit<LeaveOptions, "reason">): Promise<void> {
     const { timeoutMs } = options;
-    if (this.reading.isClosed) return;
+    if (this.reader.isClosed) return;
     const late = new AbortController();
     const { closeClock } = this.#options.cluster.testHooks;
     const timer = closeClock.schedule(timeoutMs, () => late.abort());
@@ -231,7 +231,7 @@ export class Membership implements PartitionOwner {
     this.#left ??= this.#leave(options);
     await Promise.race([this.#left, isLate]);
     timer.cancel();
-    if (!this.reading.assignment.unprocessed.isEmpty) {
+    if (!this.reader.assignment.unprocessed.isEmpty) {
       this.#options.cluster.logger.warn(
         `consumer: closed after ${timeoutMs} ms while a record was still being processed. ` +
           "The record will be redelivered. Awaiting close() inside the consume loop blocks " +
@@ -240,7 +240,7 @@ export class Membership implements PartitionOwner {
     }
     this.#pollTimer?.cancel();
     this.commits.stop();
-    this.reading.close();
+    this.reader.close();
   }
 
   #choose(choice: "subscribe" | "assign"): void {
@@ -265,7 +265,7 @@ export class Membership implements PartitionOwner {
     this.#pollTimer?.cancel();
     this.#pollTimer = this.#clock.schedule(leftMs, () => {
       // A caller that is waiting for records counts as polling.
-      if (this.reading.isAwaited) this.#polledMs = this.#clock.monotonicMs();
+      if (this.reader.isAwaited) this.#polledMs = this.#clock.monotonicMs();
       if (isOver()) void this.#onPollTimeout();
       else this.#watchPolls();
     });
@@ -281,23 +281,23 @@ export class Membership implements PartitionOwner {
         `(maxPollIntervalMs). The member leaves group ${settings.groupId} and rejoins on the ` +
         "next poll. Process records faster, or increase maxPollIntervalMs.",
     );
-    const partitions = [...this.reading.assignment.partitions];
+    const partitions = [...this.reader.assignment.partitions];
     this.#isAssigned = false;
-    this.reading.assignment.remove(partitions);
-    this.reading.assignment.unprocessed.giveBack();
+    this.reader.assignment.remove(partitions);
+    this.reader.assignment.unprocessed.rewind();
     this.#isStarted = false;
     this.#isLeavingLate = true;
     await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "maxPollIntervalMs was exceeded" });
     await this.#call("onPartitionsLost", partitions);
     this.#isLeavingLate = false;
-    if (this.reading.isAwaited) this.polled();
+    if (this.reader.isAwaited) this.polled();
   }
 
   async #leave(options: Omit<LeaveOptions, "reason">): Promise<void> {
     await this.#member.leave({ ...options, reason: "the consumer is being closed" });
     // Any remaining partitions were assigned manually, so the group did not revoke them.
-    const partitions = [...this.reading.assignment.partitions];
-    await this.reading.assignment.unprocessed.released(partitions);
+    const partitions = [...this.reader.assignment.partitions];
+    await this.reader.assignment.unprocessed.released(partitions);
     await this.commits.beforeLeaving(partitions);
   }
 
@@ -312,7 +312,7 @@ export class Membership implements PartitionOwner {
       await this.#options.callbacks[name]?.(partitions);
     } catch (error) {
       // The rebalance continues, and the consume loop throws the callback's error.
-      this.reading.fail(toError(error));
+      this.reader.fail(toError(error));
     }
   }
 }

@@ -21,7 +21,7 @@ export class StopOffsets {
   /** Returns whether all partitions were read to their stop offsets. Looks up new partitions. */
   areReached(): boolean | Promise<boolean> {
     if (!this.#membership.isAssigned) return false;
-    const { assignment } = this.#membership.reading;
+    const { assignment } = this.#membership.reader;
     if (assignment.bounded.size < assignment.size) return this.#fetchEndOffsets();
 
     while (this.#unfinished.length > 0 && !isUnfinished(this.#unfinished.at(-1)!))
@@ -37,7 +37,7 @@ export class StopOffsets {
   }
 
   forget(): void {
-    for (const partition of this.#membership.reading.assignment.partitions) {
+    for (const partition of this.#membership.reader.assignment.partitions) {
       partition.stopOffset = Number.POSITIVE_INFINITY;
     }
   }
@@ -58,7 +58,7 @@ export class StopOffsets {
   }
 
   async #fetchEndOffsets(): Promise<boolean> {
-    const { assignment } = this.#membership.reading;
+    const { assignment } = this.#membership.reader;
     const open = [...assignment.partitions].filter(
       ({ stopOffset }) => stopOffset === Number.POSITIVE_INFINITY,
     );

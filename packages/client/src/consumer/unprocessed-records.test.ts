@@ -10,8 +10,8 @@ function delivered(partition: number): AssignedPartition {
 }
 
 for (const [end, offset] of [
-  ["finish", 5],
-  ["giveBack", 3],
+  ["markProcessed", 5],
+  ["rewind", 3],
 ] as const) {
   test(`${end}() leaves the position at offset ${offset}, and lets a pending revocation proceed`, async () => {
     const clock = new SimulatedClock();
@@ -31,14 +31,14 @@ for (const [end, offset] of [
   });
 }
 
-test("a revocation keeps waiting if new records are delivered right after finish()", async () => {
+test("a revocation keeps waiting if new records are delivered right after markProcessed()", async () => {
   const clock = new SimulatedClock();
   const unprocessed = new UnprocessedRecords();
   const partition = delivered(0);
   let isReleased = false;
   unprocessed.add(partition);
   void unprocessed.released([partition]).then(() => (isReleased = true));
-  unprocessed.finish();
+  unprocessed.markProcessed();
   unprocessed.add(partition);
   await clock.settle();
   assert.equal(isReleased, false);

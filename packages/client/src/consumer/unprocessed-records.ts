@@ -18,7 +18,7 @@ export class UnprocessedRecords {
   }
 
   /** Marks all delivered records as processed, because the application requested more. */
-  finish(): void {
+  markProcessed(): void {
     if (this.#partition === undefined) return;
     this.#partition.done = this.#partition.position;
     this.#clear();
@@ -27,7 +27,7 @@ export class UnprocessedRecords {
   /**
    * Rewinds after the application left the loop. Records not committed manually are redelivered.
    */
-  giveBack(): void {
+  rewind(): void {
     this.#partition?.rewind();
     this.#clear();
   }

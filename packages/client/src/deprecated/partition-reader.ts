@@ -6,7 +6,7 @@ import {
 } from "@naru/protocol";
 import type { AssignedPartition } from "../consumer/assigned-partition.ts";
 import { consumerSettings } from "../consumer/consumer-settings.ts";
-import { Reading } from "../consumer/assignment-reader.ts";
+import { AssignmentReader } from "../consumer/assignment-reader.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { RecordView } from "../consumer/fetch/record-view.ts";
 import { sharedCluster, type Cluster } from "./cluster.ts";
@@ -49,7 +49,7 @@ const POLL_TIMEOUT_MS = 5_000;
  */
 export class PartitionReader {
   readonly #cluster: Cluster;
-  readonly #reading: Reading;
+  readonly #reader: AssignmentReader;
   readonly #maxPollRecords: number;
   readonly #uncheckedTopics: Set<string>;
 
@@ -67,13 +67,13 @@ export class PartitionReader {
     this.#cluster = cluster;
     this.#maxPollRecords = settings.maxPollRecords;
     this.#uncheckedTopics = new Set(start.map(({ topic }) => topic));
-    this.#reading = new Reading({
+    this.#reader = new AssignmentReader({
       cluster: sharedCluster(cluster),
       settings,
       committed: () => Promise.resolve([]),
       serdesOf: () => undefined,
     });
-    this.#reading.assignment.add(start);
+    this.#reader.assignment.add(start);
     for (const point of start) this.#find(point).seek(point.offset);
   }
 
@@ -83,12 +83,12 @@ export class PartitionReader {
     const deadlineMs = clock.monotonicMs() + (options.timeoutMs ?? POLL_TIMEOUT_MS);
     for (const topic of this.#uncheckedTopics) void this.#checkExists(topic);
     for (;;) {
-      const records = this.#reading.isClosed ? [] : this.#take();
+      const records = this.#reader.isClosed ? [] : this.#take();
       if (records.length > 0) return records;
-      this.#reading.check();
+      this.#reader.throwIfFailed();
       const timeoutMs = deadlineMs - clock.monotonicMs();
       if (timeoutMs <= 0) return [];
-      await this.#reading.wait({ timeoutMs });
+      await this.#reader.wait({ timeoutMs });
     }
   }
 
@@ -104,15 +104,15 @@ export class PartitionReader {
 
   seek(where: TopicPartition, offset: number): void {
     this.#find(where).seek(offset);
-    this.#reading.changed();
+    this.#reader.changed();
   }
 
   close(): void {
-    this.#reading.close();
+    this.#reader.close();
   }
 
   #find(where: TopicPartition): AssignedPartition {
-    const found = this.#reading.assignment.find(where);
+    const found = this.#reader.assignment.find(where);
     if (found !== undefined) return found;
     throw new TypeError(`${where.topic}-${where.partition} is not assigned to this reader`);
   }
@@ -121,7 +121,7 @@ export class PartitionReader {
     const records: FetchedRecord[] = [];
     try {
       while (records.length < this.#maxPollRecords) {
-        const record = this.#reading.next();
+        const record = this.#reader.next();
         if (record === undefined) break;
         records.push(fetchedRecord(record));
       }
@@ -129,7 +129,7 @@ export class PartitionReader {
       // The next poll reads the same batch again, and throws then.
       if (records.length === 0) throw error;
     }
-    this.#reading.assignment.unprocessed.finish();
+    this.#reader.assignment.unprocessed.markProcessed();
     return records;
   }
 
@@ -138,13 +138,13 @@ export class PartitionReader {
     this.#uncheckedTopics.delete(topic);
     try {
       const { partitions } = await this.#cluster.topic(topic);
-      for (const each of this.#reading.assignment.partitions) {
+      for (const each of this.#reader.assignment.partitions) {
         if (each.topic !== topic || each.partition < partitions.length) continue;
         throw new ProtocolError("UNKNOWN_TOPIC_OR_PARTITION", `${each.name} does not exist.`);
       }
     } catch (error) {
       this.#uncheckedTopics.add(topic);
-      if (isProtocolError(error)) this.#reading.fail(error);
+      if (isProtocolError(error)) this.#reader.fail(error);
     }
   }
 }

@@ -193,26 +193,27 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
 
   #loop<Taken>(
     { signal }: CallOptions,
-    how: { take: () => Taken | undefined; fetchSize: () => number },
+    { take, fetchSize }: { take: () => Taken | undefined; fetchSize: () => number },
   ): ConsumeLoop<Taken, Taken> {
     this.#checkIdle();
     const { buffer } = this.#reader;
     const ended = deferred<void>();
     this.#loopEnded = ended.promise;
     const unprocessed = {
-      finish: () => this.#finishCurrent("accept"),
-      giveBack: () => this.#finishCurrent("release"),
+      markProcessed: () => this.#finishCurrent("accept"),
+      rewind: () => this.#finishCurrent("release"),
     };
+
     return new ConsumeLoop<Taken, Taken>(
       {
-        assignment: { unprocessed },
-        take: how.take,
+        unprocessed,
+        take,
         prepare: undefined,
         deliver: (taken) => taken,
-        check: () => buffer.check(),
-        wait: () => buffer.wait(how.fetchSize(), { signal }),
-        isOver: () => this.#isStopped,
-        ended: () => {
+        throwIfFailed: () => buffer.check(),
+        wait: () => buffer.wait(fetchSize(), { signal }),
+        isFinished: () => this.#isStopped,
+        onEnd: () => {
           this.#loopEnded = undefined;
           this.#isStopped = false;
           buffer.notify();

@@ -4,7 +4,7 @@ import {
   type AssignedPartition,
   type GroupMember,
   type OffsetToCommit,
-  type Reading,
+  type AssignmentReader,
 } from "@naru/client/parts";
 import { isProtocolError } from "@naru/protocol";
 import type { ConsumerRunConfig, Offsets } from "../../types/index.js";
@@ -44,7 +44,7 @@ export class Commits {
     {
       held,
       assignment,
-    }: { readonly held: ReadonlyMap<string, HeldPartition> } & Pick<Reading, "assignment">,
+    }: { readonly held: ReadonlyMap<string, HeldPartition> } & Pick<AssignmentReader, "assignment">,
     config: ConsumerRunConfig & { readonly earliestTopics: ReadonlySet<string> | undefined },
   ) {
     this.#active = assignment.subset(

@@ -1,4 +1,4 @@
-import type { Reading } from "@naru/client/parts";
+import type { AssignmentReader } from "@naru/client/parts";
 import { numberOf } from "../cluster/cluster-options.ts";
 import { offsetsAt, NEW_TOPIC_ERRORS } from "../cluster/topic-metadata.ts";
 import { within } from "../within.ts";
@@ -7,7 +7,7 @@ import { failureOf, meansRejoin, nonRetriable, type Failure } from "./failures.t
 import type { HeldPartition } from "./assigned-partition.ts";
 
 export interface DispatcherOptions extends RunParts {
-  readonly reading: Reading;
+  readonly reader: AssignmentReader;
   readonly held: ReadonlyMap<string, HeldPartition>;
   readonly isCommittedOnly: boolean;
   readonly onCrash: (error: Error) => void;
@@ -46,12 +46,12 @@ export class Dispatcher {
   /** Schedules a dispatch that applies the pauses and seeks of these partitions. */
   revisit(names: Iterable<string>): void {
     for (const name of names) this.#changed.add(name);
-    this.#options.reading.changed();
+    this.#options.reader.changed();
   }
 
   /** Applies pauses and seeks, and starts handlers up to the concurrency limit. */
   dispatch(): void {
-    const { lease, reading } = this.#options;
+    const { lease, reader } = this.#options;
     for (const name of this.#changed) {
       this.#changed.delete(name);
       const held = this.#available(name);
@@ -59,13 +59,13 @@ export class Dispatcher {
     }
 
     const hasLapsed = lease.hasLapsed();
-    for (const assigned of reading.assignment.buffered) {
+    for (const assigned of reader.assignment.buffered) {
       const held = this.#available(assigned.name);
       if (held === undefined) continue;
       this.#applyFlowControl(held);
       if (hasLapsed || assigned.firstChunk === undefined || this.#calls.size >= this.#concurrency)
         continue;
-      reading.assignment.served(assigned);
+      reader.assignment.served(assigned);
       this.#call(held).catch(this.#crash);
     }
   }
@@ -141,7 +141,7 @@ export class Dispatcher {
   }
 
   async #call(held: HeldPartition): Promise<void> {
-    const { commits, reading } = this.#options;
+    const { commits, reader } = this.#options;
     const call = new BatchCall(this.#options, held);
     this.#calls.set(held.name, call);
     try {
@@ -152,7 +152,7 @@ export class Dispatcher {
     }
     // Apply the handler's seek first, so that a backward seek does not commit the end of the batch.
     if (!held.assigned.isGone) this.#applyFlowControl(held);
-    reading.changed();
+    reader.changed();
     await commits.commitAutomatically();
     this.#calls.delete(held.name);
     this.revisit([held.name]);

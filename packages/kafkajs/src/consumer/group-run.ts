@@ -12,7 +12,7 @@
 import {
   fetchCommitted,
   memberFor,
-  Reading,
+  AssignmentReader,
   type Cluster,
   type ConsumerSettings,
   type GroupMember,
@@ -54,7 +54,7 @@ export class GroupRun implements PartitionOwner {
   readonly #options: GroupRunOptions;
   readonly #held = new Map<string, HeldPartition>();
   readonly #member: GroupMember;
-  readonly #reading: Reading;
+  readonly #reader: AssignmentReader;
   readonly #lease: Lease;
   readonly #events: GroupEvents;
   readonly #started = deferred<void>();
@@ -68,7 +68,7 @@ export class GroupRun implements PartitionOwner {
     this.#events = new GroupEvents(link);
     this.#lease = new Lease(link.clock, settings);
     this.#member = memberFor(cluster, settings, this);
-    this.#reading = new Reading({
+    this.#reader = new AssignmentReader({
       cluster,
       settings,
       watch: this.#events,
@@ -76,13 +76,13 @@ export class GroupRun implements PartitionOwner {
       committed: (partitions) => fetchCommitted(cluster, settings, partitions),
     });
     const { earliestTopics } = settings;
-    const partitions = { held: this.#held, assignment: this.#reading.assignment };
+    const partitions = { held: this.#held, assignment: this.#reader.assignment };
     this.commits = new Commits(link, this.#member, partitions, { ...config, earliestTopics });
     this.dispatcher = new Dispatcher({
       ...options,
       commits: this.commits,
       lease: this.#lease,
-      reading: this.#reading,
+      reader: this.#reader,
       held: this.#held,
       isCommittedOnly: settings.isolationLevel === "read_committed",
       isRunning: () => this.#isRunning,
@@ -93,7 +93,7 @@ export class GroupRun implements PartitionOwner {
   /** The assigned partitions, sorted by subscription order and then by partition number. */
   get assignment(): TopicPartition[] {
     const order = new Map(this.#options.topics.map((topic, index) => [topic, index]));
-    return [...this.#reading.assignment.partitions].toSorted(
+    return [...this.#reader.assignment.partitions].toSorted(
       (a, b) => order.get(a.topic)! - order.get(b.topic)! || a.partition - b.partition,
     );
   }
@@ -118,7 +118,7 @@ export class GroupRun implements PartitionOwner {
     const alive = clock.keepAlive();
     this.#isRunning = false;
 
-    this.#reading.close();
+    this.#reader.close();
     await this.#options.link.drain(Infinity, this.dispatcher.released());
     this.#events.stop();
     await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "the consumer is being stopped" });
@@ -135,11 +135,11 @@ export class GroupRun implements PartitionOwner {
     this.#lease.renew(link.clock.monotonicMs(), { isStable: true });
     this.#events.assigned(this.#member.metadata, partitions, topics);
     const subscribed = new Set(topics);
-    const added = this.#reading.add(partitions.filter(({ topic }) => subscribed.has(topic)));
+    const added = this.#reader.add(partitions.filter(({ topic }) => subscribed.has(topic)));
     // Resolve the positions before GROUP_JOIN. Applications send right after that event, and expect
     // to receive those records even without `fromBeginning`.
     for (const assigned of added) assigned.isPaused = true;
-    await within(link.clock, POSITIONS_MS, this.#reading.positioned(added));
+    await within(link.clock, POSITIONS_MS, this.#reader.waitForPositions(added));
     if (!this.#isRunning) return;
     for (const assigned of added) this.#held.set(assigned.name, new HeldPartition(assigned));
     this.#hasJoined = true;
@@ -189,7 +189,7 @@ export class GroupRun implements PartitionOwner {
     if (error !== "NONE" && error !== "REBALANCE_IN_PROGRESS") return;
     const hadLapsed = this.#lease.hasLapsed();
     this.#lease.renew(sentMs, { isStable: error === "NONE" });
-    if (hadLapsed) this.#reading.changed();
+    if (hadLapsed) this.#reader.changed();
     if (error !== "NONE") return;
     this.#events.heartbeat(this.#member.metadata);
     // Retry the failed commit here, because no further batch may arrive to trigger one.
@@ -211,15 +211,15 @@ export class GroupRun implements PartitionOwner {
 
   async #read(): Promise<void> {
     while (this.#isRunning) {
-      const news = this.#reading.wait({});
-      this.#reading.check();
+      const woken = this.#reader.wait({});
+      this.#reader.throwIfFailed();
       this.dispatcher.dispatch();
-      await news;
+      await woken;
     }
   }
 
   #drop(partitions: readonly TopicPartition[]): void {
-    this.#reading.assignment.remove(partitions);
+    this.#reader.assignment.remove(partitions);
     for (const name of partitions.map(nameOf)) {
       const held = this.#held.get(name);
       if (held !== undefined) this.dispatcher.dropped(held);

@@ -28,7 +28,7 @@ export class MessageReader {
   constructor(chunk: FetchedChunk) {
     this.#chunk = chunk;
     this.fetchOffset = chunk.nextOffset;
-    this.endOffset = chunk.end().offset;
+    this.endOffset = chunk.scan().offset;
   }
 
   /** Validates the batches and runs custom codecs. Must be called before `next`. */

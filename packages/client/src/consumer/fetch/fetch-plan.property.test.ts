@@ -167,7 +167,7 @@ const events = {
   pause: (_, partition, n) => (partition.isPaused = n === 0),
   revoke: (_, partition, n) => (partition.isRevoked = n === 0),
   backOff: (model, partition, n) => (partition.retryAtMs = model.nowMs + (n || Infinity)),
-  recreate: (_, partition) => partition.beginAnew("id"),
+  recreate: (_, partition) => partition.resetForRecreatedTopic("id"),
   elect: (model, _, n) =>
     n === 0 ? model.metadata.forget("t") : model.elect((index) => ((index + n) % 3) - 1),
   learnLeader: (model, partition, n) =>
@@ -185,7 +185,7 @@ const events = {
     if (model.inFlight.delete(partition)) model.fetchedMs.set(partition, partition.fetchedMs);
   },
   redirect(model, partition, n) {
-    partition.nearest = { nodeId: n % 2, untilMs: model.nowMs + 2 };
+    partition.preferredReplica = { nodeId: n % 2, untilMs: model.nowMs + 2 };
     partition.changed();
   },
   receive(_, partition, n) {

@@ -73,9 +73,12 @@ export class FetchPlan {
   }
 
   /** Returns the preferred read replica if there is one, otherwise the leader, or -1. */
-  nodeOf({ topic, partition, nearest }: AssignedPartition, nowMs: number): number {
-    const isNear = nearest !== undefined && nearest.untilMs > nowMs;
-    if (isNear && this.#metadata.brokers.has(nearest.nodeId)) return nearest.nodeId;
+  nodeOf(
+    { topic, partition, preferredReplica: replica }: AssignedPartition,
+    nowMs: number,
+  ): number {
+    const isValid = replica !== undefined && replica.untilMs > nowMs;
+    if (isValid && this.#metadata.brokers.has(replica.nodeId)) return replica.nodeId;
     return this.#metadata.leaderOf(topic, partition) ?? -1;
   }
 
@@ -98,7 +101,7 @@ export class FetchPlan {
       return;
     }
 
-    const expiryMs = partition.nearest?.untilMs ?? Infinity;
+    const expiryMs = partition.preferredReplica?.untilMs ?? Infinity;
     if (expiryMs > nowMs) this.#replicaExpiryMs = Math.min(this.#replicaExpiryMs, expiryMs);
 
     const source = this.sources.get(nodeId) ?? new FetchSource(nodeId);

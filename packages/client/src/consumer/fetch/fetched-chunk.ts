@@ -48,7 +48,7 @@ export interface EpochSpan {
  * Control batches are never delivered, nor are aborted batches with `isCommittedOnly`.
  */
 export class FetchedChunk {
-  readonly #where: TopicPartition;
+  readonly #topicPartition: TopicPartition;
   readonly #options: ChunkOptions;
   #bytes: Uint8Array;
   /** Records before this offset are skipped. */
@@ -56,17 +56,18 @@ export class FetchedChunk {
   readonly #aborted: AbortedBatchFilter | undefined;
   /** Lets a later response overwrite the fetched bytes. Retains the whole response. */
   #release: (() => void) | undefined;
-  #at = 0;
+  /** The byte position of the next batch. */
+  #position = 0;
   #batch: OpenBatch | undefined;
   /** The offset after the last record that was returned or skipped. */
   nextOffset: number;
 
   constructor(
-    where: TopicPartition,
+    topicPartition: TopicPartition,
     data: Pick<PartitionData, "records" | "abortedTransactions">,
     options: ChunkOptions,
   ) {
-    this.#where = where;
+    this.#topicPartition = topicPartition;
     this.#options = options;
     this.#bytes = data.records ?? new Uint8Array(0);
     this.#release = options.buffers?.hold(this.#bytes);
@@ -96,9 +97,10 @@ export class FetchedChunk {
   /** Copies the batches out of the fetch response, so that they do not retain all of it. */
   detach(): void {
     if (this.#bytes.length >= 0.9 * this.#bytes.buffer.byteLength) return;
+
     this.#closeBatch();
-    this.#bytes = new Uint8Array(this.#bytes.subarray(this.#at));
-    this.#at = 0;
+    this.#bytes = new Uint8Array(this.#bytes.subarray(this.#position));
+    this.#position = 0;
     this.#release = undefined;
   }
 
@@ -111,7 +113,7 @@ export class FetchedChunk {
 
   /** The next read opens the batch again, and skips the records that were delivered. */
   #closeBatch(): void {
-    this.#at -= this.#batch?.lengthBytes ?? 0;
+    this.#position -= this.#batch?.lengthBytes ?? 0;
     this.#batch = undefined;
     this.#firstOffset = this.nextOffset;
   }
@@ -120,27 +122,32 @@ export class FetchedChunk {
    * Scans the batch headers. Returns the next fetch offset, the leader epochs, and whether the
    * complete batches are followed by corrupt data.
    */
-  end(): { offset: number; epochs: readonly EpochSpan[]; isDamaged: boolean } {
+  scan(): { offset: number; epochs: readonly EpochSpan[]; isCorrupt: boolean } {
     let offset = this.nextOffset;
     const epochs: EpochSpan[] = [];
-    let at = 0;
-    while (batchFrameAt(this.#bytes, at) === "whole") {
-      const batch = RecordBatch.at(this.#bytes, at);
+    let position = 0;
+
+    while (batchFrameAt(this.#bytes, position) === "whole") {
+      const batch = RecordBatch.at(this.#bytes, position);
       if (batch.nextOffset > offset) offset = batch.nextOffset;
+
       const { partitionLeaderEpoch: leaderEpoch, baseOffset: from, nextOffset: to } = batch;
       const last = epochs.at(-1);
       if (last?.leaderEpoch === leaderEpoch) last.to = to;
       else if (leaderEpoch >= 0) epochs.push({ leaderEpoch, from, to });
-      at += batch.lengthBytes;
+
+      position += batch.lengthBytes;
     }
-    return { offset, epochs, isDamaged: batchFrameAt(this.#bytes, at) !== "truncated" };
+
+    return { offset, epochs, isCorrupt: batchFrameAt(this.#bytes, position) !== "truncated" };
   }
 
   /** Returns the next record, or undefined at the end of the chunk. */
   next(): RecordView | undefined {
     for (;;) {
-      const batch = this.#batch ?? this.#open();
+      const batch = this.#batch ?? this.#openNextBatch();
       if (batch === undefined) return undefined;
+
       const record = batch.next();
       if (record === undefined) {
         this.#batch = undefined;
@@ -153,14 +160,15 @@ export class FetchedChunk {
     }
   }
 
-  #open(): OpenBatch | undefined {
+  #openNextBatch(): OpenBatch | undefined {
     const batch = this.nextBatch();
     if (batch === undefined) {
       this.#releaseResponse();
       return undefined;
     }
+
     this.#batch = new OpenBatch(
-      this.#where,
+      this.#topicPartition,
       batch,
       this.#durableRecordsOf(batch),
       this.#options.serdes,
@@ -190,7 +198,8 @@ export class FetchedChunk {
       return openRecords(batch, maxDecompressedBatchBytes);
     } catch (cause) {
       if (!isProtocolError(cause) || cause.code !== "MESSAGE_TOO_LARGE") throw cause;
-      const { topic, partition } = this.#where;
+
+      const { topic, partition } = this.#topicPartition;
       throw new ProtocolError(
         cause.code,
         `${topic}-${partition}: the record batch at offset ${batch.baseOffset} decompresses to more than ` +
@@ -204,14 +213,18 @@ export class FetchedChunk {
   /** Returns the next deliverable batch, validated but not decoded. An alternative to `next`. */
   nextBatch(): RecordBatch | undefined {
     for (;;) {
-      const frame = batchFrameAt(this.#bytes, this.#at);
+      const frame = batchFrameAt(this.#bytes, this.#position);
       if (frame === "truncated") return undefined;
-      if (frame !== "whole") throw this.#damaged(`found ${faults[frame]}`);
-      const batch = RecordBatch.at(this.#bytes, this.#at);
-      this.#at += batch.lengthBytes;
+      if (frame !== "whole") throw this.#corruptionError(`found ${frameProblems[frame]}`);
+
+      const batch = RecordBatch.at(this.#bytes, this.#position);
+      this.#position += batch.lengthBytes;
       if (this.#options.checkCrcs && !batch.crcIsValid) {
-        throw this.#damaged(`has CRC ${hex(batch.crc)}, expected ${hex(batch.computeCrc())}`);
+        throw this.#corruptionError(
+          `has CRC ${hex(batch.crc)}, expected ${hex(batch.computeCrc())}`,
+        );
       }
+
       if (batch.lastOffset >= this.#firstOffset && this.#isDeliverable(batch)) return batch;
       this.nextOffset = Math.max(this.nextOffset, batch.nextOffset);
     }
@@ -222,11 +235,11 @@ export class FetchedChunk {
     return this.#aborted?.isAborted(batch) !== true && !batch.isControl;
   }
 
-  #damaged(found: string): ProtocolError {
-    const { topic, partition } = this.#where;
+  #corruptionError(problem: string): ProtocolError {
+    const { topic, partition } = this.#topicPartition;
     return new ProtocolError(
       "CORRUPT_MESSAGE",
-      `${topic}-${partition}: the record batch from offset ${this.nextOffset} ${found}. ` +
+      `${topic}-${partition}: the record batch from offset ${this.nextOffset} ${problem}. ` +
         "None of its records were read. Seek past it, or inspect the log with kafka-dump-log.",
     );
   }
@@ -245,7 +258,7 @@ class OpenBatch {
   readonly #baseTimestamp: number;
   /** With LogAppendTime, every record has the batch's maximum timestamp. */
   readonly #appendTime: number | undefined;
-  #left: number;
+  #remainingCount: number;
 
   constructor(
     { topic, partition }: TopicPartition,
@@ -255,21 +268,23 @@ class OpenBatch {
   ) {
     const bytes = Buffer.from(records.buffer, records.byteOffset, records.byteLength);
     const { timestampType, partitionLeaderEpoch: leaderEpoch } = batch;
-    this.#batch = batch;
     const copies = new PayloadCopies(bytes);
+
+    this.#batch = batch;
     this.#source = { topic, partition, timestampType, leaderEpoch, bytes, copies, serdes };
     this.#cursor = new RecordCursor(bytes);
     this.#baseOffset = batch.baseOffset;
     this.#baseTimestamp = batch.baseTimestamp;
     this.#appendTime = timestampType === "LogAppendTime" ? batch.maxTimestamp : undefined;
-    this.#left = batch.count;
+    this.#remainingCount = batch.count;
     this.lengthBytes = batch.lengthBytes;
     this.decompressedBytes = batch.compressionType === "none" ? 0 : records.length;
     this.nextOffset = batch.nextOffset;
   }
 
   next(): RecordView | undefined {
-    if (this.#left === 0) return undefined;
+    if (this.#remainingCount === 0) return undefined;
+
     const cursor = this.#cursor;
     if (!cursor.next()) {
       const { topic, partition } = this.#source;
@@ -279,13 +294,14 @@ class OpenBatch {
           `cannot be read, ${cursor.fault ?? "it is missing"}. Seek past it to continue.`,
       );
     }
-    this.#left -= 1;
+    this.#remainingCount -= 1;
+
     const timestamp = this.#appendTime ?? this.#baseTimestamp + cursor.timestampDelta;
     return new RecordView(this.#source, cursor, this.#baseOffset + cursor.offsetDelta, timestamp);
   }
 }
 
-const faults: Record<Exclude<BatchFrame, "whole" | "truncated">, string> = {
+const frameProblems: Record<Exclude<BatchFrame, "whole" | "truncated">, string> = {
   "bad-length": "an invalid batch length",
   "old-magic": "a format older than version 2, which Kafka 4 does not write",
   "bad-magic": "a format newer than version 2",

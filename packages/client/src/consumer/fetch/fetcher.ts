@@ -116,6 +116,7 @@ export class Fetcher {
     const nowMs = this.#clock.monotonicMs();
     const plan = this.#plan;
     plan.update(nowMs);
+
     this.#freeBytes = this.#memory.reclaim(nowMs);
     let nextMs = nowMs + (this.#memory.isPostponed ? SHORT_POLL_INTERVAL_MS : Infinity);
     if (this.#freeBytes <= 0) return this.#wakeAfter(nextMs - nowMs);
@@ -218,7 +219,7 @@ export class Fetcher {
     maxWaitMs: number,
   ): Promise<FetchResponse | undefined> {
     const { cluster, watch } = this.#options;
-    const request = this.#request(fields, maxWaitMs);
+    const request = this.#buildRequest(fields, maxWaitMs);
     const call = requested.hasTopicIds ? fetchCall : fetchByNameCall;
     let unvalidated = added.filter((partition) => this.#validator.isDue(partition));
 
@@ -235,7 +236,7 @@ export class Fetcher {
       response = await cluster.requestNode(nodeId, call, request, { lane, timeoutMs, allocate });
       this.counts.fetched(this.#clock.monotonicMs() - sentMs);
     } catch (error) {
-      if (!this.#isClosed) this.#errors.unanswered([...requested], toError(error));
+      if (!this.#isClosed) this.#errors.requestFailed([...requested], toError(error));
     }
     watch?.ended(nodeId, this.#clock.monotonicMs() - sentMs);
 
@@ -267,6 +268,7 @@ export class Fetcher {
       for (const data of topic.partitions) {
         const partition = sent.requested.find(topic, data.partitionIndex);
         if (partition === undefined || failed.has(partition)) continue;
+
         const { attempts } = partition;
         this.#handlePartition(partition, data, sent.sentMs);
         sent.requested.toRevisit.add(partition);
@@ -288,16 +290,19 @@ export class Fetcher {
       else this.#errors.failed(partition, error, "fetchPartition");
       return;
     }
+
     if (data.divergingEpoch.endOffset >= 0) {
       this.#errors.truncated(partition, data.divergingEpoch.endOffset);
       return;
     }
+
     partition.highWatermark = data.highWatermark;
     partition.lastStableOffset = data.lastStableOffset;
     partition.logStartOffset = data.logStartOffset;
+
     if (data.preferredReadReplica >= 0) {
       const untilMs = this.#clock.monotonicMs() + settings.metadataMaxAgeMs;
-      partition.nearest = { nodeId: data.preferredReadReplica, untilMs };
+      partition.preferredReplica = { nodeId: data.preferredReadReplica, untilMs };
       // Without a metadata refresh, the leader would keep redirecting to this unknown broker.
       if (!cluster.metadata.brokers.has(data.preferredReadReplica))
         this.#errors.failed(partition, "REPLICA_NOT_AVAILABLE", "fetchPartition");
@@ -305,6 +310,7 @@ export class Fetcher {
 
     const sizeBytes = data.records?.length ?? 0;
     if (sizeBytes === 0) return;
+
     this.counts.received(sizeBytes);
     const chunk = new FetchedChunk(partition, data, {
       fetchOffset: partition.fetchOffset,
@@ -324,6 +330,7 @@ export class Fetcher {
     const { topic, fetchOffset, fetchEpoch } = partition;
     const leaderEpoch = cluster.metadata.partition(topic, partition.partition)?.leaderEpoch ?? -1;
     partition.topicId ??= topicIdOf(cluster.metadata, topic);
+
     return {
       topic,
       topicId: partition.topicId ?? ZERO_UUID,
@@ -337,10 +344,10 @@ export class Fetcher {
     };
   };
 
-  #request(part: Pick<FetchRequestDraft, "topics">, maxWaitMs: number): FetchRequestDraft {
+  #buildRequest(fields: PlannedFetch["fields"], maxWaitMs: number): FetchRequestDraft {
     const { settings } = this.#options;
     return {
-      ...part,
+      ...fields,
       maxWaitMs,
       minBytes: maxWaitMs === 0 ? 0 : settings.fetchMinBytes,
       // The broker returns at least one batch even if it is larger, so the consumer cannot stall.

@@ -47,7 +47,7 @@ export class PartitionErrors {
   }
 
   /** Handles a request that got no response. */
-  unanswered(partitions: readonly AssignedPartition[], error: Error): void {
+  requestFailed(partitions: readonly AssignedPartition[], error: Error): void {
     const { cluster, onError } = this.#options;
     for (const partition of partitions) this.#backOff(partition);
     if (!isRetriable(error)) return onError(error);
@@ -68,7 +68,7 @@ export class PartitionErrors {
 
   outOfRange(partition: AssignedPartition): void {
     const { cluster, onOutOfRange } = this.#options;
-    const wasFollower = partition.nearest !== undefined;
+    const wasFollower = partition.preferredReplica !== undefined;
     this.#backOff(partition);
 
     // A follower may lag or have a later log start offset, so retry on the leader before a reset.
@@ -83,7 +83,8 @@ export class PartitionErrors {
     const { retryBackoffMs, retryBackoffMaxMs } = settings;
     const backoff = { initialMs: retryBackoffMs, maxMs: retryBackoffMaxMs };
     const waitMs = exponentialBackoffMs(partition.attempts, backoff);
-    partition.nearest = undefined;
+
+    partition.preferredReplica = undefined;
     partition.attempts += 1;
     partition.retryAtMs = cluster.runtime.clock.monotonicMs() + waitMs;
   }
@@ -99,19 +100,21 @@ export class PartitionErrors {
       partition.fetchEpoch = -1;
       return;
     }
-    const found =
+
+    const description =
       `${partition.name}: the log was truncated to offset ${endOffset}, and this consumer ` +
       `had read up to ${partition.fetchOffset}`;
     if (settings.autoOffsetReset === "none" && settings.outOfRange === "reset") {
       partition.retryAtMs = Number.POSITIVE_INFINITY;
       const error = new ProtocolError(
         "OFFSET_OUT_OF_RANGE",
-        `${found}. Seek to a valid offset to continue.`,
+        `${description}. Seek to a valid offset to continue.`,
       );
       onError(ofPartition(error, partition));
       return;
     }
-    cluster.logger.warn(`${found}. Resuming from the truncation offset.`);
+
+    cluster.logger.warn(`${description}. Resuming from the truncation offset.`);
     partition.move(Math.min(endOffset, partition.position));
   }
 }

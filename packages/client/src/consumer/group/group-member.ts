@@ -65,7 +65,7 @@ export interface LeaveOptions {
    * Whether a static member leaves permanently. Otherwise it keeps its membership, because it may
    * restart before its session expires.
    */
-  readonly isForGood?: boolean;
+  readonly isPermanent?: boolean;
 }
 
 /** A group member of either protocol. Heartbeats run on their own timer. */

@@ -37,7 +37,7 @@ test("a static member sends LeaveGroup only when it leaves permanently", async (
   assert.deepEqual(coordinator.left, []);
   member.start();
   await pass(1_000);
-  await brokers.run(member.leave({ timeoutMs: 10_000, reason: "a test", isForGood: true }));
+  await brokers.run(member.leave({ timeoutMs: 10_000, reason: "a test", isPermanent: true }));
   assert.equal(coordinator.left.length, 1);
 });
 

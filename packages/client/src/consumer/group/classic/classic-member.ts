@@ -138,11 +138,11 @@ export class ClassicMember implements GroupMember {
     });
   }
 
-  async leave({ timeoutMs, reason, isForGood = false }: LeaveOptions): Promise<void> {
+  async leave({ timeoutMs, reason, isPermanent = false }: LeaveOptions): Promise<void> {
     if (!this.#loop.isRunning) return;
     this.#rules.leave();
     if (this.#owedSync === undefined) this.#coordinator.stopWaiting();
-    await this.#loop.end(() => this.#sendLeave(reason, isForGood), timeoutMs);
+    await this.#loop.end(() => this.#sendLeave(reason, isPermanent), timeoutMs);
     this.#owedSync?.abort();
     this.#watch.stop();
     this.#coordinator.close();
@@ -316,14 +316,14 @@ export class ClassicMember implements GroupMember {
   }
 
   /** Sends LeaveGroup. A static member skips it unless leaving permanently, as it may restart. */
-  async #sendLeave(reason: string, isForGood: boolean): Promise<void> {
+  async #sendLeave(reason: string, isPermanent: boolean): Promise<void> {
     const { settings } = this.#options;
     const { memberId } = this.#rules;
     this.#leaveCount += 1;
     this.#backoff.reset();
     this.#heartbeats.stop();
     this.#rules.ended();
-    if (memberId === "" || (settings.groupInstanceId !== null && !isForGood)) return;
+    if (memberId === "" || (settings.groupInstanceId !== null && !isPermanent)) return;
     await leaveGroup(this.#coordinator, settings, {
       memberId,
       reason: reason.slice(0, REASON_LENGTH_MAX),

@@ -140,10 +140,10 @@ export class ConsumerProtocolMember implements GroupMember {
     });
   }
 
-  async leave({ timeoutMs, isForGood = false }: LeaveOptions): Promise<void> {
+  async leave({ timeoutMs, isPermanent = false }: LeaveOptions): Promise<void> {
     if (!this.#loop.isRunning) return;
     this.#rules.leave();
-    await this.#loop.end(() => this.#sendLeave(isForGood), timeoutMs);
+    await this.#loop.end(() => this.#sendLeave(isPermanent), timeoutMs);
     this.#watch.stop();
     this.#coordinator.close();
   }
@@ -240,7 +240,7 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#loop.wake();
   }
 
-  async #sendLeave(isForGood: boolean): Promise<void> {
+  async #sendLeave(isPermanent: boolean): Promise<void> {
     const { groupId, groupInstanceId: instanceId } = this.#options.settings;
     const { memberEpoch: epoch, needsHeartbeats } = this.#rules;
     // The coordinator may have added the member already, with the response still in flight.
@@ -248,7 +248,7 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#heartbeats.stop();
     this.#rules.ended();
     if (!isMember) return;
-    const staysOn = instanceId !== null && !isForGood;
+    const staysOn = instanceId !== null && !isPermanent;
     const memberEpoch = staysOn ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH;
     const request = { groupId, memberId: this.#memberId, instanceId, memberEpoch };
     try {
