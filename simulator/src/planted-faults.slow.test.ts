@@ -46,7 +46,7 @@ async function assertFound(
 
 describe("the simulator detects an injected bug", () => {
   test("a leader acknowledges before its followers have the records", async (context) => {
-    plant(context, [InSyncReplicas.prototype, "highWatermark"], () => (own) => own);
+    plant(context, [InSyncReplicas.prototype, "highWatermarkLimit"], () => (own) => own);
     await assertFound(context, LOSS, /slow disk/);
   });
 
@@ -98,18 +98,22 @@ describe("the simulator detects an injected bug", () => {
 
   test("a follower rejoins the ISR based on a stale fetch", async (context) => {
     const lastFetches = new WeakMap<InSyncReplicas, FollowerFetch[]>();
-    plant(context, [InSyncReplicas.prototype, "fetched"], (replicas, fetched) => (fetch, end) => {
-      const others = lastFetches
-        .get(replicas)
-        ?.filter((each) => each.replicaId !== fetch.replicaId);
-      lastFetches.set(replicas, [...(others ?? []), fetch]);
-      fetched(fetch, end);
-    });
-    plant(context, [InSyncReplicas.prototype, "change"], (replicas, change) => (view) => {
+    plant(
+      context,
+      [InSyncReplicas.prototype, "recordFetch"],
+      (replicas, fetched) => (fetch, end) => {
+        const others = lastFetches
+          .get(replicas)
+          ?.filter((each) => each.replicaId !== fetch.replicaId);
+        lastFetches.set(replicas, [...(others ?? []), fetch]);
+        fetched(fetch, end);
+      },
+    );
+    plant(context, [InSyncReplicas.prototype, "evaluate"], (replicas, change) => (view) => {
       const { nowMs } = view;
       for (const fetch of lastFetches.get(replicas) ?? []) {
-        if (!replicas.counts(fetch.replicaId))
-          replicas.fetched({ ...fetch, nowMs, receivedMs: nowMs }, fetch.offset);
+        if (!replicas.highWatermarkWaitsFor(fetch.replicaId))
+          replicas.recordFetch({ ...fetch, nowMs, receivedMs: nowMs }, fetch.offset);
       }
       return change(view);
     });
@@ -128,14 +132,18 @@ describe("the simulator detects an injected bug", () => {
 
   test("a replica joins the ISR based on its offset from before a disk replacement", async (context) => {
     const reached = new WeakMap<InSyncReplicas, number[]>();
-    plant(context, [InSyncReplicas.prototype, "fetched"], (replicas, fetched) => (fetch, end) => {
-      const offsets = reached.get(replicas) ?? [];
-      reached.set(replicas, offsets);
-      // Only a broker with a new disk fetches from offset 0 again.
-      const offset = fetch.offset === 0 ? (offsets[fetch.replicaId] ?? 0) : fetch.offset;
-      offsets[fetch.replicaId] = offset;
-      fetched({ ...fetch, offset }, end);
-    });
+    plant(
+      context,
+      [InSyncReplicas.prototype, "recordFetch"],
+      (replicas, fetched) => (fetch, end) => {
+        const offsets = reached.get(replicas) ?? [];
+        reached.set(replicas, offsets);
+        // Only a broker with a new disk fetches from offset 0 again.
+        const offset = fetch.offset === 0 ? (offsets[fetch.replicaId] ?? 0) : fetch.offset;
+        offsets[fetch.replicaId] = offset;
+        fetched({ ...fetch, offset }, end);
+      },
+    );
     await assertFound(context, LOSS, /disk replaced|reset/);
   });
 

@@ -70,7 +70,7 @@ for (const [who, acksAllFlush, requiredAcks, leader, replicas, isSynced] of [
     const log = rig.log(0);
     const replica = { topic: "t", index: 0, topicId: TOPIC_ID, nodeId: 1, onDiskFailure() {} };
     const partition = new Partition({ ...replica, log, clock, acksAllFlush });
-    partition.become(image({ leader, replicas, isr: replicas }), 1);
+    partition.applyMetadata(image({ leader, replicas, isr: replicas }), 1);
     await rig.sim.run(clock.after(100));
     const calls = recordCalls(rig);
     const offsets = { highWatermark: 0, logStartOffset: 0 };

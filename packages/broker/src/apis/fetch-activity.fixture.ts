@@ -22,7 +22,7 @@ export async function replicatedRig(count: number, tailBytes = 1_048_576): Promi
 export function changeMetadata(partition: Partition, change: Partial<PartitionImage>): void {
   const { leaderId: leader, leaderEpoch, isr } = partition;
   const partitionEpoch = partition.partitionEpoch + 1;
-  partition.become(
+  partition.applyMetadata(
     image({ replicas: [1, 2], leader, leaderEpoch, isr, partitionEpoch, ...change }),
     1,
   );

@@ -47,12 +47,12 @@ function append(partition: Partition, bytes: Uint8Array) {
 
 function evaluateIsr({ rig, partition }: Step) {
   if (!partition.isLeader) return;
-  const wanted = partition.inSync.change({
+  const wanted = partition.inSync.evaluate({
     nowMs: rig.clock.monotonicMs(),
     highWatermark: partition.highWatermark,
     leaderEndOffset: partition.effectiveEndOffset,
     lagTimeMaxMs: 500,
-    own: { brokerId: 1, brokerEpoch: 1 },
+    leader: { brokerId: 1, brokerEpoch: 1 },
     broker: () => ({ epoch: 1, isActive: true }),
   });
   partition.isrEvaluated();

@@ -52,7 +52,7 @@ export class FetchActivity {
     if (this.#isClosed) return;
     if (followerId !== undefined && !partition.inSync.startIdling(followerId, this.#times)) return;
 
-    const idle = { lastRead, progressed: () => this.activate(asked) };
+    const idle = { lastRead, onPartitionChange: () => this.activate(asked) };
     partition.addWaiter(idle);
     this.#idle.set(asked, idle);
     this.#active.delete(asked);

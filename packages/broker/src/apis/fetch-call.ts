@@ -85,10 +85,10 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
     this.#watched.set(partition, readableBytes);
     partition.addWaiter(this);
     // Count the records that were appended since the read.
-    this.progressed(partition);
+    this.onPartitionChange(partition);
   }
 
-  progressed(partition: Partition): void {
+  onPartitionChange(partition: Partition): void {
     const seen = this.#watched.get(partition) ?? 0;
     const readableBytes = readableBytesOf(partition, this.#follower);
     this.#watched.set(partition, readableBytes);

@@ -278,7 +278,7 @@ export class FetchRead {
     try {
       const read = partition.read({
         startOffset: asked.fetchOffset,
-        maxOffset: this.#endFor(partition),
+        maxOffset: this.#readableEndOffset(partition),
         maxBytes: Math.max(0, Math.min(asked.maxBytes, this.#bytesLeft, allowedBytes)),
         minOneBatch: this.bytes === 0 && allowedBytes > 0,
       });
@@ -292,7 +292,7 @@ export class FetchRead {
   #allowedBytes(partition: Partition): number {
     const { leaderThrottle } = this.#broker;
     if (this.#follower === undefined || !leaderThrottle.covers(partition)) return Infinity;
-    if (partition.inSync.counts(this.#follower.replicaId)) return Infinity;
+    if (partition.inSync.highWatermarkWaitsFor(this.#follower.replicaId)) return Infinity;
     return leaderThrottle.allowedBytes() - this.#catchUpBytes;
   }
 
@@ -323,9 +323,9 @@ export class FetchRead {
     return replicaId;
   }
 
-  #endFor(partition: Partition): number {
+  #readableEndOffset(partition: Partition): number {
     if (this.#follower !== undefined) return partition.log.writtenEndOffset;
-    return partition.endFor(this.#isCommitted ? "read_committed" : "read_uncommitted");
+    return partition.readableEndOffset(this.#isCommitted ? "read_committed" : "read_uncommitted");
   }
 
   #take(
@@ -345,7 +345,7 @@ export class FetchRead {
 
     const last = this.partitions.at(-1)!;
     last.readBytes = read.bytes;
-    last.isAtEnd = asked.fetchOffset === this.#endFor(partition);
+    last.isAtEnd = asked.fetchOffset === this.#readableEndOffset(partition);
     this.bytes += read.bytes;
     this.#bytesLeft -= read.bytes;
     if (this.#follower === undefined) return;
@@ -357,7 +357,8 @@ export class FetchRead {
     if (selectsReplicaByRack && sent >= 0 && sent < partition.highWatermark)
       this.mustRespond = true;
     if (!leaderThrottle.covers(partition)) return;
-    if (partition.inSync.counts(this.#follower.replicaId)) this.#inSyncBytes += read.bytes;
+    if (partition.inSync.highWatermarkWaitsFor(this.#follower.replicaId))
+      this.#inSyncBytes += read.bytes;
     else this.#catchUpBytes += read.bytes;
   }
 

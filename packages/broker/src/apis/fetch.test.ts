@@ -108,7 +108,7 @@ describe("Fetch rejects", () => {
     assert.equal(await errorOf({ topic: "nowhere" }, NEWEST), "UNKNOWN_TOPIC_ID");
     rig
       .partition("orders")
-      .become(image({ leader: 2, isr: [2], leaderEpoch: 9, partitionEpoch: 9 }), 1);
+      .applyMetadata(image({ leader: 2, isr: [2], leaderEpoch: 9, partitionEpoch: 9 }), 1);
     assert.equal(await errorOf({}), "NOT_LEADER_OR_FOLLOWER");
   });
 
@@ -165,7 +165,7 @@ describe("a reader whose log diverges (KIP-320)", () => {
     const rig = await recordRig({ orders: 1 });
     await rig.append("orders", batch());
     await rig.append("orders", batch());
-    rig.partition("orders").become(image({ leaderEpoch: 7, partitionEpoch: 9 }), 1);
+    rig.partition("orders").applyMetadata(image({ leaderEpoch: 7, partitionEpoch: 9 }), 1);
     await rig.append("orders", batch());
     const client = new Client(rig);
     const cases: [Asked, { epoch: number; endOffset: number } | undefined][] = [

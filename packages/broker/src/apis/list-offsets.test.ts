@@ -154,7 +154,7 @@ describe("ListOffsets", () => {
     await rig.clock.settle();
     // The clock has not advanced, so the sync is still in flight.
     assert.equal(partition.log.writtenEndOffset, 6);
-    assert.equal(partition.endFor("read_uncommitted"), 5);
+    assert.equal(partition.readableEndOffset("read_uncommitted"), 5);
     // Only consumers have the replica id -1. kafka-python 3.0.0 to 3.0.11 sent 0.
     for (const replicaId of [-2, 0, 1, 5]) {
       assert.equal((await ask(rig, LATEST, { replicaId })).offset, 6, `replica id ${replicaId}`);
@@ -173,7 +173,9 @@ describe("ListOffsets", () => {
     for (const { errorCode } of response.topics[0]!.partitions) {
       assert.equal(errorByCode(errorCode), "INVALID_REQUEST");
     }
-    rig.partition("orders").become(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
+    rig
+      .partition("orders")
+      .applyMetadata(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
     assert.equal(await errorOf(rig, LATEST), "NOT_LEADER_OR_FOLLOWER");
   });
 

@@ -116,7 +116,9 @@ async function respondToOne(broker: Broker, query: OffsetQuery): Promise<Partiti
   // clients that leave the replica id at 0 can see the whole log.
   const end =
     request.replicaId === CONSUMER_REPLICA_ID
-      ? partition.endFor(request.isolationLevel === 1 ? "read_committed" : "read_uncommitted")
+      ? partition.readableEndOffset(
+          request.isolationLevel === 1 ? "read_committed" : "read_uncommitted",
+        )
       : partition.log.logEndOffset;
   const endError = endErrorOf(partition, query);
   try {

@@ -20,7 +20,7 @@ export function preferredReadReplica(
   { rack, listenerName, fetchOffset }: RackedConsumer,
 ): number | undefined {
   if (brokers.get(partition.leaderId)?.rack === rack) return undefined;
-  return partition.inSync.holdersOf(fetchOffset).find((id) => {
+  return partition.inSync.followersCovering(fetchOffset).find((id) => {
     const broker = brokers.get(id);
     return broker?.rack === rack && broker.endpoints.some(({ name }) => name === listenerName);
   });

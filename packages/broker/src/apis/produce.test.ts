@@ -152,14 +152,16 @@ describe("Produce rejects, with Kafka's error codes,", () => {
     }
     rig
       .partition("orders")
-      .become(image({ replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 9 }), 2);
+      .applyMetadata(image({ replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 9 }), 2);
     const few = await produce(rig, batch());
     assert.deepEqual([errorByCode(few.errorCode), few.logStartOffset], ["NOT_ENOUGH_REPLICAS", 2]);
   });
 
   test("writes to a follower, and returns the current leader", async () => {
     const rig = await recordRig({ orders: 1 });
-    rig.partition("orders").become(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
+    rig
+      .partition("orders")
+      .applyMetadata(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
     const response = await produce(rig, batch());
     assert.equal(errorByCode(response.errorCode), "NOT_LEADER_OR_FOLLOWER");
     // The response names the leader in the metadata, which in this test is still broker 1.
@@ -249,7 +251,7 @@ describe("Produce rejects, with Kafka's error codes,", () => {
     const rig = await recordRig({ orders: 1 });
     rig
       .partition("orders")
-      .become(image({ replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 9 }), 2);
+      .applyMetadata(image({ replicas: [1, 2], leaderEpoch: 4, partitionEpoch: 9 }), 2);
     assert.equal(await errorOf(rig, batch()), "NOT_ENOUGH_REPLICAS");
     assert.equal(await errorOf(rig, batch(), { acks: 1 }), "NONE");
   });

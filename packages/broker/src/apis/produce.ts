@@ -224,7 +224,7 @@ class ProduceCall {
     this.#pendingCount += 1;
     // Checked now, because the frame buffer is reused before the append completes.
     const isOne = isOneBatch(bytes);
-    if (this.#request.acks === ACKS_ALL && !partition.inSync.isAlone)
+    if (this.#request.acks === ACKS_ALL && partition.inSync.hasFollowers)
       (this.#waiting ??= new Set()).add(response);
     partition.append({
       bytes,

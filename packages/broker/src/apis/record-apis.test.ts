@@ -106,7 +106,7 @@ describe("OffsetForLeaderEpoch", () => {
 
   test("returns the largest epoch at or below the requested one, with its end offset", async () => {
     const rig = await withRecords(2);
-    rig.partition("orders").become(image({ leaderEpoch: 8, partitionEpoch: 9 }), 1);
+    rig.partition("orders").applyMetadata(image({ leaderEpoch: 8, partitionEpoch: 9 }), 1);
     await rig.append("orders", batch());
     for (let version = 2; version <= 4; version += 1) {
       assert.deepEqual(await endOf(rig, LEADER_EPOCH, { version }), ["NONE", LEADER_EPOCH, 2]);

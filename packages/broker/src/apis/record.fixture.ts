@@ -98,7 +98,7 @@ export async function recordRig(
       const identity = { topic, index, topicId: topicId(topic[0]!), log, nodeId: 1 };
       const onDiskFailure = (error: unknown): void => void failures.push(error);
       const partition = new Partition({ ...identity, clock, acksAllFlush: "disk", onDiskFailure });
-      partition.become(partitionImage({ leaderEpoch: LEADER_EPOCH, partitionEpoch: 5 }), 1);
+      partition.applyMetadata(partitionImage({ leaderEpoch: LEADER_EPOCH, partitionEpoch: 5 }), 1);
       replicas.add(partition);
     }
   }

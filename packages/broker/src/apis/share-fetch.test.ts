@@ -197,7 +197,7 @@ test("on a leader change, a waiting share fetch gets NOT_LEADER_OR_FOLLOWER and 
   await rig.clock.advance(10);
   const moved = { leader: 2, leaderEpoch: 4, partitionEpoch: 6, replicas: [1, 2], isr: [1, 2] };
   rig.metadata = withBroker(rig.metadata, { id: 2 });
-  rig.partition("jobs").become(image(moved), 1);
+  rig.partition("jobs").applyMetadata(image(moved), 1);
   const response = await waiting;
   assert.equal(summaryOf(response), "NOT_LEADER_OR_FOLLOWER");
   assert.deepEqual(response.responses[0]!.partitions[0]!.currentLeader, {

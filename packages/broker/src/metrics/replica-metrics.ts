@@ -122,7 +122,7 @@ function partitionFamilies(all: readonly Partition[]): Family[] {
 }
 
 function isUnderMinIsr({ isLeader, inSync }: Partition): boolean {
-  return isLeader && !inSync.isEnough;
+  return isLeader && inSync.isUnderMinIsr;
 }
 
 function isAtMinIsr({ isLeader, isr, inSync }: Partition): boolean {

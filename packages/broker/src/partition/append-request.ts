@@ -1,6 +1,9 @@
 import type { ErrorName } from "@naru/protocol";
 import type { AppendClaim, AppendResult } from "../log/log.ts";
 
+/** The value of `acks=all` on the wire. */
+export const ACKS_ALL = -1;
+
 /** An append to a partition, with the callback for its outcome. */
 export interface AppendRequest extends AppendClaim {
   readonly bytes: Uint8Array;

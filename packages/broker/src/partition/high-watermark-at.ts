@@ -7,7 +7,7 @@ export function highWatermarkAt(partition: Partition, offset: number): Promise<v
 
   return new Promise((resolve) => {
     const waiter = {
-      progressed: () => {
+      onPartitionChange: () => {
         if (!isReached()) return;
         partition.removeWaiter(waiter);
         resolve();

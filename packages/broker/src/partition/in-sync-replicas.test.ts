@@ -8,25 +8,25 @@ const active = new Map([2, 3].map((id) => [id, { epoch: 10 + id, isActive: true 
 
 function led(isr: readonly number[], startOffset = 0): InSyncReplicas {
   const replicas = new InSyncReplicas(1);
-  replicas.setMinInsync(2);
+  replicas.setMinIsr(2);
   replicas.applyMetadata({ replicas: [1, 2, 3], isr }, { startOffset, nowMs: 0 });
   return replicas;
 }
 
 function fetched(replicas: InSyncReplicas, id: number, offset: number, nowMs = 0): void {
-  replicas.fetched({ replicaId: id, offset, brokerEpoch: 10 + id, nowMs }, 100);
+  replicas.recordFetch({ replicaId: id, offset, brokerEpoch: 10 + id, nowMs }, 100);
 }
 
 function changeOf(
   replicas: InSyncReplicas,
   { nowMs = 0, highWatermark = 0, brokers = active } = {},
 ): readonly number[] | undefined {
-  const change = replicas.change({
+  const change = replicas.evaluate({
     nowMs,
     highWatermark,
     leaderEndOffset: 100,
     lagTimeMaxMs: LAG_MS,
-    own,
+    leader: own,
     broker: (id) => brokers.get(id),
   });
   return change?.map(({ brokerId }) => brokerId);
@@ -35,11 +35,11 @@ function changeOf(
 describe("in-sync replicas", () => {
   test("the high watermark is the lowest log end offset in the ISR", () => {
     const replicas = led([1, 2, 3]);
-    assert.equal(replicas.highWatermark(100), undefined);
+    assert.equal(replicas.highWatermarkLimit(100), undefined);
     fetched(replicas, 2, 70);
     fetched(replicas, 3, 60);
-    assert.equal(replicas.highWatermark(100), 60);
-    assert.equal(replicas.highWatermark(50), 50);
+    assert.equal(replicas.highWatermarkLimit(100), 60);
+    assert.equal(replicas.highWatermarkLimit(50), 50);
   });
 
   test("a follower that lags for longer than replica.lag.time.max.ms leaves the ISR", () => {
@@ -57,7 +57,7 @@ describe("in-sync replicas", () => {
       const leaderEndOffset = 100 + nowMs;
       const offset = leaderEndOffset - 1_000;
       for (const replicaId of [2, 3]) {
-        replicas.fetched({ replicaId, offset, brokerEpoch: 12, nowMs }, leaderEndOffset);
+        replicas.recordFetch({ replicaId, offset, brokerEpoch: 12, nowMs }, leaderEndOffset);
       }
     }
     assert.equal(changeOf(replicas, { nowMs: 3 * LAG_MS }), undefined);
@@ -78,11 +78,11 @@ describe("in-sync replicas", () => {
     const replicas = led([1, 2]);
     fetched(replicas, 2, 100);
     fetched(replicas, 3, 60);
-    assert.equal(replicas.highWatermark(100), 100);
-    replicas.proposed([own, { brokerId: 2, brokerEpoch: 12 }, { brokerId: 3, brokerEpoch: 13 }]);
-    assert.equal(replicas.highWatermark(100), 60);
-    replicas.rejected();
-    assert.equal(replicas.highWatermark(100), 100);
+    assert.equal(replicas.highWatermarkLimit(100), 100);
+    replicas.setProposal([own, { brokerId: 2, brokerEpoch: 12 }, { brokerId: 3, brokerEpoch: 13 }]);
+    assert.equal(replicas.highWatermarkLimit(100), 60);
+    replicas.clearProposal();
+    assert.equal(replicas.highWatermarkLimit(100), 100);
   });
 
   test("a fenced broker, or one that fetched with a stale broker epoch, is not added to the ISR", () => {
@@ -102,10 +102,10 @@ describe("in-sync replicas", () => {
   test("a removed follower rejoins only through a fetch that was received after its removal", () => {
     const replicas = led([1, 2, 3]);
     const fetch = { replicaId: 3, offset: 100, brokerEpoch: 13, nowMs: 5, receivedMs: 5 };
-    replicas.fetched(fetch, 100);
+    replicas.recordFetch(fetch, 100);
     replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2] });
     assert.equal(changeOf(replicas), undefined);
-    replicas.fetched({ ...fetch, nowMs: 505 }, 100);
+    replicas.recordFetch({ ...fetch, nowMs: 505 }, 100);
     assert.equal(changeOf(replicas), undefined, "the same long poll has ended");
     fetched(replicas, 3, 100, 506);
     assert.deepEqual(changeOf(replicas), [1, 2, 3]);
@@ -124,37 +124,37 @@ describe("in-sync replicas", () => {
     fetched(replicas, 2, 100);
     fetched(replicas, 3, 100);
     replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2, 3] }, { startOffset: 100, nowMs: 5 });
-    assert.equal(replicas.highWatermark(100), undefined);
+    assert.equal(replicas.highWatermarkLimit(100), undefined);
   });
 });
 
 test("a sole in-sync leader adds its first follower only after syncing its own log", () => {
   const replicas = new InSyncReplicas(1);
   replicas.applyMetadata({ replicas: [1, 2], isr: [1] }, { startOffset: 0, nowMs: 0 });
-  replicas.fetched({ replicaId: 2, offset: 10, brokerEpoch: 7, nowMs: 0 }, 4);
+  replicas.recordFetch({ replicaId: 2, offset: 10, brokerEpoch: 7, nowMs: 0 }, 4);
   const view = {
     nowMs: 0,
     highWatermark: 10,
     lagTimeMaxMs: 30_000,
-    own: { brokerId: 1, brokerEpoch: 7 },
+    leader: { brokerId: 1, brokerEpoch: 7 },
     broker: () => ({ epoch: 7, isActive: true }),
   };
-  assert.equal(replicas.change({ ...view, leaderEndOffset: 4 }), undefined);
-  replicas.fetched({ replicaId: 2, offset: 10, brokerEpoch: 7, nowMs: 0 }, 10);
-  assert.equal(replicas.change({ ...view, leaderEndOffset: 10 })?.length, 2);
+  assert.equal(replicas.evaluate({ ...view, leaderEndOffset: 4 }), undefined);
+  replicas.recordFetch({ replicaId: 2, offset: 10, brokerEpoch: 7, nowMs: 0 }, 10);
+  assert.equal(replicas.evaluate({ ...view, leaderEndOffset: 10 })?.length, 2);
 });
 
 test("a replica that is being added counts for min.insync.replicas once it can be elected", () => {
   const replicas = new InSyncReplicas(1);
-  replicas.setMinInsync(2);
-  replicas.setAdding({ adding: [2, 3], isr: [1], elr: [] });
+  replicas.setMinIsr(2);
+  replicas.setAddingReplicas({ adding: [2, 3], isr: [1], elr: [] });
   replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1] });
-  assert.equal(replicas.isEnough, true);
+  assert.equal(replicas.isUnderMinIsr, false);
   replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2] });
   replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1] });
-  assert.equal(replicas.isEnough, false);
-  replicas.setAdding({ adding: [2, 3], isr: [1], elr: [2] });
-  assert.equal(replicas.isEnough, false);
+  assert.equal(replicas.isUnderMinIsr, true);
+  replicas.setAddingReplicas({ adding: [2, 3], isr: [1], elr: [2] });
+  assert.equal(replicas.isUnderMinIsr, true);
 });
 
 describe("a follower's lag", () => {
@@ -213,7 +213,7 @@ describe("a follower's lag", () => {
       const replicas = electedLater([1, 2]);
       for (const [index, [offset, leaderEndOffset]] of fetches.entries()) {
         const nowMs = START_MS + index + 1;
-        replicas.fetched({ replicaId: 2, offset, brokerEpoch: 12, nowMs }, leaderEndOffset);
+        replicas.recordFetch({ replicaId: 2, offset, brokerEpoch: 12, nowMs }, leaderEndOffset);
       }
       assertCaughtUpAt(replicas, START_MS + caughtUpMs);
     });
@@ -248,8 +248,8 @@ describe("the high watermark", () => {
   function catchingUp({ offset = 60, brokerEpoch = 13 } = {}): InSyncReplicas {
     const replicas = led([1, 2]);
     fetched(replicas, 2, 100);
-    replicas.fetched({ replicaId: 3, offset: 40, brokerEpoch, nowMs: 5 }, 60);
-    replicas.fetched({ replicaId: 3, offset, brokerEpoch: 13, nowMs: 6 }, 100);
+    replicas.recordFetch({ replicaId: 3, offset: 40, brokerEpoch, nowMs: 5 }, 60);
+    replicas.recordFetch({ replicaId: 3, offset, brokerEpoch: 13, nowMs: 6 }, 100);
     return replicas;
   }
 
@@ -265,7 +265,7 @@ describe("the high watermark", () => {
     test(when, () => {
       const replicas = catchingUp(fetch);
       assert.equal(changeOf(replicas, { highWatermark: 90, ...view }), undefined);
-      assert.equal(replicas.highWatermark(100), limit);
+      assert.equal(replicas.highWatermarkLimit(100), limit);
     });
   }
 
@@ -274,13 +274,13 @@ describe("the high watermark", () => {
     replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2, 3] });
     changeOf(replicas);
     replicas.applyMetadata({ replicas: [1, 2, 3], isr: [1, 2] });
-    assert.equal(replicas.highWatermark(100), 100);
+    assert.equal(replicas.highWatermarkLimit(100), 100);
   });
 
   test("does not wait for a follower outside the ISR that a pending proposal omits", () => {
     const replicas = catchingUp();
-    replicas.proposed([own]);
-    assert.equal(replicas.highWatermark(100), 100);
+    replicas.setProposal([own]);
+    assert.equal(replicas.highWatermarkLimit(100), 100);
   });
 });
 
@@ -293,7 +293,7 @@ describe("an ISR proposal", () => {
 
   test("is not made while another one is pending", () => {
     const replicas = led([1, 2, 3]);
-    replicas.proposed([own]);
+    replicas.setProposal([own]);
     assert.equal(changeOf(replicas, { nowMs: 2 * LAG_MS }), undefined);
   });
 
@@ -308,18 +308,18 @@ describe("an ISR proposal", () => {
 test("a follower at offset 0 limits the high watermark to 0", () => {
   const replicas = led([1, 2]);
   fetched(replicas, 2, 0);
-  assert.equal(replicas.highWatermark(100), 0);
+  assert.equal(replicas.highWatermarkLimit(100), 0);
 });
 
 test("a broker that is not a replica is not tracked", () => {
   const replicas = led([1, 2, 3]);
   replicas.applyMetadata({ replicas: [1, 2], isr: [1, 2] });
-  replicas.fetched({ replicaId: 3, offset: 9, startOffset: 5, brokerEpoch: 13, nowMs: 0 }, 100);
+  replicas.recordFetch({ replicaId: 3, offset: 9, startOffset: 5, brokerEpoch: 13, nowMs: 0 }, 100);
   assert.deepEqual(
     [1, 2, 3].filter((id) => replicas.isFollower(id)),
     [2],
   );
-  assert.deepEqual([replicas.startOffsetOf(3), replicas.counts(3)], [-1, false]);
+  assert.deepEqual([replicas.startOffsetOf(3), replicas.highWatermarkWaitsFor(3)], [-1, false]);
 });
 
 test("a follower's log start offset is -1 until a fetch reports it", () => {
@@ -327,7 +327,7 @@ test("a follower's log start offset is -1 until a fetch reports it", () => {
   assert.equal(replicas.startOffsetOf(2), -1);
   fetched(replicas, 2, 9);
   assert.equal(replicas.startOffsetOf(2), -1);
-  replicas.fetched({ replicaId: 2, offset: 9, startOffset: 5, brokerEpoch: 12, nowMs: 0 }, 100);
+  replicas.recordFetch({ replicaId: 2, offset: 9, startOffset: 5, brokerEpoch: 12, nowMs: 0 }, 100);
   assert.equal(replicas.startOffsetOf(2), 5);
 });
 
@@ -340,9 +340,9 @@ test("holdersOf returns the in-sync followers whose logs cover an offset, highes
     [4, 0, 15],
     [5, 0, 40],
   ] as const) {
-    replicas.fetched({ replicaId, startOffset, offset, brokerEpoch: 1, nowMs: 0 }, 40);
+    replicas.recordFetch({ replicaId, startOffset, offset, brokerEpoch: 1, nowMs: 0 }, 40);
   }
-  const holders = [9, 10, 20, 21, 31].map((offset) => replicas.holdersOf(offset));
+  const holders = [9, 10, 20, 21, 31].map((offset) => replicas.followersCovering(offset));
   assert.deepEqual(holders, [[2, 4], [3, 2, 4], [3, 2], [3], []]);
 });
 
@@ -350,15 +350,18 @@ test("allFetchedAfter is true only if a later fetch was received from every in-s
   const replicas = new InSyncReplicas(1);
   replicas.applyMetadata({ replicas: [1, 2, 3, 4], isr: [1, 2, 3] });
   fetched(replicas, 2, 100, 9);
-  replicas.fetched({ replicaId: 3, offset: 100, brokerEpoch: 13, nowMs: 9, receivedMs: 5 }, 100);
+  replicas.recordFetch(
+    { replicaId: 3, offset: 100, brokerEpoch: 13, nowMs: 9, receivedMs: 5 },
+    100,
+  );
   assert.deepEqual([replicas.allFetchedAfter(4), replicas.allFetchedAfter(5)], [true, false]);
 });
 
 test("min.insync.replicas is capped at the replica count, excluding replicas that are still being added", () => {
   const replicas = new InSyncReplicas(1);
-  replicas.setMinInsync(9);
+  replicas.setMinIsr(9);
   replicas.applyMetadata({ replicas: [1, 2, 3, 4, 5], isr: [1, 2] });
   assert.equal(replicas.effectiveMinIsr, 5);
-  replicas.setAdding({ adding: [2, 3, 4, 5], isr: [1, 2], elr: [3] });
+  replicas.setAddingReplicas({ adding: [2, 3, 4, 5], isr: [1, 2], elr: [3] });
   assert.equal(replicas.effectiveMinIsr, 3);
 });

@@ -44,7 +44,7 @@ export interface FetchTimes {
   readonly receivedMs: number;
 }
 
-export interface WantedReplica {
+export interface IsrMember {
   readonly brokerId: number;
   readonly brokerEpoch: number;
 }
@@ -55,7 +55,7 @@ interface LeaderView {
   readonly highWatermark: number;
   readonly leaderEndOffset: number;
   readonly lagTimeMaxMs: number;
-  readonly own: WantedReplica;
+  readonly leader: IsrMember;
   broker(id: number): ReplicaBroker | undefined;
 }
 
@@ -92,21 +92,20 @@ interface Follower {
 export class InSyncReplicas {
   readonly #nodeId: number;
   readonly #followers = new Map<number, Follower>();
-  #committed: readonly number[] = [];
+  #committedIsr: readonly number[] = [];
   /** The ISR of the pending AlterPartition request. */
-  #proposed: readonly WantedReplica[] | undefined;
+  #proposedIsr: readonly IsrMember[] | undefined;
   #epochStartOffset = 0;
-  #needed = 1;
+  #minIsr = 1;
   /** Replicas that a reassignment adds, and that cannot be elected yet. */
-  #newcomers: readonly number[] = [];
+  #addingReplicas: readonly number[] = [];
 
   constructor(nodeId: number) {
     this.#nodeId = nodeId;
   }
 
-  /** Whether the partition has no followers. */
-  get isAlone(): boolean {
-    return this.#followers.size === 0;
+  get hasFollowers(): boolean {
+    return this.#followers.size > 0;
   }
 
   /** The log end offset when this leader was elected. */
@@ -114,8 +113,9 @@ export class InSyncReplicas {
     return this.#epochStartOffset;
   }
 
-  get isChanging(): boolean {
-    return this.#proposed !== undefined;
+  /** Whether an AlterPartition request is pending. */
+  get hasProposal(): boolean {
+    return this.#proposedIsr !== undefined;
   }
 
   /** Applies the partition's metadata. A new leader epoch resets the state of all followers. */
@@ -125,17 +125,19 @@ export class InSyncReplicas {
   ): void {
     this.#countIdleFetches();
     for (const [id, follower] of this.#followers) {
-      if (!this.#committed.includes(id) || isr.includes(id)) continue;
+      if (!this.#committedIsr.includes(id) || isr.includes(id)) continue;
       follower.receivedBeforeLeavingMs = follower.receivedMs;
       follower.isCandidate = false;
     }
-    this.#committed = isr;
-    this.#newcomers = this.#newcomers.filter((id) => !isr.includes(id));
-    this.#proposed = undefined;
+
+    this.#committedIsr = isr;
+    this.#addingReplicas = this.#addingReplicas.filter((id) => !isr.includes(id));
+    this.#proposedIsr = undefined;
     if (epoch !== undefined) {
       this.#epochStartOffset = epoch.startOffset;
       this.#followers.clear();
     }
+
     const followers = replicas.filter((id) => id !== this.#nodeId);
     for (const id of this.#followers.keys())
       if (!followers.includes(id)) this.#followers.delete(id);
@@ -143,20 +145,7 @@ export class InSyncReplicas {
       if (this.#followers.has(id)) continue;
       // An in-sync follower gets a full replica.lag.time.max.ms to send its first fetch.
       const caughtUpMs = isr.includes(id) ? (epoch?.nowMs ?? 0) : 0;
-      const nothing = {
-        endOffset: -1,
-        startOffset: -1,
-        brokerEpoch: -1,
-        fetchedMs: 0,
-        receivedMs: 0,
-        receivedBeforeLeavingMs: -1,
-        isCandidate: false,
-        leaderEndOffset: 0,
-        keepsUp: false,
-        isAwaited: false,
-        idleIn: undefined,
-      };
-      this.#followers.set(id, { ...nothing, caughtUpMs });
+      this.#followers.set(id, newFollower(caughtUpMs));
     }
   }
 
@@ -164,23 +153,23 @@ export class InSyncReplicas {
    * Records the replicas that a reassignment is still adding. They do not raise the effective
    * minimum ISR, or a single-replica partition would reject acks=all during the whole reassignment.
    */
-  setAdding({ adding, isr, elr }: Pick<PartitionImage, "adding" | "isr" | "elr">): void {
-    this.#newcomers = adding.filter((id) => !isr.includes(id) && !elr.includes(id));
+  setAddingReplicas({ adding, isr, elr }: Pick<PartitionImage, "adding" | "isr" | "elr">): void {
+    this.#addingReplicas = adding.filter((id) => !isr.includes(id) && !elr.includes(id));
   }
 
-  setMinInsync(count: number): void {
-    this.#needed = count;
+  setMinIsr(count: number): void {
+    this.#minIsr = count;
   }
 
-  /** Whether the ISR is large enough to accept acks=all appends. */
-  get isEnough(): boolean {
-    return this.#committed.length >= this.effectiveMinIsr;
+  /** Whether the ISR is too small to accept acks=all appends. */
+  get isUnderMinIsr(): boolean {
+    return this.#committedIsr.length < this.effectiveMinIsr;
   }
 
   /** `min.insync.replicas`, limited to the replication factor. */
   get effectiveMinIsr(): number {
-    const replicaCount = this.#followers.size + 1 - this.#newcomers.length;
-    return Math.min(this.#needed, replicaCount);
+    const replicaCount = this.#followers.size + 1 - this.#addingReplicas.length;
+    return Math.min(this.#minIsr, replicaCount);
   }
 
   isFollower(replicaId: number): boolean {
@@ -188,9 +177,9 @@ export class InSyncReplicas {
   }
 
   /** Returns the in-sync followers whose logs cover `offset`, by descending log end offset. */
-  holdersOf(offset: number): number[] {
+  followersCovering(offset: number): number[] {
     return [...this.#followers]
-      .filter(([id]) => this.#committed.includes(id))
+      .filter(([id]) => this.#committedIsr.includes(id))
       .filter(([, { startOffset, endOffset }]) => startOffset <= offset && offset <= endOffset)
       .toSorted(([, a], [, b]) => b.endOffset - a.endOffset)
       .map(([id]) => id);
@@ -202,9 +191,10 @@ export class InSyncReplicas {
   }
 
   /** Records a follower's fetch. `leaderEndOffset` is the leader's `effectiveEndOffset`. */
-  fetched(fetch: FollowerFetch, leaderEndOffset: number): void {
+  recordFetch(fetch: FollowerFetch, leaderEndOffset: number): void {
     const follower = this.#followers.get(fetch.replicaId);
     if (follower === undefined) return;
+
     const { offset, brokerEpoch, nowMs } = fetch;
     follower.keepsUp = brokerEpoch === follower.brokerEpoch && offset >= follower.leaderEndOffset;
     if (offset >= leaderEndOffset) follower.caughtUpMs = Math.max(follower.caughtUpMs, nowMs);
@@ -213,6 +203,7 @@ export class InSyncReplicas {
       // then.
       follower.caughtUpMs = Math.max(follower.caughtUpMs, follower.fetchedMs);
     }
+
     follower.endOffset = offset;
     follower.startOffset = fetch.startOffset ?? -1;
     follower.brokerEpoch = brokerEpoch;
@@ -224,11 +215,11 @@ export class InSyncReplicas {
 
   /**
    * Counts each later fetch of a session as a repetition of the follower's last fetch, without
-   * calls to `fetched`. Returns false unless the follower is in the ISR and has every record.
+   * calls to `recordFetch`. Returns false unless the follower is in the ISR and has every record.
    */
   startIdling(replicaId: number, session: FetchTimes): boolean {
     const follower = this.#followers.get(replicaId);
-    if (follower === undefined || !this.#committed.includes(replicaId)) return false;
+    if (follower === undefined || !this.#committedIsr.includes(replicaId)) return false;
     if (!follower.keepsUp || follower.endOffset !== follower.leaderEndOffset) return false;
 
     follower.idleIn = session;
@@ -260,78 +251,101 @@ export class InSyncReplicas {
   allFetchedAfter(timeMs: number): boolean {
     this.#countIdleFetches();
     return [...this.#followers].every(
-      ([id, { receivedMs }]) => receivedMs > timeMs || !this.counts(id),
+      ([id, { receivedMs }]) => receivedMs > timeMs || !this.highWatermarkWaitsFor(id),
     );
   }
 
   /** Returns the upper bound for the high watermark, or undefined if it must not advance. */
-  highWatermark(ownEndOffset: number): number | undefined {
+  highWatermarkLimit(ownEndOffset: number): number | undefined {
     if (this.#followers.size === 0) return ownEndOffset;
-    if (!this.isEnough) return undefined;
+    if (this.isUnderMinIsr) return undefined;
+
     let lowest = ownEndOffset;
     for (const [id, { endOffset }] of this.#followers) {
-      if (this.counts(id)) lowest = Math.min(lowest, endOffset);
+      if (this.highWatermarkWaitsFor(id)) lowest = Math.min(lowest, endOffset);
     }
     return lowest < 0 ? undefined : lowest;
   }
 
   /** Returns the ISR to propose, or undefined if it is unchanged or a proposal is pending. */
-  change(at: LeaderView): readonly WantedReplica[] | undefined {
+  evaluate(view: LeaderView): readonly IsrMember[] | undefined {
     this.#countIdleFetches();
-    this.#noteAwaited(at);
-    if (this.#proposed !== undefined) return undefined;
-    const wanted: WantedReplica[] = [at.own];
+    this.#updateAwaited(view);
+    if (this.#proposedIsr !== undefined) return undefined;
+
+    const isr: IsrMember[] = [view.leader];
     for (const [id, follower] of this.#followers) {
-      const broker = at.broker(id);
+      const broker = view.broker(id);
       const isCaughtUp =
-        follower.endOffset === at.leaderEndOffset ||
-        at.nowMs - follower.caughtUpMs <= at.lagTimeMaxMs;
+        follower.endOffset === view.leaderEndOffset ||
+        view.nowMs - follower.caughtUpMs <= view.lagTimeMaxMs;
       // Below min.insync.replicas the high watermark does not advance, so reaching it is not
       // enough.
-      if (isCaughtUp && (this.#committed.includes(id) || this.#mayJoin(follower, broker, at))) {
-        wanted.push({ brokerId: id, brokerEpoch: broker?.epoch ?? -1 });
+      if (
+        isCaughtUp &&
+        (this.#committedIsr.includes(id) || this.#mayJoin(follower, broker, view))
+      ) {
+        isr.push({ brokerId: id, brokerEpoch: broker?.epoch ?? -1 });
       }
       follower.isCandidate = false;
     }
-    const isSame =
-      wanted.length === this.#committed.length &&
-      wanted.every(({ brokerId }) => this.#committed.includes(brokerId));
-    return isSame ? undefined : wanted;
+
+    const isUnchanged =
+      isr.length === this.#committedIsr.length &&
+      isr.every(({ brokerId }) => this.#committedIsr.includes(brokerId));
+    return isUnchanged ? undefined : isr;
   }
 
-  /** Records that this ISR has been proposed to the controller. */
-  proposed(wanted: readonly WantedReplica[]): void {
-    this.#proposed = wanted;
+  /** Records the ISR that is being proposed to the controller. */
+  setProposal(isr: readonly IsrMember[]): void {
+    this.#proposedIsr = isr;
   }
 
-  /** Clears the pending proposal after the controller has rejected it. */
-  rejected(): void {
-    this.#proposed = undefined;
+  clearProposal(): void {
+    this.#proposedIsr = undefined;
   }
 
-  #noteAwaited(at: LeaderView): void {
+  #updateAwaited(view: LeaderView): void {
     for (const [id, follower] of this.#followers) {
-      const isRecent = follower.keepsUp && at.nowMs - follower.caughtUpMs <= at.lagTimeMaxMs;
+      const isRecent = follower.keepsUp && view.nowMs - follower.caughtUpMs <= view.lagTimeMaxMs;
       follower.isAwaited =
-        isRecent && !this.#committed.includes(id) && hasCurrentEpoch(follower, at.broker(id));
+        isRecent && !this.#committedIsr.includes(id) && hasCurrentEpoch(follower, view.broker(id));
     }
   }
 
-  #mayJoin(follower: Follower, broker: ReplicaBroker | undefined, at: LeaderView): boolean {
-    const isFetching = follower.isCandidate && at.nowMs - follower.receivedMs <= at.lagTimeMaxMs;
-    if (!isFetching || at.leaderEndOffset < at.highWatermark) return false;
-    const hasAll = follower.endOffset >= Math.max(at.highWatermark, this.#epochStartOffset);
-    return hasAll && hasCurrentEpoch(follower, broker);
+  #mayJoin(follower: Follower, broker: ReplicaBroker | undefined, view: LeaderView): boolean {
+    const isFetching =
+      follower.isCandidate && view.nowMs - follower.receivedMs <= view.lagTimeMaxMs;
+    if (!isFetching || view.leaderEndOffset < view.highWatermark) return false;
+
+    const requiredOffset = Math.max(view.highWatermark, this.#epochStartOffset);
+    return follower.endOffset >= requiredOffset && hasCurrentEpoch(follower, broker);
   }
 
-  /** Whether the high watermark waits for a follower. */
-  counts(id: number): boolean {
+  highWatermarkWaitsFor(id: number): boolean {
     return (
-      this.#committed.includes(id) ||
+      this.#committedIsr.includes(id) ||
       this.#followers.get(id)?.isAwaited === true ||
-      (this.#proposed?.some(({ brokerId }) => brokerId === id) ?? false)
+      (this.#proposedIsr?.some(({ brokerId }) => brokerId === id) ?? false)
     );
   }
+}
+
+function newFollower(caughtUpMs: number): Follower {
+  return {
+    endOffset: -1,
+    startOffset: -1,
+    brokerEpoch: -1,
+    caughtUpMs,
+    fetchedMs: 0,
+    receivedMs: 0,
+    receivedBeforeLeavingMs: -1,
+    isCandidate: false,
+    leaderEndOffset: 0,
+    keepsUp: false,
+    isAwaited: false,
+    idleIn: undefined,
+  };
 }
 
 /** Returns whether the follower's broker is active, and last fetched with its current epoch. */

@@ -64,6 +64,6 @@ async function inMemory(): Promise<Partition> {
     acksAllFlush: "disk",
     onDiskFailure,
   });
-  partition.become(image({}), 1);
+  partition.applyMetadata(image({}), 1);
   return partition;
 }

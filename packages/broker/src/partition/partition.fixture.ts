@@ -39,7 +39,7 @@ export class PartitionRig {
       onDiskFailure: (error) => this.failures.push(error),
       ...more,
     });
-    this.partition.become(image({}), 1);
+    this.partition.applyMetadata(image({}), 1);
   }
 
   static async open(
@@ -90,10 +90,10 @@ export class PartitionRig {
   }
 
   /** Applies metadata with the next partition epoch. By default, broker 1 leads 1, 2 and 3. */
-  become(more: Partial<PartitionImage> = {}, minInsyncReplicas = 2): void {
+  applyMetadata(more: Partial<PartitionImage> = {}, minInsyncReplicas = 2): void {
     const partitionEpoch = this.partition.partitionEpoch + 1;
     const replicated = { replicas: [1, 2, 3], isr: [1, 2, 3], leaderEpoch: 1, partitionEpoch };
-    this.partition.become(image({ ...replicated, ...more }), minInsyncReplicas);
+    this.partition.applyMetadata(image({ ...replicated, ...more }), minInsyncReplicas);
   }
 
   /** Records a fetch of a follower. A broker's epoch is its id plus 10. */

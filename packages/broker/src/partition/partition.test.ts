@@ -230,9 +230,9 @@ describe("partition leadership", () => {
 
   test("metadata with an older leader epoch but a newer partition epoch fails an assertion", async () => {
     const { partition } = await PartitionRig.open();
-    partition.become(image({ leaderEpoch: 5, partitionEpoch: 5 }), 1);
+    partition.applyMetadata(image({ leaderEpoch: 5, partitionEpoch: 5 }), 1);
     const backwards = image({ leaderEpoch: 4, partitionEpoch: 6 });
-    assert.throws(() => partition.become(backwards, 1), { code: "ASSERTION_FAILED" });
+    assert.throws(() => partition.applyMetadata(backwards, 1), { code: "ASSERTION_FAILED" });
   });
 
   test("losing leadership fails the pending appends with NOT_LEADER_OR_FOLLOWER", async () => {
@@ -241,7 +241,7 @@ describe("partition leadership", () => {
     await rig.syncs();
     const waiting = rig.send(batch());
     await rig.turn();
-    rig.partition.become(
+    rig.partition.applyMetadata(
       image({ leader: 2, replicas: [1, 2], isr: [1, 2], leaderEpoch: 1, partitionEpoch: 1 }),
       1,
     );
@@ -256,7 +256,7 @@ describe("partition leadership", () => {
     const rig = await PartitionRig.open();
     const waiting = rig.send(batch());
     await rig.turn();
-    rig.partition.become(image({ leader: -1, leaderEpoch: 1, partitionEpoch: 1 }), 1);
+    rig.partition.applyMetadata(image({ leader: -1, leaderEpoch: 1, partitionEpoch: 1 }), 1);
     assert.equal(waiting.error, undefined);
     await rig.syncs();
     assert.deepEqual(waiting, { error: "NONE", offset: 0, responses: 1 });
@@ -264,8 +264,8 @@ describe("partition leadership", () => {
 
   test("metadata with an older partition epoch is ignored", async () => {
     const rig = await PartitionRig.open();
-    rig.partition.become(image({ leaderEpoch: 4, partitionEpoch: 9 }), 1);
-    rig.partition.become(image({ leader: 2, leaderEpoch: 3, partitionEpoch: 8 }), 1);
+    rig.partition.applyMetadata(image({ leaderEpoch: 4, partitionEpoch: 9 }), 1);
+    rig.partition.applyMetadata(image({ leader: 2, leaderEpoch: 3, partitionEpoch: 8 }), 1);
     assert.equal(rig.partition.isLeader, true);
     assert.equal(rig.partition.leaderEpoch, 4);
   });
@@ -274,9 +274,9 @@ describe("partition leadership", () => {
     const rig = await PartitionRig.open();
     rig.send(batch());
     await rig.syncs();
-    rig.partition.become(image({ leaderEpoch: 3, partitionEpoch: 1 }), 1);
+    rig.partition.applyMetadata(image({ leaderEpoch: 3, partitionEpoch: 1 }), 1);
     assert.deepEqual(rig.partition.log.endOffsetForEpoch(3), { epoch: 3, endOffset: 1 });
-    rig.partition.become(image({ leaderEpoch: 5, partitionEpoch: 2 }), 1);
+    rig.partition.applyMetadata(image({ leaderEpoch: 5, partitionEpoch: 2 }), 1);
     rig.send(batch());
     await rig.syncs();
     const { log } = rig.partition;
@@ -296,13 +296,13 @@ describe("partition leadership", () => {
 
   test("with too few in-sync replicas, only acks=all appends are rejected", async () => {
     const rig = await PartitionRig.open();
-    rig.partition.become(image({ replicas: [1, 2, 3], partitionEpoch: 1 }), 2);
+    rig.partition.applyMetadata(image({ replicas: [1, 2, 3], partitionEpoch: 1 }), 2);
     assert.equal(rig.send(batch()).error, "NOT_ENOUGH_REPLICAS");
     const one = rig.send(batch(), 1);
     await rig.turn();
     assert.equal(one.error, "NONE");
     // As in Kafka, min.insync.replicas is capped at the number of replicas.
-    rig.partition.become(image({ partitionEpoch: 2 }), 2);
+    rig.partition.applyMetadata(image({ partitionEpoch: 2 }), 2);
     const alone = rig.send(batch());
     await rig.syncs();
     assert.equal(alone.error, "NONE");
@@ -313,7 +313,7 @@ describe("a reader", () => {
   test("is notified when the high watermark advances, and sees the readable byte count", async () => {
     const rig = await PartitionRig.open();
     const seen: number[] = [];
-    const waiter = { progressed: () => seen.push(rig.partition.readableBytes) };
+    const waiter = { onPartitionChange: () => seen.push(rig.partition.readableBytes) };
     rig.partition.addWaiter(waiter);
     const bytes = batch();
     rig.send(bytes);
@@ -352,7 +352,7 @@ describe("a reader", () => {
   ] as const) {
     test(`${isReported ? "reports" : "does not report"} ${what} as a disk failure`, async () => {
       const rig = await PartitionRig.open();
-      rig.become({ leader });
+      rig.applyMetadata({ leader });
       await assert.rejects(
         rig.partition.lookUp(() => Promise.reject(error)),
         error,
@@ -383,10 +383,10 @@ describe("a reader", () => {
       return clock.settle();
     };
     await append(batch({ producerId: 7, sequence: 0, isTransactional: true }));
-    assert.equal(partition.endFor("read_committed"), 0);
-    assert.equal(partition.endFor("read_uncommitted"), 1);
+    assert.equal(partition.readableEndOffset("read_committed"), 0);
+    assert.equal(partition.readableEndOffset("read_uncommitted"), 1);
     await append(marker("ABORT", { producerId: 7 }));
-    assert.equal(partition.endFor("read_committed"), 2);
+    assert.equal(partition.readableEndOffset("read_committed"), 2);
     assert.deepEqual(partition.abortedTransactions(0, 2), [{ producerId: 7, firstOffset: 0 }]);
   });
 });

@@ -10,7 +10,7 @@ import type {
   WriteOutcome,
 } from "../log/log.ts";
 import { lostReplicas, type PartitionImage } from "../metadata/partition-image.ts";
-import type { AppendRequest } from "./append-request.ts";
+import { ACKS_ALL, type AppendRequest } from "./append-request.ts";
 import { InSyncReplicas, type FollowerFetch } from "./in-sync-replicas.ts";
 import type { AcksAllFlush, PartitionOptions } from "./partition-options.ts";
 import { PendingAcks } from "./pending-acks.ts";
@@ -22,7 +22,7 @@ import type { TopicCounters } from "./topic-counters.ts";
  * offsets, the leader or the ISR change.
  */
 export interface PartitionWaiter {
-  progressed(partition: Partition): void;
+  onPartitionChange(partition: Partition): void;
 }
 
 /**
@@ -64,10 +64,10 @@ export class Partition {
   #appendedBytes = 0;
   readonly #clock: Clock;
   readonly #nodeId: number;
-  readonly #flush: AcksAllFlush;
+  readonly #acksAllFlush: AcksAllFlush;
   readonly #onDiskFailure: (error: unknown) => void;
   readonly #onCaughtUp: (() => void) | undefined;
-  readonly #pending = new PendingAcks();
+  readonly #pendingAcks = new PendingAcks();
   readonly #validations: ValidationQueue;
   readonly #waiters = new Set<PartitionWaiter>();
   #isSyncing = false;
@@ -77,19 +77,20 @@ export class Partition {
     this.index = options.index;
     this.topicId = options.topicId;
     this.log = options.log;
-    this.log.onBoundsMoved = () => this.#notify();
+    this.log.onBoundsMoved = () => this.#notifyWaiters();
     this.counters = options.counters;
     this.#nodeId = options.nodeId;
     this.#clock = options.clock;
     this.inSync = new InSyncReplicas(options.nodeId);
-    this.#flush = options.acksAllFlush;
+    this.#acksAllFlush = options.acksAllFlush;
     this.#onDiskFailure = options.onDiskFailure;
     this.#onCaughtUp = options.onCaughtUp;
+
     this.#validations = new ValidationQueue(this.log, (request) => {
       if (this.isLeader) return this.#append(request);
       const { logStartOffset } = this.log;
-      const refused = refusedAppend({ error: "NOT_LEADER_OR_FOLLOWER" }, logStartOffset);
-      request.done("NOT_LEADER_OR_FOLLOWER", refused);
+      const result = refusedAppend({ error: "NOT_LEADER_OR_FOLLOWER" }, logStartOffset);
+      request.done("NOT_LEADER_OR_FOLLOWER", result);
     });
   }
 
@@ -114,41 +115,47 @@ export class Partition {
    * Returns a consumer's end offset: the high watermark, or the last stable offset for
    * read_committed.
    */
-  endFor(isolation: "read_uncommitted" | "read_committed"): number {
+  readableEndOffset(isolation: "read_uncommitted" | "read_committed"): number {
     return isolation === "read_committed" ? this.log.lastStableOffset : this.log.highWatermark;
   }
 
   /** Applies the partition's metadata. An image with an older partition epoch is ignored. */
-  become(image: PartitionImage, minInsyncReplicas: number): void {
+  applyMetadata(image: PartitionImage, minInsyncReplicas: number): void {
     if (image.partitionEpoch < this.partitionEpoch) return;
+
     const { leaderEpoch } = image;
     // The AlterPartition response may have arrived first, and the next change may be in flight.
-    const isKnown = image.partitionEpoch === this.partitionEpoch && this.inSync.isChanging;
+    const isAlreadyApplied =
+      image.partitionEpoch === this.partitionEpoch && this.inSync.hasProposal;
     const isNewEpoch = leaderEpoch > this.leaderEpoch;
     assert(
       isNewEpoch || leaderEpoch === this.leaderEpoch,
       `${this.topic}-${this.index}: leader epoch ${leaderEpoch} comes after ${this.leaderEpoch}`,
     );
+
     this.leaderId = image.leader;
     this.leaderEpoch = image.leaderEpoch;
     this.partitionEpoch = image.partitionEpoch;
     this.replicas = image.replicas;
     this.lostReplicas = lostReplicas(image);
     this.#setIsr(image.isr);
-    this.inSync.setMinInsync(minInsyncReplicas);
-    this.inSync.setAdding(image);
+    this.inSync.setMinIsr(minInsyncReplicas);
+    this.inSync.setAddingReplicas(image);
+
     if (this.isLeader) {
       const startOffset = this.log.logEndOffset;
       // Like Kafka, record the epoch even before it has records, because followers request its end.
       if (isNewEpoch) this.log.assignEpochStart(this.leaderEpoch, startOffset);
       const epoch = isNewEpoch ? { startOffset, nowMs: this.#clock.monotonicMs() } : undefined;
-      if (isNewEpoch || !isKnown) this.inSync.applyMetadata(image, epoch);
+      if (isNewEpoch || !isAlreadyApplied) this.inSync.applyMetadata(image, epoch);
+
       this.#syncIfNeeded();
-      this.#advance();
+      this.#advanceHighWatermark();
     } else if (!this.#isLastInSyncReplica) {
-      this.#pending.failAll("NOT_LEADER_OR_FOLLOWER");
+      this.#pendingAcks.failAll("NOT_LEADER_OR_FOLLOWER");
     }
-    this.#notify();
+
+    this.#notifyWaiters();
   }
 
   /**
@@ -161,16 +168,17 @@ export class Partition {
   }
 
   setMinInsyncReplicas(count: number): void {
-    this.inSync.setMinInsync(count);
-    this.#advance();
+    this.inSync.setMinIsr(count);
+    this.#advanceHighWatermark();
   }
 
   /** Records a follower's fetch, which may advance the high watermark or expand the ISR. */
   followerFetched(fetch: FollowerFetch): void {
     // A request from another session replaces the follower's state, so its session must read again.
-    if (this.inSync.isIdle(fetch.replicaId)) this.#notify();
-    this.inSync.fetched(fetch, this.effectiveEndOffset);
-    if (fetch.offset > this.highWatermark) this.#advance();
+    if (this.inSync.isIdle(fetch.replicaId)) this.#notifyWaiters();
+
+    this.inSync.recordFetch(fetch, this.effectiveEndOffset);
+    if (fetch.offset > this.highWatermark) this.#advanceHighWatermark();
     if (!this.isr.includes(fetch.replicaId)) this.#onCaughtUp?.();
   }
 
@@ -178,11 +186,13 @@ export class Partition {
   isrChanged(change: { readonly isr: readonly number[]; readonly partitionEpoch: number }): void {
     // The metadata update may have arrived first.
     if (change.partitionEpoch <= this.partitionEpoch) return;
+
     this.partitionEpoch = change.partitionEpoch;
     this.#setIsr(change.isr);
     this.inSync.applyMetadata(this);
-    this.#advance();
-    this.#notify();
+
+    this.#advanceHighWatermark();
+    this.#notifyWaiters();
   }
 
   /**
@@ -190,13 +200,13 @@ export class Partition {
    * for.
    */
   isrEvaluated(): void {
-    this.#advance();
+    this.#advanceHighWatermark();
   }
 
   /** Handles the controller's rejection of an ISR change. */
   isrRejected(): void {
-    this.inSync.rejected();
-    this.#advance();
+    this.inSync.clearProposal();
+    this.#advanceHighWatermark();
   }
 
   /**
@@ -205,40 +215,47 @@ export class Partition {
    */
   append(request: AppendRequest): void {
     assert(this.isLeader, `${this.topic}-${this.index} appends only where it leads`);
-    if (request.requiredAcks === -1 && !this.inSync.isEnough && request.awaitsReplicas !== true) {
+
+    const needsMinIsr = request.requiredAcks === ACKS_ALL && request.awaitsReplicas !== true;
+    if (needsMinIsr && this.inSync.isUnderMinIsr) {
       const result = refusedAppend({ error: "NOT_ENOUGH_REPLICAS" }, this.log.logStartOffset);
       this.counters?.appended(result, 0);
       request.done(result.error, result);
       return;
     }
-    if (!this.#validations.delays(request)) this.#append(request);
+
+    if (!this.#validations.intercept(request)) this.#append(request);
   }
 
   #append(request: ValidatedAppend): void {
-    const needsAll = request.requiredAcks === -1;
-    let waits = false;
+    // Set below. The log calls back later, at the end of the event-loop iteration.
+    let isPending = false;
     const result = this.#appendToLog(request, (outcome) => {
       if (outcome === "NONE") {
         this.writtenBytes += result.storedBytes;
         this.#onAppendWritten();
       }
-      if (!waits) request.done(outcome, result);
-      else if (outcome !== "NONE") this.#pending.fail(result.firstOffset, outcome);
+      if (!isPending) request.done(outcome, result);
+      else if (outcome !== "NONE") this.#pendingAcks.fail(result.firstOffset, outcome);
     });
-    if (
-      result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER" &&
-      this.#validations.retriesAsDuplicate(request)
-    )
-      return;
+
+    const isOutOfOrder = result.error === "OUT_OF_ORDER_SEQUENCE_NUMBER";
+    if (isOutOfOrder && this.#validations.retryAsDuplicate(request)) return;
+
     this.counters?.appended(result, request.bytes.length);
     if (result.error !== "NONE") return request.done(result.error, result);
     this.#appendedBytes += result.storedBytes;
+
     const { highWatermark, syncedEndOffset } = this.log;
-    const syncOffset = this.#syncOffsetOf(result.lastOffset, needsAll);
+    const isAcksAll = request.requiredAcks === ACKS_ALL;
+    const syncOffset = isAcksAll
+      ? this.#acksAllSyncOffset(result.lastOffset)
+      : this.#flushMessagesSyncOffset(result.lastOffset);
     if (syncOffset > syncedEndOffset || this.#requiresSync) this.log.expectSync();
-    waits = syncOffset > syncedEndOffset || (needsAll && result.lastOffset >= highWatermark);
-    if (waits) {
-      this.#pending.add(result, syncOffset, (error, appended) => request.done(error, appended));
+
+    isPending = syncOffset > syncedEndOffset || (isAcksAll && result.lastOffset >= highWatermark);
+    if (isPending) {
+      this.#pendingAcks.add(result, syncOffset, (error, appended) => request.done(error, appended));
       // A duplicate waits until the original is synced. If the original had acks=1, no sync has
       // been requested yet.
       if (result.duplicate) this.#syncIfNeeded();
@@ -256,21 +273,25 @@ export class Partition {
       outcome = await new Promise<ErrorName>((resolve) => {
         const { error } = this.log.appendAsFollower(records, { onWritten: resolve });
         if (error !== "NONE") resolve(error);
-        else if (this.#flush === "disk") this.log.expectSync();
+        else if (this.#acksAllFlush === "disk") this.log.expectSync();
       });
       if (outcome !== "NONE" && outcome !== "KAFKA_STORAGE_ERROR") return outcome;
+
       if (outcome === "NONE" && this.counters !== undefined)
         this.counters.replicationBytesIn += records.length;
       if (!this.meetsFlushPolicy) await this.log.sync();
     }
-    const before = this.highWatermark;
+
+    const previousHighWatermark = this.highWatermark;
     this.log.updateHighWatermark(leader.highWatermark);
-    if (this.highWatermark > before) this.#notify();
+    if (this.highWatermark > previousHighWatermark) this.#notifyWaiters();
+
     if (leader.logStartOffset > this.log.logStartOffset) {
       this.log.raiseLogStartOffset(leader.logStartOffset);
       // The next fetch reports this offset, and the leader then responds to DeleteRecords.
       await this.log.syncLogStartOffset();
     }
+
     return outcome;
   }
 
@@ -282,9 +303,9 @@ export class Partition {
     try {
       const read = this.log.read(options);
       if (!(read instanceof Promise)) return read;
-      return read.catch((error: unknown) => this.#readFailed(error));
+      return read.catch((error: unknown) => this.#throwReadError(error));
     } catch (error) {
-      return this.#readFailed(error);
+      return this.#throwReadError(error);
     }
   }
 
@@ -293,7 +314,7 @@ export class Partition {
     try {
       return this.log.abortedTransactions(startOffset, endOffset);
     } catch (error) {
-      return this.#readFailed(error);
+      return this.#throwReadError(error);
     }
   }
 
@@ -302,7 +323,7 @@ export class Partition {
     try {
       return await find(this.log);
     } catch (error) {
-      return this.#readFailed(error);
+      return this.#throwReadError(error);
     }
   }
 
@@ -324,14 +345,15 @@ export class Partition {
   retire(): void {
     this.leaderId = -1;
     this.isr = [];
-    this.#pending.failAll("NOT_LEADER_OR_FOLLOWER");
-    this.#notify();
+    this.#pendingAcks.failAll("NOT_LEADER_OR_FOLLOWER");
+    this.#notifyWaiters();
   }
 
   #appendToLog(request: ValidatedAppend, onWritten: (outcome: WriteOutcome) => void): AppendResult {
     const { leaderEpoch } = this;
     const { bytes, origin, produceVersion, valid } = request;
     const { verificationGuard, transactionVersion } = request;
+
     try {
       return this.log.append(bytes, {
         leaderEpoch,
@@ -352,9 +374,9 @@ export class Partition {
 
   #onAppendWritten(): void {
     this.#syncIfNeeded();
-    this.#advance();
+    this.#advanceHighWatermark();
     // Wake follower fetches, which read beyond the high watermark.
-    if (!this.inSync.isAlone) this.#notify();
+    if (this.inSync.hasFollowers) this.#notifyWaiters();
   }
 
   /**
@@ -366,39 +388,44 @@ export class Partition {
     return this.leaderId === -1 && this.isr.length === 1 && this.isr[0] === this.#nodeId;
   }
 
-  /** Returns the offset up to which the log must be synced before an append is acknowledged. */
-  #syncOffsetOf(lastOffset: number, needsAll: boolean): number {
-    const endOffset = lastOffset + 1;
-    if (needsAll && this.#flush === "disk") return endOffset;
-    // Up to flush.messages - 1 records may remain unsynced.
-    return endOffset - (this.log.config.flushMessages - 1);
+  /** Returns the offset up to which the log must be synced to acknowledge an acks=all append. */
+  #acksAllSyncOffset(lastOffset: number): number {
+    return this.#acksAllFlush === "disk"
+      ? lastOffset + 1
+      : this.#flushMessagesSyncOffset(lastOffset);
+  }
+
+  /** Returns the same offset for other appends. Up to flush.messages - 1 records stay unsynced. */
+  #flushMessagesSyncOffset(lastOffset: number): number {
+    return lastOffset + 1 - (this.log.config.flushMessages - 1);
   }
 
   #syncIfNeeded(): void {
     // One sync is in flight at a time. The next one covers everything that is written meanwhile.
     const { syncedEndOffset, writtenEndOffset } = this.log;
     const isBehind = this.#requiresSync && syncedEndOffset < writtenEndOffset;
-    if (this.#isSyncing || !(isBehind || this.#pending.needSync(this.log))) return;
+    if (this.#isSyncing || !(isBehind || this.#pendingAcks.needsSync(this.log))) return;
+
     this.#isSyncing = true;
-    this.log.syncSoon(this.#synced);
+    this.log.syncSoon(this.#onSynced);
   }
 
-  readonly #synced = (): void => {
+  readonly #onSynced = (): void => {
     this.#isSyncing = false;
-    this.#advance();
+    this.#advanceHighWatermark();
     this.#syncIfNeeded();
   };
 
   /** Whether the high watermark is limited to synced records: with followers and flush = "disk". */
   get #requiresSync(): boolean {
-    return this.#flush === "disk" && this.isLeader && !this.inSync.isAlone;
+    return this.#acksAllFlush === "disk" && this.isLeader && this.inSync.hasFollowers;
   }
 
   /** Whether the log is written and synced as configured, so that a follower may report its end. */
   get meetsFlushPolicy(): boolean {
     const { syncedEndOffset, writtenEndOffset, logEndOffset } = this.log;
     // flush.messages also applies to followers, because any of them may lead after a power loss.
-    const syncOffset = this.#syncOffsetOf(logEndOffset - 1, true);
+    const syncOffset = this.#acksAllSyncOffset(logEndOffset - 1);
     return writtenEndOffset >= logEndOffset && syncedEndOffset >= syncOffset;
   }
 
@@ -406,40 +433,44 @@ export class Partition {
    * This replica's end offset for the high watermark and ISR. Excludes records that await a sync.
    */
   get effectiveEndOffset(): number {
-    const end = this.#pending.barrier(this.log);
+    const end = this.#pendingAcks.highWatermarkLimit(this.log);
     return this.#requiresSync ? Math.min(end, this.log.syncedEndOffset) : end;
   }
 
   /** Advances the high watermark as far as possible, and acknowledges the appends below it. */
-  #advance(): void {
+  #advanceHighWatermark(): void {
     if (!this.isLeader && !this.#isLastInSyncReplica) return;
-    const before = this.log.highWatermark;
-    const own = this.effectiveEndOffset;
-    const limit = this.isLeader ? (this.inSync.highWatermark(own) ?? before) : own;
-    if (limit > before) {
-      this.#countReadable(before, limit);
+
+    const previous = this.log.highWatermark;
+    const endOffset = this.effectiveEndOffset;
+    const limit = this.isLeader
+      ? (this.inSync.highWatermarkLimit(endOffset) ?? previous)
+      : endOffset;
+    if (limit > previous) {
+      this.#countReadableBytes(previous, limit);
       this.log.updateHighWatermark(limit);
     }
-    this.#pending.complete(this.log.highWatermark, this.log.syncedEndOffset);
-    if (limit > before) this.#notify();
+
+    this.#pendingAcks.complete(this.log.highWatermark, this.log.syncedEndOffset);
+    if (limit > previous) this.#notifyWaiters();
   }
 
   /** Updates `readableBytes`. Exact if `to` is the log end offset, and estimated otherwise. */
-  #countReadable(from: number, to: number): void {
+  #countReadableBytes(from: number, to: number): void {
     const hiddenBytes = this.#appendedBytes - this.readableBytes;
     const share = (to - from) / (this.log.logEndOffset - from);
     this.readableBytes += Math.ceil(hiddenBytes * share);
   }
 
-  #readFailed(error: unknown): never {
+  #throwReadError(error: unknown): never {
     // CLOSED is not a disk failure. A read may overlap the removal of a replica or segment.
     const isFailure = isDiskError(error) && error.code !== "CLOSED";
     if (this.isLeader && isFailure) this.#onDiskFailure(error);
     throw error;
   }
 
-  #notify(): void {
-    for (const waiter of this.#waiters) waiter.progressed(this);
+  #notifyWaiters(): void {
+    for (const waiter of this.#waiters) waiter.onPartitionChange(this);
   }
 }
 

@@ -22,24 +22,24 @@ describe("PendingAcks", () => {
     const acks = new PendingAcks();
     acks.add(appended(10, 14), 15, () => {});
     acks.add(appended(20, 24), 25, () => {});
-    assert.equal(acks.barrier({ syncedEndOffset: 0, writtenEndOffset: 30 }), 10);
-    assert.equal(acks.barrier({ syncedEndOffset: 15, writtenEndOffset: 30 }), 20);
-    assert.equal(acks.barrier({ syncedEndOffset: 25, writtenEndOffset: 30 }), 30);
+    assert.equal(acks.highWatermarkLimit({ syncedEndOffset: 0, writtenEndOffset: 30 }), 10);
+    assert.equal(acks.highWatermarkLimit({ syncedEndOffset: 15, writtenEndOffset: 30 }), 20);
+    assert.equal(acks.highWatermarkLimit({ syncedEndOffset: 25, writtenEndOffset: 30 }), 30);
   });
 
   test("staged batches do not need a sync until they are written", () => {
     const acks = new PendingAcks();
     acks.add(appended(10, 14), 15, () => {});
     acks.add(appended(15, 19), 20, () => {});
-    assert.equal(acks.needSync({ syncedEndOffset: 10, writtenEndOffset: 10 }), false);
-    assert.equal(acks.needSync({ syncedEndOffset: 10, writtenEndOffset: 15 }), true);
-    assert.equal(acks.needSync({ syncedEndOffset: 15, writtenEndOffset: 15 }), false);
+    assert.equal(acks.needsSync({ syncedEndOffset: 10, writtenEndOffset: 10 }), false);
+    assert.equal(acks.needsSync({ syncedEndOffset: 10, writtenEndOffset: 15 }), true);
+    assert.equal(acks.needsSync({ syncedEndOffset: 15, writtenEndOffset: 15 }), false);
   });
 
   test("the high watermark is limited to the written end offset", () => {
     const acks = new PendingAcks();
     acks.add(appended(10, 14), 15, () => {});
-    assert.equal(acks.barrier({ syncedEndOffset: 0, writtenEndOffset: 8 }), 8);
+    assert.equal(acks.highWatermarkLimit({ syncedEndOffset: 0, writtenEndOffset: 8 }), 8);
   });
 
   test("an append is acknowledged once the high watermark has passed its last record", () => {
@@ -72,7 +72,7 @@ describe("PendingAcks", () => {
     acks.add(appended(5, 9), 10, (error) => answered.push(`second ${error}`));
     acks.fail(5, "KAFKA_STORAGE_ERROR");
     assert.deepEqual(answered, ["second KAFKA_STORAGE_ERROR"]);
-    assert.equal(acks.needSync({ syncedEndOffset: 5, writtenEndOffset: 10 }), false);
+    assert.equal(acks.needsSync({ syncedEndOffset: 5, writtenEndOffset: 10 }), false);
   });
 
   test("failAll fails every pending append", () => {
@@ -81,7 +81,7 @@ describe("PendingAcks", () => {
     acks.add(appended(0, 4), 5, (error) => answered.push(error));
     acks.failAll("NOT_LEADER_OR_FOLLOWER");
     assert.deepEqual(answered, ["NOT_LEADER_OR_FOLLOWER"]);
-    assert.equal(acks.needSync({ syncedEndOffset: 0, writtenEndOffset: 5 }), false);
+    assert.equal(acks.needsSync({ syncedEndOffset: 0, writtenEndOffset: 5 }), false);
   });
 
   test("a duplicate is acknowledged in offset order, after its original", () => {

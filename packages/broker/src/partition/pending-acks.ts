@@ -30,6 +30,7 @@ export class PendingAcks {
   add(result: AppendResult, syncOffset: number, done: Done): void {
     const { firstOffset: baseOffset, lastOffset } = result;
     const ack = { baseOffset, endOffset: lastOffset + 1, syncOffset, result, done };
+
     // Search from the end, because a new append comes last unless it is a duplicate.
     const before = this.#waiting.findLastIndex((other) => other.baseOffset <= baseOffset);
     if (before === this.#waiting.length - 1) this.#waiting.push(ack);
@@ -37,7 +38,7 @@ export class PendingAcks {
   }
 
   /** Whether a written append still needs a sync. */
-  needSync({ syncedEndOffset, writtenEndOffset }: DurableOffsets): boolean {
+  needsSync({ syncedEndOffset, writtenEndOffset }: DurableOffsets): boolean {
     for (const { endOffset, syncOffset } of this.#waiting) {
       if (endOffset > writtenEndOffset) return false;
       if (syncOffset > syncedEndOffset) return true;
@@ -46,7 +47,7 @@ export class PendingAcks {
   }
 
   /** Returns the upper bound for the high watermark, given the synced and written offsets. */
-  barrier({ syncedEndOffset, writtenEndOffset }: DurableOffsets): number {
+  highWatermarkLimit({ syncedEndOffset, writtenEndOffset }: DurableOffsets): number {
     for (const { baseOffset, syncOffset } of this.#waiting) {
       if (syncOffset > syncedEndOffset) return Math.min(baseOffset, writtenEndOffset);
     }
@@ -55,13 +56,14 @@ export class PendingAcks {
 
   /** Acknowledges the appends that are below the high watermark and sufficiently synced. */
   complete(highWatermark: number, syncedEndOffset: number): void {
-    let passed = 0;
+    let count = 0;
     for (const { endOffset, syncOffset } of this.#waiting) {
       if (endOffset > highWatermark || syncOffset > syncedEndOffset) break;
-      passed += 1;
+      count += 1;
     }
-    if (passed === 0) return;
-    for (const ack of this.#waiting.splice(0, passed)) ack.done("NONE", ack.result);
+    if (count === 0) return;
+
+    for (const ack of this.#waiting.splice(0, count)) ack.done("NONE", ack.result);
   }
 
   /** Fails the append at `baseOffset`, whose write was rolled back. */

@@ -11,7 +11,7 @@ import { TopicCounters } from "./topic-counters.ts";
 /** A leader, node 1, with two followers in sync. */
 async function leader(flush: "disk" | "page-cache" = "disk"): Promise<PartitionRig> {
   const rig = await PartitionRig.open({ flush });
-  rig.become();
+  rig.applyMetadata();
   return rig;
 }
 
@@ -54,7 +54,7 @@ describe("a partition with followers", () => {
     const sent = rig.send(batch());
     await rig.syncs();
     rig.fetched(2, 1);
-    rig.become({ isr: [1, 2] });
+    rig.applyMetadata({ isr: [1, 2] });
     assert.equal(sent.error, "NONE");
   });
 
@@ -62,7 +62,7 @@ describe("a partition with followers", () => {
     const rig = await leader();
     const sent = rig.send(batch());
     await rig.syncs();
-    rig.become({ isr: [1] });
+    rig.applyMetadata({ isr: [1] });
     assert.equal(sent.error, undefined);
     assert.equal(rig.partition.highWatermark, 0);
     assert.equal(rig.send(batch()).error, "NOT_ENOUGH_REPLICAS");
@@ -71,7 +71,7 @@ describe("a partition with followers", () => {
   test("wakes follower fetches on a write, without waiting for the high watermark", async () => {
     const rig = await leader();
     const seen: number[] = [];
-    rig.partition.addWaiter({ progressed: ({ writtenBytes }) => seen.push(writtenBytes) });
+    rig.partition.addWaiter({ onPartitionChange: ({ writtenBytes }) => seen.push(writtenBytes) });
     const bytes = batch();
     rig.send(bytes);
     await rig.turn();
@@ -102,43 +102,43 @@ describe("a leader", () => {
   test("keeps a pending ISR proposal when metadata with the current partition epoch arrives", async () => {
     const rig = await leader();
     rig.partition.isrChanged({ isr: [1, 2], partitionEpoch: 2 });
-    rig.partition.inSync.proposed(withThree);
-    rig.become({ isr: [1, 2], partitionEpoch: 2 });
-    assert.equal(rig.partition.inSync.isChanging, true);
-    rig.become({ isr: [1, 2], partitionEpoch: 3 });
-    assert.equal(rig.partition.inSync.isChanging, false);
+    rig.partition.inSync.setProposal(withThree);
+    rig.applyMetadata({ isr: [1, 2], partitionEpoch: 2 });
+    assert.equal(rig.partition.inSync.hasProposal, true);
+    rig.applyMetadata({ isr: [1, 2], partitionEpoch: 3 });
+    assert.equal(rig.partition.inSync.hasProposal, false);
   });
 
   test("updates its replica list from metadata even if it has already applied that partition epoch", async () => {
     const rig = await leader();
     rig.partition.isrChanged({ isr: [1, 2], partitionEpoch: 2 });
-    rig.become({ replicas: [1, 2], isr: [1, 2], partitionEpoch: 2 });
+    rig.applyMetadata({ replicas: [1, 2], isr: [1, 2], partitionEpoch: 2 });
     assert.equal(rig.partition.inSync.isFollower(3), false);
   });
 
   test("drops a pending proposal in a new leader epoch, even with the same partition epoch", async () => {
     const rig = await leader();
-    rig.partition.inSync.proposed(withThree);
-    rig.become({ leaderEpoch: 2, partitionEpoch: 1 });
-    assert.equal(rig.partition.inSync.isChanging, false);
+    rig.partition.inSync.setProposal(withThree);
+    rig.applyMetadata({ leaderEpoch: 2, partitionEpoch: 1 });
+    assert.equal(rig.partition.inSync.hasProposal, false);
   });
 
   test("forgets its followers' offsets in a new leader epoch", async () => {
     const { rig, partition } = await waitingForThree();
-    rig.become({ isr: [1, 2], leaderEpoch: 2 });
+    rig.applyMetadata({ isr: [1, 2], leaderEpoch: 2 });
     assert.deepEqual([partition.highWatermark, partition.inSync.epochStartOffset], [0, 1]);
     assert.deepEqual(partition.log.endOffsetForEpoch(2), { epoch: 2, endOffset: 1 });
   });
 
   test("does not move the start of its epoch when the ISR changes", async () => {
     const { rig, partition } = await waitingForThree();
-    rig.become({ isr: [1, 2] });
+    rig.applyMetadata({ isr: [1, 2] });
     assert.deepEqual([partition.inSync.epochStartOffset, partition.log.epochAt(0)], [0, 1]);
   });
 
   test("acknowledges pending appends when min.insync.replicas is lowered", async () => {
     const { rig, sent, partition } = await waitingForThree();
-    rig.become({ isr: [1, 2] }, 3);
+    rig.applyMetadata({ isr: [1, 2] }, 3);
     assert.equal(sent.error, undefined);
     partition.setMinInsyncReplicas(2);
     assert.equal(sent.error, "NONE");
@@ -146,20 +146,20 @@ describe("a leader", () => {
 
   test("keeps an append with awaitsReplicas pending until the ISR reaches min.insync.replicas", async () => {
     const rig = await leader();
-    rig.become({ isr: [1] });
+    rig.applyMetadata({ isr: [1] });
     const errors: string[] = [];
     const request = { requiredAcks: -1, origin: "coordinator", awaitsReplicas: true } as const;
     rig.partition.append({ ...request, bytes: batch(), done: (error) => errors.push(error) });
     await rig.syncs();
     rig.fetched(2, 1);
     assert.equal(errors.length, 0);
-    rig.become({ isr: [1, 2] });
+    rig.applyMetadata({ isr: [1, 2] });
     assert.deepEqual(errors, ["NONE"]);
   });
 
   test("does not count a replica that is being added by a reassignment towards min.insync.replicas", async () => {
     const rig = await leader();
-    rig.become({ replicas: [1, 2], isr: [1], adding: [2] });
+    rig.applyMetadata({ replicas: [1, 2], isr: [1], adding: [2] });
     const sent = rig.send(batch());
     await rig.syncs();
     assert.equal(sent.error, "NONE");
@@ -170,7 +170,7 @@ describe("a leader", () => {
     rig.send(batch(), 1);
     await rig.syncs();
     assert.equal(rig.partition.log.syncedEndOffset, 0);
-    rig.become({ isr: [1], leaderEpoch: 0 });
+    rig.applyMetadata({ isr: [1], leaderEpoch: 0 });
     await rig.syncs();
     assert.equal(rig.partition.log.syncedEndOffset, 1);
   });
@@ -178,7 +178,7 @@ describe("a leader", () => {
   test("calls onCaughtUp only for fetches of followers outside the ISR", async () => {
     let count = 0;
     const rig = await PartitionRig.open({ partition: { onCaughtUp: () => void (count += 1) } });
-    rig.become({ isr: [1, 2] });
+    rig.applyMetadata({ isr: [1, 2] });
     rig.fetched(2, 0);
     assert.equal(count, 0);
     rig.fetched(3, 0);
@@ -206,7 +206,7 @@ describe("a leader", () => {
     rig.fetched(3, 1);
     await rig.turn();
     assert.deepEqual(resolved, [0, 1]);
-    rig.become({ leader: 2, leaderEpoch: 2 });
+    rig.applyMetadata({ leader: 2, leaderEpoch: 2 });
     await rig.clock.run(highWatermarkAt(partition, 9));
     assert.deepEqual(resolved, [0, 1, 2]);
   });
@@ -218,7 +218,7 @@ describe("a leader", () => {
   ] as const) {
     test(`fails pending appends when the leader becomes ${leaderId} with ISR ${isr.join()}`, async () => {
       const { rig, sent, partition } = await waitingForThree();
-      rig.become({ leader: leaderId, isr, leaderEpoch: 2 });
+      rig.applyMetadata({ leader: leaderId, isr, leaderEpoch: 2 });
       partition.isrEvaluated();
       assert.deepEqual([sent.error, partition.highWatermark], ["NOT_LEADER_OR_FOLLOWER", 0]);
     });
@@ -227,7 +227,7 @@ describe("a leader", () => {
   test("does not wake follower fetches for a write that has failed", async () => {
     const rig = await leader();
     let wakeCount = 0;
-    rig.partition.addWaiter({ progressed: () => void (wakeCount += 1) });
+    rig.partition.addWaiter({ onPartitionChange: () => void (wakeCount += 1) });
     rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
     const sent = rig.send(batch(), 1);
     await rig.turn();
@@ -237,7 +237,7 @@ describe("a leader", () => {
   test("counts accepted and rejected appends", async () => {
     const counters = new TopicCounters();
     const rig = await PartitionRig.open({ partition: { counters } });
-    rig.become({ isr: [1] });
+    rig.applyMetadata({ isr: [1] });
     rig.send(batch(), 1);
     rig.send(batch());
     const { totalProduceRequests, failedProduceRequests, bytesIn } = counters;
@@ -255,7 +255,7 @@ describe("a leader", () => {
       const config = { cleanupCompact: true, cleanupDelete: false, deleteRetentionMs: 1 };
       const rig = await PartitionRig.open({ config });
       const { clock, partition } = rig;
-      rig.become({ isr });
+      rig.applyMetadata({ isr });
       rig.send(pairs([["key", null]]));
       await rig.syncs();
       for (const id of [2, 3]) rig.fetched(id, 1);
@@ -281,7 +281,7 @@ describe("a follower", () => {
 
   async function follower(options?: Parameters<typeof PartitionRig.open>[0]) {
     const rig = await PartitionRig.open(options);
-    rig.become({ leader: 2 });
+    rig.applyMetadata({ leader: 2 });
     const append = (records: Uint8Array, highWatermark = 0, logStartOffset = 0) =>
       rig.clock.run(rig.partition.appendAsFollower(records, { highWatermark, logStartOffset }));
     return { rig, append, partition: rig.partition, log: rig.partition.log };
@@ -295,7 +295,7 @@ describe("a follower", () => {
       { leader: -1 },
       { leader: 1 },
     ].map((metadata, index) => {
-      rig.become({ ...metadata, leaderEpoch: 2 + index });
+      rig.applyMetadata({ ...metadata, leaderEpoch: 2 + index });
       return [partition.isLeader, partition.isFollower, partition.isFollowerInSync];
     });
     assert.deepEqual(roles, [
@@ -339,7 +339,7 @@ describe("a follower", () => {
   test("adopts the leader's high watermark, capped at its own log end offset, and notifies readers", async () => {
     const { append, partition } = await follower();
     const seen: number[] = [];
-    partition.addWaiter({ progressed: ({ highWatermark }) => seen.push(highWatermark) });
+    partition.addWaiter({ onPartitionChange: ({ highWatermark }) => seen.push(highWatermark) });
     await append(leaderBatches(0, 3), 1);
     for (const highWatermark of [1, 0, 9]) {
       assert.equal(await append(NO_RECORDS, highWatermark), "NONE");

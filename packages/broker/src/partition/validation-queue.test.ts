@@ -60,7 +60,7 @@ suite("a large compressed batch for a compacted topic", () => {
   test("is rejected if leadership moves during validation", async () => {
     const rig = await PartitionRig.open({ config });
     const sent = rig.send(largeBatch("k"), 1);
-    rig.partition.become(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
+    rig.partition.applyMetadata(image({ leader: 2, leaderEpoch: 9, partitionEpoch: 9 }), 1);
     await rig.clock.advance(100);
     assert.deepEqual([sent.error, sent.responses], ["NOT_LEADER_OR_FOLLOWER", 1]);
   });

@@ -38,16 +38,18 @@ export class ValidationQueue {
   }
 
   /** Queues or rejects the request. Returns false if the caller can append it immediately. */
-  delays(request: AppendRequest): boolean {
-    const isAlone = this.#waiting.length === 0;
-    if (!isAlone && this.#waitingBytes + request.bytes.length > WAITING_BYTES_MAX) {
+  intercept(request: AppendRequest): boolean {
+    const isEmpty = this.#waiting.length === 0;
+    if (!isEmpty && this.#waitingBytes + request.bytes.length > WAITING_BYTES_MAX) {
       const message =
         "Too many large batches are queued for decompression or compression. Retry the request.";
-      this.#refuse(request, { error: "REQUEST_TIMED_OUT", message });
+      this.#reject(request, { error: "REQUEST_TIMED_OUT", message });
       return true;
     }
+
     const validating = this.#log.validateOffLoop(request.bytes, request);
-    if (isAlone && validating === undefined) return false;
+    if (isEmpty && validating === undefined) return false;
+
     const waiting: Waiting = {
       // Copy the bytes, because the request buffer is reused after this returns. A batch that goes
       // to a worker needs no copy here, since the worker returns it.
@@ -57,10 +59,11 @@ export class ValidationQueue {
     };
     this.#waiting.push(waiting);
     this.#waitingBytes += waiting.sizeBytes;
+
     validating?.then(
-      (outcome) => this.#decided(waiting, outcome),
+      (outcome) => this.#onValidated(waiting, outcome),
       // The workers have been terminated because the broker is shutting down.
-      () => this.#decided(waiting, { error: "NOT_LEADER_OR_FOLLOWER", message: null }),
+      () => this.#onValidated(waiting, { error: "NOT_LEADER_OR_FOLLOWER", message: null }),
     );
     return true;
   }
@@ -69,37 +72,39 @@ export class ValidationQueue {
    * Retries an out-of-order batch after reloading its producer's earlier batches. Returns false if
    * it cannot be a duplicate. Later batches need not wait, because a duplicate appends nothing.
    */
-  retriesAsDuplicate(request: ValidatedAppend): boolean {
+  retryAsDuplicate(request: ValidatedAppend): boolean {
     if (request.hasLoadedEarlierBatches === true) return false;
     const search = this.#log.loadEarlierBatches(request.valid?.batches ?? request.bytes);
     if (search === undefined) return false;
-    const again = {
+
+    const retry = {
       ...request,
       bytes: new Uint8Array(request.bytes),
       hasLoadedEarlierBatches: true,
     };
     search.then(
-      () => this.#append(again),
-      () => this.#refuse(again, { error: "KAFKA_STORAGE_ERROR", message: null }),
+      () => this.#append(retry),
+      () => this.#reject(retry, { error: "KAFKA_STORAGE_ERROR", message: null }),
     );
     return true;
   }
 
-  #decided(decided: Waiting, result: ValidAppend | AppendError): void {
-    decided.outcome = result;
+  #onValidated(waiting: Waiting, result: ValidAppend | AppendError): void {
+    waiting.outcome = result;
     const sizeBytes = result.error === "NONE" ? result.batches.length : 0;
-    this.#waitingBytes += sizeBytes - decided.sizeBytes;
-    decided.sizeBytes = sizeBytes;
+    this.#waitingBytes += sizeBytes - waiting.sizeBytes;
+    waiting.sizeBytes = sizeBytes;
+
     while (this.#waiting[0]?.outcome !== undefined) {
       const { request, outcome, sizeBytes: freedBytes } = this.#waiting.shift()!;
       this.#waitingBytes -= freedBytes;
       if (outcome === "not-validated") this.#append(request);
       else if (outcome!.error === "NONE") this.#append({ ...request, valid: outcome });
-      else this.#refuse(request, outcome!);
+      else this.#reject(request, outcome!);
     }
   }
 
-  #refuse(request: AppendRequest, refusal: AppendError): void {
-    request.done(refusal.error, refusedAppend(refusal, this.#log.logStartOffset));
+  #reject(request: AppendRequest, rejection: AppendError): void {
+    request.done(rejection.error, refusedAppend(rejection, this.#log.logStartOffset));
   }
 }

@@ -61,7 +61,7 @@ export class FollowedPartitions {
       isNew: true,
       working: undefined,
       isRemoved: false,
-      progressed: () => this.activate(followed),
+      onPartitionChange: () => this.activate(followed),
     };
     this.#all.set(keyOf(partition.topicId, partition.index), followed);
     this.activate(followed);

@@ -13,7 +13,7 @@ const BATCH_BYTES = batch().length;
 async function follower({ savedBatchesMax = 100, isLossAllowed = false, logStartOffset = 0 } = {}) {
   const rig = await PartitionRig.open();
   const { partition, clock, disk } = rig;
-  rig.become({ leader: 2 });
+  rig.applyMetadata({ leader: 2 });
   const offsets = { highWatermark: 6, logStartOffset };
   await clock.run(partition.appendAsFollower(leaderBatches(0, 10), offsets));
   const lines: string[] = [];

@@ -48,7 +48,7 @@ class InFlight {
 /** Broker 1 leads replicas 1, 2 and 3. By default, broker 3 is outside the ISR. */
 async function leader(metadata?: Partial<PartitionImage>, brokers = [broker(2), broker(3)]) {
   const rig = await PartitionRig.open();
-  rig.become({ isr: [1, 2], ...metadata });
+  rig.applyMetadata({ isr: [1, 2], ...metadata });
   const sent: InFlight[] = [];
   const changes = new IsrChanges({
     clock: rig.clock,
@@ -121,7 +121,7 @@ test("a broker that loses leadership before a scheduled ISR check proposes nothi
   const { rig, partition, changes, sent } = await leader();
   rig.fetched(3, 0);
   changes.scheduleEvaluation(partition);
-  rig.become({ leader: 2, leaderEpoch: 2 });
+  rig.applyMetadata({ leader: 2, leaderEpoch: 2 });
   await rig.turn();
   assert.deepEqual(sent, []);
 });
@@ -160,7 +160,7 @@ test("ISR changes that arise while a request is in flight are sent together in t
   const others = [];
   for (const index of [1, 2]) {
     const other = await PartitionRig.open({ partition: { index } });
-    other.become({ isr: [1, 2] });
+    other.applyMetadata({ isr: [1, 2] });
     await catchUp(other);
     others.push(other.partition);
   }
@@ -198,7 +198,7 @@ for (const error of [
     sent[0]!.respond(error);
     await rig.clock.advance(LAG_MS);
     assert.deepEqual([produced.error, sent.length], [undefined, 1]);
-    rig.become({ isr: [1, 2] });
+    rig.applyMetadata({ isr: [1, 2] });
     assert.equal(produced.error, "NONE");
   });
 }
@@ -219,7 +219,7 @@ for (const [what, fail] of Object.entries({
 }
 
 for (const [what, supersede] of Object.entries({
-  "newer metadata": (rig: PartitionRig) => rig.become({ isr: [1, 2] }),
+  "newer metadata": (rig: PartitionRig) => rig.applyMetadata({ isr: [1, 2] }),
   "the partition's removal": (rig: PartitionRig) => rig.partition.retire(),
 })) {
   test(`a proposal is not retried after ${what}`, async () => {

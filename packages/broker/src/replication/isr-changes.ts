@@ -4,7 +4,7 @@ import { messageOf, scheduleExpiry, type Clock, type Logger, type Timer } from "
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import { isActive, type BrokersImage } from "../metadata/brokers-image.ts";
-import type { WantedReplica } from "../partition/in-sync-replicas.ts";
+import type { IsrMember } from "../partition/in-sync-replicas.ts";
 import type { Partition } from "../partition/partition.ts";
 
 export interface IsrChangesOptions {
@@ -19,7 +19,7 @@ export interface IsrChangesOptions {
 
 interface Proposal {
   readonly partition: Partition;
-  readonly wanted: readonly WantedReplica[];
+  readonly wanted: readonly IsrMember[];
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
 }
@@ -63,7 +63,7 @@ export class IsrChanges {
   /** Schedules an ISR evaluation for every replicated partition that this broker leads. */
   evaluateAll(): void {
     for (const partition of this.#options.partitions()) {
-      if (partition.isLeader && !partition.inSync.isAlone) this.scheduleEvaluation(partition);
+      if (partition.isLeader && partition.inSync.hasFollowers) this.scheduleEvaluation(partition);
     }
   }
 
@@ -99,19 +99,19 @@ export class IsrChanges {
     if (!partition.isLeader) return undefined;
     const { clock, identity, brokers, config } = this.#options;
     const image = brokers();
-    const wanted = partition.inSync.change({
+    const wanted = partition.inSync.evaluate({
       nowMs: clock.monotonicMs(),
       highWatermark: partition.highWatermark,
       leaderEndOffset: partition.effectiveEndOffset,
       lagTimeMaxMs: config().replicaLagTimeMaxMs,
-      own: identity(),
+      leader: identity(),
       broker: (id) => {
         const broker = image.get(id);
         const isOnline = isActive(image, id) && !partition.lostReplicas.includes(id);
         return broker && { epoch: broker.epoch, isActive: isOnline };
       },
     });
-    if (wanted !== undefined) partition.inSync.proposed(wanted);
+    if (wanted !== undefined) partition.inSync.setProposal(wanted);
     partition.isrEvaluated();
     if (wanted === undefined) return undefined;
     const { leaderEpoch, partitionEpoch } = partition;

@@ -78,9 +78,9 @@ test("a marker is rejected for an unknown partition, below the minimum ISR, and 
   assert.equal(await rig.write({}, "orders", 1), "UNKNOWN_TOPIC_OR_PARTITION");
   const partition = rig.records.partition("orders");
   const ours = { replicas: [1, 2], leaderEpoch: 9, partitionEpoch: 9 };
-  partition.become(image(ours), 2);
+  partition.applyMetadata(image(ours), 2);
   assert.equal(await rig.write(), "NOT_ENOUGH_REPLICAS");
-  partition.become(image({ ...ours, leader: 2, leaderEpoch: 10, partitionEpoch: 10 }), 2);
+  partition.applyMetadata(image({ ...ours, leader: 2, leaderEpoch: 10, partitionEpoch: 10 }), 2);
   assert.equal(await rig.write(), "NOT_LEADER_OR_FOLLOWER");
 });
 

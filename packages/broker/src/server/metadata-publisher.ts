@@ -311,7 +311,7 @@ export class MetadataPublisher {
       await fetchers.release(replica);
       if (after.leader !== NO_LEADER) await this.#rebuildIfRequested(change, replica);
     }
-    replica.become(after, configs.topic(topic.name).minInsyncReplicas);
+    replica.applyMetadata(after, configs.topic(topic.name).minInsyncReplicas);
     if (replica.isFollower) fetchers.follow(replica);
   }
 

@@ -37,12 +37,15 @@ for (const moment of ["before", "during"]) {
   test(`a coordinator load does not complete if leadership moves ${moment} the load`, async () => {
     const rig = await PartitionRig.open();
     const both = { replicas: [1, 2], isr: [1, 2] };
-    rig.partition.become(image({ ...both, partitionEpoch: 1 }), 1);
+    rig.partition.applyMetadata(image({ ...both, partitionEpoch: 1 }), 1);
     rig.send(batch({ records: 1 }));
     await rig.syncs();
     const log = logOf(rig);
     const depose = (): void =>
-      rig.partition.become(image({ ...both, leader: 2, leaderEpoch: 1, partitionEpoch: 2 }), 1);
+      rig.partition.applyMetadata(
+        image({ ...both, leader: 2, leaderEpoch: 1, partitionEpoch: 2 }),
+        1,
+      );
     let endCount = 0;
     if (moment === "before") depose();
     log.load(listener({ end: () => (endCount += 1) }));

@@ -49,11 +49,11 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
   }
 
   get isWritable(): boolean {
-    return this.#partition.inSync.isEnough;
+    return !this.#partition.inSync.isUnderMinIsr;
   }
 
   get commitTimeoutMs(): number | undefined {
-    return this.#partition.inSync.isAlone ? undefined : this.#settings.commitTimeoutMs?.();
+    return this.#partition.inSync.hasFollowers ? this.#settings.commitTimeoutMs?.() : undefined;
   }
 
   load(listener: LoadListener): () => void {

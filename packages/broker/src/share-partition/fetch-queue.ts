@@ -180,7 +180,7 @@ export class FetchQueue {
   }
 
   #endOffset(): number {
-    return this.#options.partition.endFor(this.#options.config().isolationLevel);
+    return this.#options.partition.readableEndOffset(this.#options.config().isolationLevel);
   }
 
   #readFailed(error: unknown): void {

@@ -148,7 +148,7 @@ export class SharePartition implements PartitionWaiter {
     this.fetches.wake();
   }
 
-  progressed({ isLeader, leaderEpoch }: Partition): void {
+  onPartitionChange({ isLeader, leaderEpoch }: Partition): void {
     if (isLeader && leaderEpoch === this.#leaderEpoch) this.fetches.wake();
     else this.unload();
   }

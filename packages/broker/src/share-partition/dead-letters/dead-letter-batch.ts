@@ -16,7 +16,7 @@ const messages = {
 /** The records that need dead letters, in ascending order. */
 export interface DeadLetterSource {
   readonly groupId: string;
-  readonly partition: Pick<Partition, "topic" | "index" | "read" | "endFor">;
+  readonly partition: Pick<Partition, "topic" | "index" | "read" | "readableEndOffset">;
   readonly ranges: readonly ArchivingRange[];
 }
 

@@ -9,7 +9,7 @@ export type KeyAndValue = Pick<RecordToWrite, "key" | "value">;
 
 /** Reads records at ascending offsets. Holds at most one read result and one decompressed batch. */
 export class SourceRecords {
-  readonly #partition: Pick<Partition, "read" | "endFor">;
+  readonly #partition: Pick<Partition, "read" | "readableEndOffset">;
   readonly #decompressedBytesMax: number;
   #read: ReadResult | undefined;
   /** The remaining batches of the current read, in reverse order. */
@@ -17,7 +17,10 @@ export class SourceRecords {
   /** undefined before the first batch is opened, and null if that batch is unreadable. */
   #reader: RecordReader | null | undefined;
 
-  constructor(partition: Pick<Partition, "read" | "endFor">, decompressedBytesMax: number) {
+  constructor(
+    partition: Pick<Partition, "read" | "readableEndOffset">,
+    decompressedBytesMax: number,
+  ) {
     this.#partition = partition;
     this.#decompressedBytesMax = decompressedBytesMax;
   }
@@ -46,7 +49,7 @@ export class SourceRecords {
   async #readFrom(startOffset: number): Promise<void> {
     this.release();
     this.#reader = undefined;
-    const maxOffset = this.#partition.endFor("read_uncommitted");
+    const maxOffset = this.#partition.readableEndOffset("read_uncommitted");
     const options = { startOffset, maxOffset, maxBytes: READ_BYTES, minOneBatch: true };
     this.#read = await this.#partition.read(options);
     for (const chunk of this.#read.chunks) {
