@@ -48,35 +48,35 @@ export class FetchActivity {
 
   /** Stops reading a partition until it changes. Call it in the same tick as the read. */
   markIdle(lastRead: ReadPartition): void {
-    const { asked, partition, followerId } = lastRead;
+    const { requested, partition, followerId } = lastRead;
     if (this.#isClosed) return;
     if (followerId !== undefined && !partition.inSync.startIdling(followerId, this.#times)) return;
 
-    const idle = { lastRead, onPartitionChange: () => this.activate(asked) };
+    const idle = { lastRead, onPartitionChange: () => this.activate(requested) };
     partition.addWaiter(idle);
-    this.#idle.set(asked, idle);
-    this.#active.delete(asked);
+    this.#idle.set(requested, idle);
+    this.#active.delete(requested);
   }
 
-  activate(asked: FetchedPartition): void {
-    this.#active.add(asked);
-    const idle = this.#idle.get(asked);
+  activate(requested: FetchedPartition): void {
+    this.#active.add(requested);
+    const idle = this.#idle.get(requested);
     if (idle === undefined) return;
 
     const { partition, followerId } = idle.lastRead;
-    this.#idle.delete(asked);
+    this.#idle.delete(requested);
     partition.removeWaiter(idle);
     if (followerId !== undefined) partition.inSync.stopIdling(followerId);
     this.delayedFetch?.watch(idle.lastRead);
   }
 
   activateAll(): void {
-    for (const asked of this.#idle.keys()) this.activate(asked);
+    for (const requested of this.#idle.keys()) this.activate(requested);
   }
 
-  remove(asked: FetchedPartition): void {
-    this.activate(asked);
-    this.#active.delete(asked);
+  remove(requested: FetchedPartition): void {
+    this.activate(requested);
+    this.#active.delete(requested);
   }
 
   /** Removes the session from the waiters of all partitions. */

@@ -11,11 +11,16 @@ import { DeferredResponse } from "../network/deferred-response.ts";
 import type { EventualResponse, RequestContext } from "./api.ts";
 import type { DelayedFetch } from "./fetch-activity.ts";
 import type { FetchPlan } from "./fetch-plan.ts";
-import { FetchRead, followerOf, readableBytesOf, type FetchingFollower } from "./fetch-read.ts";
+import {
+  FetchRead,
+  followerOf,
+  readableBytesOf,
+  type FetchBroker,
+  type FetchingFollower,
+} from "./fetch-read.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
 import type { FetchedPartition, ReadPartition } from "./fetched-partition.ts";
 import { endpointsOf } from "./node-endpoints.ts";
-import type { FetchBroker as Broker } from "./fetch-read.ts";
 
 /**
  * Maximum memory that a session may use for unknown or unauthorized partitions. Without a limit,
@@ -23,11 +28,14 @@ import type { FetchBroker as Broker } from "./fetch-read.ts";
  */
 const UNKNOWN_BYTES_MAX = 65_536;
 const SESSION_ENTRY_BYTES = 200;
-const unknownCodes: readonly number[] = [
+const unknownPartitionCodes: readonly number[] = [
   codeOf("UNKNOWN_TOPIC_OR_PARTITION"),
   codeOf("UNKNOWN_TOPIC_ID"),
   codeOf("TOPIC_AUTHORIZATION_FAILED"),
 ];
+
+/** Why a delayed Fetch reads again. */
+type WakeReason = "partition-changed" | "timeout";
 
 /** Returns a response with a top-level error, after which the client starts a new fetch session. */
 export function fetchErrorResponse(error: ErrorName, sessionId = 0): FetchResponseDraft {
@@ -39,7 +47,7 @@ export function fetchErrorResponse(error: ErrorName, sessionId = 0): FetchRespon
  * waits until enough data is appended or `maxWaitMs` expires, and then reads again.
  */
 export class FetchCall implements PartitionWaiter, DelayedFetch {
-  readonly #broker: Broker;
+  readonly #broker: FetchBroker;
   readonly #request: FetchRequest;
   readonly #context: RequestContext;
   readonly #plan: FetchPlan;
@@ -48,30 +56,27 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
   readonly #minBytes: number;
   /** The partitions that this request waits on, with the last seen readable byte count of each. */
   readonly #watched = new Map<Partition, number>();
-  #arrivedBytes = 0;
+  #accumulatedBytes = 0;
   #timer: Timer | undefined;
   #isReading = false;
   #isDone = false;
   #deferred: DeferredResponse<FetchResponseDraft> | undefined;
 
   constructor(
-    broker: Broker,
-    options: {
-      request: FetchRequest;
-      context: RequestContext;
-      plan: FetchPlan;
-      sessions: FetchSessionCache;
-    },
+    broker: FetchBroker,
+    sessions: FetchSessionCache,
+    request: FetchRequest,
+    context: RequestContext,
+    plan: FetchPlan,
   ) {
     this.#broker = broker;
-    this.#request = options.request;
-    this.#context = options.context;
-    this.#plan = options.plan;
-    this.#sessions = options.sessions;
-    this.#follower = followerOf(options.request);
+    this.#sessions = sessions;
+    this.#request = request;
+    this.#context = context;
+    this.#plan = plan;
+    this.#follower = followerOf(request);
     // Cap `minBytes` at the maximum response size, or it could never be satisfied.
-    const { minBytes, maxBytes } = options.request;
-    this.#minBytes = Math.min(minBytes, maxBytes, broker.fetchMaxBytes());
+    this.#minBytes = Math.min(request.minBytes, request.maxBytes, broker.fetchMaxBytes());
   }
 
   start(): EventualResponse<FetchResponseDraft> {
@@ -89,28 +94,25 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
   }
 
   onPartitionChange(partition: Partition): void {
-    const seen = this.#watched.get(partition) ?? 0;
+    const seenBytes = this.#watched.get(partition) ?? 0;
     const readableBytes = readableBytesOf(partition, this.#follower);
     this.#watched.set(partition, readableBytes);
-    this.#arrivedBytes += readableBytes - seen;
+    this.#accumulatedBytes += readableBytes - seenBytes;
+
     // Byte counts apply only on a leader. With rack-aware fetching, a follower's request must also
     // wake up for a new high watermark, which its consumers need.
     const awaitsBytes =
       partition.isLeader && (this.#follower === undefined || !this.#broker.selectsReplicaByRack);
-    if (awaitsBytes && this.#arrivedBytes < this.#minBytes) return;
+    if (awaitsBytes && this.#accumulatedBytes < this.#minBytes) return;
     if (this.#isReading || this.#isDone) return;
+
     this.#isReading = true;
     // Defer to the end of the event-loop iteration, so that one read covers all of its appends.
-    this.#broker.clock.atEndOfTurn(() => this.#tryAgain("when-enough"));
+    this.#broker.clock.atEndOfTurn(() => this.#readAgain("partition-changed"));
   }
 
   #read(): FetchRead | Promise<FetchRead> {
-    return new FetchRead(this.#broker, {
-      caller: this.#context,
-      request: this.#request,
-      version: this.#context.apiVersion,
-      listenerName: this.#context.listenerName,
-    }).run(this.#partitionsToRead());
+    return new FetchRead(this.#broker, this.#request, this.#context).run(this.#partitionsToRead());
   }
 
   #partitionsToRead(): Iterable<FetchedPartition> {
@@ -131,7 +133,7 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
     const { maxWaitMs } = this.#request;
     const { session, epoch, partitions } = this.#plan;
     const isSuperseded = session !== undefined && session.epoch !== epoch;
-    if (this.#isEnough(read) || maxWaitMs <= 0 || partitions.size === 0 || isSuperseded) {
+    if (this.#isSatisfiedBy(read) || maxWaitMs <= 0 || partitions.size === 0 || isSuperseded) {
       return this.#response(read);
     }
 
@@ -142,57 +144,63 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
       session.activity.delayedFetch = this;
     }
 
-    this.#arrivedBytes = read.bytes;
+    this.#accumulatedBytes = read.bytes;
     this.#deferred = new DeferredResponse();
-    this.#timer = this.#broker.clock.schedule(maxWaitMs, () => this.#tryAgain("timeout"));
+    this.#timer = this.#broker.clock.schedule(maxWaitMs, () => this.#readAgain("timeout"));
     for (const each of read.partitions) this.watch(each);
     // Registered last, because `onClosed` fires synchronously if the client has disconnected.
-    this.#context.onClosed(() => this.#end(undefined));
+    this.#context.onClosed(() => this.#complete(undefined));
+
     return this.#deferred;
   }
 
-  #isEnough(read: FetchRead): boolean {
+  #isSatisfiedBy(read: FetchRead): boolean {
     return read.bytes >= this.#minBytes || read.mustRespond;
   }
 
-  #tryAgain(reason: "when-enough" | "timeout"): void {
+  #readAgain(reason: WakeReason): void {
     if (this.#isDone) return;
     if (reason === "timeout") this.#stopWaiting();
+
     // Catch errors here, because this runs in a timer callback.
     try {
       const read = this.#read();
       if (read instanceof Promise) {
         read
-          .then((done) => this.#finish(done, reason))
-          .catch((error: unknown) => this.#failed(error));
-      } else this.#finish(read, reason);
+          .then((done) => this.#tryComplete(done, reason))
+          .catch((error: unknown) => this.#fail(error));
+      } else this.#tryComplete(read, reason);
     } catch (error) {
-      this.#failed(error);
+      this.#fail(error);
     }
   }
 
-  #failed(error: unknown): void {
+  #fail(error: unknown): void {
     this.#stopWaiting();
     if (this.#isDone) return;
+
     this.#isDone = true;
     this.#deferred?.reject(error);
   }
 
-  #finish(read: FetchRead, reason: "when-enough" | "timeout"): void {
+  #tryComplete(read: FetchRead, reason: WakeReason): void {
     this.#isReading = false;
     if (this.#isDone) return read.release();
-    if (reason === "when-enough" && !this.#isEnough(read)) {
+
+    if (reason === "partition-changed" && !this.#isSatisfiedBy(read)) {
       // The new records may belong to an open transaction, which read_committed cannot see yet.
-      // Keep `#arrivedBytes`, so that the transaction marker wakes this request.
+      // Keep `#accumulatedBytes`, so that the transaction marker wakes this request.
       read.release();
       return;
     }
-    this.#end(this.#response(read));
+
+    this.#complete(this.#response(read));
   }
 
-  #end(response: FetchResponseDraft | undefined): void {
+  #complete(response: FetchResponseDraft | undefined): void {
     this.#stopWaiting();
     if (this.#isDone) return;
+
     this.#isDone = true;
     this.#deferred?.resolve(response);
   }
@@ -208,17 +216,19 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
 
   #response(read: FetchRead): FetchResponseDraft {
     this.#context.onSent(() => read.release());
-    read.countThrottled();
+    read.chargeLeaderThrottle();
+
     const { session, epoch } = this.#plan;
     if (session !== undefined && session.epoch !== epoch) {
       // A later request advanced the session's epoch while this one was waiting.
       return fetchErrorResponse("INVALID_FETCH_SESSION_EPOCH", session.id);
     }
+
     const response: FetchResponseDraft = {
       throttleTimeMs: 0,
       errorCode: 0,
-      sessionId: this.#keptSessionId(read),
-      responses: this.#isThrottled(read) ? [] : this.#topicResponses(read),
+      sessionId: this.#keepOrEvictSession(read),
+      responses: this.#chargeQuota(read) > 0 ? [] : this.#topicResponses(read),
     };
     if (read.needsNodeEndpoints)
       response.nodeEndpoints = endpointsOf(this.#broker.image(), this.#context.listenerName);
@@ -229,42 +239,50 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
    * Returns the session id for the response. Evicts a session with too many unknown partitions,
    * after which its client sends full requests.
    */
-  #keptSessionId({ responses }: FetchRead): number {
+  #keepOrEvictSession({ responses }: FetchRead): number {
     const { kind, session } = this.#plan;
     if (session === undefined) return 0;
-    let bytes = 0;
-    for (const { asked, response } of responses) {
-      if (response.errorCode !== 0 && unknownCodes.includes(response.errorCode))
-        bytes += SESSION_ENTRY_BYTES + asked.topic.length;
+
+    let unknownBytes = 0;
+    for (const { requested, response } of responses) {
+      if (response.errorCode !== 0 && unknownPartitionCodes.includes(response.errorCode))
+        unknownBytes += SESSION_ENTRY_BYTES + requested.topic.length;
     }
-    if (bytes <= UNKNOWN_BYTES_MAX) return session.id;
+    if (unknownBytes <= UNKNOWN_BYTES_MAX) return session.id;
+
     this.#sessions.remove(session.id);
     return kind === "full" ? 0 : session.id;
   }
 
-  /** A consumer over its quota gets an empty response, and fetches the same records later. */
-  #isThrottled({ bytes }: FetchRead): boolean {
+  /**
+   * Returns the throttle time. A consumer over its quota gets an empty response, and fetches the
+   * same records later.
+   */
+  #chargeQuota({ bytes }: FetchRead): number {
     const context = this.#context;
     const { quotas } = context.guard;
-    if (!quotas.isActive || this.#follower !== undefined) return false;
+    if (!quotas.isActive || this.#follower !== undefined) return 0;
+
     context.throttleMs = quotas.fetched(context, bytes, this.#broker.clock.monotonicMs());
-    return context.throttleMs > 0;
+    return context.throttleMs;
   }
 
   #topicResponses(read: FetchRead): TopicResponse[] {
-    read.countSent();
+    read.updateTopicMetrics();
+
     const { kind, session } = this.#plan;
     const responses: TopicResponse[] = [];
     let current: { key: string; partitions: PartitionResponse[] } | undefined;
-    for (const { asked, response } of read.responses) {
-      const shouldInclude = session === undefined || session.shouldInclude(asked, response);
+    for (const { requested, response } of read.responses) {
+      const shouldInclude = session === undefined || session.shouldInclude(requested, response);
       if (kind === "incremental" && !shouldInclude) continue;
-      const key = asked.topic === "" ? asked.topicId : asked.topic;
+
+      const key = requested.topic === "" ? requested.topicId : requested.topic;
       if (current?.key !== key) {
         current = { key, partitions: [] };
         responses.push({
-          topic: asked.topic,
-          topicId: asked.topicId,
+          topic: requested.topic,
+          topicId: requested.topicId,
           partitions: current.partitions,
         });
       }
@@ -274,6 +292,7 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
     if (session !== undefined && !read.hasWaited) {
       for (const each of read.partitions) if (each.isAtEnd) session.activity.markIdle(each);
     }
+
     return responses;
   }
 }

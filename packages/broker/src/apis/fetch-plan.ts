@@ -27,20 +27,24 @@ export function planFetch(
 ): FetchPlan | ErrorName {
   const { sessionId, sessionEpoch } = request;
   const usesTopicIds = version >= FIRST_VERSION_WITH_TOPIC_IDS;
+
   if (sessionEpoch === CLOSE_SESSION_EPOCH) {
     if (sessionId !== 0) cache.remove(sessionId);
     return sessionless(partitionsOf(request));
   }
+
   if (sessionEpoch === NEW_SESSION_EPOCH) {
     if (sessionId !== 0) cache.remove(sessionId);
     const partitions = partitionsOf(request);
     const session = cache.create(partitions, usesTopicIds);
     return session === undefined ? sessionless(partitions) : planOf("full", session);
   }
+
   const session = cache.use(sessionId);
   if (session === undefined) return "FETCH_SESSION_ID_NOT_FOUND";
   if (session.usesTopicIds !== usesTopicIds) return "FETCH_SESSION_TOPIC_ID_ERROR";
   if (session.epoch !== sessionEpoch) return "INVALID_FETCH_SESSION_EPOCH";
+
   session.update(request);
   session.advance();
   if (session.partitions.size === 0) {

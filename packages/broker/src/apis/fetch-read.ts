@@ -5,7 +5,7 @@ import type {
 } from "@naru/protocol/messages/fetch";
 import type { ReadResult } from "../log/log.ts";
 import type { Partition } from "../partition/partition.ts";
-import { may, type Caller } from "../security/access.ts";
+import { may } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import type { FetchedPartition, ReadPartition } from "./fetched-partition.ts";
 import { FIRST_VERSION_WITH_TOPIC_IDS } from "./fetch-plan.ts";
@@ -14,9 +14,11 @@ import {
   findLeader,
   findReadable,
   topicImageOf,
-  isTopicRefused,
+  isTopicUnauthorized,
+  type RequestedTopic,
 } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
+import type { RequestContext } from "./api.ts";
 import { preferredReadReplica } from "./preferred-read-replica.ts";
 
 /** The parts of the broker that the Fetch handler uses. */
@@ -25,17 +27,15 @@ export type FetchBroker = Pick<
   "clock" | "replicas" | "image" | "fetchMaxBytes" | "leaderThrottle" | "selectsReplicaByRack"
 >;
 
-const FOLLOWERS_SERVE_SINCE_VERSION = 11;
-const LEADER_SINCE_VERSION = 16;
+const FIRST_VERSION_WITH_FOLLOWER_FETCHING = 11;
+const FIRST_VERSION_WITH_CURRENT_LEADER = 16;
 const NO_EPOCH = -1;
 const NO_RECORDS: readonly Uint8Array[] = [];
 
 export interface PartitionRead {
-  readonly asked: FetchedPartition;
+  readonly requested: FetchedPartition;
   readonly response: PartitionResponse;
 }
-
-type FetchCaller = Caller & { readonly receivedMs: number };
 
 /** Identifies the follower that sent a Fetch request. */
 export interface FetchingFollower {
@@ -85,41 +85,37 @@ export class FetchRead {
   /** Whether the pass waited for the disk, so that partitions may have changed since their read. */
   hasWaited = false;
   readonly #broker: FetchBroker;
+  readonly #context: RequestContext;
   readonly #version: number;
-  readonly #isCommitted: boolean;
-  readonly #caller: FetchCaller;
+  readonly #isReadCommitted: boolean;
   readonly #follower: FetchingFollower | undefined;
   readonly #reads: ReadResult[] = [];
   /** The consumer's rack if it may be redirected to a follower. Otherwise empty. */
   readonly #rack: string;
-  readonly #listenerName: string;
   /** Bytes read for throttled replicas that are in sync, and for those that are catching up. */
   #inSyncBytes = 0;
   #catchUpBytes = 0;
   #bytesLeft: number;
 
-  constructor(
-    broker: FetchBroker,
-    options: { request: FetchRequest; version: number; caller: FetchCaller; listenerName: string },
-  ) {
+  constructor(broker: FetchBroker, request: FetchRequest, context: RequestContext) {
     this.#broker = broker;
-    this.#version = options.version;
-    this.#caller = options.caller;
-    this.#follower = followerOf(options.request);
-    this.#isCommitted = options.request.isolationLevel === 1 && this.#follower === undefined;
-    const mayRedirect = broker.selectsReplicaByRack && this.#follower === undefined;
-    this.#rack = mayRedirect ? options.request.rackId : "";
-    this.#listenerName = options.listenerName;
-    this.#bytesLeft = Math.min(options.request.maxBytes, broker.fetchMaxBytes());
+    this.#context = context;
+    this.#version = context.apiVersion;
+    this.#follower = followerOf(request);
+    this.#bytesLeft = Math.min(request.maxBytes, broker.fetchMaxBytes());
+
+    const isConsumer = this.#follower === undefined;
+    this.#isReadCommitted = isConsumer && request.isolationLevel === 1;
+    this.#rack = isConsumer && broker.selectsReplicaByRack ? request.rackId : "";
   }
 
   /** Reads the partitions. Returns a promise only if a cold read must wait for the disk. */
   run(partitions: Iterable<FetchedPartition>): this | Promise<this> {
     try {
-      const run = this.#runFrom(partitions[Symbol.iterator]());
-      return run instanceof Promise
-        ? run.catch((error: unknown) => this.#releaseAndThrow(error))
-        : run;
+      const result = this.#readRemaining(partitions[Symbol.iterator]());
+      return result instanceof Promise
+        ? result.catch((error: unknown) => this.#releaseAndThrow(error))
+        : result;
     } catch (error) {
       return this.#releaseAndThrow(error);
     }
@@ -130,18 +126,19 @@ export class FetchRead {
     for (const read of this.#reads.splice(0)) read.release();
   }
 
-  /** Charges the leader's throttle. Call it when this read becomes the response. */
-  countThrottled(): void {
+  /** Call it when this read becomes the response. */
+  chargeLeaderThrottle(): void {
     if (this.#follower === undefined) return;
     this.#broker.leaderThrottle.count(this.#inSyncBytes, { isInSync: true });
     this.#broker.leaderThrottle.count(this.#catchUpBytes, { isInSync: false });
   }
 
-  /** Updates the topics' metrics. Call it when the records of this read are sent. */
-  countSent(): void {
+  /** Call it when the records of this read are sent. */
+  updateTopicMetrics(): void {
     for (const { partition, readBytes } of this.partitions) {
       const { counters } = partition;
       if (counters === undefined) return;
+
       counters.totalFetchRequests += 1;
       if (this.#follower === undefined) counters.bytesOut += readBytes;
       else counters.replicationBytesOut += readBytes;
@@ -153,62 +150,71 @@ export class FetchRead {
     throw error;
   }
 
-  #runFrom(rest: Iterator<FetchedPartition>): this | Promise<this> {
-    for (let next = rest.next(); next.done !== true; next = rest.next()) {
-      const asked = next.value;
-      const response = emptyResponse(asked.index);
-      this.responses.push({ asked, response });
-      const partition = this.#isUnauthorized(asked)
-        ? this.#deny(response)
-        : this.#find(asked, response);
-      if (partition === undefined || this.#diverges(partition, asked, response)) continue;
-      if (this.#redirectsToFollower(partition, asked, response)) continue;
-      const read = this.#readLog(partition, asked, response);
+  #readRemaining(remaining: Iterator<FetchedPartition>): this | Promise<this> {
+    for (let next = remaining.next(); next.done !== true; next = remaining.next()) {
+      const requested = next.value;
+      const response = emptyResponse(requested.index);
+      this.responses.push({ requested, response });
+
+      const partition = this.#isUnauthorized(requested)
+        ? this.#failUnauthorized(response)
+        : this.#findPartition(requested, response);
+      if (partition === undefined || this.#diverges(partition, requested, response)) continue;
+      if (this.#redirectsToFollower(partition, requested, response)) continue;
+
+      const read = this.#readLog(partition, requested, response);
       if (read instanceof Promise) {
         this.hasWaited = true;
         return read.then((done) => {
-          this.#take(done, { partition, asked, response });
-          return this.#runFrom(rest);
+          this.#addRecords(done, partition, requested, response);
+          return this.#readRemaining(remaining);
         });
       }
-      this.#take(read, { partition, asked, response });
+      this.#addRecords(read, partition, requested, response);
     }
+
     return this;
   }
 
   /**
    * Checks authorization on every read, so that a revoked ACL also applies to a waiting request.
    */
-  #isUnauthorized({ topic, topicId }: FetchedPartition): boolean {
-    if (this.#follower !== undefined)
-      return !may(this.#caller, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
-    const named = this.#version < FIRST_VERSION_WITH_TOPIC_IDS ? { name: topic } : { topicId };
-    return isTopicRefused(this.#broker, this.#caller, "READ", named);
+  #isUnauthorized(requested: FetchedPartition): boolean {
+    return this.#follower === undefined
+      ? isTopicUnauthorized(this.#broker, this.#context, "READ", this.#topicOf(requested))
+      : !may(this.#context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
   }
 
-  #deny(response: PartitionResponse): undefined {
+  #topicOf({ topic, topicId }: FetchedPartition): RequestedTopic {
+    return this.#version < FIRST_VERSION_WITH_TOPIC_IDS ? { name: topic } : { topicId };
+  }
+
+  #failUnauthorized(response: PartitionResponse): undefined {
     response.abortedTransactions = [];
     return this.#fail(response, "TOPIC_AUTHORIZATION_FAILED");
   }
 
-  #find(asked: FetchedPartition, response: PartitionResponse): Partition | undefined {
-    const { topic, topicId, index } = asked;
-    const named = this.#version < FIRST_VERSION_WITH_TOPIC_IDS ? { name: topic } : { topicId };
+  #findPartition(requested: FetchedPartition, response: PartitionResponse): Partition | undefined {
+    const { index } = requested;
+    const topic = this.#topicOf(requested);
     const needsLeader =
-      this.#follower !== undefined || this.#version < FOLLOWERS_SERVE_SINCE_VERSION;
-    const found = (needsLeader ? findLeader : findReadable)(this.#broker, named, index);
+      this.#follower !== undefined || this.#version < FIRST_VERSION_WITH_FOLLOWER_FETCHING;
+
+    const found = (needsLeader ? findLeader : findReadable)(this.#broker, topic, index);
     if (found.partition === undefined) {
       if (found.error === "NOT_LEADER_OR_FOLLOWER") {
-        this.#setCurrentLeader(response, topicImageOf(this.#broker, named)?.partitions.get(index));
+        this.#setCurrentLeader(response, topicImageOf(this.#broker, topic)?.partitions.get(index));
       } else {
         // Kafka sends an empty list for an unknown topic, where other errors have null.
         response.abortedTransactions = [];
       }
       return this.#fail(response, found.error);
     }
+
     const { partition } = found;
-    const error = this.#mayRead(partition, asked);
+    const error = this.#checkEpochAndReplica(partition, requested);
     if (error === "NONE") return partition;
+
     this.#fail(response, error);
     // If the client's leader epoch is newer than this broker's, the local leader information is
     // stale and must not be returned.
@@ -225,9 +231,11 @@ export class FetchRead {
     response: PartitionResponse,
   ): boolean {
     if (this.#rack === "" || !partition.isLeader) return false;
-    const consumer = { rack: this.#rack, listenerName: this.#listenerName, fetchOffset };
+
+    const consumer = { rack: this.#rack, listenerName: this.#context.listenerName, fetchOffset };
     const replicaId = preferredReadReplica(partition, this.#broker.image().brokers, consumer);
     if (replicaId === undefined) return false;
+
     setLogOffsets(partition, response);
     response.preferredReadReplica = replicaId;
     this.mustRespond = true;
@@ -236,18 +244,19 @@ export class FetchRead {
 
   #setCurrentLeader(
     response: PartitionResponse,
-    known: { readonly leader: number; readonly leaderEpoch: number } | undefined,
+    current: { readonly leader: number; readonly leaderEpoch: number } | undefined,
   ): void {
-    if (known === undefined || this.#version < LEADER_SINCE_VERSION) return;
-    response.currentLeader = { leaderId: known.leader, leaderEpoch: known.leaderEpoch };
+    if (current === undefined || this.#version < FIRST_VERSION_WITH_CURRENT_LEADER) return;
+    response.currentLeader = { leaderId: current.leader, leaderEpoch: current.leaderEpoch };
     this.needsNodeEndpoints = true;
   }
 
-  #mayRead(partition: Partition, asked: FetchedPartition): ErrorName {
+  #checkEpochAndReplica(partition: Partition, requested: FetchedPartition): ErrorName {
     // Kafka treats any negative leader epoch as absent.
-    const epoch = Math.max(NO_EPOCH, asked.currentLeaderEpoch);
+    const epoch = Math.max(NO_EPOCH, requested.currentLeaderEpoch);
     const error = checkLeaderEpoch(partition, epoch);
     if (error !== "NONE" || this.#follower === undefined) return error;
+
     if (partition.inSync.isFollower(this.#follower.replicaId)) return "NONE";
     // The same errors that Kafka returns to a replica that is not assigned to the partition.
     return epoch === NO_EPOCH ? "NOT_LEADER_OR_FOLLOWER" : "UNKNOWN_LEADER_EPOCH";
@@ -256,35 +265,37 @@ export class FetchRead {
   /** Reads from the log. On failure, sets the error in the response and returns undefined. */
   #readLog(
     partition: Partition,
-    asked: FetchedPartition,
+    requested: FetchedPartition,
     response: PartitionResponse,
   ): ReadResult | undefined | Promise<ReadResult | undefined> {
-    const failed = (error: unknown): undefined => {
+    const onError = (error: unknown): undefined => {
       if (partition.counters !== undefined) partition.counters.failedFetchRequests += 1;
       return this.#fail(response, partition.errorOf(error));
     };
+
     const followerId =
-      this.#follower && this.#recordFollowerFetch(this.#follower, partition, asked);
+      this.#follower && this.#recordFollowerFetch(this.#follower, partition, requested);
     const readableBytes = readableBytesOf(partition, this.#follower);
     this.partitions.push({
-      asked,
+      requested,
       partition,
       readableBytes,
       followerId,
       readBytes: 0,
       isAtEnd: false,
     });
+
     const allowedBytes = this.#allowedBytes(partition);
     try {
       const read = partition.read({
-        startOffset: asked.fetchOffset,
+        startOffset: requested.fetchOffset,
         maxOffset: this.#readableEndOffset(partition),
-        maxBytes: Math.max(0, Math.min(asked.maxBytes, this.#bytesLeft, allowedBytes)),
+        maxBytes: Math.max(0, Math.min(requested.maxBytes, this.#bytesLeft, allowedBytes)),
         minOneBatch: this.bytes === 0 && allowedBytes > 0,
       });
-      return read instanceof Promise ? read.catch(failed) : read;
+      return read instanceof Promise ? read.catch(onError) : read;
     } catch (error) {
-      return failed(error);
+      return onError(error);
     }
   }
 
@@ -306,46 +317,52 @@ export class FetchRead {
     partition: Partition,
     { fetchOffset, logStartOffset: startOffset }: FetchedPartition,
   ): number | undefined {
-    const { clock } = this.#broker;
     const { logStartOffset, logEndOffset } = partition.log;
-    const isPresent = this.#broker.image().brokers.get(replicaId)?.epoch === brokerEpoch;
-    if (!isPresent || fetchOffset < logStartOffset || fetchOffset > logEndOffset) return undefined;
-    const nowMs = clock.monotonicMs();
-    const { receivedMs } = this.#caller;
+    const isRegistered = this.#broker.image().brokers.get(replicaId)?.epoch === brokerEpoch;
+    const isInRange = fetchOffset >= logStartOffset && fetchOffset <= logEndOffset;
+    if (!isRegistered || !isInRange) return undefined;
+
     partition.followerFetched({
       replicaId,
       brokerEpoch,
       offset: fetchOffset,
       startOffset,
-      nowMs,
-      receivedMs,
+      nowMs: this.#broker.clock.monotonicMs(),
+      receivedMs: this.#context.receivedMs,
     });
     return replicaId;
   }
 
   #readableEndOffset(partition: Partition): number {
     if (this.#follower !== undefined) return partition.log.writtenEndOffset;
-    return partition.readableEndOffset(this.#isCommitted ? "read_committed" : "read_uncommitted");
+    return partition.readableEndOffset(
+      this.#isReadCommitted ? "read_committed" : "read_uncommitted",
+    );
   }
 
-  #take(
+  #addRecords(
     read: ReadResult | undefined,
-    { partition, asked, response }: PartitionRead & { partition: Partition },
+    partition: Partition,
+    requested: FetchedPartition,
+    response: PartitionResponse,
   ): void {
     if (read === undefined) return;
+
     // Track the read first, so that its buffers are released even if a later step fails.
     this.#reads.push(read);
     if (read.error !== "NONE") {
       this.#fail(response, read.error);
       return;
     }
-    if (this.#isCommitted && !this.#setAbortedTransactions(partition, asked, response)) return;
+
+    if (this.#isReadCommitted && !this.#setAbortedTransactions(partition, requested, response))
+      return;
     setLogOffsets(partition, response);
     response.records = read.chunks;
 
     const last = this.partitions.at(-1)!;
     last.readBytes = read.bytes;
-    last.isAtEnd = asked.fetchOffset === this.#readableEndOffset(partition);
+    last.isAtEnd = requested.fetchOffset === this.#readableEndOffset(partition);
     this.bytes += read.bytes;
     this.#bytesLeft -= read.bytes;
     if (this.#follower === undefined) return;
@@ -353,9 +370,14 @@ export class FetchRead {
     const { leaderThrottle, selectsReplicaByRack } = this.#broker;
     // Unlike Kafka, send a new high watermark immediately, because the follower's consumers need
     // it.
-    const sent = asked.sentHighWatermark;
-    if (selectsReplicaByRack && sent >= 0 && sent < partition.highWatermark)
+    const { sentHighWatermark } = requested;
+    if (
+      selectsReplicaByRack &&
+      sentHighWatermark >= 0 &&
+      sentHighWatermark < partition.highWatermark
+    )
       this.mustRespond = true;
+
     if (!leaderThrottle.covers(partition)) return;
     if (partition.inSync.highWatermarkWaitsFor(this.#follower.replicaId))
       this.#inSyncBytes += read.bytes;
@@ -368,12 +390,12 @@ export class FetchRead {
    */
   #setAbortedTransactions(
     partition: Partition,
-    asked: FetchedPartition,
+    requested: FetchedPartition,
     response: PartitionResponse,
   ): boolean {
     try {
       response.abortedTransactions = partition.abortedTransactions(
-        asked.fetchOffset,
+        requested.fetchOffset,
         partition.log.lastStableOffset,
       );
       return true;
@@ -388,14 +410,20 @@ export class FetchRead {
    * This is checked before the offset range, because a diverged reader's offset may be past the log
    * end offset (KIP-320, KIP-595).
    */
-  #diverges(partition: Partition, asked: FetchedPartition, response: PartitionResponse): boolean {
-    if (asked.lastFetchedEpoch < 0) return false;
-    const { epoch, endOffset } = partition.log.endOffsetForEpoch(asked.lastFetchedEpoch);
+  #diverges(
+    partition: Partition,
+    requested: FetchedPartition,
+    response: PartitionResponse,
+  ): boolean {
+    if (requested.lastFetchedEpoch < 0) return false;
+
+    const { epoch, endOffset } = partition.log.endOffsetForEpoch(requested.lastFetchedEpoch);
     if (epoch < 0 || endOffset < 0) {
       this.#fail(response, "OFFSET_OUT_OF_RANGE");
       return true;
     }
-    if (epoch === asked.lastFetchedEpoch && endOffset >= asked.fetchOffset) return false;
+    if (epoch === requested.lastFetchedEpoch && endOffset >= requested.fetchOffset) return false;
+
     setLogOffsets(partition, response);
     response.divergingEpoch = { epoch, endOffset };
     this.mustRespond = true;

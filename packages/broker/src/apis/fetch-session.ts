@@ -31,7 +31,7 @@ export class FetchSession {
     this.usesTopicIds = options.usesTopicIds;
     this.createdMs = options.nowMs;
     this.lastUsedMs = options.nowMs;
-    for (const [key, asked] of options.partitions) this.#add(key, asked);
+    for (const [key, requested] of options.partitions) this.#add(key, requested);
   }
 
   /** Applies the partitions that an incremental request adds, changes and forgets. */
@@ -39,17 +39,17 @@ export class FetchSession {
     // An earlier request that still waits must now watch every partition itself.
     if (this.activity.delayedFetch !== undefined) this.activity.activateAll();
 
-    for (const [key, asked] of partitionsOf(request)) {
+    for (const [key, requested] of partitionsOf(request)) {
       const known = this.partitions.get(key);
       if (known === undefined) {
-        this.#add(key, asked);
+        this.#add(key, requested);
         continue;
       }
-      known.fetchOffset = asked.fetchOffset;
-      known.logStartOffset = asked.logStartOffset;
-      known.maxBytes = asked.maxBytes;
-      known.currentLeaderEpoch = asked.currentLeaderEpoch;
-      known.lastFetchedEpoch = asked.lastFetchedEpoch;
+      known.fetchOffset = requested.fetchOffset;
+      known.logStartOffset = requested.logStartOffset;
+      known.maxBytes = requested.maxBytes;
+      known.currentLeaderEpoch = requested.currentLeaderEpoch;
+      known.lastFetchedEpoch = requested.lastFetchedEpoch;
       this.activity.activate(known);
     }
 
@@ -63,10 +63,10 @@ export class FetchSession {
     }
   }
 
-  #add(key: string, asked: FetchedPartition): void {
-    asked.readOrder = ++this.#lastReadOrder;
-    this.partitions.set(key, asked);
-    this.activity.activate(asked);
+  #add(key: string, requested: FetchedPartition): void {
+    requested.readOrder = ++this.#lastReadOrder;
+    this.partitions.set(key, requested);
+    this.activity.activate(requested);
   }
 
   /**
@@ -97,17 +97,17 @@ export class FetchSession {
 /** Returns a request's partitions in order. For a duplicate partition, the last entry wins. */
 export function partitionsOf(request: FetchRequest): Map<string, FetchedPartition> {
   const partitions = new Map<string, FetchedPartition>();
-  for (const { topic, topicId, partitions: asked } of request.topics) {
-    for (const one of asked) {
-      partitions.set(partitionKey(topic, topicId, one.partition), {
+  for (const { topic, topicId, partitions: entries } of request.topics) {
+    for (const entry of entries) {
+      partitions.set(partitionKey(topic, topicId, entry.partition), {
         topic,
         topicId,
-        index: one.partition,
-        fetchOffset: one.fetchOffset,
-        logStartOffset: one.logStartOffset,
-        maxBytes: one.partitionMaxBytes,
-        currentLeaderEpoch: one.currentLeaderEpoch,
-        lastFetchedEpoch: one.lastFetchedEpoch,
+        index: entry.partition,
+        fetchOffset: entry.fetchOffset,
+        logStartOffset: entry.logStartOffset,
+        maxBytes: entry.partitionMaxBytes,
+        currentLeaderEpoch: entry.currentLeaderEpoch,
+        lastFetchedEpoch: entry.lastFetchedEpoch,
         sentHighWatermark: -1,
         sentLogStartOffset: -1,
         readOrder: 0,

@@ -19,13 +19,12 @@ import { inHandler } from "../security/needs.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
 import { FetchCall, fetchErrorResponse } from "./fetch-call.ts";
 import { planFetch } from "./fetch-plan.ts";
-import { followerOf } from "./fetch-read.ts";
+import { followerOf, type FetchBroker } from "./fetch-read.ts";
 import type { FetchSessionCache } from "./fetch-session-cache.ts";
-import type { FetchBroker as Broker } from "./fetch-read.ts";
 
 /** Creates the Fetch API, which reads batches from local replicas and supports long polling. */
 export function fetchApi(
-  broker: Broker,
+  broker: FetchBroker,
   sessions: FetchSessionCache,
 ): Api<FetchRequest, FetchResponseDraft> {
   return {
@@ -39,7 +38,7 @@ export function fetchApi(
     ],
     isFromNode: (request) => followerOf(request) !== undefined,
     decode: decodeFetchRequest,
-    handle: (request, context) => handleFetch(request, context, { broker, sessions }),
+    handle: (request, context) => handleFetch(broker, sessions, request, context),
     hasErrors: ({ errorCode, responses }) =>
       errorCode !== 0 ||
       responses.some(({ partitions }) => partitions.some((each) => each.errorCode !== 0)),
@@ -49,14 +48,17 @@ export function fetchApi(
 }
 
 function handleFetch(
+  broker: FetchBroker,
+  sessions: FetchSessionCache,
   request: FetchRequest,
   context: RequestContext,
-  { broker, sessions }: { broker: Broker; sessions: FetchSessionCache },
 ): EventualResponse<FetchResponseDraft> {
   const plan = planFetch(request, context.apiVersion, sessions);
   if (typeof plan === "string") return fetchErrorResponse(plan);
+
   if (followerOf(request) === undefined) {
     request.maxBytes = Math.min(request.maxBytes, context.guard.quotas.fetchBytesMax(context));
   }
-  return new FetchCall(broker, { request, context, plan, sessions }).start();
+
+  return new FetchCall(broker, sessions, request, context, plan).start();
 }

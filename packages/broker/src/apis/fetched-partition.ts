@@ -23,7 +23,7 @@ export interface FetchedPartition {
 
 /** A partition that was read, with its readable byte count just before the read. */
 export interface ReadPartition {
-  readonly asked: FetchedPartition;
+  readonly requested: FetchedPartition;
   readonly partition: Partition;
   readonly readableBytes: number;
   /** The follower whose fetch was recorded, if any. */

@@ -14,18 +14,18 @@ export type Found =
   | { readonly partition: undefined; readonly error: ErrorName };
 
 /** A topic in a request, identified by name or, in newer versions, by id. */
-export type AskedTopic = { readonly name: string } | { readonly topicId: string };
+export type RequestedTopic = { readonly name: string } | { readonly topicId: string };
 
 const notLeader: Found = { partition: undefined, error: "NOT_LEADER_OR_FOLLOWER" };
 
 /** Returns the local replica of a partition if it is the leader, otherwise the error to report. */
-export function findLeader(broker: Broker, topic: AskedTopic, index: number): Found {
+export function findLeader(broker: Broker, topic: RequestedTopic, index: number): Found {
   const found = findReadable(broker, topic, index);
   return found.partition?.isLeader === false ? notLeader : found;
 }
 
 /** Like `findLeader`, but also accepts an in-sync follower, which consumers can read (KIP-392). */
-export function findReadable(broker: Broker, topic: AskedTopic, index: number): Found {
+export function findReadable(broker: Broker, topic: RequestedTopic, index: number): Found {
   const { replicas } = broker;
   const partition =
     "name" in topic ? replicas.byName(topic.name, index) : replicas.byId(topic.topicId, index);
@@ -35,7 +35,7 @@ export function findReadable(broker: Broker, topic: AskedTopic, index: number): 
 }
 
 /** Looks up a topic in the metadata image, by name or id. */
-export function topicImageOf(broker: Broker, topic: AskedTopic): TopicImage | undefined {
+export function topicImageOf(broker: Broker, topic: RequestedTopic): TopicImage | undefined {
   const { topics } = broker.image();
   return "name" in topic ? topics.byName(topic.name) : topics.byId(topic.topicId);
 }
@@ -44,11 +44,11 @@ export function topicImageOf(broker: Broker, topic: AskedTopic): TopicImage | un
  * Returns whether the caller is unauthorized for a topic, even one that does not exist. Returns
  * false for an unknown topic id, which has its own error code.
  */
-export function isTopicRefused(
+export function isTopicUnauthorized(
   broker: Broker,
   caller: Caller,
   operation: AclOperation,
-  topic: AskedTopic,
+  topic: RequestedTopic,
 ): boolean {
   if (caller.access === fullAccess) return false;
   const name = "name" in topic ? topic.name : nameOfId(broker, topic.topicId);
@@ -62,7 +62,7 @@ function nameOfId(broker: Broker, topicId: string): string | undefined {
   return broker.replicas.topicNameOf(topicId) ?? broker.image().topics.byId(topicId)?.name;
 }
 
-function missingReplicaError(broker: Broker, topic: AskedTopic, index: number): ErrorName {
+function missingReplicaError(broker: Broker, topic: RequestedTopic, index: number): ErrorName {
   const known = topicImageOf(broker, topic);
   if (known === undefined)
     return "name" in topic ? "UNKNOWN_TOPIC_OR_PARTITION" : "UNKNOWN_TOPIC_ID";

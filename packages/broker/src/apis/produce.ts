@@ -22,6 +22,7 @@ import {
 import type { Timer } from "@naru/runtime";
 import type { AppendResult } from "../log/log.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
+import { ACKS_ALL } from "../partition/append-request.ts";
 import type { Partition } from "../partition/partition.ts";
 import { inHandler } from "../security/needs.ts";
 import { addWrittenPartitions, type Verification } from "./add-written-partitions.ts";
@@ -38,8 +39,8 @@ import {
   findLeader,
   isInternalTopic,
   topicImageOf,
-  isTopicRefused,
-  type AskedTopic,
+  isTopicUnauthorized,
+  type RequestedTopic,
 } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -48,13 +49,12 @@ type Broker = Pick<
   "clock" | "replicas" | "transactions" | "image" | "verificationSettings"
 >;
 
-const ACKS_ALL = -1;
-const IDS_SINCE_VERSION = 13;
-const LEADER_SINCE_VERSION = 10;
-const TOPIC_REFUSED: ApiError = { error: "TOPIC_AUTHORIZATION_FAILED", message: null };
+const FIRST_VERSION_WITH_CURRENT_LEADER = 10;
+const FIRST_VERSION_WITH_TOPIC_IDS = 13;
+const TOPIC_UNAUTHORIZED: ApiError = { error: "TOPIC_AUTHORIZATION_FAILED", message: null };
 
 /** The errors to which Kafka does not add the log start offset. */
-const withoutLogStart: ReadonlySet<ErrorName> = new Set<ErrorName>([
+const errorsWithoutLogStartOffset: ReadonlySet<ErrorName> = new Set<ErrorName>([
   "CORRUPT_MESSAGE",
   "INVALID_REQUIRED_ACKS",
   "INVALID_TOPIC_EXCEPTION",
@@ -82,7 +82,7 @@ export function produceApi(broker: Broker): Api<ProduceRequest, ProduceResponseD
     handle: (request, context) => new ProduceCall(broker, request, context).start(),
     encode: encodeProduceResponse,
     hasErrors,
-    failed: (request, error, message) => failAll(request, error, message),
+    failed: produceErrorResponse,
   };
 }
 
@@ -93,12 +93,13 @@ class ProduceCall {
   readonly #context: RequestContext;
   /** Created at their final size, because V8 reserves 17 slots on the first push. */
   readonly #responses: TopicResponse[];
+  /** Starts at 1, so that a synchronous append cannot complete the request during `start`. */
   #pendingCount = 1;
-  /** Responses of the partitions that are waiting for replication, bounded by `timeoutMs`. */
-  #waiting: Set<PartitionResponse> | undefined;
+  /** Responses of the partitions that wait for followers, which fail after `timeoutMs`. */
+  #awaitingReplication: Set<PartitionResponse> | undefined;
   #timer: Timer | undefined;
   #hasError = false;
-  #hasMoved = false;
+  #needsNodeEndpoints = false;
   #deferred: DeferredResponse<ProduceResponseDraft> | undefined;
 
   constructor(broker: Broker, request: ProduceRequest, context: RequestContext) {
@@ -115,32 +116,36 @@ class ProduceCall {
       context.sizeBytes,
       context.receivedMs,
     );
+
     const transaction = transactionOf(this.#request, context);
-    if (transaction !== undefined) this.#startInTransaction(transaction);
+    if (transaction !== undefined) this.#appendInTransaction(transaction);
     else this.#appendAll();
+
     this.#pendingCount -= 1;
     if (this.#pendingCount === 0) return this.#response();
+
     this.#deferred = new DeferredResponse();
-    if (this.#waiting !== undefined && this.#waiting.size > 0) {
+    if (this.#awaitingReplication !== undefined && this.#awaitingReplication.size > 0) {
       const { timeoutMs } = this.#request;
       this.#timer = this.#broker.clock.schedule(timeoutMs, () => this.#onTimeout());
     }
     return this.#deferred;
   }
 
-  #isRefused(topic: TopicData): boolean {
-    return isTopicRefused(this.#broker, this.#context, "WRITE", this.#topicOf(topic));
+  #isUnauthorized(topic: TopicData): boolean {
+    return isTopicUnauthorized(this.#broker, this.#context, "WRITE", this.#topicOf(topic));
   }
 
   #appendAll(): void {
     const topics = this.#request.topicData;
-    for (let topicAt = 0; topicAt < topics.length; topicAt += 1) {
-      const topic = topics[topicAt]!;
-      const isRefused = this.#isRefused(topic);
-      for (let at = 0; at < topic.partitionData.length; at += 1) {
-        const response = this.#responses[topicAt]!.partitionResponses[at]!;
-        if (isRefused) this.#fail(response, TOPIC_REFUSED);
-        else this.#append(topic, topic.partitionData[at]!, response);
+    for (let topicIndex = 0; topicIndex < topics.length; topicIndex += 1) {
+      const topic = topics[topicIndex]!;
+      const isUnauthorized = this.#isUnauthorized(topic);
+
+      for (let index = 0; index < topic.partitionData.length; index += 1) {
+        const response = this.#responses[topicIndex]!.partitionResponses[index]!;
+        if (isUnauthorized) this.#fail(response, TOPIC_UNAUTHORIZED);
+        else this.#append(topic, topic.partitionData[index]!, response);
       }
     }
   }
@@ -149,42 +154,53 @@ class ProduceCall {
    * Adds the partitions of transactional batches to the transaction before appending. Partitions
    * that fail the other checks are not added.
    */
-  #startInTransaction(transaction: ProducedTransaction | ApiError): void {
+  #appendInTransaction(transaction: ProducedTransaction | ApiError): void {
     const writes: TransactionalWrite[] = [];
-    for (const [topicAt, topic] of this.#request.topicData.entries()) {
-      const isRefused = !("error" in transaction) && this.#isRefused(topic);
-      for (const [at, data] of topic.partitionData.entries()) {
-        const response = this.#responses[topicAt]!.partitionResponses[at]!;
-        const write = { topic, data, response };
+    for (const [topicIndex, topic] of this.#request.topicData.entries()) {
+      const isUnauthorized = !("error" in transaction) && this.#isUnauthorized(topic);
+
+      for (const [index, data] of topic.partitionData.entries()) {
+        const response = this.#responses[topicIndex]!.partitionResponses[index]!;
         if ("error" in transaction) this.#fail(response, transaction);
-        else if (isRefused) this.#fail(response, TOPIC_REFUSED);
-        else if (!this.#isTransactional(write, writes)) this.#append(topic, data, response);
+        else if (isUnauthorized) this.#fail(response, TOPIC_UNAUTHORIZED);
+        else {
+          const write = this.#transactionalWriteOf(topic, data, response);
+          if (write !== undefined) writes.push(write);
+          else this.#append(topic, data, response);
+        }
       }
     }
+
     if (writes.length > 0 && !("error" in transaction)) this.#addToTransaction(transaction, writes);
   }
 
-  #isTransactional(write: Write, writes: TransactionalWrite[]): boolean {
-    const { topic, data } = write;
+  /** Returns undefined if the batch is not transactional, or if `#append` will reject it. */
+  #transactionalWriteOf(
+    topic: TopicData,
+    data: PartitionData,
+    response: PartitionResponse,
+  ): TransactionalWrite | undefined {
     const bytes = data.records;
-    if (bytes === null || !isInTransaction(bytes)) return false;
+    if (bytes === null || !isInTransaction(bytes)) return undefined;
+
     const { partition } = findLeader(this.#broker, this.#topicOf(topic), data.index);
-    if (partition === undefined || this.#refusal(partition) !== undefined) return false;
-    writes.push({ ...write, partition, bytes });
-    return true;
+    if (partition === undefined || this.#checkAppend(partition) !== undefined) return undefined;
+
+    return { topic, data, response, partition, bytes };
   }
 
   #addToTransaction(transaction: ProducedTransaction, writes: TransactionalWrite[]): void {
     const operation = supportedOperationOf(this.#context.apiVersion);
     const transactionalId = this.#request.transactionalId ?? "";
-    const written = writes.map(({ partition, bytes }) => {
+    const producer = { transactionalId, ...transaction, operation, retries: true };
+    const partitions = writes.map(({ partition, bytes }) => {
       const { baseSequence } = RecordBatch.at(bytes);
       return { partition, baseSequence };
     });
+
     let isWaiting = true;
     this.#pendingCount += 1;
-    const producer = { transactionalId, ...transaction, operation, retries: true };
-    addWrittenPartitions(this.#broker, producer, written, (verifications) => {
+    addWrittenPartitions(this.#broker, producer, partitions, (verifications) => {
       isWaiting = false;
       for (const [index, { error, guard }] of verifications.entries()) {
         const { topic, data, response, bytes } = writes[index]!;
@@ -194,6 +210,7 @@ class ProduceCall {
       this.#completeOne();
     });
     if (!isWaiting) return;
+
     // Copy the batches, because the frame buffer is reused after this returns. Hold later requests
     // on the connection, so that they cannot overtake this one.
     for (const write of writes) write.bytes = new Uint8Array(write.bytes);
@@ -208,24 +225,27 @@ class ProduceCall {
   ): void {
     const found = findLeader(this.#broker, this.#topicOf(topic), data.index);
     if (found.partition === undefined) {
-      if (found.error === "NOT_LEADER_OR_FOLLOWER")
-        this.#addCurrentLeader(response, { topic, data });
+      if (found.error === "NOT_LEADER_OR_FOLLOWER") this.#addCurrentLeader(response, topic, data);
       return this.#fail(response, { error: found.error, message: null });
     }
+
     const { partition } = found;
     const bytes = verified?.bytes ?? data.records;
     if (bytes === null) return this.#fail(response, { error: "INVALID_RECORD", message: null });
-    const refusal = this.#refusal(partition);
-    if (refusal !== undefined) {
-      this.#fail(response, refusal);
-      this.#addLogStartOffset(response, refusal.error, partition.log.logStartOffset);
+
+    const rejection = this.#checkAppend(partition);
+    if (rejection !== undefined) {
+      this.#fail(response, rejection);
+      this.#addLogStartOffset(response, rejection.error, partition.log.logStartOffset);
       return;
     }
+
     this.#pendingCount += 1;
     // Checked now, because the frame buffer is reused before the append completes.
-    const isOne = isOneBatch(bytes);
+    const isSingleBatch = hasExactlyOneBatch(bytes);
     if (this.#request.acks === ACKS_ALL && partition.inSync.hasFollowers)
-      (this.#waiting ??= new Set()).add(response);
+      (this.#awaitingReplication ??= new Set()).add(response);
+
     partition.append({
       bytes,
       requiredAcks: this.#request.acks,
@@ -233,20 +253,21 @@ class ProduceCall {
       produceVersion: this.#context.apiVersion,
       verificationGuard: verified?.guard,
       done: (error, result) => {
-        this.#waiting?.delete(response);
-        this.#fill(response, error, result);
+        this.#awaitingReplication?.delete(response);
+        this.#setResult(response, error, result);
         // Unless there is exactly one batch, Kafka rejects the data before it reaches the log, and
         // so returns no log start offset.
-        if (error !== "NONE" && isOne) {
+        if (error !== "NONE" && isSingleBatch) {
           this.#addLogStartOffset(response, error, result.logStartOffset);
         }
-        if (error === "NOT_LEADER_OR_FOLLOWER") this.#addCurrentLeader(response, { topic, data });
+        if (error === "NOT_LEADER_OR_FOLLOWER") this.#addCurrentLeader(response, topic, data);
+
         this.#completeOne();
       },
     });
   }
 
-  #refusal(partition: Partition): ApiError | undefined {
+  #checkAppend(partition: Partition): ApiError | undefined {
     const { acks } = this.#request;
     if (acks !== ACKS_ALL && acks !== 0 && acks !== 1) {
       return { error: "INVALID_REQUIRED_ACKS", message: null };
@@ -259,29 +280,28 @@ class ProduceCall {
   }
 
   /** Identifies the topic by name or by id. The version decides, because a name may be empty. */
-  #topicOf({ name, topicId }: TopicData): AskedTopic {
-    return this.#context.apiVersion < IDS_SINCE_VERSION ? { name } : { topicId };
+  #topicOf({ name, topicId }: TopicData): RequestedTopic {
+    return this.#context.apiVersion < FIRST_VERSION_WITH_TOPIC_IDS ? { name } : { topicId };
   }
 
   /** Adds the log start offset, as Kafka does with most errors. */
   #addLogStartOffset(response: PartitionResponse, error: ErrorName, logStartOffset: number): void {
-    if (!withoutLogStart.has(error)) response.logStartOffset = logStartOffset;
+    if (!errorsWithoutLogStartOffset.has(error)) response.logStartOffset = logStartOffset;
   }
 
   /** Adds the new leader, if it is known, which saves the client a Metadata request. */
-  #addCurrentLeader(
-    response: PartitionResponse,
-    { topic, data }: { topic: TopicData; data: PartitionData },
-  ): void {
-    if (this.#context.apiVersion < LEADER_SINCE_VERSION) return;
+  #addCurrentLeader(response: PartitionResponse, topic: TopicData, data: PartitionData): void {
+    if (this.#context.apiVersion < FIRST_VERSION_WITH_CURRENT_LEADER) return;
+
     const image = topicImageOf(this.#broker, this.#topicOf(topic));
     const partition = image?.partitions.get(data.index);
     if (partition === undefined) return;
+
     response.currentLeader = { leaderId: partition.leader, leaderEpoch: partition.leaderEpoch };
-    this.#hasMoved = true;
+    this.#needsNodeEndpoints = true;
   }
 
-  #fill(response: PartitionResponse, error: ErrorName, result: AppendResult): void {
+  #setResult(response: PartitionResponse, error: ErrorName, result: AppendResult): void {
     if (error !== "NONE") {
       this.#fail(response, { error, message: result.message });
       response.recordErrors = result.recordErrors.map((record) => ({
@@ -290,6 +310,7 @@ class ProduceCall {
       }));
       return;
     }
+
     response.baseOffset = result.firstOffset;
     response.logAppendTimeMs = result.logAppendTimeMs;
     response.logStartOffset = result.logStartOffset;
@@ -304,13 +325,14 @@ class ProduceCall {
   #completeOne(): void {
     this.#pendingCount -= 1;
     if (this.#pendingCount > 0) return;
+
     this.#timer?.cancel();
     this.#deferred?.resolve(this.#response());
   }
 
   /** Fails the waiting partitions. Their records stay in the log and may still be replicated. */
   #onTimeout(): void {
-    for (const response of this.#waiting ?? []) {
+    for (const response of this.#awaitingReplication ?? []) {
       this.#fail(response, { error: "REQUEST_TIMED_OUT", message: null });
     }
     this.#deferred?.resolve(this.#response());
@@ -323,7 +345,8 @@ class ProduceCall {
         this.#context.closeConnection("a Produce request with acks=0 was rejected");
       return undefined;
     }
-    return this.#hasMoved
+
+    return this.#needsNodeEndpoints
       ? {
           responses: this.#responses,
           nodeEndpoints: endpointsOf(this.#broker.image(), this.#context.listenerName),
@@ -332,13 +355,11 @@ class ProduceCall {
   }
 }
 
-interface Write {
+/** A transactional batch that waits for its partition to be added to the transaction. */
+interface TransactionalWrite {
   readonly topic: TopicData;
   readonly data: PartitionData;
   readonly response: PartitionResponse;
-}
-
-interface TransactionalWrite extends Write {
   readonly partition: Partition;
   /** A view into the frame, or a copy when the write has to wait. */
   bytes: Uint8Array;
@@ -349,11 +370,8 @@ interface Verified extends Pick<Verification, "guard"> {
   readonly bytes: Uint8Array;
 }
 
-/**
- * Returns whether the bytes hold exactly one batch. As in Kafka, a truncated batch after it is
- * ignored.
- */
-function isOneBatch(records: Uint8Array): boolean {
+/** As in Kafka, a truncated batch after the first one is ignored. */
+function hasExactlyOneBatch(records: Uint8Array): boolean {
   if (batchFrameAt(records, 0) !== "whole") return false;
   return batchFrameAt(records, RecordBatch.at(records).endPosition) === "truncated";
 }
@@ -382,7 +400,7 @@ function emptyResponse({ index }: PartitionData): PartitionResponse {
   };
 }
 
-function failAll(
+function produceErrorResponse(
   request: ProduceRequest,
   error: ErrorName,
   message: string | null,

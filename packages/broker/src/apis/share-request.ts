@@ -11,7 +11,7 @@ import { noError } from "../share-partition/share-partition.ts";
 import type { ShareMember } from "../share-partition/share-sessions.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import type { RequestContext } from "./api.ts";
-import { findLeader, isTopicRefused } from "./find-leader.ts";
+import { findLeader, isTopicUnauthorized } from "./find-leader.ts";
 import { areShareGroupsEnabled } from "./share-groups-enabled.ts";
 
 const MEMBER_ID_LENGTH_MAX = 36;
@@ -82,7 +82,7 @@ export function findShareLeader(
   { broker, context }: ShareCall,
   id: SharePartitionId,
 ): Partition | ApiError {
-  if (isTopicRefused(broker, context, "READ", id)) {
+  if (isTopicUnauthorized(broker, context, "READ", id)) {
     return { error: "TOPIC_AUTHORIZATION_FAILED", message: null };
   }
   const found = findLeader(broker, id, id.index);

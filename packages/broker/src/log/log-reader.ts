@@ -1,6 +1,5 @@
 import { batchFrameAt, batchLastOffset, batchLengthBytes } from "@naru/protocol";
 import type { ErrorName } from "@naru/protocol";
-import type { DiskFile } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
 import type { LogTail } from "./log-tail.ts";
@@ -42,34 +41,51 @@ export interface ReadableLog {
   readonly pool: BufferPool;
 }
 
+interface LocatedBatch {
+  readonly segment: Segment;
+  readonly batch: FoundBatch;
+}
+
 /** Reads from the hot tail if it has the start offset, else from one segment. */
 export function readLog(log: ReadableLog, options: ReadOptions): ReadResult | Promise<ReadResult> {
   const { startOffset } = options;
   if (startOffset < log.logStartOffset || startOffset > log.logEndOffset) return OUT_OF_RANGE;
+
   const maxOffset = Math.min(options.maxOffset, log.writtenEndOffset);
   if (startOffset >= maxOffset) return NOTHING;
   if (startOffset >= log.tail.startOffset(log.writtenEndOffset)) {
     return readTail(log.tail, { ...options, maxOffset });
   }
+
   const found = locate(log, startOffset);
   if (found === undefined || found.batch.lastOffset >= maxOffset) return NOTHING;
-  const { segment, batch } = found;
-  if (batch.bytes > options.maxBytes && !options.minOneBatch) return NOTHING;
-  const wanted = Math.max(options.maxBytes, batch.bytes);
-  const bytes = Math.min(wanted, segment.sizeBytes - batch.position);
-  const buffer = log.pool.take(bytes);
+  if (found.batch.bytes > options.maxBytes && !options.minOneBatch) return NOTHING;
+  return readSegment(log.pool, found, options, maxOffset);
+}
+
+function readSegment(
+  pool: BufferPool,
+  { segment, batch }: LocatedBatch,
+  { maxBytes }: ReadOptions,
+  maxOffset: number,
+): ReadResult | Promise<ReadResult> {
+  const bytes = Math.min(Math.max(maxBytes, batch.bytes), segment.sizeBytes - batch.position);
+  const buffer = pool.take(bytes);
   const target = buffer.subarray(0, bytes);
-  const finish = (read: number): ReadResult => fileResult(log.pool, buffer, { read, maxOffset });
+  const finish = (readBytes: number): ReadResult =>
+    fileResult(pool, buffer, { readBytes, maxOffset });
+
   try {
     if (bytes < LARGE_BYTES) return finish(segment.file.readAt(target, batch.position));
-    const read = readLarge(segment.file, target, batch.position);
+    const { file } = segment;
+    const read = file.readLarge?.(target, batch.position) ?? file.readCold(target, batch.position);
     if (typeof read === "number") return finish(read);
     return read.then(finish, (error: unknown) => {
-      log.pool.give(buffer);
+      pool.give(buffer);
       throw error;
     });
   } catch (error) {
-    log.pool.give(buffer);
+    pool.give(buffer);
     throw error;
   }
 }
@@ -78,7 +94,7 @@ export function readLog(log: ReadableLog, options: ReadOptions): ReadResult | Pr
 export function locate(
   log: Pick<ReadableLog, "segments">,
   offset: number,
-): { segment: Segment; batch: FoundBatch } | undefined {
+): LocatedBatch | undefined {
   const { all } = log.segments;
   // Compaction may have removed the end of a segment, so the batch may be in a later segment.
   for (let index = log.segments.indexAt(offset); index < all.length; index += 1) {
@@ -91,6 +107,7 @@ export function locate(
 
 function readTail(tail: LogTail, options: ReadOptions): ReadResult {
   const { views, chunks, bytes } = tail.read(options);
+
   let isReleased = false;
   return {
     error: "NONE",
@@ -104,16 +121,18 @@ function readTail(tail: LogTail, options: ReadOptions): ReadResult {
   };
 }
 
+/** Returns the complete batches below `maxOffset` from the start of the buffer. */
 function fileResult(
   pool: BufferPool,
   buffer: Uint8Array,
-  limits: { read: number; maxOffset: number },
+  limits: { readBytes: number; maxOffset: number },
 ): ReadResult {
   let end = 0;
-  while (batchFrameAt(buffer, end, limits.read) === "whole") {
+  while (batchFrameAt(buffer, end, limits.readBytes) === "whole") {
     if (batchLastOffset(buffer, end) >= limits.maxOffset) break;
     end += batchLengthBytes(buffer, end);
   }
+
   let isReleased = false;
   return {
     error: "NONE",
@@ -125,8 +144,4 @@ function fileResult(
       pool.give(buffer);
     },
   };
-}
-
-function readLarge(file: DiskFile, target: Uint8Array, position: number): number | Promise<number> {
-  return file.readLarge?.(target, position) ?? file.readCold(target, position);
 }

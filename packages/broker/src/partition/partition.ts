@@ -248,9 +248,7 @@ export class Partition {
 
     const { highWatermark, syncedEndOffset } = this.log;
     const isAcksAll = request.requiredAcks === ACKS_ALL;
-    const syncOffset = isAcksAll
-      ? this.#acksAllSyncOffset(result.lastOffset)
-      : this.#flushMessagesSyncOffset(result.lastOffset);
+    const syncOffset = this.#syncOffsetOf(result, request);
     if (syncOffset > syncedEndOffset || this.#requiresSync) this.log.expectSync();
 
     isPending = syncOffset > syncedEndOffset || (isAcksAll && result.lastOffset >= highWatermark);
@@ -388,16 +386,21 @@ export class Partition {
     return this.leaderId === -1 && this.isr.length === 1 && this.isr[0] === this.#nodeId;
   }
 
-  /** Returns the offset up to which the log must be synced to acknowledge an acks=all append. */
-  #acksAllSyncOffset(lastOffset: number): number {
-    return this.#acksAllFlush === "disk"
-      ? lastOffset + 1
-      : this.#flushMessagesSyncOffset(lastOffset);
+  /** Returns the offset up to which the log must be synced before an append is acknowledged. */
+  #syncOffsetOf({ lastOffset }: AppendResult, { requiredAcks }: AppendRequest): number {
+    const endOffset = lastOffset + 1;
+    return requiredAcks === ACKS_ALL
+      ? this.#acksAllSyncOffset(endOffset)
+      : this.#flushMessagesSyncOffset(endOffset);
   }
 
-  /** Returns the same offset for other appends. Up to flush.messages - 1 records stay unsynced. */
-  #flushMessagesSyncOffset(lastOffset: number): number {
-    return lastOffset + 1 - (this.log.config.flushMessages - 1);
+  #acksAllSyncOffset(endOffset: number): number {
+    return this.#acksAllFlush === "disk" ? endOffset : this.#flushMessagesSyncOffset(endOffset);
+  }
+
+  /** Up to flush.messages - 1 records may remain unsynced. */
+  #flushMessagesSyncOffset(endOffset: number): number {
+    return endOffset - (this.log.config.flushMessages - 1);
   }
 
   #syncIfNeeded(): void {
@@ -425,7 +428,7 @@ export class Partition {
   get meetsFlushPolicy(): boolean {
     const { syncedEndOffset, writtenEndOffset, logEndOffset } = this.log;
     // flush.messages also applies to followers, because any of them may lead after a power loss.
-    const syncOffset = this.#acksAllSyncOffset(logEndOffset - 1);
+    const syncOffset = this.#acksAllSyncOffset(logEndOffset);
     return writtenEndOffset >= logEndOffset && syncedEndOffset >= syncOffset;
   }
 

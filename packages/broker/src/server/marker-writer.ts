@@ -5,9 +5,8 @@ import type { EndMarker } from "../coordinator/runtime/coordinator-log.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import type { MarkerWriter } from "../coordinator/transaction/transaction-coordinator.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
+import { ACKS_ALL } from "../partition/append-request.ts";
 import type { Replicas } from "../partition/replicas.ts";
-
-const ACKS_ALL = -1;
 
 export interface PartitionMarkersOptions {
   readonly replicas: Replicas;

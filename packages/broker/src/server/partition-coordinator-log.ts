@@ -6,13 +6,12 @@ import type {
   TransactionalWrite,
 } from "../coordinator/runtime/coordinator-log.ts";
 import type { AppendClaim } from "../log/log.ts";
-import type { AppendRequest } from "../partition/append-request.ts";
+import { ACKS_ALL, type AppendRequest } from "../partition/append-request.ts";
 import { highWatermarkAt } from "../partition/high-watermark-at.ts";
 import type { Partition } from "../partition/partition.ts";
 
 /** Maximum time for which a load blocks the event loop before yielding. */
 const LOAD_SLICE_MS = 5;
-const ACKS_ALL = -1;
 /**
  * Polling for `confirmLeader`. An idle follower fetches every 500 ms, and leaves the ISR at 30 s.
  */

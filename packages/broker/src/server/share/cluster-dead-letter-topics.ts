@@ -6,6 +6,7 @@ import { controllerCalls } from "../../controller/controller-calls.ts";
 import type { ControllerChannel } from "../../controller/controller-channel.ts";
 import { deadLettersEnabled } from "../../metadata/features-image.ts";
 import { NO_LEADER } from "../../metadata/partition-image.ts";
+import { ACKS_ALL } from "../../partition/append-request.ts";
 import type { Replicas } from "../../partition/replicas.ts";
 import type {
   DeadLetterFailure,
@@ -16,7 +17,6 @@ import type { ClusterConfigs } from "../cluster-configs.ts";
 import type { MetadataPublisher } from "../metadata-publisher.ts";
 import type { OtherBrokers } from "../other-brokers.ts";
 
-const ACKS_ALL = -1;
 /** Below the default `replica.socket.timeout.ms`, which limits the wait for a response. */
 const TIMEOUT_MS = 15_000;
 const TOPIC_KEY = "errors.deadletterqueue.group.enable";
