@@ -24,12 +24,12 @@ import { traceSends } from "./telemetry/traced-sends.ts";
 export class KafkaListeners implements AsyncDisposable {
   readonly #kafka: Kafka;
   /** Options from `spring.kafka` that apply to all listeners. */
-  readonly #common: ListenerOptions;
+  readonly #springOptions: ListenerOptions;
   readonly #listeners = new Map<string, Listener>();
 
   constructor(kafka: Kafka) {
     this.#kafka = kafka;
-    this.#common = springListenerOptions(kafka);
+    this.#springOptions = springListenerOptions(kafka);
   }
 
   /**
@@ -47,9 +47,10 @@ export class KafkaListeners implements AsyncDisposable {
       topics,
       options,
       handler,
-      common: this.#common,
+      common: this.#springOptions,
       others: Array.from(this.#listeners.values(), (each) => each.settings),
     });
+
     const listener = new Listener(this.#kafka, settings, handler);
     this.#listeners.set(listener.id, listener);
     return listener;
@@ -76,8 +77,9 @@ export class KafkaListeners implements AsyncDisposable {
   /** Starts all listeners with `autoStartup`, and resolves when they have joined their groups. */
   async start(): Promise<void> {
     traceSends();
-    const all = [...this.#listeners.values()].filter(({ settings }) => settings.autoStartup);
-    await Promise.all(all.map((each) => each.start()));
+
+    const listeners = [...this.#listeners.values()].filter(({ settings }) => settings.autoStartup);
+    await Promise.all(listeners.map((listener) => listener.start()));
   }
 
   /** Shuts down gracefully: waits for running handlers, commits offsets and leaves the groups. */

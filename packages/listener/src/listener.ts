@@ -28,13 +28,13 @@ export class Listener {
   readonly settings: ListenerSettings;
   readonly #kafka: Kafka;
   readonly #events: Emitter<ListenerEvents>;
-  readonly #watch: ListenerMonitor;
+  readonly #monitor: ListenerMonitor;
   /** Set if the handler is a module that runs on worker threads. */
   readonly #module: ModuleHandler | undefined;
   readonly #source: ListenerContainer | ShareContainer;
-  readonly #processes: RecordProcessing;
+  readonly #processing: RecordProcessing;
   readonly #retries: RetryContainers | undefined;
-  readonly #typed: Map<string, Topic>;
+  readonly #typedTopics: Map<string, Topic>;
   #stopCount = 0;
   #status: ListenerState["status"] = "stopped";
   #startError: string | undefined;
@@ -44,39 +44,43 @@ export class Listener {
     const { logger } = kafka;
     const { clock } = kafka.runtime;
     const events = new Emitter<ListenerEvents>(logger);
+
     this.settings = settings;
     this.#kafka = kafka;
     this.#events = events;
-    this.#processes = new RecordProcessing(kafka, settings);
-    this.#watch = new ListenerMonitor({
+    this.#processing = new RecordProcessing(kafka, settings);
+    this.#monitor = new ListenerMonitor({
       clock,
       logger,
       events,
       idleAfterMs: settings.idleAfterMs,
       stuckAfterMs: settings.stuckAfterMs,
-      open: () => this.#open(),
+      unprocessed: () => this.#unprocessed(),
     });
+
     const container = {
       ...limitsOf(settings),
       name: settings.id,
       kafka,
       consumer: { ...consumer, groupId, topics: topics.pattern ?? topics.names },
       isBatch,
-      transactions: this.#processes.transactions,
+      transactions: this.#processing.transactions,
       events,
     };
-    this.#typed = typedTopics(settings);
+
+    this.#typedTopics = typedTopics(settings);
     this.#module = typeof handler === "function" ? undefined : this.#loadModule(handler);
-    const handled = {
+    const callOptions = {
       handler: this.#module?.handle ?? (handler as AnyHandler),
-      topics: this.#typed,
+      topics: this.#typedTopics,
     };
-    const handlerCall = isBatch ? new BatchCall(handled) : new HandlerCall(handled);
-    const instrument = (each: Call): Call =>
-      this.#watch.watched(
-        traced(withHandlerTimeout(each, clock, settings.handlerTimeoutMs), settings, clock),
+    const handlerCall = isBatch ? new BatchCall(callOptions) : new HandlerCall(callOptions);
+    const instrument = (call: Call): Call =>
+      this.#monitor.watched(
+        traced(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),
       );
     const call = instrument((delivery) => handlerCall.call(delivery));
+
     this.#retries =
       settings.retryableTopic === undefined
         ? undefined
@@ -85,9 +89,10 @@ export class Listener {
             settings,
             call,
             instrument,
-            processes: this.#processes,
+            processing: this.#processing,
           });
     const policy = this.#retries?.policy ?? retryInPlace(kafka, settings, events);
+
     const work = { call, isBatch, policy };
     this.#source = this.#createSource(
       container,
@@ -108,16 +113,15 @@ export class Listener {
     const workers = containers
       .flatMap((each) => [...each.workers])
       .filter((each) => !each.isClosed);
-    const placeOf = ({ topic, partition }: TopicPartition): TopicPartition => ({
-      topic,
-      partition,
-    });
+
     return {
       id: this.id,
       status: failure === undefined ? this.#status : "failed",
       error: this.#status === "failed" ? this.#startError : failure?.message,
-      assignedPartitions: workers.map(placeOf),
-      pausedPartitions: workers.filter((each) => each.isPaused && !each.stoppedBy).map(placeOf),
+      assignedPartitions: workers.map(topicPartitionOf),
+      pausedPartitions: workers
+        .filter((each) => each.isPaused && !each.stoppedBy)
+        .map(topicPartitionOf),
       stoppedPartitions: workers
         .flatMap(({ topic, partition, position, stoppedBy, fetchError }) => {
           if (stoppedBy !== undefined) return { topic, partition, ...stoppedBy };
@@ -153,6 +157,7 @@ export class Listener {
   async start(): Promise<void> {
     const stopCount = this.#stopCount;
     if (this.state().status !== "running") this.#status = "starting";
+
     try {
       await this.#start(stopCount);
       if (this.#stopCount === stopCount) this.#status = "running";
@@ -170,15 +175,18 @@ export class Listener {
       if (this.#stopCount === stopCount) return;
       throw new Error(`listener ${this.settings.id}: closed before it had started.`);
     };
-    if (this.settings.missingTopicsFatal) await this.#findTopics();
+
+    if (this.settings.missingTopicsFatal) await this.#checkTopicsExist();
     throwIfStopped();
+
     await Promise.all([
       this.#module?.start(),
       this.#prepareRetries(),
-      this.#processes.transactions?.check(),
+      this.#processing.transactions?.check(),
     ]);
     throwIfStopped();
-    this.#watch.start();
+
+    this.#monitor.start();
     if (this.#retries === undefined) return this.#source.start();
     await this.#retries.start(this.#source, () => this.#stopCount !== stopCount);
     throwIfStopped();
@@ -193,9 +201,10 @@ export class Listener {
   async stop(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     this.#stopCount += 1;
     this.#status = "stopped";
+
     await Promise.all(this.#containers.map((each) => each.close(options)));
-    this.#watch.stop();
-    await Promise.all([this.#module?.close(), this.#processes.close()]);
+    this.#monitor.stop();
+    await Promise.all([this.#module?.close(), this.#processing.close()]);
   }
 
   /**
@@ -203,20 +212,20 @@ export class Listener {
    * In a share group, the listener can only pause as a whole, and leaves the group meanwhile.
    */
   pause(...partitions: readonly TopicPartition[]): void {
-    const places = partitions.length === 0 ? undefined : partitions;
-    for (const each of this.#containers) each.pause(places);
+    const selected = partitions.length === 0 ? undefined : partitions;
+    for (const container of this.#containers) container.pause(selected);
   }
 
   /** Resumes the given paused partitions, or all of them without arguments. */
   resume(...partitions: readonly TopicPartition[]): void {
-    const places = partitions.length === 0 ? undefined : partitions;
-    for (const each of this.#containers) each.resume(places);
+    const selected = partitions.length === 0 ? undefined : partitions;
+    for (const container of this.#containers) container.resume(selected);
   }
 
   #loadModule(url: URL): ModuleHandler {
     const { concurrency, reply } = this.settings;
     const { workers } = this.#kafka.runtime;
-    return new ModuleHandler({ url, concurrency, workers, reply, topics: this.#typed });
+    return new ModuleHandler({ url, concurrency, workers, reply, topics: this.#typedTopics });
   }
 
   #createSource(
@@ -225,7 +234,8 @@ export class Listener {
   ): ListenerContainer | ShareContainer {
     const { groupType, groupId = "", retryableTopic } = this.settings;
     if (groupType !== "share")
-      return new ListenerContainer({ ...container, process: this.#processes.of(work) });
+      return new ListenerContainer({ ...container, process: this.#processing.create(work) });
+
     const hasDeadLetters = retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT";
     const limits = new GroupLimits(this.#kafka, groupId);
     const call = hasDeadLetters ? limits.rejectingLast(work.call) : work.call;
@@ -233,7 +243,7 @@ export class Listener {
       ...container,
       limits,
       hasDeadLetters,
-      process: this.#processes.plain({ ...work, call }),
+      process: this.#processing.createPlain({ call, isBatch: work.isBatch, policy: work.policy }),
     });
   }
 
@@ -241,27 +251,33 @@ export class Listener {
     return [this.#source, ...(this.#retries?.all ?? [])];
   }
 
-  *#open(): Iterable<Delivery> {
-    for (const container of this.#containers) yield* container.open();
+  *#unprocessed(): Iterable<Delivery> {
+    for (const container of this.#containers) yield* container.unprocessed();
   }
 
   async #prepareRetries(): Promise<void> {
     await this.#retries?.prepare();
     await this.#retries?.addObsoleteTopics(({ source, suffix }, container) => {
-      const typed = this.#typed.get(source);
-      if (typed !== undefined) this.#typed.set(source + suffix, typed);
+      const typed = this.#typedTopics.get(source);
+      if (typed !== undefined) this.#typedTopics.set(source + suffix, typed);
+
       if (this.#source instanceof ListenerContainer) container.copyPausesOf(this.#source);
       else if (this.#source.isPaused) container.pause();
     });
   }
 
-  async #findTopics(): Promise<void> {
+  async #checkTopicsExist(): Promise<void> {
     const found = new Set((await this.#kafka.admin().listTopics()).map(({ name }) => name));
     const missing = this.settings.topics.names.filter((name) => !found.has(name));
     if (missing.length === 0) return;
+
     const names = missing.join(", ");
     throw new Error(`listener '${this.id}' cannot start because there is no topic ${names}.`);
   }
+}
+
+function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition {
+  return { topic, partition };
 }
 
 /** Creates the failure policy of a listener without retry topics. */
@@ -299,5 +315,5 @@ function withReplies(
   options: PayloadOptions,
 ): Work {
   const replier = new Replier(kafka, events);
-  return { ...work, call: replier.replying(work.call, options), policy: replier };
+  return { call: replier.replying(work.call, options), isBatch: work.isBatch, policy: replier };
 }

@@ -22,7 +22,7 @@ export class RecordProcessing {
   /** undefined without `transactional`. */
   readonly transactions: ListenerTransactions | undefined;
   readonly #kafka: Kafka;
-  readonly #copies: ForwardingWriter;
+  readonly #forwarder: ForwardingWriter;
 
   constructor(kafka: Kafka, settings: ListenerSettings) {
     const { transactional, transactionIdPrefix, groupId = "", handlerTimeoutMs = 0 } = settings;
@@ -35,32 +35,33 @@ export class RecordProcessing {
             handlerTimeoutMs,
           })
         : undefined;
-    this.#copies = new ForwardingWriter(kafka);
+    this.#forwarder = new ForwardingWriter(kafka);
   }
 
-  of(work: Work): Process {
+  create(work: Work): Process {
     const { transactions } = this;
-    if (transactions === undefined) return this.plain(work);
+    if (transactions === undefined) return this.createPlain(work);
+
     const { call: handle, policy } = withSerdeOutages(work, this.#kafka);
-    const call = work.isBatch ? (handle as RecordsCall) : one(handle);
+    const call = work.isBatch ? (handle as RecordsCall) : asRecordsCall(handle);
     return new TransactionalAttempts({ kafka: this.#kafka, call, policy, transactions }).process;
   }
 
   /** Creates a processing function that uses no transactions. */
-  plain(work: Work): PlainProcess {
+  createPlain(work: Work): PlainProcess {
     const { call, policy } = withSerdeOutages(work, this.#kafka);
     return work.isBatch
-      ? batchAttempts(call as RecordsCall, policy, this.#copies)
-      : recordAttempts(call, policy, this.#copies);
+      ? batchAttempts(call as RecordsCall, policy, this.#forwarder)
+      : recordAttempts(call, policy, this.#forwarder);
   }
 
   /** Call it after all containers have closed. The instance can be used again. */
   async close(): Promise<void> {
-    await Promise.all([this.#copies.close(), this.transactions?.close()]);
+    await Promise.all([this.#forwarder.close(), this.transactions?.close()]);
   }
 }
 
-function one(call: Call): RecordsCall {
+function asRecordsCall(call: Call): RecordsCall {
   return async (delivery) => {
     await call(delivery);
     return [];

@@ -10,7 +10,7 @@ import { protocolError } from "../errors/translate.ts";
 /** Bounds the cache, because an application may compute a new `timeout` for each send. */
 const KEPT_COUNT_MAX = 16;
 
-/** Returns the same `WriteSettings` for sends with equal options, so that they can share batches. */
+/** Returns the same `WriteSettings` for sends with equal options, so they can share batches. */
 export class WriteSettingsCache {
   readonly #kept: (WriteSettings & { readonly codec: unknown })[] = [];
 

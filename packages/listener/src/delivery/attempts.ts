@@ -20,30 +20,37 @@ export interface FailurePolicy {
 export function recordAttempts(
   call: Call,
   policy: FailurePolicy,
-  copies: ForwardingWriter,
+  forwarder: ForwardingWriter,
 ): PlainProcess {
-  const failed = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
+  const handleFailure = async (delivery: Delivery, thrown: unknown): Promise<Verdict> => {
     // An abandoned record is redelivered, here or to another member. Forwarding would duplicate it.
     if (delivery.isAbandoned) return "stop";
-    const failureOutcome = await policy.failed(delivery, thrown);
-    return isCopy(failureOutcome) ? copies.write(delivery, failureOutcome) : failureOutcome;
+
+    const outcome = await policy.failed(delivery, thrown);
+    return isCopy(outcome) ? forwarder.write(delivery, outcome) : outcome;
   };
-  const end = async (delivery: Delivery, result: PromiseLike<unknown>): Promise<Verdict> => {
+
+  const awaitHandler = async (
+    delivery: Delivery,
+    result: PromiseLike<unknown>,
+  ): Promise<Verdict> => {
     try {
       await result;
       return "done";
     } catch (error) {
-      return failed(delivery, error);
+      return handleFailure(delivery, error);
     }
   };
+
   return (delivery) => {
-    if (isCopy(delivery.failureOutcome)) return copies.write(delivery, delivery.failureOutcome);
+    if (isCopy(delivery.failureOutcome)) return forwarder.write(delivery, delivery.failureOutcome);
+
     delivery.beginAttempt();
     try {
       const result = call(delivery);
-      return isPromise(result) ? end(delivery, result) : "done";
+      return isPromise(result) ? awaitHandler(delivery, result) : "done";
     } catch (error) {
-      return failed(delivery, error);
+      return handleFailure(delivery, error);
     }
   };
 }

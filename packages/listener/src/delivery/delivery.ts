@@ -68,14 +68,14 @@ export class Delivery {
   previousEpoch = -1;
   /** The lane that this delivery blocks until it is done. undefined if it is unordered. */
   lane: Lane | undefined;
-  load: BatchMemory | undefined;
+  memory: BatchMemory | undefined;
   /** Links in the partition's list of unprocessed deliveries, sorted by offset. */
   previous: Delivery | undefined;
   next: Delivery | undefined;
   /** Set while the delivery waits for its next attempt. */
   retryTimer: Timer | undefined;
   #abort: AbortController | undefined;
-  #endReason: Error | undefined;
+  #abortReason: Error | undefined;
 
   constructor(record: RawRecord, batch: DeliveredBatch, nextOffset: number) {
     this.record = record;
@@ -86,7 +86,7 @@ export class Delivery {
   /** The abort signal of the current attempt. Created on first access. */
   get signal(): AbortSignal {
     this.#abort ??= new AbortController();
-    if (this.#endReason !== undefined) this.#abort.abort(this.#endReason);
+    if (this.#abortReason !== undefined) this.#abort.abort(this.#abortReason);
     return this.#abort.signal;
   }
 
@@ -94,12 +94,12 @@ export class Delivery {
   beginAttempt(): void {
     this.attempt += 1;
     this.#abort = undefined;
-    this.#endReason = undefined;
+    this.#abortReason = undefined;
   }
 
   /** Aborts the signal of the current attempt, even if the handler accesses it only later. */
   abortAttempt(reason: Error): void {
-    this.#endReason ??= reason;
+    this.#abortReason ??= reason;
     this.#abort?.abort(reason);
   }
 }
@@ -114,6 +114,7 @@ export function recordsOf({ record, batch, nextOffset }: Delivery): readonly Raw
 export function singlesOf(delivery: Delivery): readonly Delivery[] {
   const records = recordsOf(delivery);
   if (records.length === 1) return [delivery];
+
   let { previousEnd, previousEpoch } = delivery;
   return records.map((record) => {
     const single = new Delivery(record, delivery.batch, record.offset + 1);

@@ -38,7 +38,10 @@ test("combinedOutcome returns a batch's unfinished records, with the verdict of 
     delivery: singles[index]!,
     verdict,
   }));
-  assert.deepEqual(combinedOutcome(batch, judged), { left: singles.slice(1), verdict: "stop" });
+  assert.deepEqual(combinedOutcome(batch, judged), {
+    remaining: singles.slice(1),
+    verdict: "stop",
+  });
   assert.equal(combinedOutcome(batch, judged.slice(0, 1)), "done");
   assert.deepEqual(combinedOutcome(singles[2]!, judged.slice(2)), { retryAtMs: 5 });
 });

@@ -49,11 +49,12 @@ export function combinedOutcome(
   delivery: Delivery,
   failed: readonly { readonly delivery: Delivery; readonly verdict: Verdict }[],
 ): Outcome {
-  const left = failed.flatMap(({ delivery: single, verdict }) => {
+  const remaining = failed.flatMap(({ delivery: single, verdict }) => {
     return verdict === "done" ? [] : [{ single, verdict }];
   });
-  const [first] = left;
+
+  const [first] = remaining;
   if (first === undefined) return "done";
   if (first.single === delivery) return first.verdict;
-  return { left: left.map(({ single }) => single), verdict: first.verdict };
+  return { remaining: remaining.map(({ single }) => single), verdict: first.verdict };
 }

@@ -46,7 +46,7 @@ export class ListenerConsumer {
   readonly #queue: WorkQueue;
   readonly #started = deferred<void>();
   /** Aborted on close, to cancel a pending backoff. */
-  readonly #ending = new AbortController();
+  readonly #backoffAbort = new AbortController();
   /** Wakes `#catchUp` when a delivery is done. Set only while it waits. */
   #onDeliveryDone: (() => void) | undefined;
   #hasStarted = false;
@@ -54,10 +54,11 @@ export class ListenerConsumer {
   #failureCount = 0;
   #closing: Promise<void> | undefined;
 
-  constructor(options: ContainerOptions, isPaused: (place: TopicPartition) => boolean) {
+  constructor(options: ContainerOptions, isPaused: (partition: TopicPartition) => boolean) {
     const { kafka, events, ordering, isBatch, concurrency, maxBufferedBytes } = options;
     const { clock } = kafka.runtime;
     const { testHooks } = clusterBehind(kafka);
+
     this.#options = options;
     this.#name = `listener ${options.name}`;
     this.#logger = kafka.logger;
@@ -65,15 +66,19 @@ export class ListenerConsumer {
     this.#clock = clock;
     this.#queue = this.#createQueue();
 
-    const keys = { ...consumerKeys(options), flowControl: this.#createFlowControl() };
-    this.#hasGroup = keys.groupId !== undefined;
+    const consumerOptions = {
+      ...consumerOptionsOf(options),
+      flowControl: this.#createFlowControl(),
+    };
+    this.#hasGroup = consumerOptions.groupId !== undefined;
     this.#consumer = kafka.consumer({
-      ...keys,
+      ...consumerOptions,
       // Not awaited, so that looking up the start offsets does not delay the rebalance.
-      onPartitionsAssigned: (partitions) => void this.#assigned(partitions),
+      onPartitionsAssigned: (partitions) => void this.#onAssigned(partitions),
       onPartitionsRevoked: (partitions) => this.workers.revoked(partitions),
       onPartitionsLost: (partitions) => this.workers.lost(partitions),
     });
+
     this.workers = new PartitionWorkers({
       clock,
       closeClock: testHooks.closeClock,
@@ -85,10 +90,11 @@ export class ListenerConsumer {
       isBatch,
       concurrency,
       maxBufferedBytes,
-      handOverMs: handOverMs(keys),
+      revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
       isPaused,
-      onFirstCommitFailed: (error) => this.#firstCommitFailed(error),
+      onFirstCommitFailed: (error) => this.#onFirstCommitFailed(error),
     });
+
     if (this.#hasGroup) {
       this.workers.commits = new OffsetCommits({
         clock,
@@ -100,6 +106,7 @@ export class ListenerConsumer {
         workers: () => this.workers.all,
       });
     }
+
     // Prevents an unhandled rejection if no caller awaits `started`.
     this.#started.promise.catch(() => {});
   }
@@ -110,7 +117,7 @@ export class ListenerConsumer {
       clock: this.#clock,
       concurrency,
       process,
-      onDone: (worker) => this.#done(worker),
+      onDone: (worker) => this.#onProgress(worker),
       // Resuming no partition wakes the poll loop, which may now read the next batch.
       onSlotFree: isBatch ? () => this.#consumer.resume() : undefined,
       onInternalError: (worker, { message }) =>
@@ -123,7 +130,7 @@ export class ListenerConsumer {
   #createFlowControl(): FlowControl {
     const { concurrency, isBatch } = this.#options;
     return {
-      acceptedBytes: (place) => this.workers.acceptedBytes(place),
+      acceptedBytes: (partition) => this.workers.acceptedBytes(partition),
       recordOverheadBytes: DELIVERY_BYTES,
       isSaturated: () => this.#queue.isSaturated,
       batches: isBatch ? { concurrency, isWanted: () => !this.#queue.hasBacklog } : undefined,
@@ -159,8 +166,9 @@ export class ListenerConsumer {
 
   async #close(timeoutMs: number): Promise<void> {
     this.#started.reject(new Error(`${this.#name}: closed before it had started.`));
-    this.#ending.abort();
+    this.#backoffAbort.abort();
     this.#onDeliveryDone?.();
+
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
     await this.workers.close(timeoutMs - leavingMs);
@@ -168,38 +176,45 @@ export class ListenerConsumer {
     this.workers.commits?.stop();
   }
 
-  async #assigned(partitions: readonly TopicPartition[]): Promise<void> {
+  async #onAssigned(partitions: readonly TopicPartition[]): Promise<void> {
     await this.workers.assigned(partitions);
-    if (this.#hasGroup) this.#start();
+    if (this.#hasGroup) this.#markStarted();
   }
 
   /** An authorization error fails the start. Any other error is retried. */
-  #firstCommitFailed(error: Error & ErrorTraits): void {
+  #onFirstCommitFailed(error: Error & ErrorTraits): void {
     if (!this.#hasStarted && String(error.code).endsWith("_AUTHORIZATION_FAILED")) {
-      this.failure = error;
-      this.#started.reject(error);
-      void this.close(LEAVING_MS_MAX);
+      this.#fail(error);
       return;
     }
+
     this.#logger.warn(
       `listener: no record is processed until the starting offset is committed. ${error.message}`,
     );
   }
 
-  #start(): void {
+  #markStarted(): void {
     this.#hasStarted = true;
     this.#started.resolve();
   }
 
-  /** Runs the poll loop until closed. First waits for `after`, the previous consumer's close. */
-  async read(after: Promise<void> | undefined): Promise<void> {
-    await after;
+  /** Closes this consumer after an error that a retry cannot fix. */
+  #fail(error: Error): void {
+    this.failure = error;
+    this.#started.reject(error);
+    void this.close(LEAVING_MS_MAX);
+  }
+
+  /** Runs the poll loop until closed. First waits for the previous consumer to close. */
+  async run(previousClosed: Promise<void> | undefined): Promise<void> {
+    await previousClosed;
+
     while (!this.isClosing) {
       const isCatchingUp = !this.#hasGroup && !this.#hasStarted;
       try {
         const batches = this.#consumer.batches(isCatchingUp ? { until: "end" } : {});
         for await (const batch of batches) {
-          this.#take(batch);
+          this.#enqueue(batch);
           this.#recordsInTick += batch.records.length;
           // The consumer frees the memory of paused partitions between event-loop iterations.
           if (this.#recordsInTick >= RECORDS_PER_TICK || this.workers.isFull(batch))
@@ -215,16 +230,18 @@ export class ListenerConsumer {
     }
   }
 
-  #take(batch: ConsumerBatch<RawRecord>): void {
+  #enqueue(batch: ConsumerBatch<RawRecord>): void {
     const { records } = batch;
     const first = records[0]!;
     let worker = this.workers.find(batch);
     // The partition was lost while this batch was in flight.
     if (worker === undefined) return;
+
     if (first.offset < worker.position) {
       if (worker.isClosed) return;
       worker = this.workers.restartAt(batch, first.offset);
     }
+
     // Add the records even if the worker is closed. They then count as unprocessed, so no commit
     // advances past them.
     worker.add(
@@ -232,17 +249,19 @@ export class ListenerConsumer {
         ? worker.batchDeliveries(batch)
         : records.map((record) => new Delivery(record, batch, record.offset + 1)),
     );
+
     this.#failureCount = 0;
     this.#outages.recovered(this.#name);
     this.#outages.recovered(`${this.#name}: ${nameOf(worker)}`);
+
     this.workers.applyBackpressure(worker);
     this.#queue.wake(worker);
     // Records that the previous member already processed advance the offset without a handler call.
-    this.workers.commits?.soon();
+    this.workers.commits?.commitSoon();
   }
 
-  #done(worker: PartitionWorker): void {
-    this.workers.commits?.soon();
+  #onProgress(worker: PartitionWorker): void {
+    this.workers.commits?.commitSoon();
     this.workers.applyBackpressure(worker);
     this.#onDeliveryDone?.();
   }
@@ -262,12 +281,14 @@ export class ListenerConsumer {
         this.#onDeliveryDone = resolve;
       });
     }
+
     this.#onDeliveryDone = undefined;
-    this.#start();
+    this.#markStarted();
   }
 
   async #handleError(failure: Error & Partial<PartitionError> & ErrorTraits): Promise<void> {
     if (this.isClosing) return;
+
     const { code, topicPartition, message } = failure;
     const name = this.#name;
     const worker = topicPartition === undefined ? undefined : this.workers.find(topicPartition);
@@ -277,16 +298,16 @@ export class ListenerConsumer {
       this.#backOffPartition(worker, failure);
       return;
     }
-    const isOver = code === "CLOSED" || code === "FENCED_INSTANCE_ID";
-    if (isOver || (!this.#hasStarted && failure.retriable !== true)) {
+
+    const isFatal = code === "CLOSED" || code === "FENCED_INSTANCE_ID";
+    if (isFatal || (!this.#hasStarted && failure.retriable !== true)) {
       if (this.#hasStarted && code !== "CLOSED") {
         this.#logger.error(`${name}: stopped until it is restarted. ${message}`);
       }
-      this.failure = failure;
-      this.#started.reject(failure);
-      void this.close(LEAVING_MS_MAX);
+      this.#fail(failure);
       return;
     }
+
     await this.#backOff(failure);
   }
 
@@ -295,7 +316,7 @@ export class ListenerConsumer {
       this.#logger.error(`${this.#name}: cannot consume records. Retrying. ${failure.message}`);
 
     const backoffMs = exponentialBackoffMs(this.#failureCount, BACKOFF);
-    await this.#clock.after(backoffMs, this.#ending.signal).catch(() => {});
+    await this.#clock.after(backoffMs, this.#backoffAbort.signal).catch(() => {});
     this.#failureCount += 1;
   }
 
@@ -312,13 +333,14 @@ export class ListenerConsumer {
 }
 
 /** Merges consumer options: listener defaults, then the `Kafka` defaults, then its own options. */
-function consumerKeys(options: ContainerOptions): ConsumerOptions {
+function consumerOptionsOf(options: ContainerOptions): ConsumerOptions {
   const { kafka, consumer, maxBufferedBytes, transactions } = options;
   const defaults = kafka.defaults.consumer;
-  const given = Object.fromEntries(
+  const explicit = Object.fromEntries(
     Object.entries(consumer).filter(([, value]) => value !== undefined),
   );
-  const hasGroup = (given["groupId"] ?? defaults?.groupId) !== undefined;
+  const hasGroup = (explicit["groupId"] ?? defaults?.groupId) !== undefined;
+
   return {
     outOfRange: "nearest",
     // With fetchMinBytes above 1, a long wait would delay records, so keep Kafka's default.
@@ -329,7 +351,7 @@ function consumerKeys(options: ContainerOptions): ConsumerOptions {
     fetchMaxBytes: Math.ceil((maxBufferedBytes * 3) / 8),
     ...defaults,
     ...(hasGroup ? {} : { autoOffsetReset: "earliest" }),
-    ...given,
+    ...explicit,
     ...(transactions === undefined ? {} : { isolationLevel: "read_committed" }),
     enableAutoCommit: false,
   };
@@ -340,7 +362,7 @@ function consumerKeys(options: ContainerOptions): ConsumerOptions {
  * `max.poll.interval.ms`, which must also cover the heartbeat that reports the rebalance and the
  * final commit.
  */
-function handOverMs({
+function revokeTimeoutMs({
   maxPollIntervalMs = 300_000,
   heartbeatIntervalMs = 3_000,
 }: ConsumerOptions): number {

@@ -18,7 +18,7 @@ export type PartitionState = Pick<
 /** The source of a listener's records: a consumer group or a share group. */
 export interface Container extends Pick<
   ListenerContainer,
-  "start" | "pause" | "resume" | "open" | "close" | "failure"
+  "start" | "pause" | "resume" | "unprocessed" | "close" | "failure"
 > {
   readonly workers: Iterable<PartitionState>;
   /** In a share group, a record can also block a partition that is not assigned. */
@@ -45,11 +45,14 @@ export class ListenerContainer {
 
   /** Resolves when the consumer has joined the group and will receive every new record. */
   start(): Promise<void> {
-    const last = this.#consumer;
-    if (last !== undefined && !last.isClosing) return last.started;
-    const consumer = new ListenerConsumer(this.#options, (place) => this.#isPausedAt(place));
+    const previous = this.#consumer;
+    if (previous !== undefined && !previous.isClosing) return previous.started;
+
+    const consumer = new ListenerConsumer(this.#options, (partition) =>
+      this.#isPartitionPaused(partition),
+    );
     this.#consumer = consumer;
-    void consumer.read(last?.closed);
+    void consumer.run(previous?.closed);
     return consumer.started;
   }
 
@@ -69,9 +72,8 @@ export class ListenerContainer {
     for (const [name, isPaused] of other.#pauses) this.#pauses.set(name, isPaused);
   }
 
-  /** Yields the unprocessed deliveries of all partitions. */
-  *open(): Iterable<Delivery> {
-    for (const worker of this.workers) yield* worker.open();
+  *unprocessed(): Iterable<Delivery> {
+    for (const worker of this.workers) yield* worker.unprocessed();
   }
 
   /**
@@ -92,18 +94,21 @@ export class ListenerContainer {
     return this.#consumer?.workers.all ?? [];
   }
 
-  #isPausedAt(place: TopicPartition): boolean {
-    return this.#pauses.get(nameOf(place)) ?? this.#isPaused;
+  #isPartitionPaused(partition: TopicPartition): boolean {
+    return this.#pauses.get(nameOf(partition)) ?? this.#isPaused;
   }
 
   #setPaused(partitions: readonly TopicPartition[] | undefined, isPaused: boolean): void {
     if (partitions === undefined) {
       this.#isPaused = isPaused;
       this.#pauses.clear();
-    } else for (const place of partitions) this.#pauses.set(nameOf(place), isPaused);
-    const named = new Set(partitions?.map(nameOf));
+    } else {
+      for (const partition of partitions) this.#pauses.set(nameOf(partition), isPaused);
+    }
+
+    const names = new Set(partitions?.map(nameOf));
     for (const worker of this.workers) {
-      if (partitions !== undefined && !named.has(nameOf(worker))) continue;
+      if (partitions !== undefined && !names.has(nameOf(worker))) continue;
       worker.isPaused = isPaused;
       if (!isPaused) worker.stoppedBy = undefined;
       this.#consumer?.wake(worker);

@@ -12,7 +12,7 @@ import { PartitionWorker } from "./partition-worker.ts";
 function setUp({ clock, logger }: ListenerScene, { isTransactional = false } = {}) {
   const workers = ["a", "b"].map((topic) => {
     const worker = new PartitionWorker({ topic, partition: 0 }, "none");
-    worker.begin({ offset: 0, done: [] });
+    worker.startAt({ offset: 0, done: [] });
     worker.committed = { offset: 0, metadata: "" };
     worker.add(deliveriesOf([0, 1, 2].map((offset) => ({ offset, key: null }))));
     return worker;
@@ -55,12 +55,12 @@ test("progress is committed once, commitIntervalMs after the first change", () =
     const { a, commits, requestsAfter } = setUp(scene);
     for (const ms of [500, 499]) {
       processOne(a);
-      commits.soon();
+      commits.commitSoon();
       assert.deepEqual(await requestsAfter(ms), []);
     }
     assert.deepEqual(await requestsAfter(2), ["a@2"]);
     processOne(a);
-    commits.soon();
+    commits.commitSoon();
     assert.deepEqual(
       await requestsAfter(1_001),
       ["a@3"],
@@ -88,7 +88,7 @@ test("a partition is committed if its offset or metadata has changed, or it has 
     processOne(a);
     b.committed = undefined;
     for (const expected of [["a@0+ b@0"], []]) {
-      assert.equal(await commits.now([a, b, notBegun]), undefined);
+      assert.equal(await commits.commitNow([a, b, notBegun]), undefined);
       assert.deepEqual(await requestsAfter(0), expected);
     }
   }));
@@ -98,7 +98,7 @@ test("a failed commit is retried after commitIntervalMs, and is logged if the fa
     const { a, commits, errors, requestsAfter } = setUp(scene);
     errors.set("a", new ProtocolError("OFFSET_METADATA_TOO_LARGE"));
     processOne(a);
-    commits.soon();
+    commits.commitSoon();
     assert.deepEqual(await requestsAfter(1_500), ["a@1"]);
     assert.deepEqual(scene.logs(), []);
 
@@ -123,10 +123,10 @@ for (const [code, isOfTopic] of Object.entries({
       const { a, b, commits, errors, requestsAfter } = setUp(scene);
       errors.set("b", errorWithCode(code));
       for (const worker of [a, b]) processOne(worker);
-      assert.equal(await commits.now([a, b]), errors.get("b"));
+      assert.equal(await commits.commitNow([a, b]), errors.get("b"));
       assert.deepEqual(await requestsAfter(0), ["a@1 b@1", ...(isOfTopic ? ["a@1", "b@1"] : [])]);
       assert.deepEqual([a.committed?.offset, b.committed?.offset], [isOfTopic ? 1 : 0, 0]);
-      assert.equal(await commits.now([b]), errors.get("b"));
+      assert.equal(await commits.commitNow([b]), errors.get("b"));
       assert.deepEqual(await requestsAfter(0), ["b@1"]);
     }));
 }
@@ -136,7 +136,7 @@ test("with transactions, only a partition without unprocessed records is committ
     const { a, b, commits, requestsAfter } = setUp(scene, { isTransactional: true });
     while (!a.isDone) processOne(a);
     processOne(b);
-    assert.equal(await commits.now([a, b]), undefined);
+    assert.equal(await commits.commitNow([a, b]), undefined);
     assert.deepEqual(await requestsAfter(0), ["a@3 in generation 4"]);
   }));
 
@@ -148,14 +148,14 @@ test("the test hook triggers a pending commit early", () =>
       processOne(a);
       commitEarly!();
       assert.deepEqual(await requestsAfter(2_000), []);
-      commits.soon();
+      commits.commitSoon();
       commitEarly!();
       assert.deepEqual(await requestsAfter(20), [`a@${offset}`]);
     }
   }));
 
 test("no commit is sent after stop", async () => {
-  for (const order of [["soon", "stop"] as const, ["stop", "soon"] as const]) {
+  for (const order of [["commitSoon", "stop"] as const, ["stop", "commitSoon"] as const]) {
     await ListenerScene.run(async (scene) => {
       const { a, commits, committers, requestsAfter } = setUp(scene);
       processOne(a);

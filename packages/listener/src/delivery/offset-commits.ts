@@ -38,7 +38,7 @@ export class OffsetCommits {
   readonly #errorReporter: ErrorReporter;
   #timer: Timer | undefined;
   /** Whether the timer is for a pending commit rather than for the idle check. */
-  #isSoon = false;
+  #isCommitScheduled = false;
   #isStopped = false;
 
   constructor(options: OffsetCommitsOptions) {
@@ -53,41 +53,44 @@ export class OffsetCommits {
   }
 
   readonly #commitEarly = (): void => {
-    if (this.#isSoon) this.#scheduleCommit(0);
+    if (this.#isCommitScheduled) this.#scheduleCommit(0);
   };
 
   /** Schedules a commit within `commitIntervalMs`. */
-  soon(): void {
-    if (this.#isSoon) return;
-    this.#isSoon = true;
+  commitSoon(): void {
+    if (this.#isCommitScheduled) return;
+    this.#isCommitScheduled = true;
     this.#scheduleCommit(this.#options.commitIntervalMs);
   }
 
   #scheduleCommit(delayMs: number): void {
     if (this.#isStopped) return;
+
     const { clock, workers } = this.#options;
     this.#timer?.cancel();
     this.#timer = clock.schedule(delayMs, () => {
-      this.#isSoon = false;
-      void this.now(workers()).then((error) => {
+      this.#isCommitScheduled = false;
+      void this.commitNow(workers()).then((error) => {
         if (this.#isStopped) return;
         if (error === undefined) {
           this.#errorReporter.recovered();
-          if (!this.#isSoon) this.#scheduleCommit(IDLE_CHECK_MS);
+          if (!this.#isCommitScheduled) this.#scheduleCommit(IDLE_CHECK_MS);
         } else {
           this.#errorReporter.failed(error);
-          this.soon();
+          this.commitSoon();
         }
       });
     });
   }
 
   /** Commits the partitions whose progress has changed. Returns the error instead of rejecting. */
-  async now(workers: Iterable<PartitionWorker>): Promise<Error | undefined> {
+  async commitNow(workers: Iterable<PartitionWorker>): Promise<Error | undefined> {
     const pending = [...workers].flatMap((worker) => this.#pendingCommitOf(worker));
     const error = await this.#commit(pending);
+
     const topics = groupBy(pending, ({ worker }) => worker.topic);
-    if (topics.size <= 1 || !isOfTopic(error)) return error;
+    if (topics.size <= 1 || !isTopicError(error)) return error;
+
     // Retry per topic, so that a deleted topic does not block the commits of the others.
     const errors: (Error | undefined)[] = [];
     for (const ofTopic of topics.values()) errors.push(await this.#commit(ofTopic));
@@ -102,7 +105,7 @@ export class OffsetCommits {
 
   #pendingCommitOf(worker: PartitionWorker): PendingCommit[] {
     const { consumer, transactions } = this.#options;
-    if (!worker.hasBegun || (transactions !== undefined && !worker.isDone)) return [];
+    if (!worker.hasPosition || (transactions !== undefined && !worker.isDone)) return [];
 
     // The position also passes trailing markers and aborted records, so that lag can reach zero.
     const progress = worker.progress(consumer.position(worker));
@@ -113,22 +116,25 @@ export class OffsetCommits {
 
   async #commit(pending: readonly PendingCommit[]): Promise<Error | undefined> {
     if (pending.length === 0) return undefined;
+
     const { consumer, transactions } = this.#options;
     const offsets = pending.map(({ worker: { topic, partition }, progress }) => {
       return { topic, partition, ...progress };
     });
+
     try {
       if (transactions === undefined) await consumer.commit(offsets);
       else await transactions.commitOffsets(offsets, consumer.groupMetadata());
     } catch (error) {
       return toError(error);
     }
+
     for (const { worker, progress } of pending) worker.committed = progress;
     return undefined;
   }
 }
 
-function isOfTopic(error: (Error & { readonly code?: unknown }) | undefined): boolean {
+function isTopicError(error: (Error & { readonly code?: unknown }) | undefined): boolean {
   return error !== undefined && TOPIC_ERRORS.has(error.code);
 }
 

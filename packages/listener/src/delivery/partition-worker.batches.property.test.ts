@@ -16,11 +16,11 @@ function workOn(
 ): PartitionWorker {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "partition");
   const { offset, metadata } = committed?.progress() ?? { offset: 0, metadata: "" };
-  worker.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
+  worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
   for (const offsets of batches) {
-    const left = offsets.filter((each) => each >= offset);
-    if (left.length === 0) continue;
-    const [first] = deliveriesOf(left.map((each) => ({ offset: each, key: null })));
+    const remaining = offsets.filter((each) => each >= offset);
+    if (remaining.length === 0) continue;
+    const [first] = deliveriesOf(remaining.map((each) => ({ offset: each, key: null })));
     worker.add(worker.batchDeliveries(first!.batch));
   }
   return worker;
@@ -47,17 +47,17 @@ test("failed records of a batch are retried individually, and no record is proce
         const delivery = worker.take();
         if (delivery === undefined) return false;
         const isFailed = (): boolean => fails.next().value === true;
-        const left: Delivery[] = [];
+        const remaining: Delivery[] = [];
         for (const single of singlesOf(delivery)) {
-          if (single !== delivery && isFailed()) left.push(single);
+          if (single !== delivery && isFailed()) remaining.push(single);
           else done.push(single.record.offset);
         }
-        const expected = worker.progressAfter(delivery, left);
-        if (left.length === 0) worker.finish(delivery);
+        const expected = worker.progressAfter(delivery, remaining);
+        if (remaining.length === 0) worker.finish(delivery);
         else {
-          worker.split(delivery, left);
-          worker.park(left[0]!);
-          worker.requeue(left[0]!);
+          worker.split(delivery, remaining);
+          worker.park(remaining[0]!);
+          worker.requeue(remaining[0]!);
         }
         assert.deepEqual(worker.progress(), expected);
         return true;

@@ -22,7 +22,7 @@ function keyless(from: number, count: number): Delivery[] {
 
 function workerAt(offset: number, done: OffsetRange[] = []): PartitionWorker {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "key");
-  worker.begin({ offset, done });
+  worker.startAt({ offset, done });
   return worker;
 }
 
@@ -72,10 +72,10 @@ test("the processed ranges between a batch's failed records also reserve offset 
       for (const deliveries of [keyless(0, 2), [batch!], keyless(6, 1)]) worker.add(deliveries);
       for (const each of takeAll(worker))
         if (done.includes(each.record.offset)) worker.finish(each);
-      const left = singlesOf(batch!).filter(({ record }) => failed.includes(record.offset));
-      worker.split(batch!, left);
-      worker.park(left[0]!);
-      worker.requeue(left[0]!);
+      const remaining = singlesOf(batch!).filter(({ record }) => failed.includes(record.offset));
+      worker.split(batch!, remaining);
+      worker.park(remaining[0]!);
+      worker.requeue(remaining[0]!);
       worker.take();
       assertCapacity(worker, 4 - done.length);
     },

@@ -23,7 +23,7 @@ class Model {
     this.#log = log;
     this.#ordering = ordering;
     this.#worker = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
-    this.#worker.begin({ offset: 0, done: [] });
+    this.#worker.startAt({ offset: 0, done: [] });
   }
 
   step(choice: number): void {
@@ -111,7 +111,7 @@ class Model {
   #handOver(): void {
     const { offset, metadata } = this.#worker.progress();
     this.#worker = new PartitionWorker({ topic: "t", partition: 0 }, this.#ordering);
-    this.#worker.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
+    this.#worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
     this.#readCount = this.#log.filter((each) => each.offset < offset).length;
     this.#inProgress = [];
     this.#parked = [];

@@ -8,7 +8,7 @@ import { deliveriesOf, epochAt } from "./example-deliveries.fixture.ts";
 for (const [what, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 })) {
   test(`a partition starts no new records when its offset metadata is full, with offsets ${what}`, () => {
     const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
-    worker.begin({ offset: 0, done: [] });
+    worker.startAt({ offset: 0, done: [] });
     const log = Array.from({ length: 50_000 }, (_, index) => {
       return { offset: index * distance, key: null };
     });
@@ -41,7 +41,7 @@ for (const [what, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 
 
 test("a batch's bytes stay counted until its last record is done", () => {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
-  worker.begin({ offset: 0, done: [] });
+  worker.startAt({ offset: 0, done: [] });
   worker.add(deliveriesOf([0, 1].map((offset) => ({ offset, key: "k" }))));
   const [one, two] = [worker.take()!, worker.take()!];
   const { bytes } = worker;
@@ -54,7 +54,7 @@ test("a batch's bytes stay counted until its last record is done", () => {
 
 function workerAt(offset: number, ordering: Ordering, done: OffsetRange[] = []): PartitionWorker {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, ordering);
-  worker.begin({ offset, done });
+  worker.startAt({ offset, done });
   return worker;
 }
 
@@ -88,9 +88,9 @@ test("records start concurrently unless ordering by partition or by key makes th
 
 test("a partition begins at its start offset, and accepts records only in order", () => {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
-  assert.deepEqual([worker.hasBegun, worker.isQueued, worker.isClosed], [false, false, false]);
-  worker.begin({ offset: 0, done: [] });
-  assert.equal(worker.hasBegun, true);
+  assert.deepEqual([worker.hasPosition, worker.isQueued, worker.isClosed], [false, false, false]);
+  worker.startAt({ offset: 0, done: [] });
+  assert.equal(worker.hasPosition, true);
   worker.add(withKeys("a", "b"));
   assert.equal(worker.position, 2);
   assert.throws(() => worker.add(deliveriesOf([{ offset: 1, key: null }])), /arrive in order/);
@@ -147,7 +147,7 @@ test("a batch is split around already processed records, and where it exceeds ME
       [4 + METADATA_SPAN_MIN, 5 + METADATA_SPAN_MIN],
     ],
   );
-  assert.deepEqual([...worker.open()], parts.toSpliced(1, 1));
+  assert.deepEqual([...worker.unprocessed()], parts.toSpliced(1, 1));
 });
 
 test("the failed records of a batch run one at a time, before the next batch", () => {
@@ -155,12 +155,12 @@ test("the failed records of a batch run one at a time, before the next batch", (
   addBatch(worker, [0, 1, 2]);
   addBatch(worker, [3, 4]);
   const batch = worker.take()!;
-  const left = singlesOf(batch).toSpliced(1, 1);
-  worker.split(batch, left);
-  assert.deepEqual([left[0]!.isInProgress, worker.inProgress], [true, 1]);
+  const remaining = singlesOf(batch).toSpliced(1, 1);
+  worker.split(batch, remaining);
+  assert.deepEqual([remaining[0]!.isInProgress, worker.inProgress], [true, 1]);
   for (const [index, next] of [2, 3].entries()) {
     assert.equal(worker.hasReady, false);
-    worker.finish(left[index]!);
+    worker.finish(remaining[index]!);
     assert.deepEqual(takeOffsets(worker), [next]);
   }
 });

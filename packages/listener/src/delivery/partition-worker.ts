@@ -60,7 +60,7 @@ export class PartitionWorker implements TopicPartition {
   readonly #ready = new ReadyDeliveries();
   /** One lane for the partition, or one per key. A key's lane is removed when it is empty. */
   readonly #lanes = new Map<string, Lane>();
-  #doneBefore: readonly OffsetRange[] = [];
+  #doneByPreviousOwner: readonly OffsetRange[] = [];
   #first: Delivery | undefined;
   #last: Delivery | undefined;
   /** The offset after the last received record, and its leader epoch. */
@@ -75,7 +75,8 @@ export class PartitionWorker implements TopicPartition {
   #inProgress = 0;
   #bytes = 0;
   #isClosed = false;
-  #settled: (() => void)[] = [];
+  /** Callers of `close` that wait for the deliveries in progress. */
+  #closeWaiters: (() => void)[] = [];
 
   constructor({ topic, partition }: TopicPartition, ordering: Ordering) {
     this.topic = topic;
@@ -84,13 +85,13 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /** Sets the start position. The partition has no progress before this call. */
-  begin({ offset, done }: StartPosition): void {
+  startAt({ offset, done }: StartPosition): void {
     this.#position = offset;
-    this.#doneBefore = done;
+    this.#doneByPreviousOwner = done;
     this.#startedEnd = done.at(-1)?.to ?? offset;
   }
 
-  get hasBegun(): boolean {
+  get hasPosition(): boolean {
     return this.#position >= 0;
   }
 
@@ -129,7 +130,7 @@ export class PartitionWorker implements TopicPartition {
   }
 
   /** Yields the unprocessed deliveries in offset order. */
-  *open(): Iterable<Delivery> {
+  *unprocessed(): Iterable<Delivery> {
     for (let each = this.#first; each !== undefined; each = each.next) yield each;
   }
 
@@ -138,57 +139,66 @@ export class PartitionWorker implements TopicPartition {
    * previous member processed, and where offset metadata could not describe a partial result.
    */
   batchDeliveries(batch: Delivery["batch"]): Delivery[] {
-    const parts: RawRecord[][] = [];
+    const runs: RawRecord[][] = [];
     let wasDone: boolean | undefined;
+
     for (const record of batch.records) {
-      const isDone = this.#doneBefore.some(
+      const isDone = this.#doneByPreviousOwner.some(
         ({ from, to }) => from <= record.offset && record.offset < to,
       );
-      const part = parts.at(-1);
-      const isNear = part !== undefined && record.offset - part[0]!.offset < METADATA_SPAN_MIN;
-      if (isNear && isDone === wasDone) part.push(record);
-      else parts.push([record]);
+      const run = runs.at(-1);
+      const isNear = run !== undefined && record.offset - run[0]!.offset < METADATA_SPAN_MIN;
+      if (isNear && isDone === wasDone) run.push(record);
+      else runs.push([record]);
       wasDone = isDone;
     }
-    return parts.map((part) => new Delivery(part[0]!, batch, part.at(-1)!.offset + 1));
+
+    return runs.map((run) => new Delivery(run[0]!, batch, run.at(-1)!.offset + 1));
   }
 
   /** Adds the deliveries of one batch, except those that the previous member processed. */
   add(deliveries: readonly Delivery[]): void {
-    const load = { bytes: 0, deliveryCount: 0 };
+    const memory = { bytes: 0, deliveryCount: 0 };
+
     for (const delivery of deliveries) {
       const { record, nextOffset } = delivery;
       assert(record.offset >= this.#position, "records of a partition arrive in order");
       delivery.previousEnd = this.#position;
       delivery.previousEpoch = this.#positionEpoch;
-      const isDone = this.#isDoneBefore(record.offset, nextOffset);
+
+      const isDone = this.#isDoneByPreviousOwner(record.offset, nextOffset);
       if (isDone && this.#last !== undefined && !this.#isDoneAfter(this.#last)) {
         this.#rangeCount += 1;
       }
+
       this.#position = nextOffset;
-      const isOne = nextOffset === record.offset + 1;
-      this.#positionEpoch = (isOne ? record : recordsOf(delivery).at(-1)!).leaderEpoch;
+      const isSingleRecord = nextOffset === record.offset + 1;
+      this.#positionEpoch = (isSingleRecord ? record : recordsOf(delivery).at(-1)!).leaderEpoch;
       if (isDone) continue;
-      delivery.load = load;
-      load.deliveryCount += 1;
+
+      delivery.memory = memory;
+      memory.deliveryCount += 1;
       this.#append(delivery);
     }
-    if (load.deliveryCount === 0) return;
+    if (memory.deliveryCount === 0) return;
+
     // The records of a batch share one buffer, which is freed only when all of them are done.
     for (const record of deliveries[0]!.batch.records)
-      load.bytes += sizeOf(record) + DELIVERY_BYTES;
-    this.#bytes += load.bytes;
+      memory.bytes += sizeOf(record) + DELIVERY_BYTES;
+    this.#bytes += memory.bytes;
   }
 
   /** Returns the next ready delivery, and marks it as in progress. */
   take(): Delivery | undefined {
     if (!this.hasReady) return undefined;
+
     const delivery = this.#ready.shift()!;
     if (!delivery.isStarted) {
       delivery.isStarted = true;
       this.#startedCount += 1;
       this.#startedEnd = Math.max(this.#startedEnd, delivery.nextOffset);
     }
+
     delivery.isInProgress = true;
     this.#inProgress += 1;
     return delivery;
@@ -207,9 +217,11 @@ export class PartitionWorker implements TopicPartition {
   /** Marks a delivery as processed, by its handler or by forwarding it to another topic. */
   finish(delivery: Delivery): void {
     this.#startedCount -= 1;
-    const load = delivery.load!;
-    load.deliveryCount -= 1;
-    if (load.deliveryCount === 0) this.#bytes -= load.bytes;
+
+    const memory = delivery.memory!;
+    memory.deliveryCount -= 1;
+    if (memory.deliveryCount === 0) this.#bytes -= memory.bytes;
+
     if (delivery.lane !== undefined) this.#advanceLane(delivery.lane);
     this.#remove(delivery);
     this.#endInProgress(delivery);
@@ -219,23 +231,26 @@ export class PartitionWorker implements TopicPartition {
    * Replaces a batch with its unprocessed records, which are processed one at a time, in order. The
    * first takes the batch's place as in progress.
    */
-  split(batch: Delivery, left: readonly Delivery[]): void {
-    const { previous, next, lane, load } = batch;
+  split(batch: Delivery, remaining: readonly Delivery[]): void {
+    const { previous, next, lane, memory } = batch;
+
     this.#rangeCount -= this.#countRangesAfter([previous, batch]);
     let before = previous;
-    for (const each of left) {
+    for (const each of remaining) {
       each.lane = lane;
-      each.load = load;
+      each.memory = memory;
       this.#link(before, each);
       before = each;
     }
     this.#link(before, next);
-    this.#rangeCount += this.#countRangesAfter([previous, ...left]);
-    load!.deliveryCount += left.length - 1;
-    const [first, ...others] = left;
+    this.#rangeCount += this.#countRangesAfter([previous, ...remaining]);
+    memory!.deliveryCount += remaining.length - 1;
+
+    const [first, ...others] = remaining;
     first!.isStarted = true;
     first!.isInProgress = true;
     if (lane === undefined) return;
+
     const later = lane.waiting;
     lane.waiting = new Fifo();
     for (const each of [...others, ...later]) lane.waiting.push(each);
@@ -243,28 +258,31 @@ export class PartitionWorker implements TopicPartition {
 
   /** Returns the progress. The position may be past the last record, after markers or aborts. */
   progress(position = this.#position): Progress {
-    return this.#progressOf([...this.open()], position);
+    return this.#progressOf([...this.unprocessed()], position);
   }
 
-  /** Returns what `progress` will be once only `left` of this delivery is unprocessed. */
-  progressAfter(delivery: Delivery, left: readonly Delivery[]): Progress {
-    const open = [...this.open()].flatMap((each) => (each === delivery ? left : [each]));
-    return this.#progressOf(open, this.#position);
+  /** Returns the progress once only `remaining` of this delivery is unprocessed. */
+  progressAfter(delivery: Delivery, remaining: readonly Delivery[]): Progress {
+    const unprocessed = [...this.unprocessed()].flatMap((each) =>
+      each === delivery ? remaining : [each],
+    );
+    return this.#progressOf(unprocessed, this.#position);
   }
 
   /** Drops waiting deliveries and starts no more. Resolves when none is in progress. */
   close(): Promise<void> {
     this.#isClosed = true;
-    for (const delivery of this.open()) delivery.retryTimer?.cancel();
+    for (const delivery of this.unprocessed()) delivery.retryTimer?.cancel();
+
     if (this.#inProgress === 0) return Promise.resolve();
     return new Promise((resolve) => {
-      this.#settled.push(resolve);
+      this.#closeWaiters.push(resolve);
     });
   }
 
   /** Stops waiting for the deliveries in progress and returns them. They stay unprocessed. */
   abandon(): Delivery[] {
-    const inProgress = [...this.open()].filter(({ isInProgress }) => isInProgress);
+    const inProgress = [...this.unprocessed()].filter(({ isInProgress }) => isInProgress);
     for (const delivery of inProgress) {
       delivery.isAbandoned = true;
       this.#endInProgress(delivery);
@@ -278,12 +296,14 @@ export class PartitionWorker implements TopicPartition {
     if (last === undefined) this.#first = delivery;
     else last.next = delivery;
     this.#last = delivery;
+
     const lane = this.#laneOf(delivery);
     delivery.lane = lane;
     if (lane?.isBusy === true) {
       lane.waiting.push(delivery);
       return;
     }
+
     if (lane !== undefined) lane.isBusy = true;
     this.#ready.push(delivery);
   }
@@ -292,6 +312,7 @@ export class PartitionWorker implements TopicPartition {
     const { previous, next } = delivery;
     if (this.#isDoneAfter(delivery)) this.#rangeCount -= 1;
     if (previous !== undefined && !this.#isDoneAfter(previous)) this.#rangeCount += 1;
+
     this.#link(previous, next);
     // Unlink, so that a retained delivery does not keep its neighbours in memory.
     delivery.previous = undefined;
@@ -330,15 +351,17 @@ export class PartitionWorker implements TopicPartition {
   #endInProgress(delivery: Delivery): void {
     delivery.isInProgress = false;
     this.#inProgress -= 1;
-    if (this.#inProgress > 0 || this.#settled.length === 0) return;
-    for (const resolve of this.#settled) resolve();
-    this.#settled = [];
+    if (this.#inProgress > 0 || this.#closeWaiters.length === 0) return;
+
+    for (const resolve of this.#closeWaiters) resolve();
+    this.#closeWaiters = [];
   }
 
   #laneOf({ record }: Delivery): Lane | undefined {
     if (this.#ordering === "none") return undefined;
     // Records without a key have no ordering constraint.
     if (this.#ordering === "key" && record.serializedKeySize < 0) return undefined;
+
     const name = this.#ordering === "key" ? (record.key?.toString("latin1") ?? "") : "";
     let lane = this.#lanes.get(name);
     if (lane === undefined) {
@@ -351,43 +374,47 @@ export class PartitionWorker implements TopicPartition {
   /** Whether the offset metadata still fits after this and all started deliveries are processed. */
   #mayStart({ isStarted, previous, nextOffset }: Delivery): boolean {
     if (isStarted || previous === undefined) return true;
-    const rangeCount = this.#rangeCount + this.#doneBefore.length + this.#startedCount;
+
+    const rangeCount = this.#rangeCount + this.#doneByPreviousOwner.length + this.#startedCount;
     if (rangeCount + 1 < METADATA_RANGES_MIN) return true;
     return Math.max(this.#startedEnd, nextOffset) - this.#first!.record.offset <= METADATA_SPAN_MIN;
   }
 
-  #isDoneBefore(offset: number, nextOffset: number): boolean {
-    if (this.#doneBefore.length === 0) return false;
-    this.#doneBefore = this.#doneBefore.filter(({ to }) => to > offset);
-    const range = this.#doneBefore[0];
+  #isDoneByPreviousOwner(offset: number, nextOffset: number): boolean {
+    if (this.#doneByPreviousOwner.length === 0) return false;
+
+    this.#doneByPreviousOwner = this.#doneByPreviousOwner.filter(({ to }) => to > offset);
+    const range = this.#doneByPreviousOwner[0];
     return range !== undefined && range.from <= offset && nextOffset <= range.to;
   }
 
   /** Returns the progress if exactly these deliveries are unprocessed. */
-  #progressOf(open: readonly Delivery[], position: number): Progress {
-    const [first] = open;
+  #progressOf(unprocessed: readonly Delivery[], position: number): Progress {
+    const [first] = unprocessed;
     const offset = first?.record.offset ?? Math.max(position, this.#position);
     const lastEpoch = offset > this.#position ? -1 : this.#positionEpoch;
     return {
       offset,
       leaderEpoch: first?.previousEpoch ?? lastEpoch,
-      metadata: encodeOffsetMetadata(offset, this.#doneBeyond(offset, open)),
+      metadata: encodeOffsetMetadata(offset, this.#doneBeyond(offset, unprocessed)),
     };
   }
 
-  #doneBeyond(offset: number, open: readonly Delivery[]): OffsetRange[] {
+  #doneBeyond(offset: number, unprocessed: readonly Delivery[]): OffsetRange[] {
     const ranges: { from: number; to: number }[] = [];
-    for (const [index, { nextOffset: from }] of open.entries()) {
-      const to = open[index + 1]?.previousEnd ?? this.#position;
+    for (const [index, { nextOffset: from }] of unprocessed.entries()) {
+      const to = unprocessed[index + 1]?.previousEnd ?? this.#position;
       if (to > from) ranges.push({ from, to });
     }
-    for (const { from, to } of this.#doneBefore) {
+
+    for (const { from, to } of this.#doneByPreviousOwner) {
       const begin = Math.max(from, offset, this.#position);
       const last = ranges.at(-1);
       if (to <= begin) continue;
       if (last?.to === begin) last.to = to;
       else ranges.push({ from: begin, to });
     }
+
     return ranges;
   }
 }

@@ -20,14 +20,13 @@ export interface PartitionWorkersOptions {
   readonly concurrency: number;
   readonly maxBufferedBytes: number;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
-  readonly handOverMs: number;
-  readonly isPaused: (place: TopicPartition) => boolean;
+  readonly revokeTimeoutMs: number;
+  readonly isPaused: (partition: TopicPartition) => boolean;
   /** Called when the first commit of new partitions fails, once per cause. */
   readonly onFirstCommitFailed: (error: Error) => void;
 }
 
-/** The reason why fetching from a partition is paused. */
-type HoldReason = "starting" | "buffer full" | "fetch error";
+type FetchPauseReason = "starting" | "buffer full" | "fetch error";
 
 /** Manages a worker for each assigned partition: assignment, backpressure and revocation. */
 export class PartitionWorkers {
@@ -37,7 +36,7 @@ export class PartitionWorkers {
   readonly #workers = new Map<string, PartitionWorker>();
   /** The workers of a batch listener that hold records. */
   readonly #filled = new Set<PartitionWorker>();
-  readonly #holds = new Map<PartitionWorker, Set<HoldReason>>();
+  readonly #fetchPauses = new Map<PartitionWorker, Set<FetchPauseReason>>();
   readonly #limits: BufferLimits;
   #isClosing = false;
 
@@ -45,44 +44,52 @@ export class PartitionWorkers {
     const { maxBufferedBytes, isBatch, concurrency } = options;
     const queues = { maxBufferedBytes, all: this.#workers, filled: this.#filled };
     this.#options = options;
-    this.#limits = isBatch ? batchLimits(queues, concurrency) : recordLimits(queues, this.#holds);
+    this.#limits = isBatch
+      ? batchLimits(queues, concurrency)
+      : recordLimits(queues, this.#fetchPauses);
   }
 
   get all(): Iterable<PartitionWorker> {
     return this.#workers.values();
   }
 
-  find(place: TopicPartition): PartitionWorker | undefined {
-    return this.#workers.get(nameOf(place));
+  find(partition: TopicPartition): PartitionWorker | undefined {
+    return this.#workers.get(nameOf(partition));
   }
 
   /** Resolves when the start offsets are known and the first records can be processed. */
   async assigned(partitions: readonly TopicPartition[]): Promise<void> {
-    const workers = new Set(partitions.map((place) => this.#add(place)));
+    const workers = new Set(partitions.map((partition) => this.#add(partition)));
     this.#options.events.emit("assigned", { partitions });
-    const begin = await this.#options.consumer.startingPositions(partitions);
-    for (const { offset, metadata, ...place } of begin) {
-      const worker = this.find(place);
+
+    const positions = await this.#options.consumer.startingPositions(partitions);
+    for (const position of positions) {
+      const worker = this.find(position);
       if (worker === undefined || !workers.has(worker)) continue;
-      worker.begin({ offset, done: decodeOffsetMetadata(offset, metadata) });
+
+      const { offset, metadata } = position;
+      worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
       if (metadata !== undefined) {
         worker.committed = { offset, metadata: metadata ?? "" };
       }
     }
-    await this.#release([...workers]);
+
+    await this.#resumeAfterFirstCommit([...workers]);
   }
 
   /** Resolves when the partitions have no records in progress and their progress is committed. */
   async revoked(partitions: readonly TopicPartition[]): Promise<void> {
-    const workers = partitions.flatMap((place) => this.find(place) ?? []);
-    await this.settle(workers, this.#options.handOverMs);
-    const error = await this.commits?.now(workers);
+    const workers = partitions.flatMap((partition) => this.find(partition) ?? []);
+    await this.#drain(workers, this.#options.revokeTimeoutMs);
+
+    const error = await this.commits?.commitNow(workers);
     if (error !== undefined) {
       this.#options.logger.warn(
         "listener: offsets were not committed before partitions were revoked. Uncommitted " +
           `records will be redelivered. ${error.message}`,
       );
     }
+
     this.#remove(partitions);
   }
 
@@ -90,25 +97,27 @@ export class PartitionWorkers {
    * Drops partitions that another member already owns. That member repeats any unfinished records.
    */
   lost(partitions: readonly TopicPartition[]): void {
-    for (const place of partitions) {
-      const worker = this.find(place);
+    for (const partition of partitions) {
+      const worker = this.find(partition);
       if (worker === undefined) continue;
       void worker.close();
-      this.#options.queue.abandon(worker, `${nameOf(place)} was reassigned to another member.`);
+      this.#options.queue.abandon(worker, `${nameOf(partition)} was reassigned to another member.`);
     }
+
     this.#remove(partitions);
   }
 
-  /** Settles all workers. Partitions that are assigned afterwards are not started. */
+  /** Drains all workers. Partitions that are assigned afterwards are not started. */
   async close(timeoutMs: number): Promise<void> {
     this.#isClosing = true;
-    await this.settle([...this.all], timeoutMs);
+    await this.#drain([...this.all], timeoutMs);
   }
 
   /** Waits for records in progress and starts no new ones. Aborts their signals at the deadline. */
-  async settle(workers: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
+  async #drain(workers: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
     const { closeClock, queue, logger } = this.#options;
     await waitAtMost(closeClock, timeoutMs, Promise.all(workers.map((worker) => worker.close())));
+
     for (const worker of workers) {
       if (worker.inProgress === 0) continue;
       const place = `${nameOf(worker)} at offset ${worker.progress().offset}`;
@@ -128,51 +137,56 @@ export class PartitionWorkers {
     if (worker.bytes === 0) this.#filled.delete(worker);
     else if (this.#options.isBatch && this.find(worker) === worker) this.#filled.add(worker);
 
-    if (this.#limits.isFull(worker.bytes)) this.#hold(worker, "buffer full");
-    else if (this.#holds.has(worker) && this.#limits.isDrained(worker.bytes))
-      this.#releaseHold(worker, "buffer full");
+    if (this.#limits.isFull(worker.bytes)) this.#pauseFetching(worker, "buffer full");
+    else if (this.#fetchPauses.has(worker) && this.#limits.isDrained(worker.bytes))
+      this.#resumeFetching(worker, "buffer full");
   }
 
-  isFull(place: TopicPartition): boolean {
-    return this.#limits.isFull(this.find(place)?.bytes ?? 0);
+  isFull(partition: TopicPartition): boolean {
+    return this.#limits.isFull(this.find(partition)?.bytes ?? 0);
   }
 
   /** Returns how many more bytes a partition may queue. */
-  acceptedBytes(place: TopicPartition): number {
-    return this.#limits.acceptedBytes(this.find(place)?.bytes ?? 0);
+  acceptedBytes(partition: TopicPartition): number {
+    return this.#limits.acceptedBytes(this.find(partition)?.bytes ?? 0);
   }
 
   /** Pauses a partition whose next records cannot be read, and retries it after a delay. */
   backOff(worker: PartitionWorker, backoffMs: number, error: string): void {
     worker.fetchError = error;
-    this.#hold(worker, "fetch error");
+    this.#pauseFetching(worker, "fetch error");
     this.#options.clock.schedule(backoffMs, () => {
       worker.fetchError = undefined;
-      this.#releaseHold(worker, "fetch error");
+      this.#resumeFetching(worker, "fetch error");
     });
   }
 
   /** Restarts a partition at an offset, after log truncation replaced records that were read. */
-  restartAt(place: TopicPartition, offset: number): PartitionWorker {
-    const old = this.find(place);
+  restartAt(partition: TopicPartition, offset: number): PartitionWorker {
+    const old = this.find(partition);
     if (old !== undefined) {
       void old.close();
-      this.#options.queue.abandon(old, `the log of ${nameOf(place)} was truncated to ${offset}.`);
-      this.#holds.delete(old);
+      this.#options.queue.abandon(
+        old,
+        `the log of ${nameOf(partition)} was truncated to ${offset}.`,
+      );
+      this.#fetchPauses.delete(old);
       this.#filled.delete(old);
     }
-    const worker = this.#add(place);
-    worker.begin({ offset, done: [] });
-    this.#releaseHold(worker, "starting");
+
+    const worker = this.#add(partition);
+    worker.startAt({ offset, done: [] });
+    this.#resumeFetching(worker, "starting");
     return worker;
   }
 
-  #add(place: TopicPartition): PartitionWorker {
-    const worker = new PartitionWorker(place, this.#options.ordering);
-    worker.isPaused = this.#options.isPaused(place);
+  #add(partition: TopicPartition): PartitionWorker {
+    const worker = new PartitionWorker(partition, this.#options.ordering);
+    worker.isPaused = this.#options.isPaused(partition);
     if (this.#isClosing) void worker.close();
-    this.#workers.set(nameOf(place), worker);
-    this.#hold(worker, "starting");
+
+    this.#workers.set(nameOf(partition), worker);
+    this.#pauseFetching(worker, "starting");
     return worker;
   }
 
@@ -180,52 +194,57 @@ export class PartitionWorkers {
    * Starts processing once the group has a committed offset. Otherwise, after a crash, the next
    * member would start at the log end and skip the records that were in progress.
    */
-  async #release(workers: readonly PartitionWorker[]): Promise<void> {
+  async #resumeAfterFirstCommit(workers: readonly PartitionWorker[]): Promise<void> {
     const { clock, logger, onFirstCommitFailed } = this.#options;
     const outages = new OutageLog(logger);
     const subject = "listener: starting offset commit";
 
-    for (let open = workers; ;) {
-      const error = await this.commits?.now(
-        open.filter(({ committed }) => committed === undefined),
+    for (let pending = workers; ;) {
+      const error = await this.commits?.commitNow(
+        pending.filter(({ committed }) => committed === undefined),
       );
-      open = open.filter((worker) => {
+      pending = pending.filter((worker) => {
         const isReady = this.commits === undefined || worker.committed !== undefined;
-        if (isReady) this.#releaseHold(worker, "starting");
-        return !isReady && !worker.isClosed && worker.hasBegun;
+        if (isReady) this.#resumeFetching(worker, "starting");
+        return !isReady && !worker.isClosed && worker.hasPosition;
       });
+
       if (error === undefined) outages.recovered(subject);
-      if (open.length === 0) return;
+      if (pending.length === 0) return;
+
       if (error !== undefined && outages.isNew(subject, error)) onFirstCommitFailed(error);
       await clock.after(COMMIT_RETRY_MS);
     }
   }
 
-  #hold(worker: PartitionWorker, reason: HoldReason): void {
-    const reasons = this.#holds.get(worker);
+  #pauseFetching(worker: PartitionWorker, reason: FetchPauseReason): void {
+    const reasons = this.#fetchPauses.get(worker);
     if (reasons !== undefined) {
       reasons.add(reason);
       return;
     }
-    this.#holds.set(worker, new Set([reason]));
+
+    this.#fetchPauses.set(worker, new Set([reason]));
     this.#options.consumer.pause(worker);
   }
 
-  #releaseHold(worker: PartitionWorker, reason: HoldReason): void {
-    const reasons = this.#holds.get(worker);
+  #resumeFetching(worker: PartitionWorker, reason: FetchPauseReason): void {
+    const reasons = this.#fetchPauses.get(worker);
     if (reasons?.delete(reason) !== true || reasons.size > 0) return;
-    this.#holds.delete(worker);
+
+    this.#fetchPauses.delete(worker);
     if (!worker.isClosed) this.#options.consumer.resume(worker);
   }
 
   #remove(partitions: readonly TopicPartition[]): void {
-    for (const place of partitions) {
-      const worker = this.find(place);
+    for (const partition of partitions) {
+      const worker = this.find(partition);
       if (worker === undefined) continue;
-      this.#holds.delete(worker);
+      this.#fetchPauses.delete(worker);
       this.#filled.delete(worker);
-      this.#workers.delete(nameOf(place));
+      this.#workers.delete(nameOf(partition));
     }
+
     this.#options.events.emit("revoked", { partitions });
   }
 }

@@ -33,18 +33,22 @@ export class RetryInPlace implements FailurePolicy {
     const { record, attempt } = delivery;
     const error = failureOf(thrown);
     const { message } = error;
+
     delivery.failure = error;
     events.emit("failed", { record, attempt, error });
+
     const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
     if (attempts !== undefined && (attempt >= attempts || isReject(thrown))) {
       logger.error(`listener: ${place} is skipped after ${attempt} attempts: ${message}`);
       events.emit("dead", { record, error, topic: undefined });
       return "done";
     }
+
     if (isReject(thrown)) {
       logger.error(`listener: ${place} was rejected, and its partition stops there: ${message}`);
       return "stop";
     }
+
     const delayMs = randomized(delayBefore(attempt + 1, backoff), backoff, random);
     if (!isHold(thrown)) {
       logger.warn(`listener: ${place} failed and will be retried in ${delayMs} ms: ${message}`);

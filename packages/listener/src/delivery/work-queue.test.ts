@@ -31,7 +31,7 @@ class Bench {
   /** Adds a partition with `count` records, keyed by the partition number. */
   partition(partition: number, count: number, ordering: Ordering = "partition"): PartitionWorker {
     const worker = new PartitionWorker({ topic: "t", partition }, ordering);
-    worker.begin({ offset: 0, done: [] });
+    worker.startAt({ offset: 0, done: [] });
     const log = Array.from({ length: count }, (_, index) => {
       return { offset: index * (ordering === "none" ? DISTANCE : 1), key: `${partition}` };
     });
@@ -90,7 +90,7 @@ test("an abandoned record frees its concurrency slot, and its result is ignored"
   const bench = new Bench(1);
   const gone = bench.partition(0, 2);
   bench.partition(1, 1);
-  const [hanging] = gone.open();
+  const [hanging] = gone.unprocessed();
   const { signal } = hanging!;
   void gone.close();
   bench.queue.abandon(gone, "it moved");

@@ -11,9 +11,9 @@ export type Verdict =
   /** Calls `process` again at this time, in monotonic milliseconds. */
   | { readonly retryAtMs: number };
 
-/** A partly processed batch. `left` is unprocessed, and `verdict` applies to its first delivery. */
+/** A partly processed batch. `verdict` applies to the first of the remaining deliveries. */
 export interface PartlyDone {
-  readonly left: readonly Delivery[];
+  readonly remaining: readonly Delivery[];
   readonly verdict: Exclude<Verdict, "done">;
 }
 
@@ -60,7 +60,7 @@ export class WorkQueue {
 
   /** Schedules a partition that may have ready deliveries. */
   wake(worker: PartitionWorker): void {
-    this.#queue(worker);
+    this.#enqueue(worker);
     this.#fillSlots();
   }
 
@@ -71,13 +71,14 @@ export class WorkQueue {
     const abandoned = worker.abandon();
     this.#usedSlotCount -= abandoned.length;
     for (const delivery of abandoned) delivery.abortAttempt(new Error(reason));
+
     this.#options.onSlotFree?.();
     this.#fillSlots();
   }
 
   #fillSlots(): void {
     while (this.#usedSlotCount < this.#options.concurrency) {
-      const worker = this.#next();
+      const worker = this.#dequeue();
       if (worker === undefined) return;
       this.#usedSlotCount += 1;
       void this.#runSlot(worker);
@@ -89,55 +90,64 @@ export class WorkQueue {
     for (
       let worker: PartitionWorker | undefined = first;
       worker !== undefined;
-      worker = this.#next()
+      worker = this.#dequeue()
     ) {
       const delivery = worker.take()!;
-      this.#queue(worker);
+      this.#enqueue(worker);
+
       let outcome: Outcome;
       try {
-        const worked = this.#options.process(delivery, worker);
-        outcome = worked instanceof Promise ? await worked : worked;
+        const result = this.#options.process(delivery, worker);
+        outcome = result instanceof Promise ? await result : result;
       } catch (error) {
         outcome = "stop";
-        if (!delivery.isAbandoned) this.#internalError(worker, delivery, toError(error));
+        if (!delivery.isAbandoned) this.#reportInternalError(worker, delivery, toError(error));
       }
       // `abandon` has already released this slot.
       if (delivery.isAbandoned) return;
-      if (typeof outcome === "object" && "left" in outcome) {
-        worker.split(delivery, outcome.left);
+
+      if (typeof outcome === "object" && "remaining" in outcome) {
+        worker.split(delivery, outcome.remaining);
         this.#options.onDone(worker);
-        this.#judge(worker, outcome.left[0]!, outcome.verdict);
-      } else this.#judge(worker, delivery, outcome);
+        this.#applyVerdict(worker, outcome.remaining[0]!, outcome.verdict);
+      } else {
+        this.#applyVerdict(worker, delivery, outcome);
+      }
+
       this.#options.onSlotFree?.();
       // Finishing one delivery may have unblocked several others.
       if (this.#readyWorkers.size > 0) this.#fillSlots();
     }
+
     this.#usedSlotCount -= 1;
   }
 
-  #internalError(worker: PartitionWorker, { record }: Delivery, error: Error): void {
+  #reportInternalError(worker: PartitionWorker, { record }: Delivery, error: Error): void {
     worker.stoppedBy ??= { offset: record.offset, reason: error.message };
     this.#options.onInternalError(worker, error);
   }
 
-  #judge(worker: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
+  #applyVerdict(worker: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
     if (verdict === "done") {
       worker.finish(delivery);
       this.#options.onDone(worker);
+    } else if (verdict === "stop") {
+      worker.park(delivery);
+      const reason = delivery.failure?.message ?? "the record could not be processed";
+      worker.stoppedBy ??= { offset: delivery.record.offset, reason };
+      worker.isPaused = true;
+      worker.requeue(delivery);
     } else {
       worker.park(delivery);
-      if (verdict === "stop") {
-        const reason = delivery.failure?.message ?? "the record could not be processed";
-        worker.stoppedBy ??= { offset: delivery.record.offset, reason };
-        worker.isPaused = true;
-        worker.requeue(delivery);
-      } else this.#retryLater(worker, delivery, verdict.retryAtMs);
+      this.#retryLater(worker, delivery, verdict.retryAtMs);
     }
-    this.#queue(worker);
+
+    this.#enqueue(worker);
   }
 
   #retryLater(worker: PartitionWorker, delivery: Delivery, atMs: number): void {
     if (worker.isClosed) return;
+
     const { clock } = this.#options;
     delivery.retryTimer = clock.schedule(Math.max(0, atMs - clock.monotonicMs()), () => {
       delivery.retryTimer = undefined;
@@ -146,14 +156,14 @@ export class WorkQueue {
     });
   }
 
-  #queue(worker: PartitionWorker): void {
+  #enqueue(worker: PartitionWorker): void {
     if (worker.isQueued || !worker.hasReady) return;
     worker.isQueued = true;
     this.#readyWorkers.push(worker);
   }
 
   /** Returns the next partition that has a ready delivery. */
-  #next(): PartitionWorker | undefined {
+  #dequeue(): PartitionWorker | undefined {
     for (
       let worker = this.#readyWorkers.shift();
       worker !== undefined;

@@ -24,10 +24,12 @@ export class ForwardRecord implements FailurePolicy {
     const { record, attempt } = delivery;
     const decision = this.#topics.decide(record, { from: this.#from, attempt, thrown });
     this.#topics.options.events.emit("failed", { record, attempt, error: decision.failure });
+
     const written = (): void => this.#topics.report(decision, thrown);
     if (decision.copy !== undefined) {
       return { record: decision.copy, smaller: smallerForms(decision.copy), written };
     }
+
     written();
     return "done";
   }

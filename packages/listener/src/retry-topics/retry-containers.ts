@@ -22,7 +22,7 @@ export interface RetryContainersOptions {
   readonly call: Call;
   /** Wraps a handler call with the listener's timeout, tracing and monitoring. */
   readonly instrument: (call: Call) => Call;
-  readonly processes: RecordProcessing;
+  readonly processing: RecordProcessing;
 }
 
 /** The containers that consume a listener's retry topics and dead-letter topics. */
@@ -38,27 +38,31 @@ export class RetryContainers {
   readonly #sources: readonly string[];
   readonly #groupId: string;
   readonly #topics: RetryTopics;
-  readonly #processes: RecordProcessing;
+  readonly #processing: RecordProcessing;
   readonly #call: Call;
   /** The containers that drain retry topics of an earlier backoff, by topic name. */
   readonly #obsolete = new Map<string, ListenerContainer>();
   /** Groups whose starting offsets `prepare` could not commit, because they have members. */
   #uncommitted: readonly ReadTopics[] = [];
 
-  constructor({ container, settings, call, instrument, processes }: RetryContainersOptions) {
+  constructor({ container, settings, call, instrument, processing }: RetryContainersOptions) {
     const { kafka, events } = container;
     const { retryableTopic = {}, dltHandler, groupId = "" } = settings;
+
     this.#container = container;
     this.#options = settings;
     this.#instrument = instrument;
     this.#sources = settings.topics.names;
     this.#groupId = groupId;
     this.#topics = new RetryTopics({ kafka, events, groupId, retryableTopic });
-    this.#processes = processes;
-    this.policy = new ForwardRecord(this.#topics, undefined);
+    this.#processing = processing;
     this.#call = call;
-    this.retries = this.#topics.chain.retries.map((topic) => this.#retry(topic, this.#sources));
-    this.deadLetters = dltHandler === undefined ? [] : this.#deadLetters(dltHandler);
+
+    this.policy = new ForwardRecord(this.#topics, undefined);
+    this.retries = this.#topics.chain.retries.map((topic) =>
+      this.#createRetryContainer(topic, this.#sources),
+    );
+    this.deadLetters = dltHandler === undefined ? [] : this.#createDeadLetterContainers(dltHandler);
   }
 
   get all(): readonly ListenerContainer[] {
@@ -71,20 +75,23 @@ export class RetryContainers {
     const { retryableTopic: options = {}, dltHandler } = this.#options;
     const { retries, deadLetters } = this.#topics.chain;
     const sources = this.#sources;
+
     const suffixes = [
       ...retries.map(({ suffix }) => ({ suffix, configs: options.retryTopicConfigs })),
       ...deadLetters.map(({ suffix }) => ({ suffix, configs: options.dltTopicConfigs })),
     ];
     const counts = await prepareTopics({ kafka, listener, sources, suffixes, options });
     for (const [topic, count] of counts) this.#topics.partitionCounts.set(topic, count);
-    const read = dltHandler === undefined ? retries : [...retries, ...deadLetters];
-    const groups = read.map(({ suffix }) => ({
+
+    const consumed = dltHandler === undefined ? retries : [...retries, ...deadLetters];
+    const groups = consumed.map(({ suffix }) => ({
       groupId: this.#groupId + suffix,
       topics: new Map(sources.map((source) => [source + suffix, counts.get(source + suffix) ?? 0])),
     }));
     const { autoOffsetReset = kafka.defaults.consumer?.autoOffsetReset } = consumer;
     const spec = autoOffsetReset === "earliest" ? "earliest" : "latest";
     const committed = await Promise.all(groups.map((each) => commitPositions(kafka, each, spec)));
+
     // Members that start at the beginning skip nothing, and may commit much later.
     const joinedCount = options.autoStartDltHandler === false ? retries.length : groups.length;
     this.#uncommitted =
@@ -98,13 +105,15 @@ export class RetryContainers {
     const { kafka, name: listener } = this.#container;
     const { chain } = this.#topics;
     const search = { kafka, groupId: this.#groupId, sources: this.#sources, chain };
+
     for (const topic of await findObsoleteTopics(search)) {
       const name = topic.source + topic.suffix;
       if (this.#obsolete.has(name)) continue;
+
       kafka.logger.info(
         `listener ${listener}: draining ${name} (lag ${topic.lag}), a retry topic of an earlier backoff.`,
       );
-      const container = this.#retry(topic, [topic.source]);
+      const container = this.#createRetryContainer(topic, [topic.source]);
       this.#obsolete.set(name, container);
       onAdded(topic, container);
     }
@@ -112,15 +121,17 @@ export class RetryContainers {
 
   /** Starts the chain, then starts the source once no forwarded record can be skipped. */
   async start(source: Container, isStopped: () => boolean): Promise<void> {
-    const isWhole = this.#options.retryableTopic?.autoStartDltHandler !== false;
-    const containers = isWhole ? this.all : [...this.retries, ...this.#obsolete.values()];
+    const startsDltHandler = this.#options.retryableTopic?.autoStartDltHandler !== false;
+    const containers = startsDltHandler ? this.all : [...this.retries, ...this.#obsolete.values()];
     const started = Promise.all(containers.map((each) => each.start()));
+
     if (this.#uncommitted.length > 0) {
       const { kafka } = this.#container;
       await started;
       await Promise.all(this.#uncommitted.map((each) => awaitPositions(kafka, each, isStopped)));
       if (isStopped()) return;
     }
+
     await Promise.all([source.start(), started]);
   }
 
@@ -128,19 +139,19 @@ export class RetryContainers {
     await Promise.all(this.deadLetters.map((each) => each.start()));
   }
 
-  #retry(topic: RetryTopic, sources: readonly string[]): ListenerContainer {
+  #createRetryContainer(topic: RetryTopic, sources: readonly string[]): ListenerContainer {
     const { kafka, ordering, isBatch } = this.#container;
     const policy = new ForwardRecord(this.#topics, topic);
     const process = retriedCopies({
       clock: kafka.runtime.clock,
       groupId: this.#groupId,
       delayMs: topic.delayMs,
-      process: this.#processes.of({ call: this.#call, isBatch, policy }),
+      process: this.#processing.create({ call: this.#call, isBatch, policy }),
     });
-    return this.#read(topic.suffix, { ordering, process }, sources);
+    return this.#createContainer(topic.suffix, sources, ordering, process);
   }
 
-  #deadLetters(handler: AnyHandler): ListenerContainer[] {
+  #createDeadLetterContainers(handler: AnyHandler): ListenerContainer[] {
     const { kafka, events } = this.#container;
     const { clock } = kafka.runtime;
     const policy = new DeadLetterRetries({
@@ -149,23 +160,31 @@ export class RetryContainers {
       events,
       dltStrategy: this.#options.retryableTopic?.dltStrategy,
     });
+
     // No serdes are used, because the record may have been dead-lettered for failing to
     // deserialize.
     const handlerCall = new HandlerCall({ handler, topics: new Map() });
     const call = this.#instrument((delivery) => handlerCall.call(delivery));
-    const process = this.#processes.of({ call, isBatch: false, policy });
+    const process = this.#processing.create({ call, isBatch: false, policy });
+
     // Dead letters are unordered, so that a failing one blocks no others. Transactions require
     // partition ordering.
-    const ordering = this.#processes.transactions === undefined ? "none" : "partition";
+    const ordering = this.#processing.transactions === undefined ? "none" : "partition";
     return this.#topics.chain.deadLetters.map(({ suffix }) =>
-      this.#read(suffix, { ordering, process: deadLetterCopies(this.#groupId, process) }),
+      this.#createContainer(
+        suffix,
+        this.#sources,
+        ordering,
+        deadLetterCopies(this.#groupId, process),
+      ),
     );
   }
 
-  #read(
+  #createContainer(
     suffix: string,
-    own: Pick<ContainerOptions, "ordering" | "process">,
-    sources = this.#sources,
+    sources: readonly string[],
+    ordering: ContainerOptions["ordering"],
+    process: ContainerOptions["process"],
   ): ListenerContainer {
     const container = this.#container;
     const { retries, deadLetters } = this.#topics.chain;
@@ -183,7 +202,8 @@ export class RetryContainers {
       isBatch: false,
       maxBufferedBytes:
         container.maxBufferedBytes / Math.max(1, retries.length + deadLetters.length),
-      ...own,
+      ordering,
+      process,
     });
   }
 }

@@ -47,9 +47,11 @@ export class RetryTopics {
     const { kafka, groupId, retryableTopic } = this.options;
     const { clock, random } = kafka.runtime;
     const { from, attempt, thrown } = failed;
+
     const nowMs = clock.nowMs();
     const ageMs = nowMs - (from === undefined ? record.timestamp : firstWrittenMs(record));
     const next = route(this.chain, retryableTopic, { from, attempt, thrown, ageMs });
+
     const failure = failureOf(thrown);
     const delayMs =
       next.kind === "retry"
@@ -58,6 +60,7 @@ export class RetryTopics {
     const isDead = next.kind === "dead";
     if (next.topic === undefined)
       return { record, failure, attempt, isDead, delayMs, copy: undefined };
+
     const topic = sourceOf(record.topic, from) + next.topic.suffix;
     const headers = headersOfCopy(record, {
       groupId,
@@ -89,6 +92,7 @@ export class RetryTopics {
     kafka.logger[level](
       `listener: ${place} failed on attempt ${attempt} and ${action}. ${failure.message}`,
     );
+
     if (isDead) events.emit("dead", { record, error: failure, topic: copy?.topic });
     else events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: copy?.topic });
   }

@@ -27,10 +27,12 @@ export function route(
 ): Route {
   const { from, attempt, thrown, ageMs } = failed;
   const { timeout = Infinity, traversingCauses = false } = options;
+
   if (attempt < chain.attempts && ageMs <= timeout && isRetriable(thrown, options)) {
     const next = from?.isReused ? from : chain.retries[nextIndex(chain, failed)];
     if (next !== undefined) return { kind: "retry", topic: next };
   }
+
   const topic = chain.deadLetters.find(
     ({ errors }) => errors === undefined || isOneOf(thrown, errors, traversingCauses),
   );
@@ -47,9 +49,10 @@ function nextIndex({ retries }: TopicChain, { from, attempt }: FailedAttempt): n
 function isRetriable(thrown: unknown, options: RetryableTopicOptions): boolean {
   if (isReject(thrown)) return false;
   if (isSerdeUnavailable(thrown)) return true;
+
   const { include = [], includeNames = [], exclude = [], excludeNames = [] } = options;
   const { traversingCauses = false } = options;
-  const only = [...include, ...includeNames];
-  if (only.length > 0) return isOneOf(thrown, only, traversingCauses);
+  const included = [...include, ...includeNames];
+  if (included.length > 0) return isOneOf(thrown, included, traversingCauses);
   return !isOneOf(thrown, [...exclude, ...excludeNames], traversingCauses);
 }

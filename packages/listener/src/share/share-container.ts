@@ -75,7 +75,7 @@ export class ShareContainer implements Container {
     this.#consumer?.setPaused(this);
   }
 
-  *open(): Iterable<Delivery> {
+  *unprocessed(): Iterable<Delivery> {
     for (const { delivery } of this.#consumer?.deliveries.jobs ?? []) yield delivery;
   }
 

@@ -148,9 +148,9 @@ export class ShareDeliveries {
     }
     job.isRunning = false;
     if (!this.jobs.has(job)) return;
-    if (typeof outcome === "object" && "left" in outcome) {
-      const failed = new Set(outcome.left.map(({ record }) => record));
-      for (const each of outcome.left) this.#apply(this.#open(each), outcome.verdict);
+    if (typeof outcome === "object" && "remaining" in outcome) {
+      const failed = new Set(outcome.remaining.map(({ record }) => record));
+      for (const each of outcome.remaining) this.#apply(this.#open(each), outcome.verdict);
       this.#accept(
         job,
         job.records.filter((record) => !failed.has(record)),

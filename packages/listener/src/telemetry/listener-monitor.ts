@@ -9,8 +9,7 @@ export interface ListenerMonitorOptions {
   readonly events: Emitter<ListenerEvents>;
   readonly idleAfterMs: number;
   readonly stuckAfterMs: number;
-  /** Returns the listener's unprocessed deliveries. */
-  readonly open: () => Iterable<Delivery>;
+  readonly unprocessed: () => Iterable<Delivery>;
 }
 
 /** Reports idle listeners and stuck records. */
@@ -51,11 +50,11 @@ export class ListenerMonitor {
 
   /** Emits due events and schedules the next check. No later delivery can be due before that. */
   #check(): void {
-    const { clock, events, idleAfterMs, stuckAfterMs, open } = this.#options;
+    const { clock, events, idleAfterMs, stuckAfterMs, unprocessed } = this.#options;
     const nowMs = clock.monotonicMs();
     let nextMs = nowMs + stuckAfterMs;
     let isIdle = true;
-    for (const delivery of open()) {
+    for (const delivery of unprocessed()) {
       isIdle = false;
       if (delivery.beganMs < 0) continue;
       const dueMs = this.#nextMs.get(delivery) ?? delivery.beganMs + stuckAfterMs;

@@ -36,7 +36,7 @@ class Script {
     const kafka = scene.kafka({ defaults, producer: this.#producer.bind(this) });
     const records = Array.from({ length: recordCount }, (_, offset) => recordOf({ offset }));
     const origin = { isOwned: () => this.isOwned, groupMetadata: () => group };
-    this.worker.begin({ offset: 0, done: [] });
+    this.worker.startAt({ offset: 0, done: [] });
     this.worker.add(
       this.worker.batchDeliveries({ records, origin } as unknown as Delivery["batch"]),
     );
@@ -133,8 +133,8 @@ test("a batch commits its processed records first, then its forwarded and skippe
     const script = new Script(scene, 5);
     script.outcomes = { 1: "done", 2: RETRY, 3: script.copyTo("dlt") };
     const [outcome, ...steps] = await script.process();
-    const { left, verdict } = outcome as PartlyDone;
-    assert.deepEqual([left.map(({ record }) => record.offset), verdict], [[2], RETRY]);
+    const { remaining, verdict } = outcome as PartlyDone;
+    assert.deepEqual([remaining.map(({ record }) => record.offset), verdict], [[2], RETRY]);
     assert.deepEqual(steps.slice(0, 3), ["send out", "offset 1+4", "commit"]);
     assert.deepEqual(steps.slice(3), ["send dlt", "offset 2+3", "commit", "written dlt"]);
   }));
@@ -193,9 +193,9 @@ test("if forwarding is aborted, all failed records of the batch are redelivered"
     const script = new Script(scene, 3);
     script.outcomes = { 1: RETRY, 2: script.copyTo("dlt") };
     script.failAt(/dlt/, fenced);
-    const { left, verdict } = (await script.process())[0] as PartlyDone;
+    const { remaining, verdict } = (await script.process())[0] as PartlyDone;
     assert.deepEqual(
-      [left.map(({ record }) => record.offset), verdict],
+      [remaining.map(({ record }) => record.offset), verdict],
       [[1, 2], { retryAtMs: 1_050 }],
     );
   }));

@@ -86,8 +86,8 @@ export class TransactionalAttempts {
       return failed;
     }
     try {
-      const left = failed.map((each) => each.delivery);
-      await this.#commit(transaction, inProgress, left);
+      const remaining = failed.map((each) => each.delivery);
+      await this.#commit(transaction, inProgress, remaining);
       return failed;
     } catch (error) {
       if (transaction.failure === undefined) throw error;
@@ -106,10 +106,10 @@ export class TransactionalAttempts {
   /** Commits the final outcomes. The remaining records are retried. */
   async #settle(inProgress: InProgress, judged: readonly Judged[]): Promise<Outcome> {
     const decided = judged.filter(({ verdict }) => verdict === "done");
-    const left = judged.filter(({ verdict }) => verdict !== "done");
+    const remaining = judged.filter(({ verdict }) => verdict !== "done");
     if (decided.length > 0) {
       try {
-        await this.#forward(inProgress, { decided, left });
+        await this.#forward(inProgress, { decided, remaining });
       } catch (error) {
         const verdict = this.#backOff(inProgress.worker, error);
         return combinedOutcome(
@@ -118,13 +118,13 @@ export class TransactionalAttempts {
         );
       }
     }
-    return combinedOutcome(inProgress.delivery, left);
+    return combinedOutcome(inProgress.delivery, remaining);
   }
 
   /** Forwards failed records, and commits them as processed. */
   async #forward(
     inProgress: InProgress,
-    { decided, left }: { readonly decided: readonly Judged[]; readonly left: readonly Judged[] },
+    { decided, remaining }: Record<"decided" | "remaining", readonly Judged[]>,
   ): Promise<void> {
     const copies = decided.flatMap(({ delivery }) => {
       const copy = delivery.failureOutcome;
@@ -140,16 +140,16 @@ export class TransactionalAttempts {
     await this.#commit(
       transaction,
       inProgress,
-      left.map(({ delivery }) => delivery),
+      remaining.map(({ delivery }) => delivery),
     );
     for (const [index, { copy }] of copies.entries()) copy.written(written[index]!);
   }
 
-  /** Commits the delivery as processed, except for `left`. */
+  /** Commits the delivery as processed, except for `remaining`. */
   async #commit(
     transaction: HandlerTransaction,
     { delivery, worker }: InProgress,
-    left: readonly Delivery[],
+    remaining: readonly Delivery[],
   ): Promise<void> {
     const origin = delivery.batch.origin!;
     const { topic, partition } = worker;
@@ -157,7 +157,7 @@ export class TransactionalAttempts {
     if (delivery.isAbandoned || !origin.isOwned()) {
       throw new Error(`${topic}-${partition} is no longer assigned to this member.`);
     }
-    const progress = worker.progressAfter(delivery, left);
+    const progress = worker.progressAfter(delivery, remaining);
     await transaction.commit([{ topic, partition, ...progress }], origin.groupMetadata());
     worker.committed = progress;
     this.#abortedInRow = 0;
