@@ -27,9 +27,9 @@ export function saslAuthenticateApi(): Api<SaslAuthenticateRequest, SaslAuthenti
     maxVersion: 2,
     needs: [],
     decode: decodeSaslAuthenticateRequest,
-    handle: async ({ authBytes }, { login }) => {
+    handle: async ({ authBytes }, { authenticator }) => {
       const { error, message, bytes, sessionMs } =
-        (await login?.authenticate(authBytes)) ?? notExpected;
+        (await authenticator?.authenticate(authBytes)) ?? notExpected;
       return {
         errorCode: codeOf(error),
         errorMessage: message,

@@ -19,9 +19,9 @@ export function saslHandshakeApi(): Api<SaslHandshakeRequest, SaslHandshakeRespo
     gaps: ["No GSSAPI (Kerberos)."],
     needs: [],
     decode: decodeSaslHandshakeRequest,
-    handle: ({ mechanism }, { login, apiVersion }) => {
+    handle: ({ mechanism }, { authenticator, apiVersion }) => {
       const { error = "ILLEGAL_SASL_STATE", mechanisms = [] } =
-        login?.handshake(mechanism, apiVersion) ?? {};
+        authenticator?.handshake(mechanism, apiVersion) ?? {};
       return { errorCode: codeOf(error), mechanisms };
     },
     encode: encodeSaslHandshakeResponse,

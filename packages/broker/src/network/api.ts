@@ -75,7 +75,7 @@ export interface RequestContext extends Caller {
   readonly principal: string;
   readonly guard: Guard;
   /** Undefined on a PLAINTEXT listener. */
-  readonly login?: SaslAuthenticator | undefined;
+  readonly authenticator?: SaslAuthenticator | undefined;
   /** The size of the request on the wire. */
   readonly sizeBytes: number;
   /** Set by a handler when a quota is exceeded. The connection is muted for this long. */

@@ -1,6 +1,6 @@
-import { isError, type Timer } from "@naru/runtime";
 import type { Writer } from "@naru/protocol";
-import type { Clock, Connection, NetworkError, Receiver } from "@naru/runtime";
+import { isError } from "@naru/runtime";
+import type { Clock, Connection, NetworkError, Receiver, Timer } from "@naru/runtime";
 
 import { noAccess, type Access } from "../security/access.ts";
 import { ANONYMOUS, type Guard } from "../security/guard.ts";
@@ -47,7 +47,7 @@ export interface SharedByConnections {
   readonly dispatch: RequestDispatch;
   readonly guard: Guard;
   readonly memory: RequestMemory;
-  readonly loginMemory: UnauthenticatedMemory;
+  readonly unauthenticatedMemory: UnauthenticatedMemory;
   readonly writer: ResponseWriter;
   readonly budget: EventLoopBudget;
   limits: NetworkLimits;
@@ -62,8 +62,8 @@ export interface SharedByConnections {
  * A client connection. Reads frames, writes responses in request order, and enforces the
  * per-connection limits.
  *
- *   open ──> ending (accepts no new requests, sends queued responses) ──> over
- *     └────────────────────────────────────────────────────────────────────^
+ *   open ──> closing (accepts no new requests, sends queued responses) ──> closed
+ *     └──────────────────────────────────────────────────────────────────────^
  *
  * Reading pauses:
  * - while a frame is waiting for an earlier request or for a throttle to end
@@ -71,7 +71,7 @@ export interface SharedByConnections {
  * - while request memory is exhausted
  * - while the connection is yielding to the event loop
  *
- * Once the connection is ending, received bytes are discarded.
+ * Once the connection is closing, received bytes are discarded.
  */
 export class ClientConnection
   implements Receiver, FrameSink, Requester, MemoryOwner, AuthenticatorOwner, BudgetWaiter
@@ -80,7 +80,7 @@ export class ClientConnection
   readonly listenerName: string;
   readonly connectionId: string;
   readonly guard: Guard;
-  readonly login: SaslAuthenticator | undefined;
+  readonly authenticator: SaslAuthenticator | undefined;
   readonly clientSoftware: ClientSoftware = { name: "unknown", version: "unknown" };
   readonly #shared: SharedByConnections;
   readonly #connection: Connection;
@@ -97,12 +97,12 @@ export class ClientConnection
   #usesLargeBuffer = false;
   /** Set while the connection is yielding to the event loop, until `budgetRenewed` is called. */
   #isYielding = false;
-  #state: "open" | "ending" | "over" = "open";
+  #state: "open" | "closing" | "closed" = "open";
   #onDisconnected: (() => void)[] | undefined;
   #isPaused = false;
-  /** Whether the connection is ending because of a server shutdown, not a client error. */
+  /** Whether the connection is closing because of a server shutdown, not a client error. */
   #isGraceful = false;
-  #endingUntilMs = Number.POSITIVE_INFINITY;
+  #closeDeadlineMs = Number.POSITIVE_INFINITY;
 
   constructor(shared: SharedByConnections, connection: Connection, name: ConnectionName) {
     this.#shared = shared;
@@ -110,21 +110,23 @@ export class ClientConnection
     this.clientHost = connection.remoteHost;
     this.listenerName = name.listenerName;
     this.connectionId = name.connectionId;
+
     this.#frames = new FrameAssembler(shared.memory, this);
     this.#outbox = new Outbox(connection, shared.writer);
     this.#timeouts = new ReadTimeouts(shared.clock.monotonicMs());
+
     this.guard = shared.guard;
-    this.login = name.security && new SaslAuthenticator(this, name.security, shared.clock);
+    this.authenticator = name.security && new SaslAuthenticator(this, name.security, shared.clock);
     this.#anonymousAccess =
-      this.login === undefined ? this.guard.accessOf(ANONYMOUS, this.clientHost) : noAccess;
+      this.authenticator === undefined ? this.guard.accessOf(ANONYMOUS, this.clientHost) : noAccess;
   }
 
   get principal(): string {
-    return this.login?.principal ?? ANONYMOUS;
+    return this.authenticator?.principal ?? ANONYMOUS;
   }
 
   get access(): Access {
-    return this.login?.access ?? this.#anonymousAccess;
+    return this.authenticator?.access ?? this.#anonymousAccess;
   }
 
   // Receiver implementation.
@@ -136,6 +138,7 @@ export class ClientConnection
 
   received(bytes: Uint8Array): void {
     if (this.#state !== "open") return;
+
     this.#usesLargeBuffer ||= bytes.length >= READ_BYTES && this.access !== noAccess;
     this.#frames.received(bytes);
     this.#shared.budget.spend(bytes.length);
@@ -143,14 +146,15 @@ export class ClientConnection
   }
 
   drained(): void {
-    if (this.#state === "over") return;
+    if (this.#state === "closed") return;
+
     this.#outbox.drained();
     this.#timeouts.active(this.#shared.clock.monotonicMs());
     this.#processWaitingFrames();
   }
 
   closed(_error: NetworkError | undefined): void {
-    this.#end();
+    this.#onClosed();
   }
 
   memoryFreed(): void {
@@ -164,19 +168,21 @@ export class ClientConnection
 
   // FrameSink implementation.
 
-  frameRefusal(size: number): string | undefined {
-    if (this.login?.access === noAccess) return this.login.frameRefusal(size);
+  checkFrameSize(size: number): string | undefined {
+    if (this.authenticator?.access === noAccess) return this.authenticator.checkFrameSize(size);
     return frameSizeError(size, this.#shared.limits.requestMaxBytes);
   }
 
-  isOver(): boolean {
+  isClosing(): boolean {
     return this.#state !== "open";
   }
 
   mayBegin(apiKey: number): boolean {
     if (this.#isBacklogged() || this.#mute !== undefined) return false;
+
     const { budget, memory } = this.#shared;
     if (budget.isSpent && memory.heldBytes < WAITING_BYTES_MAX) return false;
+
     if (this.#responses.count === 0) return true;
     return this.#responses.mayBegin(this.#shared.dispatch.isPipelined(apiKey));
   }
@@ -184,15 +190,17 @@ export class ClientConnection
   frame(bytes: Uint8Array): void {
     this.#frameBytes = bytes.length;
     this.#shared.budget.spend(REQUEST_BYTES + bytes.length);
+
     try {
-      if (this.login?.expectsRawToken === true) this.#handleRawToken(this.login, bytes);
-      else this.#shared.dispatch.serve(bytes, this);
+      if (this.authenticator?.expectsRawToken === true)
+        this.#handleRawToken(this.authenticator, bytes);
+      else this.#shared.dispatch.handleFrame(bytes, this);
     } catch (error) {
       this.#onInternalError(error);
     }
   }
 
-  refused(reason: string): void {
+  reject(reason: string): void {
     this.#shared.warn(`${this.connectionId}: the client ${reason}. The connection is closed.`);
     this.destroy();
   }
@@ -205,15 +213,17 @@ export class ClientConnection
   }
 
   respond(request: InFlightRequest, write: ((writer: Writer) => void) | undefined): void {
-    if (this.#state === "over") {
+    if (this.#state === "closed") {
       request.abandon();
       return;
     }
+
     if (!request.hasBegun) {
       // The request completed synchronously. If others are in flight, it queues behind them.
       if (this.#responses.count === 0) return this.#write(request, write);
       this.begin(request);
     }
+
     const wasWritten = this.#responses.ready(request, () => this.#write(request, write));
     if (wasWritten) this.#processWaitingFrames();
   }
@@ -229,13 +239,13 @@ export class ClientConnection
   }
 
   onDisconnected(callback: () => void): void {
-    if (this.#state === "over") callback();
+    if (this.#state === "closed") callback();
     else (this.#onDisconnected ??= []).push(callback);
   }
 
   endAfterResponse(): void {
     if (this.#state !== "open") return;
-    this.#startEnding();
+    this.#startClosing();
     // Close after this event-loop iteration's responses are flushed, so that none is lost.
     const { clock } = this.#shared;
     clock.atEndOfTurn(() => clock.atEndOfTurn(() => this.#connection.end()));
@@ -247,11 +257,13 @@ export class ClientConnection
   start({ delayMs, refusal }: Admission): void {
     const begin = async (): Promise<void> => {
       if (this.#state !== "open") return;
-      if (refusal !== undefined) return this.refused(refusal);
-      if (this.login !== undefined) this.#countLoginMemory();
-      await this.login?.begin(this.#connection);
+      if (refusal !== undefined) return this.reject(refusal);
+
+      if (this.authenticator !== undefined) this.#countUnauthenticatedMemory();
+      await this.authenticator?.begin(this.#connection);
       if (this.#state === "open") this.#connection.resume();
     };
+
     if (delayMs === 0) void begin();
     else this.#muteFor(delayMs, () => void begin());
   }
@@ -260,16 +272,17 @@ export class ClientConnection
   closeGracefully(): void {
     if (this.#state !== "open") return;
     if (this.access === noAccess) return this.destroy();
+
     this.#isGraceful = true;
-    this.#startEnding();
-    this.#endWhenAnswered();
+    this.#startClosing();
+    this.#closeIfDrained();
   }
 
   /** Closes the connection immediately. */
   destroy(): void {
-    if (this.#state === "over") return;
+    if (this.#state === "closed") return;
     this.#connection.destroy();
-    this.#end();
+    this.#onClosed();
   }
 
   /** Time of the last activity, or Infinity while a request or response is in progress. */
@@ -285,24 +298,26 @@ export class ClientConnection
   /** Closes the connection if a timeout has expired. Returns the time of the next check. */
   checkTimeouts(nowMs: number): number {
     const { limits } = this.#shared;
-    if (this.#state === "ending") {
+    if (this.#state === "closing") {
       // Stop waiting for the peer to read its responses and close its side.
-      if (nowMs >= this.#endingUntilMs && !this.#isGraceful) this.destroy();
-      return this.#endingUntilMs > nowMs ? this.#endingUntilMs : Number.POSITIVE_INFINITY;
+      if (nowMs >= this.#closeDeadlineMs && !this.#isGraceful) this.destroy();
+      return this.#closeDeadlineMs > nowMs ? this.#closeDeadlineMs : Number.POSITIVE_INFINITY;
     }
-    const finding = this.#timeouts.check(nowMs, limits);
-    if (finding === "frame") {
+
+    const expired = this.#timeouts.check(nowMs, limits);
+    if (expired === "frame") {
       const received = this.#frames.bufferedBytes;
-      this.refused(
+      this.reject(
         `sent ${received} bytes of a frame, then less than 64 KiB within ` +
           `${limits.frameTimeoutMs} ms (naru.frame.timeout.ms)`,
       );
-    } else if (finding === "idle" && this.#responses.count === 0) {
+    } else if (expired === "idle" && this.#responses.count === 0) {
       // As in Kafka, closing an idle connection is not logged.
       this.destroy();
-    } else if (finding === "idle") {
+    } else if (expired === "idle") {
       this.#timeouts.active(nowMs);
     }
+
     return this.#timeouts.nextMs(limits);
   }
 
@@ -312,41 +327,45 @@ export class ClientConnection
    */
   #afterFrames(): void {
     if (this.#state !== "open") return;
+
     const nowMs = this.#shared.clock.monotonicMs();
     const isReading = this.#updateReading();
     this.#timeouts.recordFrameProgress(isReading ? this.#frames.bufferedBytes : 0, nowMs);
+
     if (this.#frames.bufferedBytes === 0) this.#shared.memory.released(this);
     else this.#shared.scheduleTimeoutCheck(this.#timeouts.nextMs(this.#shared.limits));
-    if (this.access === noAccess) this.#countLoginMemory();
+    if (this.access === noAccess) this.#countUnauthenticatedMemory();
   }
 
-  #countLoginMemory(): void {
-    const checkedBytes = this.#responses.count > 0 ? this.#frameBytes : 0;
-    const bytes = this.#frames.heldBytes + checkedBytes + this.#outbox.unsentBytes;
-    this.#shared.loginMemory.holds(this, bytes);
+  #countUnauthenticatedMemory(): void {
+    const verifyingBytes = this.#responses.count > 0 ? this.#frameBytes : 0;
+    const bytes = this.#frames.heldBytes + verifyingBytes + this.#outbox.unsentBytes;
+    this.#shared.unauthenticatedMemory.holds(this, bytes);
   }
 
-  loggedIn(): void {
-    this.#shared.loginMemory.release(this);
+  authenticated(): void {
+    this.#shared.unauthenticatedMemory.release(this);
   }
 
-  #muteFor(delayMs: number, then: () => void): void {
+  #muteFor(delayMs: number, onUnmuted: () => void): void {
     const { clock } = this.#shared;
     const untilMs = clock.monotonicMs() + delayMs;
     if (this.#state !== "open" || untilMs <= (this.#mute?.untilMs ?? 0)) return;
+
     this.#mute?.timer.cancel();
     const timer = clock.schedule(delayMs, () => {
       this.#mute = undefined;
-      then();
+      onUnmuted();
     });
     this.#mute = { timer, untilMs };
   }
 
   /** Handles a raw SASL token (SaslHandshake v0). On failure, closes without a response. */
-  #handleRawToken(login: SaslAuthenticator, message: Uint8Array): void {
+  #handleRawToken(authenticator: SaslAuthenticator, message: Uint8Array): void {
     const request = new InFlightRequest(this, rawTokenHead);
     this.begin(request);
-    login.authenticate(message).then(
+
+    authenticator.authenticate(message).then(
       (reply) =>
         this.respond(
           request,
@@ -358,7 +377,7 @@ export class ClientConnection
 
   /** Processes waiting frames after a response was sent or another limit was lifted. */
   #processWaitingFrames(): void {
-    if (this.#state === "ending") this.#endWhenAnswered();
+    if (this.#state === "closing") this.#closeIfDrained();
     if (this.#state !== "open" || !this.#isPaused) return;
     this.#frames.deliverBuffered();
     this.#afterFrames();
@@ -370,6 +389,7 @@ export class ClientConnection
       this.#isYielding = true;
       budget.wait(this);
     }
+
     const mayRead =
       !this.#isYielding &&
       !this.#frames.hasWaitingFrame &&
@@ -380,10 +400,11 @@ export class ClientConnection
       if (mayRead) this.#connection.resume();
       else this.#connection.pause();
     }
+
     return mayRead;
   }
 
-  #endWhenAnswered(): void {
+  #closeIfDrained(): void {
     if (!this.#isGraceful || this.#responses.count > 0 || this.#outbox.unsentBytes > 0) return;
     this.#connection.end();
   }
@@ -392,25 +413,29 @@ export class ClientConnection
    * Discards all further input, but keeps reading to detect the peer's close. The frame buffer is
    * not released, because the socket may still read into it.
    */
-  #startEnding(): void {
-    this.#state = "ending";
+  #startClosing(): void {
+    this.#state = "closing";
     if (this.#isPaused) this.#connection.resume();
     this.#isPaused = false;
+
     const { clock, limits } = this.#shared;
-    this.#endingUntilMs = clock.monotonicMs() + limits.frameTimeoutMs;
-    this.#shared.scheduleTimeoutCheck(this.#endingUntilMs);
+    this.#closeDeadlineMs = clock.monotonicMs() + limits.frameTimeoutMs;
+    this.#shared.scheduleTimeoutCheck(this.#closeDeadlineMs);
   }
 
-  #end(): void {
-    if (this.#state === "over") return;
-    this.#state = "over";
+  #onClosed(): void {
+    if (this.#state === "closed") return;
+    this.#state = "closed";
+
     this.#mute?.timer.cancel();
-    this.login?.close();
-    this.#shared.loginMemory.release(this);
+    this.authenticator?.close();
+    this.#shared.unauthenticatedMemory.release(this);
     this.#frames.release();
     this.#shared.memory.released(this);
+
     this.#responses.abandonAll();
     this.#outbox.close();
+
     for (const callback of this.#onDisconnected ?? []) callback();
     this.#shared.ended(this);
   }
@@ -420,14 +445,16 @@ export class ClientConnection
   }
 
   #write(request: InFlightRequest, write: ((writer: Writer) => void) | undefined): void {
-    if (this.#state === "over") {
+    if (this.#state === "closed") {
       request.abandon();
       return;
     }
+
     if (write === undefined) {
       for (const callback of request.takeSentCallbacks()) callback();
       return;
     }
+
     try {
       this.#shared.budget.spend(this.#outbox.add(request, write));
     } catch (error) {

@@ -9,12 +9,12 @@ import { RequestMemory } from "./request-memory.ts";
 
 class Collector implements FrameSink {
   requestMaxBytes = 104_857_600;
-  readonly frameRefusal = (size: number) => frameSizeError(size, this.requestMaxBytes);
+  readonly checkFrameSize = (size: number) => frameSizeError(size, this.requestMaxBytes);
   readonly frames: string[] = [];
   reason: string | undefined;
   mayTake = true;
 
-  isOver(): boolean {
+  isClosing(): boolean {
     return this.reason !== undefined;
   }
 
@@ -26,7 +26,7 @@ class Collector implements FrameSink {
     this.frames.push(Buffer.from(bytes).toString("latin1"));
   }
 
-  refused(reason: string): void {
+  reject(reason: string): void {
     this.reason = reason;
   }
 }

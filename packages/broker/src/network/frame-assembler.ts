@@ -6,15 +6,15 @@ const SMALLEST_BYTES = 1_024;
 /** The consumer of assembled frames. */
 export interface FrameSink {
   /** Returns the reason to reject a frame of this size, or undefined to accept it. */
-  frameRefusal(size: number): string | undefined;
+  checkFrameSize(size: number): string | undefined;
   /** Returns whether a request for this API may start. If not, it waits for `deliverBuffered`. */
   mayBegin(apiKey: number): boolean;
   /** Returns whether the connection is closing, in which case remaining bytes are discarded. */
-  isOver(): boolean;
+  isClosing(): boolean;
   /** Receives one frame without its size prefix. The bytes are valid only during the call. */
   frame(bytes: Uint8Array): void;
   /** Called when the bytes are not Kafka's protocol. The rest of the stream is ignored. */
-  refused(reason: string): void;
+  reject(reason: string): void;
 }
 
 /**
@@ -82,14 +82,16 @@ export class FrameAssembler {
   received(bytes: Uint8Array): void {
     const own = this.#own;
     if (own === NOTHING) {
-      const taken = this.#deliverFrames(bytes, 0, bytes.length);
-      if (taken < bytes.length) this.#keep(bytes.subarray(taken));
+      const consumed = this.#deliverFrames(bytes, 0, bytes.length);
+      if (consumed < bytes.length) this.#keep(bytes.subarray(consumed));
       return;
     }
+
     const isInPlace =
       bytes.buffer === own.buffer && bytes.byteOffset === own.byteOffset + this.#end;
     if (!isInPlace) this.#append(bytes);
     else this.#end += bytes.length;
+
     this.deliverBuffered();
   }
 
@@ -105,6 +107,7 @@ export class FrameAssembler {
   release(): void {
     // A frame in the buffer may still be in use. `deliverBuffered` then releases it afterwards.
     if (this.#own === NOTHING || this.#isDelivering) return;
+
     this.#memory.giveBack(this.#own);
     this.#own = NOTHING;
     this.#start = 0;
@@ -116,24 +119,28 @@ export class FrameAssembler {
   #deliverFrames(bytes: Uint8Array, from: number, to: number): number {
     this.#isDelivering = true;
     this.#hasWaitingFrame = false;
+
     let at = from;
-    while (to - at >= 4 && !this.#sink.isOver()) {
+    while (to - at >= 4 && !this.#sink.isClosing()) {
       const size = readInt32(bytes, at);
-      const refusal = this.#sink.frameRefusal(size);
-      if (refusal !== undefined) {
-        this.#sink.refused(refusal);
+      const sizeError = this.#sink.checkFrameSize(size);
+      if (sizeError !== undefined) {
+        this.#sink.reject(sizeError);
         break;
       }
+
       if (to - at - 4 < size) break;
       if (!this.#sink.mayBegin(readInt16(bytes, at + 4))) {
         this.#hasWaitingFrame = true;
         break;
       }
+
       this.#sink.frame(bytes.subarray(at + 4, at + 4 + size));
       at += 4 + size;
     }
+
     this.#isDelivering = false;
-    return this.#sink.isOver() ? to : at;
+    return this.#sink.isClosing() ? to : at;
   }
 
   #keep(rest: Uint8Array): void {
@@ -150,6 +157,7 @@ export class FrameAssembler {
     const needed = this.bufferedBytes + bytes.length;
     if (needed > this.#own.length) this.#moveTo(this.#memory.take(needed));
     else if (this.#end + bytes.length > this.#own.length) this.#shiftToFront();
+
     this.#own.set(bytes, this.#end);
     this.#end += bytes.length;
   }
@@ -159,6 +167,7 @@ export class FrameAssembler {
     if (this.#end < this.#own.length) return;
     // No need to grow while reading is paused for a waiting frame or by the memory limit.
     if (this.#hasWaitingFrame || !this.#memory.hasRoom) return;
+
     const announced = announcedBytes(this.#own, this.#start, this.#end);
     const capacity = capacityFor(this.bufferedBytes, announced);
     if (capacity <= this.#own.length && this.#start > 0) this.#shiftToFront();

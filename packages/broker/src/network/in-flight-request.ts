@@ -11,7 +11,7 @@ export interface RequestOrigin {
   readonly principal: string;
   readonly access: Access;
   readonly guard: Guard;
-  readonly login?: SaslAuthenticator | undefined;
+  readonly authenticator?: SaslAuthenticator | undefined;
   readonly clientSoftware: ClientSoftware;
   closeConnection(reason: string): void;
   /** A forwarded request has no connection of its own. */
@@ -83,8 +83,8 @@ export class InFlightRequest implements RequestContext {
     return this.#origin.guard;
   }
 
-  get login(): SaslAuthenticator | undefined {
-    return this.#origin.login;
+  get authenticator(): SaslAuthenticator | undefined {
+    return this.#origin.authenticator;
   }
 
   get clientSoftware(): ClientSoftware {

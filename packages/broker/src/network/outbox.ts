@@ -19,7 +19,7 @@ export class Outbox {
   #turnCallbacks: (() => void)[] = [];
   #queuedBytes = 0;
   #queuedCallbacks: (() => void)[] = [];
-  #isOver = false;
+  #isClosed = false;
 
   constructor(connection: Connection, writer: ResponseWriter) {
     this.#connection = connection;
@@ -48,13 +48,15 @@ export class Outbox {
   send(): void {
     const chunks = this.#turnChunks;
     this.#turnChunks = undefined;
-    if (this.#isOver || chunks === undefined || chunks.length === 0) return;
+    if (this.#isClosed || chunks === undefined || chunks.length === 0) return;
+
     this.#queuedBytes += this.#turnBytes;
     this.#turnBytes = 0;
     if (this.#turnCallbacks.length > 0) {
       this.#queuedCallbacks.push(...this.#turnCallbacks);
       this.#turnCallbacks = [];
     }
+
     this.#connection.write(chunks);
   }
 
@@ -69,10 +71,11 @@ export class Outbox {
 
   /** Discards the unsent responses of a closed connection, and runs their callbacks. */
   close(): void {
-    if (this.#isOver) return;
-    this.#isOver = true;
+    if (this.#isClosed) return;
+    this.#isClosed = true;
     this.#writer.drop(this);
     this.#turnBytes = 0;
+
     const callbacks = this.#turnCallbacks;
     this.#turnCallbacks = [];
     this.drained();

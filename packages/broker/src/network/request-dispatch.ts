@@ -27,7 +27,7 @@ export interface RequestTable {
 /** The part of a connection that the dispatch uses. */
 export interface Requester extends RequestOrigin {
   /** Closes the connection immediately and logs the reason. */
-  refused(reason: string): void;
+  reject(reason: string): void;
   /** Mutes the connection for this long. For a forwarded request, the broker does it instead. */
   throttle?(delayMs: number): void;
   /** Registers a request with a deferred response. Later responses are queued behind it. */
@@ -76,21 +76,23 @@ export class RequestDispatch {
     return this.#options.table.find(apiKey)?.pipelined === true;
   }
 
-  serve(frame: Uint8Array, requester: Requester): void {
+  handleFrame(frame: Uint8Array, requester: Requester): void {
     this.requestCount += 1;
     const reader = new Reader(frame, { keepsClass: true });
     const start = readRequestStart(reader);
     const receivedMs = this.#options.clock.monotonicMs();
-    if (requester.login?.admits(start, receivedMs) === false) return;
+    if (requester.authenticator?.admits(start, receivedMs) === false) return;
+
     const api = this.#options.table.find(start.apiKey);
     if (api === undefined) {
-      requester.refused(`sent a request with API key ${start.apiKey}, which is not supported`);
+      requester.reject(`sent a request with API key ${start.apiKey}, which is not supported`);
       return;
     }
     if (start.apiVersion < api.minVersion || start.apiVersion > api.maxVersion) {
-      this.#unsupported(api, start, requester);
+      this.#handleUnsupportedVersion(api, start, requester);
       return;
     }
+
     let clientId: string | null;
     let body: unknown;
     try {
@@ -98,10 +100,11 @@ export class RequestDispatch {
       body = api.decode(reader, start.apiVersion);
     } catch (error) {
       if (!isDecodeError(error)) throw error;
-      const finding = error.message.replace(/\.$/, "");
-      requester.refused(`sent a malformed ${api.name} request: ${finding}`);
+      const reason = error.message.replace(/\.$/, "");
+      requester.reject(`sent a malformed ${api.name} request: ${reason}`);
       return;
     }
+
     const request = new InFlightRequest(requester, {
       apiName: api.name,
       apiVersion: start.apiVersion,
@@ -114,55 +117,63 @@ export class RequestDispatch {
     this.#handle({ api, start, body, request, requester, deferredMs: undefined });
   }
 
-  #unsupported(api: AnyApi, start: RequestStart, requester: Requester): void {
+  #handleUnsupportedVersion(api: AnyApi, start: RequestStart, requester: Requester): void {
     const response = api.unsupportedVersion?.();
     if (response === undefined) {
-      const served = `${api.minVersion} to ${api.maxVersion}`;
-      requester.refused(
-        `sent a ${api.name} request of version ${start.apiVersion}, but the supported versions are ${served}`,
+      const supported = `${api.minVersion} to ${api.maxVersion}`;
+      requester.reject(
+        `sent a ${api.name} request of version ${start.apiVersion}, but the supported versions are ${supported}`,
       );
       return;
     }
-    const atZero = { ...start, apiVersion: 0 };
-    const receivedMs = this.#options.clock.monotonicMs();
-    const head = { ...atZero, clientId: null, receivedMs, pipelined: false };
-    const request = new InFlightRequest(requester, { ...head, apiName: api.name, sizeBytes: 0 });
-    const call = { api, start: atZero, body: undefined, request, requester, deferredMs: undefined };
+
+    const request = new InFlightRequest(requester, {
+      apiName: api.name,
+      apiVersion: 0,
+      correlationId: start.correlationId,
+      sizeBytes: 0,
+      clientId: null,
+      receivedMs: this.#options.clock.monotonicMs(),
+      pipelined: false,
+    });
+    const v0 = { ...start, apiVersion: 0 };
+    const call = { api, start: v0, body: undefined, request, requester, deferredMs: undefined };
     this.#respond(call, response);
   }
 
   #handle(call: Call): void {
     const { api, request, requester } = call;
-    let handled: unknown;
+
+    let result: unknown;
     try {
-      const refusal = unmetNeed(api.needs, call.body, request);
-      handled =
-        refusal === undefined ? api.handle(call.body, request) : this.#failedWith(call, refusal);
+      const denial = unmetNeed(api.needs, call.body, request);
+      result =
+        denial === undefined ? api.handle(call.body, request) : this.#errorResponse(call, denial);
     } catch (error) {
-      handled = this.#failed(call, error);
+      result = this.#handleException(call, error);
     }
+
     if (requester.guard.quotas.isActive) {
-      call.overtimeMs = this.#chargeTime(call, request.receivedMs);
+      call.requestThrottleMs = this.#chargeRequestQuota(call, request.receivedMs);
       // Mute now, or pipelined requests could start before the throttled response is sent.
       requester.throttle?.(request.throttleMs);
     }
-    if (handled instanceof DeferredResponse) {
+
+    if (result instanceof DeferredResponse) {
       this.#defer(call);
-      handled.whenSettled(
+      result.whenSettled(
         (response: unknown) => this.#respond(call, response),
-        (error) => this.#respond(call, this.#failed(call, error)),
+        (error) => this.#respond(call, this.#handleException(call, error)),
       );
-      return;
+    } else if (result instanceof Promise) {
+      this.#defer(call);
+      result.then(
+        (response: unknown) => this.#respond(call, response),
+        (error: unknown) => this.#respond(call, this.#handleException(call, error)),
+      );
+    } else {
+      this.#respond(call, result);
     }
-    if (!(handled instanceof Promise)) {
-      this.#respond(call, handled);
-      return;
-    }
-    this.#defer(call);
-    handled.then(
-      (response: unknown) => this.#respond(call, response),
-      (error: unknown) => this.#respond(call, this.#failed(call, error)),
-    );
   }
 
   #defer(call: Call): void {
@@ -171,13 +182,14 @@ export class RequestDispatch {
   }
 
   /** Charges the time since `sinceMs` to `request_percentage`, and returns the throttle time. */
-  #chargeTime({ api, body, request }: Call, sinceMs: number): number {
-    const { access, guard, login } = request;
-    const isOfNode =
+  #chargeRequestQuota({ api, body, request }: Call, sinceMs: number): number {
+    const { access, guard, authenticator } = request;
+    const isFromNode =
       api.needs.some(({ operation }) => operation === "CLUSTER_ACTION") &&
       api.isFromNode?.(body) !== false &&
       access.allows("CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
-    if (isOfNode || login?.isAuthenticated === false) return 0;
+    if (isFromNode || authenticator?.isAuthenticated === false) return 0;
+
     const nowMs = this.#options.clock.monotonicMs();
     return guard.quotas.worked(request, nowMs - sinceMs, nowMs);
   }
@@ -185,22 +197,25 @@ export class RequestDispatch {
   #respond(call: Call, response: unknown): void {
     const { api, start, request, requester } = call;
     const { observer, logger, clock } = this.#options;
+
     observer?.completed(call, response);
     if (logger.level === "debug")
       logger.debug(describeRequest(call, response, clock.monotonicMs()));
+
     if (response === undefined) {
       requester.respond(request, undefined);
       return;
     }
+
     const hasQuotas = requester.guard.quotas.isActive;
-    const sent = hasQuotas ? throttled(call, response as object) : response;
+    const body = hasQuotas ? applyThrottle(call, response as object) : response;
     requester.respond(request, (writer) => {
-      const beganMs = hasQuotas ? this.#options.clock.monotonicMs() : 0;
+      const startMs = hasQuotas ? this.#options.clock.monotonicMs() : 0;
       writer.int32(start.correlationId);
       // No tagged fields.
       if (headerVersions(start).response === 1) writer.uvarint(0);
-      api.encode(writer, sent, start.apiVersion);
-      if (hasQuotas) this.#chargeTime(call, beganMs);
+      api.encode(writer, body, start.apiVersion);
+      if (hasQuotas) this.#chargeRequestQuota(call, startMs);
     });
   }
 
@@ -208,8 +223,9 @@ export class RequestDispatch {
    * Returns the error response for an exception after decoding, or undefined if the connection was
    * closed instead.
    */
-  #failed(call: Call, error: unknown): unknown {
+  #handleException(call: Call, error: unknown): unknown {
     if (isAssertionError(error)) this.#options.onBug(error);
+
     const { api, requester } = call;
     const failure = failureOf(error);
     if (failure.isUnexpected) {
@@ -217,10 +233,11 @@ export class RequestDispatch {
         `${api.name} from ${requester.connectionId}: the handler failed: ${failure.stack}`,
       );
     }
-    return this.#failedWith(call, failure);
+
+    return this.#errorResponse(call, failure);
   }
 
-  #failedWith({ api, body, requester }: Call, failure: ApiError): unknown {
+  #errorResponse({ api, body, requester }: Call, failure: ApiError): unknown {
     const response = api.failed?.(body, failure.error, failure.message);
     if (response === undefined)
       requester.closeConnection(`no response could be sent for ${api.name}`);
@@ -229,18 +246,22 @@ export class RequestDispatch {
 }
 
 /** Adds the throttle time to a response, and mutes the connection for that long (KIP-219). */
-function throttled(
-  { request, requester, overtimeMs = 0 }: Call,
+function applyThrottle(
+  { request, requester, requestThrottleMs = 0 }: Call,
   response: { throttleTimeMs?: number },
 ): object {
-  const throttleTimeMs = Math.max(response.throttleTimeMs ?? 0, request.throttleMs, overtimeMs);
+  const throttleTimeMs = Math.max(
+    response.throttleTimeMs ?? 0,
+    request.throttleMs,
+    requestThrottleMs,
+  );
   requester.throttle?.(throttleTimeMs);
   return throttleTimeMs === 0 ? response : { ...response, throttleTimeMs };
 }
 
 interface Call extends ObservedCall {
   /** The throttle time from `request_percentage`. Not applied to requests without a response. */
-  overtimeMs?: number;
+  requestThrottleMs?: number;
   readonly start: RequestStart;
   readonly requester: Requester;
 }

@@ -32,7 +32,7 @@ export interface AuthenticatorOwner {
   /** Closes the connection after the pending response is sent. */
   endAfterResponse(): void;
   destroy(): void;
-  loggedIn(): void;
+  authenticated(): void;
 }
 
 /** The response to one SASL message. */
@@ -107,7 +107,7 @@ export class SaslAuthenticator {
   }
 
   /** Returns the reason to reject a frame of this size before authentication, if there is one. */
-  frameRefusal(size: number): string | undefined {
+  checkFrameSize(size: number): string | undefined {
     if (this.expectsRawToken && size >= 0 && size < SHORTEST_FRAME_BYTES) return undefined;
     return frameSizeError(size, this.#security.loginFrameMaxBytes, "sasl.server.max.receive.size");
   }
@@ -196,7 +196,7 @@ export class SaslAuthenticator {
     this.expectsRawToken = false;
     this.principal = `User:${identity.user}`;
     this.access = guard.accessOf(this.principal, clientHost);
-    this.#owner.loggedIn();
+    this.#owner.authenticated();
     this.#security.report({
       clientHost,
       listenerName,

@@ -125,7 +125,7 @@ export class SocketServer {
     this.#rates = new ConnectionRates(guard.quotas, this.#hosts);
     this.#shared = {
       guard,
-      loginMemory: new UnauthenticatedMemory(),
+      unauthenticatedMemory: new UnauthenticatedMemory(),
       clock: runtime.clock,
       dispatch: new RequestDispatch({
         clock: runtime.clock,
@@ -229,7 +229,7 @@ export class SocketServer {
     const nowMs = this.#runtime.clock.monotonicMs();
     const admission = this.#rates.admit(client, this.#shared.limits, nowMs);
     const waits = admission.delayMs > 0 || admission.refusal !== undefined;
-    if (this.#held !== undefined || client.login !== undefined || waits) {
+    if (this.#held !== undefined || client.authenticator !== undefined || waits) {
       connection.pause();
       if (this.#held === undefined) client.start(admission);
       else this.#held.push(() => client.start(admission));
@@ -243,8 +243,8 @@ export class SocketServer {
    */
   #closeRevoked(): void {
     for (const connection of this.#connections) {
-      if (connection.login?.isRevoked === true)
-        connection.refused("authenticated with a credential that has been deleted");
+      if (connection.authenticator?.isRevoked === true)
+        connection.reject("authenticated with a credential that has been deleted");
     }
   }
 

@@ -6,7 +6,7 @@ const CONNECTIONS_MAX = 4_096;
 /** A connection that has not authenticated yet. */
 export interface UnauthenticatedConnection {
   /** Closes the connection, which releases its memory. */
-  refused(reason: string): void;
+  reject(reason: string): void;
 }
 
 /**
@@ -25,12 +25,12 @@ export class UnauthenticatedMemory {
     if (this.#held.size > CONNECTIONS_MAX) {
       const oldest = this.#held.keys().next().value!;
       this.release(oldest);
-      oldest.refused(`is the oldest of more than ${CONNECTIONS_MAX} unauthenticated connections`);
+      oldest.reject(`is the oldest of more than ${CONNECTIONS_MAX} unauthenticated connections`);
     }
     while (this.#totalBytes > LOGIN_BYTES_MAX) {
       const [largest, held] = [...this.#held].reduce((a, b) => (b[1] > a[1] ? b : a));
       this.release(largest);
-      largest.refused(
+      largest.reject(
         `is using ${held} bytes, the most of any unauthenticated connection, and their ` +
           `combined limit is ${LOGIN_BYTES_MAX}`,
       );

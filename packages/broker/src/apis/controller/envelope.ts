@@ -53,7 +53,7 @@ function handleEnvelope(
   const { listenerName, connectionId, clientSoftware, guard } = context;
   const clientHost = addressText(request.clientHostAddress);
   // Copied, because the envelope's frame buffer is reused after this function returns.
-  dispatch.serve(new Uint8Array(request.requestData), {
+  dispatch.handleFrame(new Uint8Array(request.requestData), {
     clientHost,
     guard,
     access: guard.accessOf(principal, clientHost),
@@ -62,7 +62,7 @@ function handleEnvelope(
     clientSoftware,
     principal,
     closeConnection: () => later.resolve(refused("INVALID_REQUEST")),
-    refused: () => later.resolve(refused("INVALID_REQUEST")),
+    reject: () => later.resolve(refused("INVALID_REQUEST")),
     begin: () => {},
     respond: (_request, write) => {
       const writer = new Writer();
