@@ -2,12 +2,11 @@ import { assert, DiskError, isDiskError } from "@naru/runtime";
 import { RecordBatch } from "@naru/protocol";
 
 import { acceptedAppend, refusedAppend } from "./append-result.ts";
-import type { AppendResult, AppendError } from "./append-result.ts";
+import type { AppendError, AppendResult, ValidAppend } from "./append-result.ts";
 import { areMarkers, checkFollowerOffsets } from "./append-rules/follower-batches.ts";
 import { validateOwnBatches } from "./append-rules/own-batches.ts";
 import { validateAppendJob } from "./append-rules/validate-append.job.ts";
 import { isSlowToValidate, validateAppend } from "./append-rules/validate-append.ts";
-import type { ValidAppend } from "./append-result.ts";
 import type { AppendContext } from "./append-rules/validate-append.ts";
 import { BackgroundWrite } from "./background-write.ts";
 import { RESERVE_REACHED } from "./disk-reserve.ts";
@@ -17,6 +16,7 @@ import type { AppendClaim, ProducerVerdict } from "./append-rules/producer-rules
 import type { AbortedTransaction } from "./transaction-index.ts";
 import { RELATIVE_OFFSET_MAX } from "./offset-index.ts";
 import { shouldRoll } from "./roll.ts";
+import { stampBatch, type Stamp } from "./stamp-batch.ts";
 import type { StagedLog, WriteTurn } from "./write-turn.ts";
 
 /**
@@ -41,15 +41,6 @@ export interface AppendOptions extends AppendClaim {
 
 export interface FollowerAppendOptions {
   onWritten(outcome: WriteOutcome): void;
-}
-
-/** The header fields that a leader sets on appended batches. Follower appends have no stamp. */
-interface Stamp {
-  readonly leaderEpoch: number;
-  /** The LogAppendTime timestamp, or undefined to keep the producer's timestamps. */
-  readonly appendTimeMs: number | undefined;
-  /** The largest record timestamp, used to correct the header's maxTimestamp. */
-  readonly maxTimestamp: number | undefined;
 }
 
 /**
@@ -320,7 +311,7 @@ export class LogWriter implements StagedLog {
     for (let position = 0; position < bytes.length;) {
       const source = RecordBatch.at(bytes, position);
       const baseOffset = stamp === undefined ? source.baseOffset : core.logEndOffset;
-      if (!this.#rollIfNeeded(source, { baseOffset, stamp })) return undefined;
+      if (!this.#rollIfNeeded(source, baseOffset, stamp)) return undefined;
       this.#stageOne(source, baseOffset, stamp);
       if (position === 0) first = baseOffset;
       last = core.logEndOffset - 1;
@@ -342,15 +333,7 @@ export class LogWriter implements StagedLog {
     const { producers, epochs } = core.parts;
     const { chunk, position } = core.tail.stage(source.batchBytes, baseOffset);
     const batch = RecordBatch.at(chunk.buffer, position);
-    if (stamp !== undefined) {
-      batch.baseOffset = baseOffset;
-      batch.partitionLeaderEpoch = stamp.leaderEpoch;
-      if (stamp.appendTimeMs !== undefined) batch.setLogAppendTime(stamp.appendTimeMs);
-      else if (stamp.maxTimestamp !== undefined && !hasCreateTime(batch, stamp.maxTimestamp)) {
-        // Like Kafka, correct a wrong maxTimestamp in the producer's header.
-        batch.setMaxTimestamp("CreateTime", stamp.maxTimestamp);
-      }
-    }
+    if (stamp !== undefined) stampBatch(batch, baseOffset, stamp);
     this.#epochsBefore ??= epochs.entries;
     epochs.assign(batch.partitionLeaderEpoch, baseOffset);
     core.logEndOffset = batch.nextOffset;
@@ -361,10 +344,7 @@ export class LogWriter implements StagedLog {
     this.#aborted.push({ producerId, firstOffset, lastOffset, lastStableOffset });
   }
 
-  #rollIfNeeded(
-    batch: RecordBatch,
-    { baseOffset, stamp }: { baseOffset: number; stamp: Stamp | undefined },
-  ): boolean {
+  #rollIfNeeded(batch: RecordBatch, baseOffset: number, stamp: Stamp | undefined): boolean {
     const { activeSegment, config, parts, tail } = this.#core;
     const next = {
       lengthBytes: batch.lengthBytes,
@@ -474,9 +454,4 @@ export class LogWriter implements StagedLog {
     for (let index = 0; index < count; index += 1) this.#outcomes.push(outcome);
     this.#joinTurn();
   }
-}
-
-/** Returns whether the header already has the type CreateTime and the given maxTimestamp. */
-function hasCreateTime(batch: RecordBatch, maxTimestamp: number): boolean {
-  return batch.timestampType === "CreateTime" && batch.maxTimestamp === maxTimestamp;
 }

@@ -3,12 +3,9 @@ import { assert, isDiskError } from "@naru/runtime";
 import type { Timer } from "@naru/runtime";
 
 import { abortedTransactions } from "./aborted-transactions.ts";
-import type { AppendResult, AppendError } from "./append-result.ts";
-import type { ValidAppend } from "./append-result.ts";
-import { cleanLog } from "./cleaner/clean-log.ts";
-import type { CleanOptions } from "./cleaner/clean-log.ts";
-import { cleanableOf } from "./cleaner/cleanable.ts";
-import type { CleanableLog } from "./cleaner/cleanable.ts";
+import type { AppendError, AppendResult, ValidAppend } from "./append-result.ts";
+import { cleanLog, type CleanOptions } from "./cleaner/clean-log.ts";
+import { cleanableOf, type CleanableLog } from "./cleaner/cleanable.ts";
 import type { CleaningReport } from "./cleaner/cleaning-report.ts";
 import { loadEarlierBatches } from "./earlier-batches.ts";
 import { finishLog } from "./finish-log.ts";
@@ -17,18 +14,18 @@ import type { LogConfig } from "./log-config.ts";
 import type { LogCore } from "./log-core.ts";
 import type { LogOptions } from "./log-options.ts";
 import { LogLayout } from "./log-layout.ts";
-import { readLog } from "./log-reader.ts";
-import type { ReadOptions, ReadResult } from "./log-reader.ts";
-import { LogWriter } from "./log-writer.ts";
-import type { AppendOptions, FollowerAppendOptions } from "./log-writer.ts";
+import { readLog, type ReadOptions, type ReadResult } from "./log-reader.ts";
+import { LogWriter, type AppendOptions, type FollowerAppendOptions } from "./log-writer.ts";
 import { openCore } from "./open-core.ts";
-import { producerView } from "./producer-view.ts";
-import type { ProducerView } from "./producer-view.ts";
+import { producerView, type ProducerView } from "./producer-view.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
 import { prepareRetention, retain } from "./retention.ts";
 import { markFolderDeleted } from "./segment-removal.ts";
-import { findByTimestamp, findLargestTimestamp } from "./timestamp-lookup.ts";
-import type { TimestampedOffset } from "./timestamp-lookup.ts";
+import {
+  findByTimestamp,
+  findLargestTimestamp,
+  type TimestampedOffset,
+} from "./timestamp-lookup.ts";
 import { restartLog, truncateLog, type SaveSegment } from "./truncation.ts";
 import { TransactionChecks } from "./transaction-checks.ts";
 
