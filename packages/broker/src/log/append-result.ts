@@ -47,14 +47,14 @@ export interface AppendResult {
 const NO_RECORD_ERRORS: readonly RecordError[] = [];
 
 /** Returns the result of a rejected append. */
-export function refusedAppend(
-  refusal: { error: ErrorName; message?: string | null; recordErrors?: readonly RecordError[] },
+export function rejectedAppend(
+  rejection: { error: ErrorName; message?: string | null; recordErrors?: readonly RecordError[] },
   logStartOffset: number,
 ): AppendResult {
   return {
-    error: refusal.error,
-    message: refusal.message ?? null,
-    recordErrors: refusal.recordErrors ?? NO_RECORD_ERRORS,
+    error: rejection.error,
+    message: rejection.message ?? null,
+    recordErrors: rejection.recordErrors ?? NO_RECORD_ERRORS,
     firstOffset: -1,
     lastOffset: -1,
     logAppendTimeMs: -1,

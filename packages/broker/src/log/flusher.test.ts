@@ -221,7 +221,7 @@ test("a sync covers the directory and the nonempty indexes only after a roll", a
   for (let count = 0; count < 2; count += 1) await log.clock.run(log.flusher.sync());
   const names = calls.map((call) => call.replace(/^\w+ (0{19})?/, ""));
   assert.deepEqual(names, ["0.log", "0.timeindex", "orders-0", "1.log", "1.log"]);
-  assert.deepEqual([log.segmentSyncedCount, log.flusher.hasSealed], [1, false]);
+  assert.deepEqual([log.segmentSyncedCount, log.flusher.hasRolledSegments], [1, false]);
 });
 
 test("syncedSegment has the segment's size at the start of the sync, and a truncation clears it", async () => {
@@ -252,7 +252,7 @@ test("truncated() never raises the synced offset, and restarted() sets it to the
   assert.deepEqual([...offsets(), flusher.isIdle], [2, 2, true]);
   log.roll();
   flusher.restarted(50);
-  assert.deepEqual([...offsets(), flusher.hasSealed], [50, 50, false]);
+  assert.deepEqual([...offsets(), flusher.hasRolledSegments], [50, 50, false]);
 });
 
 test("a sync that is in flight when the log restarts at a new offset does not mark the new log as synced", async () => {

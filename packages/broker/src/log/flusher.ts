@@ -42,27 +42,27 @@ interface Waiter {
  */
 export class Flusher {
   readonly #log: FlushedLog;
-  readonly #place: SyncQueuePlace;
+  readonly #queuePlace: SyncQueuePlace;
   #syncedEndOffset: number;
   #recoveryPoint: number;
   /** Rolled segments that have not been synced yet. */
-  #sealed: Segment[] = [];
+  #rolledSegments: Segment[] = [];
   /**
    * The active segment's size at the start of the last completed sync, and of the in-flight one.
    */
   #syncedSegment: SegmentEnd | undefined;
-  #coveredSegment: SegmentEnd | undefined;
+  #inFlightSegment: SegmentEnd | undefined;
   #waiters: Waiter[] = [];
   /** The end offset that the in-flight sync covers, or -1 if no sync is in flight. */
-  #covers = -1;
+  #inFlightEndOffset = -1;
   #failure: unknown;
   #isStopped = false;
   /** The time at which `stalledMs` first observed the in-flight sync. */
-  #seenMs: number | undefined;
+  #firstObservedMs: number | undefined;
 
   constructor(log: FlushedLog, start: { syncedEndOffset: number; recoveryPoint: number }) {
     this.#log = log;
-    this.#place = new SyncQueuePlace(log.syncQueue);
+    this.#queuePlace = new SyncQueuePlace(log.syncQueue);
     this.#syncedEndOffset = start.syncedEndOffset;
     this.#recoveryPoint = start.recoveryPoint;
   }
@@ -87,32 +87,33 @@ export class Flusher {
   }
 
   get isIdle(): boolean {
-    return this.#covers === -1;
+    return this.#inFlightEndOffset === -1;
   }
 
   /** Whether a rolled segment is waiting to be synced. */
-  get hasSealed(): boolean {
-    return this.#sealed.length > 0;
+  get hasRolledSegments(): boolean {
+    return this.#rolledSegments.length > 0;
   }
 
   /** Returns how long the current sync has been in flight. Call it periodically. */
   stalledMs(nowMs: number): number {
     if (this.isIdle) return 0;
-    this.#seenMs ??= nowMs;
-    return nowMs - this.#seenMs;
+    this.#firstObservedMs ??= nowMs;
+    return nowMs - this.#firstObservedMs;
   }
 
   /** Queues a rolled segment for the next sync. */
   rolled(segment: Segment): void {
-    this.#sealed.push(segment);
+    this.#rolledSegments.push(segment);
   }
 
   /** Records that the log was truncated to `offset`. */
   truncated(offset: number): void {
     this.#syncedEndOffset = Math.min(this.#syncedEndOffset, offset);
     this.#recoveryPoint = Math.min(this.#recoveryPoint, offset);
-    if (this.#covers > offset) this.#covers = offset;
-    this.#syncedSegment = this.#coveredSegment = undefined;
+    if (this.#inFlightEndOffset > offset) this.#inFlightEndOffset = offset;
+    this.#syncedSegment = this.#inFlightSegment = undefined;
+
     this.#waiters = this.#waiters.map((waiter) => ({
       ...waiter,
       offset: Math.min(waiter.offset, offset),
@@ -124,7 +125,7 @@ export class Flusher {
     this.truncated(offset);
     this.#syncedEndOffset = offset;
     this.#recoveryPoint = offset;
-    this.#sealed = [];
+    this.#rolledSegments = [];
   }
 
   /** Calls `callback` once all data written so far is durable, or `failed` if the sync fails. */
@@ -133,8 +134,9 @@ export class Flusher {
       failed?.(this.#failure);
       return;
     }
+
     this.#waiters.push({ offset: this.#log.writtenEndOffset, callback, failed });
-    if (this.#covers === -1) void this.#run();
+    if (this.isIdle) void this.#run();
   }
 
   /** Like `syncSoon`, but returns a promise of the synced end offset. */
@@ -146,48 +148,54 @@ export class Flusher {
   stop(reason: unknown): void {
     this.#isStopped = true;
     this.#failure ??= reason;
-    for (const { failed } of this.#waiters.splice(0)) this.#call(() => failed?.(reason));
+    for (const { failed } of this.#waiters.splice(0)) this.#runCallback(() => failed?.(reason));
   }
 
   async #run(): Promise<void> {
     do {
-      const requestedOffset = (this.#covers = this.#log.writtenEndOffset);
-      const turn = this.#place.enter({ isWholeSegment: this.hasSealed });
+      const requestedOffset = (this.#inFlightEndOffset = this.#log.writtenEndOffset);
+      const turn = this.#queuePlace.enter({ isWholeSegment: this.hasRolledSegments });
       if (turn !== undefined) await turn;
-      this.#covers = this.#log.writtenEndOffset;
+
+      this.#inFlightEndOffset = this.#log.writtenEndOffset;
       try {
         const active = this.#log.activeSegment;
-        this.#coveredSegment = { segment: active, sizeBytes: active.sizeBytes };
-        const hasRolled = this.hasSealed;
+        this.#inFlightSegment = { segment: active, sizeBytes: active.sizeBytes };
+        const hasRolled = this.hasRolledSegments;
         if (hasRolled) await this.#syncAfterRoll();
         await active.sync({ indexes: false });
         if (!this.#log.isCreationDurable) await this.#log.syncCreation();
-        this.#syncedSegment = this.#coveredSegment;
-        this.#syncedEndOffset = Math.max(this.#syncedEndOffset, this.#covers);
+
+        this.#syncedSegment = this.#inFlightSegment;
+        this.#syncedEndOffset = Math.max(this.#syncedEndOffset, this.#inFlightEndOffset);
+
         if (!this.#log.epochsAreWritten) await this.#log.writeEpochs();
-        if (this.#log.epochsAreWritten) this.#recoveryPoint = this.#covers;
+        if (this.#log.epochsAreWritten) this.#recoveryPoint = this.#inFlightEndOffset;
         if (hasRolled && !this.#isStopped) this.#log.segmentSynced();
       } catch (error) {
-        this.#failed(error);
+        this.#fail(error);
         return;
       } finally {
-        this.#place.leave({ wasWrittenTo: this.#log.writtenEndOffset > requestedOffset });
+        this.#queuePlace.leave({ wasWrittenTo: this.#log.writtenEndOffset > requestedOffset });
       }
-      this.#seenMs = undefined;
+
+      this.#firstObservedMs = undefined;
       this.#notifyWaiters();
     } while (this.#waiters.length > 0);
-    this.#covers = -1;
+
+    this.#inFlightEndOffset = -1;
   }
 
-  #failed(error: unknown): void {
+  #fail(error: unknown): void {
     if (this.#isStopped) return;
+
     this.#failure = error;
     this.#log.failed(error);
-    for (const { failed } of this.#waiters) this.#call(() => failed?.(error));
+    for (const { failed } of this.#waiters) this.#runCallback(() => failed?.(error));
   }
 
   async #syncAfterRoll(): Promise<void> {
-    for (const segment of this.#sealed.splice(0)) {
+    for (const segment of this.#rolledSegments.splice(0)) {
       await this.#log.fileLimits.rollSyncs.run(() => segment.sync({ indexes: true }));
     }
     await this.#log.syncFolder();
@@ -197,13 +205,13 @@ export class Flusher {
     // Waiters are sorted by offset.
     const firstLater = this.#waiters.findIndex(({ offset }) => offset > this.#syncedEndOffset);
     const ready = this.#waiters.splice(0, firstLater === -1 ? this.#waiters.length : firstLater);
-    for (const { callback } of ready) this.#call(() => callback(this.#syncedEndOffset));
+    for (const { callback } of ready) this.#runCallback(() => callback(this.#syncedEndOffset));
   }
 
   /**
    * An exception from a callback is a bug. It fails the log, but the remaining callbacks still run.
    */
-  #call(callback: () => void): void {
+  #runCallback(callback: () => void): void {
     try {
       callback();
     } catch (error) {

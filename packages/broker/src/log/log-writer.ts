@@ -1,7 +1,7 @@
 import { assert, DiskError, isDiskError } from "@naru/runtime";
 import { RecordBatch } from "@naru/protocol";
 
-import { acceptedAppend, refusedAppend } from "./append-result.ts";
+import { acceptedAppend, rejectedAppend } from "./append-result.ts";
 import type { AppendError, AppendResult, ValidAppend } from "./append-result.ts";
 import { areMarkers, checkFollowerOffsets } from "./append-rules/follower-batches.ts";
 import { validateOwnBatches } from "./append-rules/own-batches.ts";
@@ -50,7 +50,7 @@ export interface FollowerAppendOptions {
 export class LogWriter implements StagedLog {
   readonly #core: LogCore;
   readonly #turn: WriteTurn;
-  #isInTurn = false;
+  #isScheduled = false;
   /**
    * Set after a failed write. Later appends in the same event-loop iteration are rejected, because
    * they would leave a gap.
@@ -61,9 +61,9 @@ export class LogWriter implements StagedLog {
   #outcomes: WriteOutcome[] = [];
   /** Ensures that a full disk is logged once instead of on every append. */
   #isDiskFull = false;
-  #aborted: AbortedTransaction[] = [];
+  #abortedTransactions: AbortedTransaction[] = [];
   #epochsBefore: readonly EpochEntry[] | undefined;
-  #background: BackgroundWrite | undefined;
+  #backgroundWrite: BackgroundWrite | undefined;
 
   constructor(core: LogCore, turn: WriteTurn) {
     this.#core = core;
@@ -72,26 +72,29 @@ export class LogWriter implements StagedLog {
 
   append(records: Uint8Array, options: AppendOptions): AppendResult {
     const core = this.#core;
-    if (this.#cannotAppend()) return this.#refuse({ error: "KAFKA_STORAGE_ERROR" });
+    if (this.#cannotAppend()) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
+
     const context = this.#contextOf(options);
     const valid = options.valid ?? validateAppend(records, core.config, context);
-    if (valid.error !== "NONE") return this.#refuse(valid);
-    const hasAppendTime =
-      core.config.messageTimestampType === "LogAppendTime" && options.origin !== "raft";
-    const appendTimeMs = hasAppendTime ? context.nowMs : undefined;
-    const answered = this.#checkProducers(valid.batches, options);
-    if (answered !== undefined) return answered;
+    if (valid.error !== "NONE") return this.#reject(valid);
+
+    const duplicateOrRejection = this.#checkProducers(valid.batches, options);
+    if (duplicateOrRejection !== undefined) return duplicateOrRejection;
 
     const kind = options.origin === "client" ? "produce" : "internal";
     if (core.parts.reserve?.claim(kind, valid.batches.length) === false)
-      return this.#refuseAtReserve();
+      return this.#rejectAtReserve();
 
+    const hasAppendTime =
+      core.config.messageTimestampType === "LogAppendTime" && options.origin !== "raft";
+    const appendTimeMs = hasAppendTime ? context.nowMs : undefined;
     const offsets = this.#stage(valid.batches, options, {
       leaderEpoch: options.leaderEpoch,
       appendTimeMs,
       maxTimestamp: valid.maxTimestamp,
     });
-    if (offsets === undefined) return this.#refuse({ error: "KAFKA_STORAGE_ERROR" });
+    if (offsets === undefined) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
+
     return acceptedAppend(offsets, {
       logAppendTimeMs: appendTimeMs ?? -1,
       logStartOffset: core.logStartOffset,
@@ -111,6 +114,7 @@ export class LogWriter implements StagedLog {
   ): Promise<ValidAppend | AppendError> | undefined {
     const { config, parts } = this.#core;
     if (options.origin !== "client" || !isSlowToValidate(records, config)) return undefined;
+
     // Copy the bytes, because the caller reuses its buffer. Buffer's `slice` would not copy.
     const bytes = new Uint8Array(records);
     const input = { bytes, config, context: this.#contextOf(options) };
@@ -120,18 +124,20 @@ export class LogWriter implements StagedLog {
   /** Appends batches fetched from the leader, keeping their offsets and leader epochs. */
   appendAsFollower(records: Uint8Array, options: FollowerAppendOptions): AppendResult {
     const core = this.#core;
-    if (this.#cannotAppend()) return this.#refuse({ error: "KAFKA_STORAGE_ERROR" });
+    if (this.#cannotAppend()) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
+
     const valid = validateOwnBatches(records);
-    if (valid.error !== "NONE") return this.#refuse(valid);
+    if (valid.error !== "NONE") return this.#reject(valid);
     const bytes = valid.batches;
-    const disorder = checkFollowerOffsets(bytes, core.logEndOffset);
-    if (disorder !== undefined) return this.#refuse(disorder);
+    const offsetError = checkFollowerOffsets(bytes, core.logEndOffset);
+    if (offsetError !== undefined) return this.#reject(offsetError);
 
     const kind = core.parts.isInternal || areMarkers(bytes) ? "internal" : "replicate";
-    if (core.parts.reserve?.claim(kind, bytes.length) === false) return this.#refuseAtReserve();
+    if (core.parts.reserve?.claim(kind, bytes.length) === false) return this.#rejectAtReserve();
 
     const offsets = this.#stage(bytes, options);
-    if (offsets === undefined) return this.#refuse({ error: "KAFKA_STORAGE_ERROR" });
+    if (offsets === undefined) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
+
     return acceptedAppend(offsets, {
       logAppendTimeMs: -1,
       logStartOffset: core.logStartOffset,
@@ -142,26 +148,29 @@ export class LogWriter implements StagedLog {
 
   /** False after a full disk, so that each retry does not have to cancel a journal entry. */
   get writesSynchronously(): boolean {
-    return this.#background === undefined && !this.#isDiskFull && !this.#mayWriteInBackground();
+    return (
+      this.#backgroundWrite === undefined && !this.#isDiskFull && !this.#mayWriteInBackground()
+    );
   }
 
   /** Returns how long a background write has been in flight. */
   stalledMs(nowMs: number): number {
-    return nowMs - (this.#background?.startedMs ?? nowMs);
+    return nowMs - (this.#backgroundWrite?.startedMs ?? nowMs);
   }
 
   /** Resolves when no write is in flight. Call `writeStaged` first, so that no new one starts. */
-  async backgroundEnded(): Promise<void> {
-    await this.#background?.ended;
+  async awaitBackgroundWrite(): Promise<void> {
+    await this.#backgroundWrite?.ended;
   }
 
   write(): void {
     const { tail } = this.#core;
     if (tail.stagedBytes === 0) return;
+
     // Blocking the event loop is the backpressure of last resort, for example with acks=0.
     if (tail.isOverBudget) this.writeStaged();
-    else if (this.#background !== undefined) return;
-    else if (this.#mayWriteInBackground()) this.#startBackground();
+    else if (this.#backgroundWrite !== undefined) return;
+    else if (this.#mayWriteInBackground()) this.#startBackgroundWrite();
     else this.writeStaged();
   }
 
@@ -170,21 +179,23 @@ export class LogWriter implements StagedLog {
     const core = this.#core;
     const { tail, activeSegment } = core;
     if (tail.stagedBytes === 0) return;
-    if (this.#background !== undefined) this.#background.state = "superseded";
+
+    if (this.#backgroundWrite !== undefined) this.#backgroundWrite.state = "superseded";
     try {
-      for (const entry of this.#aborted) activeSegment.transactionIndex.append(entry);
+      for (const entry of this.#abortedTransactions) activeSegment.transactionIndex.append(entry);
       activeSegment.write(tail.staged());
     } catch (error) {
       if (!isDiskError(error)) throw error;
       this.#rollBack(error);
       return;
     }
+
     core.writtenEndOffset = core.logEndOffset;
     tail.written();
     core.parts.producers.commit();
-    this.#aborted = [];
+    this.#abortedTransactions = [];
     this.#epochsBefore = undefined;
-    this.#written(this.#undecidedCount);
+    this.#onWritten(this.#unwrittenCount);
   }
 
   settle(): void {
@@ -194,9 +205,11 @@ export class LogWriter implements StagedLog {
     // next round of writes.
     this.#callbacks = callbacks.splice(outcomes.length);
     this.#outcomes = [];
-    this.#isInTurn = false;
-    if (this.#callbacks.length > 0 && this.#background === undefined) this.#joinTurn();
+
+    this.#isScheduled = false;
+    if (this.#callbacks.length > 0 && this.#backgroundWrite === undefined) this.#scheduleWrite();
     this.#isRejecting = false;
+
     for (let index = 0; index < callbacks.length; index += 1)
       callbacks[index]!.onWritten(outcomes[index]!);
   }
@@ -205,9 +218,11 @@ export class LogWriter implements StagedLog {
   roll(baseOffset = this.#core.logEndOffset, { writesIndexes = true } = {}): boolean {
     this.writeStaged();
     if (this.#isRollingBack()) return false;
+
     const core = this.#core;
     const old = core.activeSegment;
     if (old.baseOffset === baseOffset) return true;
+
     try {
       core.startSegment(baseOffset, { writesIndexes });
       return true;
@@ -215,7 +230,7 @@ export class LogWriter implements StagedLog {
       if (!isDiskError(error)) throw error;
       if (error.code !== "ENOSPC") core.failed(error);
       else {
-        this.#diskFull("a new segment could not be created");
+        this.#reportDiskFull("a new segment could not be created");
         old.reopen();
       }
       return false;
@@ -243,17 +258,17 @@ export class LogWriter implements StagedLog {
 
   /** Whether the batches of a failed write could still reach the file, or be replayed into it. */
   #isRollingBack(): boolean {
-    const isAbandoned = this.#background?.state === "abandoned";
+    const isAbandoned = this.#backgroundWrite?.state === "abandoned";
     return this.#isRejecting || isAbandoned || this.#core.journaled.isCancelling;
   }
 
-  #refuse(refusal: Parameters<typeof refusedAppend>[0]): AppendResult {
-    return refusedAppend(refusal, this.#core.logStartOffset);
+  #reject(rejection: Parameters<typeof rejectedAppend>[0]): AppendResult {
+    return rejectedAppend(rejection, this.#core.logStartOffset);
   }
 
-  #refuseAtReserve(): AppendResult {
+  #rejectAtReserve(): AppendResult {
     this.#core.parts.onUnwritable(RESERVE_REACHED);
-    return this.#refuse({
+    return this.#reject({
       error: "KAFKA_STORAGE_ERROR",
       message: `The broker's ${RESERVE_REACHED}.`,
     });
@@ -268,20 +283,22 @@ export class LogWriter implements StagedLog {
       const batch = RecordBatch.at(bytes, position);
       if (batch.hasProducerId) {
         const verdict = producers.check(batch, claim);
-        if (verdict.kind === "refused") return this.#refuse(verdict);
-        if (verdict.kind === "duplicate") return this.#duplicate(verdict);
+        if (verdict.kind === "refused") return this.#reject(verdict);
+        if (verdict.kind === "duplicate") return this.#acceptDuplicate(verdict);
       }
       position = batch.endPosition;
     }
     return undefined;
   }
 
-  #duplicate(verdict: Extract<ProducerVerdict, { kind: "duplicate" }>): AppendResult {
+  #acceptDuplicate(verdict: Extract<ProducerVerdict, { kind: "duplicate" }>): AppendResult {
     const core = this.#core;
     const { lastOffset, offsetDelta, timestamp } = verdict.of;
+
     // The original batch may still be staged, and must be written before it is acknowledged.
     if (lastOffset >= core.writtenEndOffset) this.writeStaged();
-    if (lastOffset >= core.writtenEndOffset) return this.#refuse({ error: "KAFKA_STORAGE_ERROR" });
+    if (lastOffset >= core.writtenEndOffset) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
+
     return acceptedAppend(
       { first: lastOffset - offsetDelta, last: lastOffset },
       {
@@ -307,41 +324,46 @@ export class LogWriter implements StagedLog {
     let first = core.logEndOffset;
     let last = first - 1;
     core.beforeChange();
-    this.#joinTurn();
+    this.#scheduleWrite();
+
     for (let position = 0; position < bytes.length;) {
       const source = RecordBatch.at(bytes, position);
       const baseOffset = stamp === undefined ? source.baseOffset : core.logEndOffset;
       if (!this.#rollIfNeeded(source, baseOffset, stamp)) return undefined;
-      this.#stageOne(source, baseOffset, stamp);
+      this.#stageBatch(source, baseOffset, stamp);
       if (position === 0) first = baseOffset;
       last = core.logEndOffset - 1;
       position = source.endPosition;
     }
+
     this.#callbacks.push(options);
     if (core.tail.stagedBytes >= STAGED_BYTES_MAX) this.write();
     return { first, last };
   }
 
-  #joinTurn(): void {
-    if (this.#isInTurn) return;
-    this.#isInTurn = true;
+  #scheduleWrite(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
     this.#turn.stage(this);
   }
 
-  #stageOne(source: RecordBatch, baseOffset: number, stamp: Stamp | undefined): void {
+  #stageBatch(source: RecordBatch, baseOffset: number, stamp: Stamp | undefined): void {
     const core = this.#core;
     const { producers, epochs } = core.parts;
+
     const { chunk, position } = core.tail.stage(source.batchBytes, baseOffset);
     const batch = RecordBatch.at(chunk.buffer, position);
     if (stamp !== undefined) stampBatch(batch, baseOffset, stamp);
+
     this.#epochsBefore ??= epochs.entries;
     epochs.assign(batch.partitionLeaderEpoch, baseOffset);
     core.logEndOffset = batch.nextOffset;
+
     const completed = producers.update(batch);
     if (completed === undefined || !completed.isAborted) return;
     const { producerId, firstOffset, lastOffset } = completed;
     const lastStableOffset = producers.lastStableOffsetAfter(completed);
-    this.#aborted.push({ producerId, firstOffset, lastOffset, lastStableOffset });
+    this.#abortedTransactions.push({ producerId, firstOffset, lastOffset, lastStableOffset });
   }
 
   #rollIfNeeded(batch: RecordBatch, baseOffset: number, stamp: Stamp | undefined): boolean {
@@ -353,6 +375,7 @@ export class LogWriter implements StagedLog {
     };
     const context = { config, clock: parts.runtime.clock, stagedBytes: tail.stagedBytes };
     if (!shouldRoll(activeSegment, next, context)) return true;
+
     // Start the new segment at the log end offset if possible. A follower of a compacted log then
     // has no gaps between segments, so recovery can treat a gap as the result of a crash.
     const { logEndOffset } = this.#core;
@@ -366,27 +389,31 @@ export class LogWriter implements StagedLog {
     const core = this.#core;
     const { producers, epochs } = core.parts;
     const stagedBytes = core.tail.stagedBytes;
-    if (this.#background !== undefined) this.#background.state = "abandoned";
+
+    if (this.#backgroundWrite !== undefined) this.#backgroundWrite.state = "abandoned";
     core.tail.dropStaged();
     core.logEndOffset = core.writtenEndOffset;
     producers.rollback(core.writtenEndOffset);
     if (this.#epochsBefore !== undefined) epochs.restore(this.#epochsBefore);
     this.#epochsBefore = undefined;
+
     this.#isRejecting = true;
-    this.#decide("KAFKA_STORAGE_ERROR");
+    this.#setOutcomes("KAFKA_STORAGE_ERROR");
+
     try {
-      if (this.#aborted.length > 0) {
+      if (this.#abortedTransactions.length > 0) {
         core.activeSegment.transactionIndex.truncateTo(core.writtenEndOffset);
       }
-    } catch (second) {
-      core.failed(second);
+    } catch (truncationError) {
+      core.failed(truncationError);
     }
-    this.#aborted = [];
-    if (error.code === "ENOSPC") this.#diskFull(`${stagedBytes} bytes were not appended`);
+    this.#abortedTransactions = [];
+
+    if (error.code === "ENOSPC") this.#reportDiskFull(`${stagedBytes} bytes were not appended`);
     else core.failed(error);
   }
 
-  #diskFull(consequence: string): void {
+  #reportDiskFull(consequence: string): void {
     const { logEndOffset, parts } = this.#core;
     if (!this.#isDiskFull) {
       parts.logger.error(
@@ -402,56 +429,59 @@ export class LogWriter implements StagedLog {
     const { tail, activeSegment, flusher, writtenEndOffset } = this.#core;
     const { backgroundBytesMin } = this.#turn;
     // An aborted transaction must be in the transaction index before its marker counts as written.
-    if (tail.stagedBytes < backgroundBytesMin || this.#aborted.length > 0) return false;
+    if (tail.stagedBytes < backgroundBytesMin || this.#abortedTransactions.length > 0) return false;
+
     // Writeback cannot hold the lock of a file that has no unsynced data.
     const isClean = flusher.isIdle && flusher.syncedEndOffset >= writtenEndOffset;
     return activeSegment.canAppendInBackground && (!isClean || backgroundBytesMin === 0);
   }
 
-  #startBackground(): void {
-    const write = (this.#background = new BackgroundWrite(this.#core, this.#undecidedCount));
+  #startBackgroundWrite(): void {
+    const write = (this.#backgroundWrite = new BackgroundWrite(this.#core, this.#unwrittenCount));
     this.#core.parts.producers.setAside();
+
     write.start((isWritten) => {
-      this.#background = undefined;
-      this.#joinTurn();
+      this.#backgroundWrite = undefined;
+      this.#scheduleWrite();
       if (write.state !== "running") return;
       // After a failure, retry synchronously, which either succeeds or reports the error.
-      if (isWritten) this.#writtenInBackground(write);
+      if (isWritten) this.#onWrittenInBackground(write);
       else this.writeStaged();
     });
   }
 
-  #writtenInBackground(write: BackgroundWrite): void {
+  #onWrittenInBackground(write: BackgroundWrite): void {
     const core = this.#core;
     write.segment.indexWritten(write.views);
     core.writtenEndOffset = write.endOffset;
     core.tail.written(write.bytes);
     core.parts.producers.commitSetAside();
     this.#epochsBefore = core.tail.stagedBytes > 0 ? write.epochs : undefined;
-    this.#written(write.appendCount);
+    this.#onWritten(write.appendCount);
   }
 
-  #written(appendCount: number): void {
+  #onWritten(appendCount: number): void {
     const core = this.#core;
     try {
       core.checkOffsets();
     } catch (error) {
       core.failed(error);
-      this.#decide("KAFKA_STORAGE_ERROR");
+      this.#setOutcomes("KAFKA_STORAGE_ERROR");
       return;
     }
-    this.#decide("NONE", appendCount);
+
+    this.#setOutcomes("NONE", appendCount);
     if (!this.#isDiskFull) return;
     this.#isDiskFull = false;
     core.parts.logger.info(`${core.parts.name}: disk space is available again; accepting writes.`);
   }
 
-  get #undecidedCount(): number {
+  get #unwrittenCount(): number {
     return this.#callbacks.length - this.#outcomes.length;
   }
 
-  #decide(outcome: WriteOutcome, count = this.#undecidedCount): void {
+  #setOutcomes(outcome: WriteOutcome, count = this.#unwrittenCount): void {
     for (let index = 0; index < count; index += 1) this.#outcomes.push(outcome);
-    this.#joinTurn();
+    this.#scheduleWrite();
   }
 }

@@ -204,7 +204,7 @@ export class Log {
    */
   loadEarlierBatches(batch: Uint8Array): Promise<void> | undefined {
     const search = loadEarlierBatches(this.#core, batch);
-    return search && this.#reading(search);
+    return search && this.#guardRead(search);
   }
 
   /** Appends batches fetched from the leader, unchanged. */
@@ -219,9 +219,9 @@ export class Log {
   read(options: ReadOptions): ReadResult | Promise<ReadResult> {
     try {
       const result = readLog(this.#core, options);
-      return result instanceof Promise ? this.#reading(result) : result;
+      return result instanceof Promise ? this.#guardRead(result) : result;
     } catch (error) {
-      this.#readFailed(error);
+      this.#onReadError(error);
       throw error;
     }
   }
@@ -234,12 +234,12 @@ export class Log {
 
   /** Finds the first record with a timestamp at or after `timestampMs`. Decodes only one batch. */
   async offsetForTimestamp(timestampMs: number): Promise<TimestampedOffset | undefined> {
-    return await this.#reading(findByTimestamp(this.#core, timestampMs));
+    return await this.#guardRead(findByTimestamp(this.#core, timestampMs));
   }
 
   /** Finds the first record with the log's largest timestamp. */
   async maxTimestampOffset(): Promise<TimestampedOffset | undefined> {
-    return await this.#reading(findLargestTimestamp(this.#core));
+    return await this.#guardRead(findLargestTimestamp(this.#core));
   }
 
   /** Returns the largest leader epoch at or below `epoch`, with its end offset. */
@@ -308,14 +308,14 @@ export class Log {
    * the recovery point, so the caller must lower its checkpoint first.
    */
   async truncateTo(offset: number): Promise<void> {
-    await this.#changing(() => truncateLog(this.#core, offset));
+    await this.#runTruncation(() => truncateLog(this.#core, offset));
   }
 
   /**
    * Removes all records and restarts the log at `offset`. `save` may move the segment files away.
    */
   async truncateFullyAndStartAt(offset: number, save?: SaveSegment): Promise<void> {
-    await this.#changing(() => restartLog(this.#core, offset, save));
+    await this.#runTruncation(() => restartLog(this.#core, offset, save));
   }
 
   /** Raises the log start offset for `retain`. Returns whether there are segments to delete. */
@@ -372,10 +372,13 @@ export class Log {
   maintain(): void {
     const core = this.#core;
     if (this.#isClosed || core.isTruncating) return;
+
     const monotonicMs = this.#options.runtime.clock.monotonicMs();
     this.#reportStalls(monotonicMs);
+
     // Until it is synced, a rolled segment keeps its files open and holds back the recovery point.
-    if (core.flusher.hasSealed && core.flusher.isIdle) core.flusher.syncSoon(() => {});
+    if (core.flusher.hasRolledSegments && core.flusher.isIdle) core.flusher.syncSoon(() => {});
+
     const isUnsynced = core.writtenEndOffset > this.syncedEndOffset;
     if (isUnsynced && !core.epochsAreWritten) core.inBackground(() => core.writeEpochs());
     if (!isUnsynced) this.#lastFlushMs = monotonicMs;
@@ -407,17 +410,21 @@ export class Log {
    */
   async close(options: { clean: boolean }): Promise<void> {
     if (this.#isClosed) return;
+
     const core = this.#core;
     this.#writer.writeStaged();
     this.#isClosed = true;
     core.parts.producers.setLimit(undefined);
+
     await core.exclusively(async () => {
-      await this.#writer.backgroundEnded();
+      await this.#writer.awaitBackgroundWrite();
       if (options.clean && core.failure === undefined) await finishLog(core);
+
       const { name, epochCheckpoint } = core.parts;
       core.journaled.stop(new ClosedError(`${name}: the log was closed before it was synced.`));
       core.isClosed = true;
       await epochCheckpoint.settled();
+
       core.tail.clear();
       for (const timer of core.removals.keys()) timer.cancel();
       for (const segment of [core.segments.all, ...core.removals.values()].flat()) segment.close();
@@ -431,11 +438,13 @@ export class Log {
   async delete(removals: Set<Timer> = new Set()): Promise<void> {
     const { runtime, folder, logger, fileLimits, syncParent } = this.#options;
     const { disk, clock } = runtime;
+
     await this.close({ clean: false });
-    const gone = await markFolderDeleted(runtime, folder, this.#options);
+    const deletedPath = await markFolderDeleted(runtime, folder, this.#options);
     await syncParent();
+
     const remove = async (): Promise<void> => {
-      if (removals.delete(timer)) await disk.removeFolder(gone);
+      if (removals.delete(timer)) await disk.removeFolder(deletedPath);
     };
     const timer: Timer = clock.schedule(this.#core.config.fileDeleteDelayMs, () => {
       // After a failure, the next startup deletes the remaining files.
@@ -454,27 +463,28 @@ export class Log {
     }
   }
 
-  async #reading<Result>(reading: Promise<Result>): Promise<Result> {
+  async #guardRead<Result>(read: Promise<Result>): Promise<Result> {
     try {
-      return await reading;
+      return await read;
     } catch (error) {
-      this.#readFailed(error);
+      this.#onReadError(error);
       throw error;
     }
   }
 
   /** Treats a read error as a disk failure, unless the file was closed during the read. */
-  #readFailed(error: unknown): void {
+  #onReadError(error: unknown): void {
     if (isDiskError(error) && error.code !== "CLOSED") this.#core.failed(error);
   }
 
-  async #changing(work: () => Promise<void>): Promise<void> {
+  async #runTruncation(truncate: () => Promise<void>): Promise<void> {
     const core = this.#core;
     assert(!this.#isClosed, "a closed log is not truncated");
+
     this.#writer.writeStaged();
     core.isTruncating = true;
     try {
-      await core.exclusively(() => this.#writer.backgroundEnded().then(work));
+      await core.exclusively(() => this.#writer.awaitBackgroundWrite().then(truncate));
     } finally {
       core.isTruncating = false;
       core.onBoundsMoved?.();

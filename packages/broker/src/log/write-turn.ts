@@ -54,6 +54,7 @@ export class WriteTurn {
     const startMs = this.#clock.monotonicMs();
     for (const log of logs) log.write();
     const endMs = this.#clock.monotonicMs();
+
     if (endMs - startMs >= STALL_MS && this.#backgroundBytesMin < Infinity)
       this.#stalledAtMs = endMs;
     this.#isAfterStall = endMs - this.#stalledAtMs < AFTER_STALL_MS;
@@ -72,6 +73,7 @@ export class WriteTurn {
     this.#logs = [];
     this.#callbacks = [];
     this.#isScheduled = false;
+
     for (const callback of callbacks) callback();
     if (logs.length > 0) this.write(logs);
     for (const log of logs) log.settle();

@@ -1,6 +1,6 @@
 import { assert, isDiskError, type Clock } from "@naru/runtime";
 import type { ErrorName } from "@naru/protocol";
-import { refusedAppend } from "../log/append-result.ts";
+import { rejectedAppend } from "../log/append-result.ts";
 import type {
   AbortedTransactionView,
   AppendResult,
@@ -89,7 +89,7 @@ export class Partition {
     this.#validations = new ValidationQueue(this.log, (request) => {
       if (this.isLeader) return this.#append(request);
       const { logStartOffset } = this.log;
-      const result = refusedAppend({ error: "NOT_LEADER_OR_FOLLOWER" }, logStartOffset);
+      const result = rejectedAppend({ error: "NOT_LEADER_OR_FOLLOWER" }, logStartOffset);
       request.done("NOT_LEADER_OR_FOLLOWER", result);
     });
   }
@@ -218,7 +218,7 @@ export class Partition {
 
     const needsMinIsr = request.requiredAcks === ACKS_ALL && request.awaitsReplicas !== true;
     if (needsMinIsr && this.inSync.isUnderMinIsr) {
-      const result = refusedAppend({ error: "NOT_ENOUGH_REPLICAS" }, this.log.logStartOffset);
+      const result = rejectedAppend({ error: "NOT_ENOUGH_REPLICAS" }, this.log.logStartOffset);
       this.counters?.appended(result, 0);
       request.done(result.error, result);
       return;
@@ -366,7 +366,7 @@ export class Partition {
       // Write errors are reported through `onWritten`, so a disk error here comes from a read.
       if (!isDiskError(error)) throw error;
       this.#onDiskFailure(error);
-      return refusedAppend({ error: "KAFKA_STORAGE_ERROR" }, this.log.logStartOffset);
+      return rejectedAppend({ error: "KAFKA_STORAGE_ERROR" }, this.log.logStartOffset);
     }
   }
 

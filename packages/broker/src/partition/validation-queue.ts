@@ -1,5 +1,5 @@
 import { EMPTY_BYTES } from "@naru/protocol";
-import { refusedAppend } from "../log/append-result.ts";
+import { rejectedAppend } from "../log/append-result.ts";
 import type { Log, AppendError, ValidAppend } from "../log/log.ts";
 import type { AppendRequest } from "./append-request.ts";
 
@@ -105,6 +105,6 @@ export class ValidationQueue {
   }
 
   #reject(request: AppendRequest, rejection: AppendError): void {
-    request.done(rejection.error, refusedAppend(rejection, this.#log.logStartOffset));
+    request.done(rejection.error, rejectedAppend(rejection, this.#log.logStartOffset));
   }
 }

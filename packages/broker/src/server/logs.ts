@@ -113,7 +113,7 @@ export class Logs {
     this.rebuilds = new RebuildRequests(disk, path);
     const { journalBytes: bytesMax } = options;
     if (bytesMax >= JOURNAL_BYTES_MIN)
-      this.#journal = new Journal({ ...options, folder: path, bytesMax });
+      this.#journal = new Journal({ ...options, dataDir: path, bytesMax });
   }
 
   get journal(): Journal | undefined {

@@ -40,6 +40,7 @@ export function validateAppend(
   context: AppendContext,
 ): ValidAppend | AppendError {
   if (context.origin === "client") return validateProducedBatch(records, config, context);
+
   const valid = validateOwnBatches(records);
   if (valid.error !== "NONE" || context.origin === "raft") return valid;
   return storeOwnBatch(valid, config, context);
@@ -52,28 +53,33 @@ function validateProducedBatch(
 ): ValidAppend | AppendError {
   const tooLarge = checkProducedSize(records, config);
   if (tooLarge !== undefined) return tooLarge;
+
   let verdict = validateBatch(records, context.produceVersion ?? NEWEST_PRODUCE_VERSION);
-  if (verdict.error !== "NONE") return refusalOf(verdict);
+  if (verdict.error !== "NONE") return appendErrorOf(verdict);
+
   const batch = RecordBatch.at(records);
   let decompressed: Uint8Array | undefined;
   if (needsDecompression(batch, config)) {
     const result = decompressBatch(batch, context);
     if ("error" in result) return result;
     decompressed = result;
+
     verdict = validateRecords(batch, decompressed);
-    if (verdict.error !== "NONE") return refusalOf(verdict);
-    const largeRecord = checkDecompressedSizes(decompressed, config);
-    if (largeRecord !== undefined) return largeRecord;
+    if (verdict.error !== "NONE") return appendErrorOf(verdict);
+    const recordTooLarge = checkDecompressedSizes(decompressed, config);
+    if (recordTooLarge !== undefined) return recordTooLarge;
   }
-  const badRecords = checkRecords(batch, verdict, recordRulesOf(config, context), decompressed);
-  if (badRecords !== undefined) return badRecords;
+
+  const recordError = checkRecords(batch, verdict, recordRulesOf(config, context), decompressed);
+  if (recordError !== undefined) return recordError;
+
   const batches = storedBytes(batch, config, decompressed);
   const { maxTimestamp } = verdict;
-  const refusal = checkStoredSize(batches, config, context.topicPartition);
-  return refusal ?? { error: "NONE", batches, maxTimestamp };
+  const storedTooLarge = checkStoredSize(batches, config, context.topicPartition);
+  return storedTooLarge ?? { error: "NONE", batches, maxTimestamp };
 }
 
-function refusalOf({ error, message, reason }: BatchVerdict): AppendError {
+function appendErrorOf({ error, message, reason }: BatchVerdict): AppendError {
   return { error: error as AppendError["error"], message: message ?? reason };
 }
 
@@ -121,6 +127,7 @@ function decompressBatch(
     decompressedBatchBytesMax,
   );
   if (decompressed.ok) return decompressed.bytes;
+
   const error = decompressed.fault === "damaged" ? "CORRUPT_MESSAGE" : "MESSAGE_TOO_LARGE";
   return { error, message: `The record batch ${decompressed.reason}.` };
 }
@@ -145,6 +152,7 @@ function storeOwnBatch(
 ): ValidAppend | AppendError {
   const batch = RecordBatch.at(valid.batches);
   if (!isRecompressed(batch, config.compression)) return valid;
+
   const decompressed = decompressBatch(batch, context);
   if ("error" in decompressed) return decompressed;
   return { ...valid, batches: recompress(batch, decompressed, config.compression) };
@@ -158,9 +166,11 @@ export function isSlowToValidate(records: Uint8Array, config: LogConfig): boolea
   const { compression, maxMessageBytes } = config;
   if (compression === undefined && records.length <= DECOMPRESS_OFF_LOOP_BYTES) return false;
   if (batchFrameAt(records, 0) !== "whole") return false;
+
   const batch = RecordBatch.at(records);
   const { lengthBytes } = batch;
   if (lengthBytes > maxMessageBytes || batch.compressionType === undefined) return false;
+
   if (isRecompressed(batch, compression)) return isSlowToRecompress(batch, compression);
   return needsDecompression(batch, config) && lengthBytes > DECOMPRESS_OFF_LOOP_BYTES;
 }

@@ -66,7 +66,7 @@ function unopened(bytesMax = 65_536) {
   const observed: string[] = [];
   const journal = new Journal({
     runtime: { clock, disk, random: new SimulatedRandom(1) },
-    folder: "/data",
+    dataDir: "/data",
     bytesMax,
     turn: new WriteTurn(clock),
     onSync: (kind) => observed.push(kind),
@@ -249,9 +249,9 @@ describe("a checkpoint", () => {
       [1, 1, 0],
     );
     await clock.advance(100 + SYNC_MS);
-    assert.ok(logs.every((log) => journal.holds(log)));
+    assert.ok(logs.every((log) => journal.hasEntriesOf(log)));
     await clock.run(checkpoint);
-    assert.ok(!logs.some((log) => journal.holds(log)));
+    assert.ok(!logs.some((log) => journal.hasEntriesOf(log)));
   });
 
   test("keeps frames that are written while it runs, and the next checkpoint frees them", async () => {
@@ -264,7 +264,7 @@ describe("a checkpoint", () => {
     await clock.advance(SYNC_MS);
     const second = journal.checkpoint();
     await clock.run(first);
-    assert.deepEqual([syncedJournal(disk).entries.length, journal.holds(b)], [1, true]);
+    assert.deepEqual([syncedJournal(disk).entries.length, journal.hasEntriesOf(b)], [1, true]);
     await clock.run(second);
     assert.deepEqual([syncedJournal(disk).entries, a.checkpointCount], [[], 1]);
   });
@@ -311,7 +311,7 @@ describe("a checkpoint", () => {
     await clock.run(journal.checkpoint());
     const reported = failures.map((error) => [error.code, error.path, error.cause]);
     assert.deepEqual(reported, [["OTHER", JOURNAL, cause]]);
-    assert.deepEqual([syncedJournal(disk).entries.length, journal.holds(a)], [1, true]);
+    assert.deepEqual([syncedJournal(disk).entries.length, journal.hasEntriesOf(a)], [1, true]);
   });
 });
 
@@ -320,7 +320,7 @@ describe("closing the journal", () => {
     const { clock, disk, journal, round, a, b } = await opened();
     await round(a, b);
     await clock.run(journal.drain());
-    assert.deepEqual([journal.holds(a), journal.isInUse], [false, false]);
+    assert.deepEqual([journal.hasEntriesOf(a), journal.isInUse], [false, false]);
     assert.deepEqual(await round(a, b), ["direct", "direct"]);
     await clock.run(journal.close());
     assert.deepEqual([disk.list("/data"), disk.openFileCount], [[], 0]);

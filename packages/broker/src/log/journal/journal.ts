@@ -71,14 +71,12 @@ export interface JournalClient {
 interface FrameEntry {
   readonly log: JournalClient;
   readonly range: SegmentRange;
-  /** The position of the entry in the frame. */
-  readonly at: number;
+  readonly positionInFrame: number;
 }
 
 export interface JournalOptions {
   readonly runtime: Pick<Runtime, "clock" | "disk" | "random">;
-  /** The data directory. */
-  readonly folder: string;
+  readonly dataDir: string;
   /** `naru.journal.bytes` */
   readonly bytesMax: number;
   readonly reserve?: DiskReserve | undefined;
@@ -111,7 +109,7 @@ export class Journal {
 
   constructor(options: JournalOptions) {
     this.#options = options;
-    this.#path = `${options.folder}/${JOURNAL_FILE}`;
+    this.#path = `${options.dataDir}/${JOURNAL_FILE}`;
     this.#frame = new FrameBuilder(options.bytesMax);
   }
 
@@ -141,7 +139,7 @@ export class Journal {
   }
 
   /** Returns whether a replay would find entries of this log. */
-  holds(log: JournalClient): boolean {
+  hasEntriesOf(log: JournalClient): boolean {
     return this.#dirty.has(log) || this.#checkpointing.has(log);
   }
 
@@ -177,36 +175,41 @@ export class Journal {
   #schedule(): void {
     if (this.#isScheduled || this.#waiting.length === 0) return;
     this.#isScheduled = true;
-    this.#options.turn.beforeWrites(() => void this.#exclusively(() => this.#round()));
+    this.#options.turn.beforeWrites(() => void this.#exclusively(() => this.#runRound()));
   }
 
-  async #round(): Promise<void> {
+  async #runRound(): Promise<void> {
     const logs = this.#waiting;
     this.#waiting = [];
+
     try {
       await this.#commit(logs);
     } catch (error) {
-      const failure = this.#failed(error);
+      const failure = this.#fail(error);
       for (const log of logs) log.failed(failure);
     }
+
     this.#isScheduled = false;
     this.#schedule();
   }
 
   async #commit(logs: readonly JournalClient[]): Promise<void> {
     const file = this.#fileFor(logs);
-    if (file === undefined) return this.#decline(logs);
+    if (file === undefined) return this.#syncDirectly(logs);
+
     const entries = this.#buildFrame(logs);
     if (entries.length === 0) return;
+
     if (!file.write(this.#frame.buffer, this.#frame.lengthBytes)) {
       void this.#startCheckpoint();
-      return this.#decline(entries.map(({ log }) => log));
+      return this.#syncDirectly(entries.map(({ log }) => log));
     }
     for (const { log, range } of entries) {
       this.#dirty.add(log);
       log.framed(range);
     }
     if (file.usedBytes >= this.#checkpointBytes()) void this.#startCheckpoint();
+
     const sync = file.sync();
     this.#options.onSync?.("journal", sync);
     let isAmended: boolean;
@@ -215,6 +218,7 @@ export class Journal {
     } finally {
       await sync;
     }
+
     if (isAmended) await file.sync();
     for (const { log } of entries) log.synced();
   }
@@ -223,9 +227,11 @@ export class Journal {
   #writeSegments(file: JournalFile, entries: readonly FrameEntry[]): boolean {
     const staged = entries.filter(({ range }) => range.stagedBytes > 0);
     if (staged.length > 0) this.#options.turn.write(staged.map(({ log }) => log));
+
     const failed = staged.filter(({ log }) => log.isCancelling);
     if (failed.length === 0) return false;
-    for (const { at } of failed) cancelEntry(this.#frame.buffer, at);
+
+    for (const { positionInFrame } of failed) cancelEntry(this.#frame.buffer, positionInFrame);
     file.writeLast(this.#frame.buffer, this.#frame.lengthBytes);
     return true;
   }
@@ -245,6 +251,7 @@ export class Journal {
     const isSmall = logs.every((log) => log.unsyncedBytes <= SMALL_WRITE_BYTES_MAX);
     this.#sharedRoundCount = isShared ? SHARED_ROUND_COUNT : this.#sharedRoundCount - 1;
     this.#smallRoundCount = isSmall ? this.#smallRoundCount + 1 : 0;
+
     const isCheaper = this.#sharedRoundCount > 0 || this.#hasSmallWrites;
     if (this.#state !== "open" || !isCheaper) return undefined;
 
@@ -256,20 +263,22 @@ export class Journal {
   #buildFrame(logs: readonly JournalClient[]): FrameEntry[] {
     const entries: FrameEntry[] = [];
     this.#frame.begin();
+
     for (const log of logs) {
       const range = log.unsyncedRange();
-      const at = this.#frame.lengthBytes;
+      const positionInFrame = this.#frame.lengthBytes;
       if (range === undefined) {
         log.join();
-        this.#decline([log]);
-      } else if (this.#frame.add(range)) entries.push({ log, range, at });
+        this.#syncDirectly([log]);
+      } else if (this.#frame.add(range)) entries.push({ log, range, positionInFrame });
       else if (entries.length > 0) this.#waiting.push(log);
-      else this.#decline([log]);
+      else this.#syncDirectly([log]);
     }
+
     return entries;
   }
 
-  #decline(logs: readonly JournalClient[]): void {
+  #syncDirectly(logs: readonly JournalClient[]): void {
     this.#directSyncCount += logs.length;
     for (const log of logs) log.syncWithoutJournal(this.#directSyncEnded);
   }
@@ -282,6 +291,7 @@ export class Journal {
     const { runtime, bytesMax, reserve } = this.#options;
     const { clock, disk, random } = runtime;
     const journalId = Buffer.from(random.bytes(new Uint8Array(6))).readUIntBE(0, 6) + 1;
+
     this.#createAfterMs = Infinity;
     try {
       this.#file = await JournalFile.create(disk, {
@@ -293,13 +303,13 @@ export class Journal {
       if (this.#file === undefined) this.#createAfterMs = clock.monotonicMs() + CREATE_RETRY_MS;
       if (this.#state === "stopped") this.#file?.close();
     } catch (error) {
-      this.#failed(error);
+      this.#fail(error);
     }
   }
 
   #startCheckpoint(): Promise<void> {
     this.#checkpoint ??= this.#runCheckpoint()
-      .catch((error: unknown) => void this.#failed(error))
+      .catch((error: unknown) => void this.#fail(error))
       .finally(() => (this.#checkpoint = undefined));
     return this.#checkpoint;
   }
@@ -307,6 +317,7 @@ export class Journal {
   async #runCheckpoint(): Promise<void> {
     const file = this.#file;
     if (file === undefined || this.#state === "stopped") return;
+
     // Between two rounds, every entry in the file is committed.
     const end = await this.#exclusively((): JournalPosition => {
       this.#checkpointing = this.#dirty;
@@ -314,9 +325,11 @@ export class Journal {
       return file.end;
     });
     if (this.#checkpointing.size === 0) return;
+
     await forEachConcurrently(this.#checkpointing, CHECKPOINT_CONCURRENCY, (log) =>
       log.checkpoint(),
     );
+
     // This fails if the journal was stopped meanwhile, because its file is closed then.
     await this.#exclusively(() => file.free(end));
     this.#checkpointing = new Set();
@@ -329,18 +342,19 @@ export class Journal {
     try {
       return await work();
     } catch (error) {
-      throw this.#failed(error);
+      throw this.#fail(error);
     } finally {
       this.#lock.leave();
     }
   }
 
-  #failed(cause: unknown): DiskError {
+  #fail(cause: unknown): DiskError {
     const path = this.#path;
     const message = `${path}: the journal failed: ${String(cause)}.`;
     const error = isDiskError(cause)
       ? cause
       : new DiskError(message, { code: "OTHER", path, cause });
+
     const wasStopped = this.#state === "stopped";
     this.stop();
     if (!wasStopped) this.#options.onDiskFailure(error);

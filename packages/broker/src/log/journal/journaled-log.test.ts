@@ -16,7 +16,7 @@ class Rig {
     isInUse: true,
     hasEntries: false,
     requestCount: 0,
-    holds: () => this.journal.hasEntries,
+    hasEntriesOf: () => this.journal.hasEntries,
     request: () => void (this.journal.requestCount += 1),
     newMarker: () => ({ journalId: 5, key: 7, generation: 0 }),
   };

@@ -18,7 +18,7 @@ import type { Journal, JournalClient } from "./journal.ts";
 const RANGE_BYTES_MAX = 131_072;
 
 /** The parts of the journal that a log uses. */
-type SharedJournal = Pick<Journal, "isInUse" | "holds" | "request" | "newMarker">;
+type SharedJournal = Pick<Journal, "isInUse" | "hasEntriesOf" | "request" | "newMarker">;
 
 interface Waiter {
   readonly callback: (syncedEndOffset: number) => void;
@@ -51,21 +51,21 @@ export class JournaledLog implements JournalClient {
   readonly #flusher: Flusher;
   /** Waiters for the journal's next round, and for the frame that is being synced. */
   #waiters: Waiter[] = [];
-  #inFrame: Waiter[] = [];
+  #frameWaiters: Waiter[] = [];
   #marker: JournalMarker | undefined;
   #isMarkerDurable = false;
   /** The last range that the journal has committed. */
-  #committed: SegmentRange | undefined;
+  #committedRange: SegmentRange | undefined;
   /** The range in the frame that is being synced. */
-  #framed: SegmentRange | undefined;
+  #framedRange: SegmentRange | undefined;
   /** Set from `expectSync` until the journal's next round. */
-  #expecting: StagedWriter | undefined;
+  #stagedWriter: StagedWriter | undefined;
   #isCancelling = false;
   #isRequested = false;
   #isLeaving = false;
   #isStopped = false;
   /** The time at which `stalledMs` first observed the current waiters. */
-  #seenMs: number | undefined;
+  #firstObservedMs: number | undefined;
 
   constructor(options: JournaledLogOptions) {
     this.#options = options;
@@ -75,7 +75,7 @@ export class JournaledLog implements JournalClient {
 
   /** One past the last record that survives a power loss, in a segment or in the journal. */
   get syncedEndOffset(): number {
-    return Math.max(this.#flusher.syncedEndOffset, this.#committed?.endOffset ?? 0);
+    return Math.max(this.#flusher.syncedEndOffset, this.#committedRange?.endOffset ?? 0);
   }
 
   get unsyncedBytes(): number {
@@ -88,7 +88,7 @@ export class JournaledLog implements JournalClient {
   }
 
   get isInJournal(): boolean {
-    return this.#options.journal?.holds(this) === true;
+    return this.#options.journal?.hasEntriesOf(this) === true;
   }
 
   /** Whether a rolled-back entry could still be replayed. Appends are rejected until it cannot. */
@@ -98,9 +98,9 @@ export class JournaledLog implements JournalClient {
 
   /** Returns how long the current sync has been in flight. Call it periodically. */
   stalledMs(nowMs: number): number {
-    const isWaiting = this.#waiters.length + this.#inFrame.length > 0;
-    this.#seenMs = isWaiting ? (this.#seenMs ?? nowMs) : undefined;
-    return Math.max(nowMs - (this.#seenMs ?? nowMs), this.#flusher.stalledMs(nowMs));
+    const isWaiting = this.#waiters.length + this.#frameWaiters.length > 0;
+    this.#firstObservedMs = isWaiting ? (this.#firstObservedMs ?? nowMs) : undefined;
+    return Math.max(nowMs - (this.#firstObservedMs ?? nowMs), this.#flusher.stalledMs(nowMs));
   }
 
   /** Calls `callback` once all data written so far is durable, or `failed` if the sync fails. */
@@ -110,7 +110,8 @@ export class JournaledLog implements JournalClient {
       this.#flusher.syncSoon(callback, failed);
       return;
     }
-    if (this.#isCoveredByFrame()) this.#inFrame.push({ callback, failed });
+
+    if (this.#isCoveredByFrame()) this.#frameWaiters.push({ callback, failed });
     else {
       this.#waiters.push({ callback, failed });
       this.#request(journal);
@@ -121,7 +122,8 @@ export class JournaledLog implements JournalClient {
   expectSync(writer: StagedWriter): void {
     const { journal } = this.#options;
     if (journal?.isInUse !== true || !this.#isMarkerDurable || !writer.writesSynchronously) return;
-    this.#expecting = writer;
+
+    this.#stagedWriter = writer;
     this.#request(journal);
   }
 
@@ -131,12 +133,12 @@ export class JournaledLog implements JournalClient {
   async leave(): Promise<void> {
     if (this.isInJournal || this.#waiters.length > 0) {
       this.#isLeaving = true;
-      this.#handOver();
+      this.#moveWaitersToFlusher();
       await this.#flusher.sync();
       await this.#renewMarker();
       this.#isLeaving = false;
     }
-    this.#committed = undefined;
+    this.#committedRange = undefined;
   }
 
   /** Removes the marker at a clean stop, unless the journal has failed before it was drained. */
@@ -149,7 +151,7 @@ export class JournaledLog implements JournalClient {
   stop(reason: unknown): void {
     this.#isStopped = true;
     this.#flusher.stop(reason);
-    for (const { failed } of [...this.#inFrame.splice(0), ...this.#waiters.splice(0)]) {
+    for (const { failed } of [...this.#frameWaiters.splice(0), ...this.#waiters.splice(0)]) {
       failed?.(reason);
     }
   }
@@ -158,9 +160,11 @@ export class JournaledLog implements JournalClient {
     const marker = this.#marker;
     if (marker === undefined || !this.#isMarkerDurable) return;
     if (this.#mustSyncSegments() || this.#isLarge()) return;
+
     const position = this.#durablePosition();
     const stagedBytes = this.#expectedBytes();
     if (position === undefined || (this.#waiters.length === 0 && stagedBytes === 0)) return;
+
     const { activeSegment: segment, writtenEndOffset, logEndOffset, tail } = this.#log;
     return {
       key: marker.key,
@@ -181,29 +185,32 @@ export class JournaledLog implements JournalClient {
 
   framed(range: SegmentRange): void {
     this.#isRequested = false;
-    this.#framed = range;
-    this.#inFrame = this.#waiters;
+    this.#framedRange = range;
+    this.#frameWaiters = this.#waiters;
     this.#waiters = [];
-    if (range.stagedBytes === 0) this.#expecting = undefined;
+    if (range.stagedBytes === 0) this.#stagedWriter = undefined;
   }
 
   write(): void {
-    const [writer, range] = [this.#expecting!, this.#framed!];
-    this.#expecting = undefined;
+    const writer = this.#stagedWriter!;
+    const range = this.#framedRange!;
+    this.#stagedWriter = undefined;
     writer.writeStaged();
     if (this.#log.writtenEndOffset >= range.endOffset) return;
+
     this.#isCancelling = true;
-    this.#framed = undefined;
+    this.#framedRange = undefined;
     // The entry may also hold earlier bytes, which have waiters.
-    this.#handOver(this.#inFrame);
+    this.#moveWaitersToFlusher(this.#frameWaiters);
   }
 
   synced(): void {
-    if (this.#isFrameCurrent()) this.#committed = this.#framed;
-    this.#framed = undefined;
+    if (this.#isFrameCurrent()) this.#committedRange = this.#framedRange;
+    this.#framedRange = undefined;
     this.#isCancelling = false;
-    this.#seenMs = undefined;
-    for (const { callback } of this.#inFrame.splice(0)) {
+    this.#firstObservedMs = undefined;
+
+    for (const { callback } of this.#frameWaiters.splice(0)) {
       try {
         callback(this.syncedEndOffset);
       } catch (error) {
@@ -214,15 +221,17 @@ export class JournaledLog implements JournalClient {
 
   syncWithoutJournal(done: () => void): void {
     this.#isRequested = false;
-    this.#expecting = undefined;
+    this.#stagedWriter = undefined;
     if (this.#waiters.length === 0) return done();
+
     this.#waiters.push({ callback: done, failed: done });
-    this.#seenMs = undefined;
-    this.#handOver();
+    this.#firstObservedMs = undefined;
+    this.#moveWaitersToFlusher();
   }
 
   async checkpoint(): Promise<void> {
     if (this.#flusher.syncedEndOffset >= this.syncedEndOffset) return;
+
     try {
       await this.#flusher.sync();
     } catch (error) {
@@ -245,17 +254,20 @@ export class JournaledLog implements JournalClient {
 
   /** After `leave`, the segment has the frame's range, and may have been truncated since. */
   #isFrameCurrent(): boolean {
-    return this.#framed !== undefined && this.#framed.generation === this.#marker?.generation;
+    return (
+      this.#framedRange !== undefined && this.#framedRange.generation === this.#marker?.generation
+    );
   }
 
   #isCoveredByFrame(): boolean {
-    return this.#isFrameCurrent() && this.#framed!.endOffset >= this.#log.writtenEndOffset;
+    return this.#isFrameCurrent() && this.#framedRange!.endOffset >= this.#log.writtenEndOffset;
   }
 
   /** Returns the staged bytes if a frame may include them, and otherwise 0. */
   #expectedBytes(): number {
     const { stagedBytes } = this.#log.tail;
-    const mayInclude = this.#expecting?.writesSynchronously === true && !this.#isLarge(stagedBytes);
+    const mayInclude =
+      this.#stagedWriter?.writesSynchronously === true && !this.#isLarge(stagedBytes);
     return mayInclude ? stagedBytes : 0;
   }
 
@@ -275,13 +287,14 @@ export class JournaledLog implements JournalClient {
     const segment = this.#log.activeSegment;
     const synced = this.#flusher.syncedSegment;
     if (synced?.segment !== segment) return undefined;
-    const last = this.#committed;
+
+    const last = this.#committedRange;
     const journaled = last?.segment === segment ? last.position + last.lengthBytes : 0;
     return Math.max(synced.sizeBytes, journaled);
   }
 
   /** Passes the waiters to the flusher, so that one sync of the segment serves all of them. */
-  #handOver(waiters = this.#waiters): void {
+  #moveWaitersToFlusher(waiters = this.#waiters): void {
     for (const { callback, failed } of waiters.splice(0)) {
       this.#flusher.syncSoon(callback, failed);
     }
@@ -304,6 +317,7 @@ export class JournaledLog implements JournalClient {
   async #renewMarker(): Promise<void> {
     const old = this.#marker;
     if (old === undefined || !this.#isMarkerDurable) return;
+
     this.#marker = { ...old, generation: old.generation + 1 };
     await renameWhenFree(this.#options.disk, this.#pathOf(old), this.#pathOf(this.#marker));
     await this.#log.syncFolder();
