@@ -167,6 +167,19 @@ test("the error of an expired batch names an unreachable leader", async () => {
   await assert.rejects(cluster.run(send("b")), /Last error: .*broker1:9092/);
 });
 
+for (const [partition, source] of [
+  [1, "another partition"],
+  [0, "an earlier batch that was written"],
+] as const) {
+  test(`an expired batch does not report the error of ${source}`, async () => {
+    const { cluster, leaders, send } = await start(shortTimeouts);
+    leaders.errors.push("NOT_ENOUGH_REPLICAS");
+    await cluster.run(send("b", partition));
+    leaders.delayMs = 1_500;
+    await assert.rejects(cluster.run(send("c")), { message: /They may have been written\.$/ });
+  });
+}
+
 for (const [late, next] of [
   ["NONE", "1/0#2 c"],
   ["NOT_ENOUGH_REPLICAS", "1/1#0 c"],

@@ -40,7 +40,6 @@ export class BatchOutcomes {
   readonly #renumbered = new Set<PartitionQueue>();
   /** Partitions with a failed batch that the broker may still have written. */
   readonly #unresolved = new Set<PartitionQueue>();
-  #lastError: unknown;
   areRetriesDisabled = false;
 
   constructor(options: BatchOutcomesOptions) {
@@ -85,6 +84,7 @@ export class BatchOutcomes {
     this.#removeInFlight(batches);
     for (const batch of batches) {
       batch.hadNoResponse = true;
+      batch.queue.lastError = undefined;
       this.#options.errorReporter.recovered(nameOf(batch.queue));
       this.#options.counts.delivered(batch);
       this.#release(batch, () => batch.complete(-1, -1));
@@ -132,7 +132,7 @@ export class BatchOutcomes {
 
   /** Records and reports an error that delays a partition's batches. */
   reportDelay(queue: PartitionQueue, error: unknown): void {
-    this.#lastError = error;
+    queue.lastError = error;
     this.#options.errorReporter.failed(error, nameOf(queue));
   }
 
@@ -207,6 +207,7 @@ export class BatchOutcomes {
     switch (outcome) {
       case "written":
         this.#options.errorReporter.recovered(nameOf(queue));
+        queue.lastError = undefined;
         queue.logStartOffset = result.logStartOffset;
         if (result.baseOffset >= 0) queue.lastOffset = result.baseOffset + batch.count - 1;
         queue.growth.accepted(batch.sizeBytes);
@@ -345,15 +346,15 @@ export class BatchOutcomes {
   }
 
   #expiredError(batch: ProducerBatch): TimeoutError {
-    const { topic, partition } = batch.queue;
+    const { topic, partition, lastError } = batch.queue;
     const { deliveryTimeoutMs } = this.#options.settings;
     const doubt = batch.mayHaveBeenWritten ? " They may have been written." : "";
-    const last = this.#lastError === undefined ? "" : ` Last error: ${messageOf(this.#lastError)}`;
+    const last = lastError === undefined ? "" : ` Last error: ${messageOf(lastError)}`;
     return new TimeoutError(
       `${topic}-${partition}: ${batch.count} records were not delivered within ` +
         `${deliveryTimeoutMs} ms (delivery.timeout.ms), in ${batch.attempts} attempts. The ` +
         `records have expired.${doubt}${last}`,
-      { ...this.#placeOf(batch), cause: this.#lastError },
+      { ...this.#placeOf(batch), cause: lastError },
     );
   }
 }

@@ -65,6 +65,8 @@ export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   logStartOffset?: number;
   /** The offset of the last record that a response has acknowledged. */
   lastOffset?: number;
+  /** The last error that delayed a batch, unless a batch has been written since. */
+  lastError: unknown;
 }
 
 interface ProducerBatchOptions {

@@ -77,6 +77,7 @@ export class RecordAccumulator {
       growth,
       inFlightCount: 0,
       probe: undefined,
+      lastError: undefined,
       previous: undefined,
       next: undefined,
     };
