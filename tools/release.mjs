@@ -1,8 +1,14 @@
-// Builds and checks a release, and shows what npm would publish. It publishes nothing.
+// Builds and checks a release, and writes its tarballs to `packed/`. It publishes nothing.
 //
-//   npm run release
+//   npm run release [-- --tag vVERSION --repository URL]
+//
+// The release workflow passes both options, which must match package.json.
 import { spawnSync } from "node:child_process";
 import * as path from "node:path";
+import { parseArgs } from "node:util";
+import manifest from "../package.json" with { type: "json" };
+import { repositoryUrlOf } from "./publishing/version-edits.ts";
+import { readTree } from "./tidy/tree.ts";
 
 const root = path.dirname(import.meta.dirname);
 const packageSuites = [
@@ -12,14 +18,14 @@ const packageSuites = [
   "packed-kafkajs",
   "test-runners",
   "nestjs",
+  "publishing",
 ];
-const publish = "npm publish --access public --workspace packages --include-workspace-root";
 const steps = [
   "npm run bundle",
   "npm run check",
   "npm test",
   `node --conditions=@naru/source conformance/src/main.ts --suite ${packageSuites.join(" --suite ")}`,
-  `${publish} --dry-run`,
+  "npm run pack",
 ];
 
 function fail(message) {
@@ -27,12 +33,22 @@ function fail(message) {
   process.exit(1);
 }
 
+const { tag, repository } = parseArgs({
+  options: { tag: { type: "string" }, repository: { type: "string" } },
+}).values;
+if (tag !== undefined && tag !== `v${manifest.version}`)
+  fail(`the tag is ${tag}, but the version is ${manifest.version}. Run 'npm run set-version'.`);
+// npm rejects provenance from another repository than the one in the manifest.
+if (repository !== undefined && repository !== repositoryUrlOf(readTree(root)))
+  fail(`package.json does not name ${repository}. Run 'npm run set-version' with --repository.`);
+
 const status = spawnSync("git", ["status", "--porcelain"], { cwd: root, encoding: "utf8" });
 if (status.stdout !== "")
   fail("the working tree must be a clean git checkout. Commit your changes.");
+
 for (const step of steps) {
   console.log(`release: ${step}`);
   const { status: code } = spawnSync(step, { cwd: root, stdio: "inherit", shell: true });
   if (code !== 0) fail(`'${step}' failed with exit code ${code}.`);
 }
-console.log(`release: all checks passed. To publish, run:\n  ${publish}`);
+console.log(`release: all checks passed. To publish, push the tag v${manifest.version}.`);

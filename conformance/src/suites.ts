@@ -80,6 +80,8 @@ import { runtimes } from "./platforms/runtimes.suite.ts";
 import { packedClient } from "./packaging/packed-client.suite.ts";
 import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
 import { packedPackages } from "./packaging/packed-packages.suite.ts";
+import { publishing } from "./packaging/publishing.suite.ts";
+import { site } from "./packaging/site.suite.ts";
 import { types } from "./packaging/types.suite.ts";
 import { testRunners } from "./packaging/test-runners.suite.ts";
 import { toolchains } from "./packaging/toolchains.suite.ts";
@@ -155,6 +157,8 @@ export const suites: readonly Suite[] = [
   packedKafkajs,
   testRunners,
   toolchains,
+  publishing,
+  site,
   nestjs,
   consumerGroups,
   groupRecords,

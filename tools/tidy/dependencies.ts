@@ -5,6 +5,7 @@ import { bundledInto, type Manifest, manifestFor, manifestsOf } from "./manifest
 import {
   isInTestDirectory,
   nodeFolders,
+  onDemandTools,
   packageLayers,
   realTestSuffixes,
   selfContained,
@@ -20,6 +21,7 @@ import { isInside, isSource, isTest, type Tree, type TreeFile } from "./tree.ts"
 export function checkDependencies(tree: Tree): Finding[] {
   const manifests = manifestsOf(tree);
   const imports = tree
+    .filter((file) => !onDemandTools.some((folder) => isInside(file.path, folder)))
     .filter((file) => isSource(file) || file.path.includes("/generated/"))
     .flatMap((file) => importsOf(file.text).flatMap((found) => undeclared(file, found, manifests)));
   return [

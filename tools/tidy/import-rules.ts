@@ -64,6 +64,9 @@ export const dropInPackages: readonly string[] = ["@naru/kafkajs"];
 /** Packages that install from one tarball. The packages that they import are bundled into them. */
 export const selfContained: readonly string[] = ["@naru/client", "@naru/kafkajs"];
 
+/** Directories that install their own dependencies on first use, and are not workspaces. */
+export const onDemandTools: readonly string[] = ["tools/site/generator"];
+
 /** Private directories at the root. They are not published and may import any package. */
 export const freeFolders: readonly string[] = [
   "harness",

@@ -57,11 +57,17 @@ export function ownTest(name: "client.test.js" | "compacted.test.js"): TestFile 
   return { name, text, runner: jestCommonJs };
 }
 
+/** Returns the README's test file, with its imports. */
+export function readmeTestAsWritten(): string {
+  const readme = fs.readFileSync(path.join(root, "README.md"), "utf8");
+  const block = /^```js\n(.*?)^```$/ms.exec(readme);
+  if (block === null) throw new Error("README.md: found no test.");
+  return block[1]!;
+}
+
 /** Adapts the README's test to a runner, and repeats it with KafkaJS and with the drop-in. */
 export function readmeTest(runner: TestRunner): TestFile {
-  const readme = fs.readFileSync(path.join(root, "README.md"), "utf8");
-  const example = /^test\(.*?^\}\);$/ms.exec(readme);
-  if (example === null) throw new Error("README.md: found no test.");
+  const example = /^test\(.*?^\}\);$/ms.exec(readmeTestAsWritten())!;
   const imports = `import { startTestBroker } from "naru/testing";
 import withKafkaJs from "./billing.cjs";
 import withDropIn from "./billing-drop-in.cjs";

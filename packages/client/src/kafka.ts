@@ -23,8 +23,6 @@ export type KafkaDefaults = Pick<KafkaOptions, "producer" | "consumer" | "spring
  * The entry point for a Kafka cluster. Creates producers, consumers and admin clients, and connects
  * on first use. Closing it closes every client that it created.
  *
- *     await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
- *
  * @example
  * ```ts
  * import { Kafka } from "naru/client";

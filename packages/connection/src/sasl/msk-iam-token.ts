@@ -3,6 +3,7 @@
  * 4), which the broker forwards to AWS to identify the client. This module makes no requests.
  */
 import type { Crypto, Runtime } from "@naru/runtime";
+import { SOFTWARE } from "../negotiate.ts";
 import { bytesOf } from "./exchange.ts";
 import type { OAuthToken } from "./sasl-options.ts";
 
@@ -24,7 +25,7 @@ export interface MskIamOptions {
 const LIFE_SECONDS = 900;
 const SERVICE = "kafka-cluster";
 const ALGORITHM = "AWS4-HMAC-SHA256";
-const USER_AGENT = "naru/0.1.0";
+const USER_AGENT = `naru/${SOFTWARE.clientSoftwareVersion}`;
 
 /** Creates a `sasl.token` provider for Amazon MSK IAM authentication (OAUTHBEARER over TLS). */
 export function mskIamToken(options: MskIamOptions): (runtime: Runtime) => Promise<OAuthToken> {

@@ -31,9 +31,6 @@ export type StreamsState =
 /**
  * One instance of an application. Instances with the same `applicationId` share its tasks.
  *
- *     await using streams = new KafkaStreams(kafka, builder, { applicationId: "word-count" });
- *     await streams.start();
- *
  * @example
  * ```ts
  * import { Kafka } from "naru/client";

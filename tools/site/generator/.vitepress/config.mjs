@@ -1,0 +1,60 @@
+import { globSync } from "node:fs";
+import { slug } from "github-slugger";
+import { defineConfig } from "vitepress";
+import settings from "../pages/settings.json" with { type: "json" };
+
+const { base, version, description, repositoryUrl, sidebar } = settings;
+const entryPoints = globSync("api/naru/**/index.md", { cwd: "pages", exclude: ["**/namespaces"] })
+  .map((file) => file.replaceAll("\\", "/").slice("api/".length, -"/index.md".length))
+  .toSorted()
+  .map((name) => ({ text: name, link: `/api/${name}/` }));
+
+/** Renders a `mermaid` code block with the theme's diagram component. */
+function diagrams(markdown) {
+  const renderFence = markdown.renderer.rules.fence;
+  markdown.renderer.rules.fence = (tokens, index, ...rest) => {
+    const { info, content } = tokens[index];
+    if (info !== "mermaid") return renderFence(tokens, index, ...rest);
+    return `<MermaidDiagram source="${encodeURIComponent(content)}" />`;
+  };
+}
+
+/** Ranks the manual above other pages. Runs in the browser, so it can use no other variable. */
+const manualFirst = (url) => (/\/docs\/(?!decisions|internals)/.test(url) ? 2 : 1);
+
+export default defineConfig({
+  title: "Naru",
+  description,
+  base,
+  srcDir: "pages",
+  outDir: "../../../site",
+  metaChunk: true,
+  head: [["link", { rel: "icon", href: "data:," }]],
+  transformPageData({ relativePath, frontmatter }) {
+    // Configuration tables need the width of the page outline.
+    if (relativePath.startsWith("docs/reference/configs-")) frontmatter.aside = false;
+  },
+  // `localhost` addresses are examples. check-links.mjs checks all other links and their anchors.
+  ignoreDeadLinks: "localhostLinks",
+  markdown: {
+    // Pages are written for GitHub, so they have its anchors, and braces are not attributes.
+    anchor: { slugify: slug },
+    attrs: { disable: true },
+    config: diagrams,
+  },
+  themeConfig: {
+    nav: [
+      { text: "Manual", link: "/docs/", activeMatch: "^/docs/" },
+      { text: "API", link: "/api/", activeMatch: "^/api/" },
+      { text: version, link: "/CHANGELOG" },
+      ...(repositoryUrl === undefined ? [] : [{ text: "Source", link: repositoryUrl }]),
+    ],
+    sidebar: { "/": sidebar, "/api/": [{ text: "Entry points", items: entryPoints }] },
+    search: {
+      provider: "local",
+      options: { miniSearch: { searchOptions: { boostDocument: manualFirst } } },
+    },
+  },
+  // The search index is a large chunk, which loads only when a search starts.
+  vite: { build: { chunkSizeWarningLimit: 4_000 } },
+});
