@@ -24,15 +24,18 @@ function rowsOf(results: Results): string[][] {
   ];
   const [cores] = results.machine.split(" (");
   const [kafkaVersion] = results.peers.split(", ");
-  const [test, kafkaTest, tunedTest] = medians(consumerTest, "Each later test, ms");
+  const testTimes = ([naru, kafka, tuned]: string[]): string[] => [
+    `${naru} with a new broker`,
+    `${kafka} already running (${tuned} with \`maxWaitTimeInMs: 20\`)`,
+  ];
   return [
     [`Medians on ${cores}`, "Naru", `${kafkaVersion}`],
     ["Process start to first record, ms", ...medians(startup, "First start, ms")],
     [
-      "The consumer test above, with KafkaJS's defaults, ms",
-      `${test} with a new broker`,
-      `${kafkaTest} already running (${tunedTest} with \`maxWaitTimeInMs: 20\`)`,
+      "The consumer test above with KafkaJS's defaults, first in its process, ms",
+      ...testTimes(medians(consumerTest, "First test in a process, ms")),
     ],
+    ["Each later test, ms", ...testTimes(medians(consumerTest, "Each later test, ms"))],
     ["Idle memory, MB", ...medians(startup, "Idle memory, MB")],
     [
       "MB produced per broker CPU-second (100 B records, `acks=1`)",
