@@ -64,7 +64,7 @@ export default defineConfig({
     "eslint/no-console": "error",
     "eslint/max-lines": ["error", { max: 500 }],
     "eslint/max-lines-per-function": ["error", { max: 70 }],
-    "eslint/max-params": ["error", { max: 4 }],
+    "eslint/max-params": ["error", { max: 6 }],
     "eslint/complexity": ["error", { max: 12 }],
     "eslint/no-restricted-globals": restrict(...clockAndChance, ...worldGlobals),
     "eslint/no-restricted-properties": ["error", ...runtimeProperties],

@@ -214,7 +214,7 @@ export class Partition {
    * An acks=all append is rejected if too few replicas are in sync.
    */
   append(request: AppendRequest): void {
-    assert(this.isLeader, `${this.topic}-${this.index} appends only where it leads`);
+    assert(this.isLeader, `${this.topic}-${this.index} appends only as the leader`);
 
     const needsMinIsr = request.requiredAcks === ACKS_ALL && request.awaitsReplicas !== true;
     if (needsMinIsr && this.inSync.isUnderMinIsr) {
