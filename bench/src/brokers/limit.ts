@@ -12,6 +12,8 @@ export const limit: Contestant = {
   async spawn({ folder = newFolder("bench-limit"), port } = {}) {
     const script = path.join(import.meta.dirname, "limit-server.mjs");
     const place = { folder, port: port ?? (await freePort()) };
-    return spawnBroker([process.execPath, script, String(place.port), folder], place);
+    // The script loads CRC32C from the sources, and a fresh clone has no compiled packages.
+    const args = ["--conditions=@naru/source", script, String(place.port), folder];
+    return spawnBroker([process.execPath, ...args], place);
   },
 };
