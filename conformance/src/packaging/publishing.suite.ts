@@ -58,9 +58,6 @@ export const publishing: Suite = {
       assert.match(stdout, new RegExp(`${tarballs.length - 1} published, 1 skipped`), stderr);
       assert.match(stdout, /@naru\/protocol@.*@naru\/broker@.*@naru\/testing@/s);
     });
-    await check("a published version with other contents is rejected", () =>
-      publishChangedPackage(emptyDirectory("changed"), release, registry),
-    );
     await check("npx naru start serves npx naru produce and consume", () =>
       useNpx(emptyDirectory("npx"), release),
     );
@@ -70,6 +67,14 @@ export const publishing: Suite = {
     await check("every @naru package installs by name and loads", () =>
       importScopedPackages(emptyDirectory("scoped"), tarballs),
     );
+    await check("a changed package is rejected until it has a new version", async () => {
+      const same = await publishStub(emptyDirectory("same"), release.version, registry);
+      assert.equal(same.code, 1);
+      assert.match(same.stderr, /already published with other contents/);
+
+      const next = await publishStub(emptyDirectory("next"), "100.0.0", registry);
+      assert.match(next.stdout, /1 published, 0 skipped/, next.stderr);
+    });
   },
 };
 
@@ -94,18 +99,17 @@ function publish(directory: string, { url, env }: NpmRegistry): Promise<Finished
   return run(process.execPath, [script, directory, "--registry", url], { env, limitMs: LIMIT_MS });
 }
 
-async function publishChangedPackage(
+/** Publishes an empty package under the name of a real one. */
+async function publishStub(
   shell: Shell,
-  { version }: Release,
+  version: string,
   registry: NpmRegistry,
-): Promise<void> {
+): Promise<Finished> {
   const manifest = JSON.stringify({ name: "@naru/runtime", version });
   fs.writeFileSync(path.join(shell.cwd, "package.json"), manifest);
   await output("npm", ["pack"], shell);
 
-  const { code, stderr } = await publish(shell.cwd, registry);
-  assert.equal(code, 1);
-  assert.match(stderr, /already published with other contents/);
+  return publish(shell.cwd, registry);
 }
 
 async function useNpx(shell: Shell, { version }: Release): Promise<void> {
