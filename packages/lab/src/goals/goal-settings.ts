@@ -15,7 +15,7 @@ export type Scope = (typeof scopes)[number];
 export interface GoalSetting {
   readonly scope: Scope;
   readonly key: string;
-  /** If `when` is set, this may be a placeholder such as "<its rack or zone>". */
+  /** If `when` is set, this may be a placeholder such as `<its rack or zone>`. */
   readonly value: string | number | boolean;
   /** The default in Apache Kafka 4.x, or an empty string if there is none. */
   readonly default: string;

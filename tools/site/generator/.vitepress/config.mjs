@@ -29,7 +29,6 @@ export default defineConfig({
   srcDir: "pages",
   outDir: "../../../site",
   metaChunk: true,
-  head: [["link", { rel: "icon", href: "data:," }]],
   transformPageData({ relativePath, frontmatter }) {
     // Configuration tables need the width of the page outline.
     if (relativePath.startsWith("docs/reference/configs-")) frontmatter.aside = false;
