@@ -36,7 +36,6 @@ async function removeSegment(disk: Disk, index: number): Promise<void> {
 
 const damages: Record<string, (disk: Disk) => Promise<void>> = {
   "a missing partition directory": (disk) => removeDirectory(disk, "orders-0"),
-  "a missing partition.metadata": (disk) => disk.unlink("/data/orders-0/partition.metadata"),
   "an empty data directory": (disk) => disk.removeFolder("/data"),
   "a missing directory without checkpoints": async (disk) => {
     await removeDirectory(disk, "orders-0");

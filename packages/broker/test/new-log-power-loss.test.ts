@@ -9,7 +9,6 @@ import { readTopicId } from "../src/log/partition-metadata.ts";
 import { afterKill, inWorld, valuesOf, type World } from "./world.ts";
 
 const OUTCOME_COUNT = 8;
-/** This partition has a link to the `partition.metadata` of partition 0. */
 const PLACE = { topic: "orders", partition: 1 };
 const DIRECTORY = "/data/orders-1";
 
@@ -59,11 +58,3 @@ for (const history of histories) {
       }
     }));
 }
-
-test("each partition gets its topic id on a file system without hard links", () =>
-  inWorld(async ({ client, machine: { disk } }) => {
-    disk.failAt(({ kind, path }) => kind === "open" && path.endsWith(".metadata"), "OTHER");
-
-    await client.createTopic("orders", { partitions: 2 });
-    assert.equal(readTopicId(disk, DIRECTORY)?.length, 22);
-  }));

@@ -32,19 +32,21 @@ async function fillTopic({ client, send, sim }: World): Promise<void> {
   await sim.clock.after(6_000);
 }
 
-test("creating a topic needs no sync per partition", () =>
+test("creating a topic needs two syncs per partition", () =>
   inWorld(async (world) => {
     const options = { partitions: PARTITION_COUNT };
-    await withSyncsMax(world, 5, () => world.client.createTopic("orders", options));
+    await withSyncsMax(world, 2 * PARTITION_COUNT + 3, () =>
+      world.client.createTopic("orders", options),
+    );
   }));
 
-test("the first consumer group needs no sync per partition of the offsets topic", () =>
+test("the first consumer group needs two syncs per partition of the offsets topic", () =>
   inWorld(async (world) => {
     await fillTopic(world);
     const { bootstrapServers } = world.broker;
     const kafka = new Kafka({ bootstrapServers, runtime: world.sim, logger: silentLogger });
 
-    await withSyncsMax(world, 20, async () => {
+    await withSyncsMax(world, 2 * 50 + 18, async () => {
       const options = { groupId: "billing", autoOffsetReset: "earliest" } as const;
       for await (const _ of kafka.consumer({ ...options, topics: ["orders"] })) break;
       await kafka.close();

@@ -31,7 +31,7 @@ export interface Disk {
   renameWhenFree?(from: string, to: string, onRenamed?: () => void): Promise<void>;
   /**
    * Creates a hard link to a file that never changes. Durable once the directory of `to` is synced.
-   * Optional, and not every file system supports it: callers fall back to writing a copy.
+   * @deprecated Naru creates no hard links, because some backup tools do not preserve them.
    */
   link?(from: string, to: string): void;
   /** Removes a file off the event loop, because a 256 MiB segment takes about 20 ms. */
@@ -74,6 +74,8 @@ export interface DiskEntry {
   readonly bytes: number;
   /** The modification time, in milliseconds since the epoch. */
   readonly modifiedMs: number;
+  /** The number of hard links to a file, if it has more than one. */
+  readonly linkCount?: number;
 }
 
 /** An open file. */

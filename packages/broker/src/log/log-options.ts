@@ -5,7 +5,6 @@ import type { FileLimits } from "./file-limits.ts";
 import type { HotTail } from "./hot-tail.ts";
 import type { Journal } from "./journal/journal.ts";
 import type { LogConfig } from "./log-config.ts";
-import type { PartitionMetadataLinker } from "./partition-metadata.ts";
 import type { ProducerLimit } from "./producer-limit.ts";
 import type { Segment } from "./segment.ts";
 import type { SyncQueue } from "./sync-queue.ts";
@@ -46,8 +45,6 @@ export interface LogOptions {
   readonly tail: HotTail;
   readonly fileLimits: FileLimits;
   readonly producerLimit?: ProducerLimit | undefined;
-  /** Without it, each new log writes and syncs its own `partition.metadata`. */
-  readonly metadataLinker?: PartitionMetadataLinker | undefined;
   readonly syncQueue: SyncQueue;
   /** Without a journal, the log always syncs its own segments. */
   readonly journal?: Journal | undefined;

@@ -20,7 +20,10 @@ export async function openCore(
   const { runtime, folder, logger, tail, fileLimits } = options;
   const { disk, clock } = runtime;
   const name = `${options.topic}-${options.partition}`;
-  await makeFolder(options);
+
+  if (disk.stat(folder) === undefined) disk.makeFolder(folder);
+  await claimFolder(disk, folder, options.topicId);
+
   const warn = (message: string): void => logger.warn(message);
   const epochs = new LeaderEpochCache();
   let config = (): LogConfig => options.config;
@@ -72,12 +75,4 @@ export async function openCore(
   await core.writeEpochs();
   parts.producers.setLimit(options.producerLimit);
   return { core, recovery: loaded.recovery };
-}
-
-async function makeFolder({ runtime, folder, topicId, metadataLinker }: LogOptions): Promise<void> {
-  const { disk } = runtime;
-  if (disk.stat(folder) !== undefined) return await claimFolder(disk, folder, topicId);
-
-  disk.makeFolder(folder);
-  await (metadataLinker?.claim(folder, topicId) ?? claimFolder(disk, folder, topicId));
 }

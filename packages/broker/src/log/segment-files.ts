@@ -1,5 +1,8 @@
+import { batchLastOffset } from "@naru/protocol";
 import type { Disk, DiskEntry } from "@naru/runtime";
 import { LOG_SUFFIX, offsetFileName, parseOffsetFileName } from "./file-names.ts";
+import { walkHeaders } from "./segment-scan.ts";
+import { withFile } from "./with-file.ts";
 
 /** The `.log` file of a segment. */
 export interface SegmentFile extends DiskEntry {
@@ -15,4 +18,24 @@ export function segmentsIn(disk: Disk, folder: string): SegmentFile[] {
       entry.kind === "file" && entry.name === offsetFileName(baseOffset, LOG_SUFFIX);
     return isSegment ? { ...entry, path: `${folder}/${entry.name}`, baseOffset } : [];
   });
+}
+
+/** Returns whether a log has used no offset. A log that retention has emptied has used some. */
+export function wasNeverWritten(disk: Disk, folder: string): boolean {
+  return segmentsIn(disk, folder).every(({ baseOffset, bytes }) => baseOffset === 0 && bytes === 0);
+}
+
+/** Returns the offset after the last batch in the segments of a closed log. */
+export async function readEndOffset(disk: Disk, folder: string): Promise<number> {
+  const active = segmentsIn(disk, folder).at(-1);
+  if (active === undefined) return 0;
+
+  let endOffset = active.baseOffset;
+  await withFile(disk, active.path, (file) =>
+    walkHeaders(file, { from: 0, to: file.bytes }, (bytes, position) => {
+      endOffset = Math.max(endOffset, batchLastOffset(bytes, position) + 1);
+      return false;
+    }),
+  );
+  return endOffset;
 }

@@ -1,12 +1,9 @@
-import { batchLastOffset } from "@naru/protocol";
 import type { Disk } from "@naru/runtime";
 import { unlessDiskFull } from "./disk-full.ts";
 import { LOG_SUFFIX, offsetFileName, parseOffsetFileName } from "./file-names.ts";
 import { journaledEndOffset } from "./journal/replay-journal.ts";
 import { LogStartMarker } from "./log-start-marker.ts";
-import { segmentsIn } from "./segment-files.ts";
-import { walkHeaders } from "./segment-scan.ts";
-import { withFile } from "./with-file.ts";
+import { readEndOffset } from "./segment-files.ts";
 
 /**
  * Deletes a closed log's segments before `baseOffset`, or all records if `baseOffset` is undefined.
@@ -37,14 +34,11 @@ export async function trimStoppedLog(
 }
 
 async function startEmptySegment(disk: Disk, folder: string): Promise<number> {
-  const active = segmentsIn(disk, folder).at(-1)!;
-  let endOffset = Math.max(active.baseOffset, await journaledEndOffset(disk, folder));
-  await withFile(disk, active.path, (file) =>
-    walkHeaders(file, { from: 0, to: file.bytes }, (bytes, position) => {
-      endOffset = Math.max(endOffset, batchLastOffset(bytes, position) + 1);
-      return false;
-    }),
+  const endOffset = Math.max(
+    await readEndOffset(disk, folder),
+    await journaledEndOffset(disk, folder),
   );
+
   disk.open(`${folder}/${offsetFileName(endOffset, LOG_SUFFIX)}`, { mode: "any" }).close();
   await disk.syncFolder(folder);
   return endOffset;

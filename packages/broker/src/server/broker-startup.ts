@@ -11,6 +11,7 @@ import { featuresWithStreams, servedFeatures } from "../metadata/feature-levels.
 import { elrEnabled } from "../metadata/features-image.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import { LOST_DIRECTORY } from "../metadata/partition-image.ts";
+import type { TopicsImage } from "../metadata/topics-image.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import type { NetworkLimits } from "../network/network-limits.ts";
 import { SocketServer } from "../network/socket-server.ts";
@@ -20,12 +21,15 @@ import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
 import { openCombinedNode, type ControllerLauncher } from "./combined-node/open-combined-node.ts";
 import { closeCoordinators, createCoordinators, type Coordinators } from "./coordinators.ts";
+import type { DataFolder, FoundPartition } from "./data-folder/data-folder.ts";
+import { replaceHardLinks } from "./data-folder/replace-hard-links.ts";
 import { readLastIncarnation, writeIncarnation } from "./data-folder/synced-incarnations.ts";
 import { findDamage, isReplicated, outdatedReplicas } from "./find-damage.ts";
 import { Housekeeping } from "./housekeeping.ts";
 import { createLocalState, type LocalState } from "./local-state.ts";
 import { logConfigOf } from "./log-settings.ts";
-import { nameOf } from "./logs.ts";
+import { nameOf, type Logs } from "./logs.ts";
+import { checkCopiesExist, restoreTopicIds } from "./lost-topic-ids.ts";
 import { measureBroker } from "./measure-broker.ts";
 import { misplacedReplicas } from "./misplaced-replicas.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";
@@ -314,6 +318,9 @@ export class BrokerStartup {
 
     metrics?.enter("recovering");
     await logs.replayJournal();
+    const unidentified = await this.#repairTopicIds(directory, logs, topics);
+    checkCopiesExist(unidentified, topics, directory.nodeId);
+
     const { damaged, unchecked } = await findDamage({
       logger,
       isJournalLost: isJournalLost(disk, directory.path),
@@ -335,6 +342,8 @@ export class BrokerStartup {
     this.#cleanupSteps.push(() => lifecycle.stop());
     await lifecycle.untilInMetadata();
     metrics?.waitFor(undefined);
+    // The other replicas may have registered with the same damage in the meantime.
+    checkCopiesExist(unidentified, controller.image.topics, directory.nodeId);
 
     const offline = [...new Set([...damaged, ...unchecked])].filter(isReplicated);
     const offlineNames = new Set(offline.map(nameOf));
@@ -348,6 +357,23 @@ export class BrokerStartup {
 
     if (last.isUnknown) await writeIncarnation(disk, directory, current, last);
     await forgetJournalLoss(disk, directory.path);
+  }
+
+  /** Repairs the `partition.metadata` files, and returns the logs whose topic is still unknown. */
+  async #repairTopicIds(
+    directory: DataFolder,
+    { reserve, checkpoints }: Logs,
+    topics: TopicsImage,
+  ): Promise<FoundPartition[]> {
+    const { runtime, logger, settings } = this.#options;
+    const { disk } = runtime;
+    const partitionDirs = directory.partitions();
+
+    await replaceHardLinks(partitionDirs, { disk, logger, reserve });
+
+    const hasEmbeddedController = !hasRemoteController(settings.config);
+    const evidence = { disk, logger, directory, checkpoints, topics, hasEmbeddedController };
+    return await restoreTopicIds(partitionDirs, evidence);
   }
 
   /**

@@ -149,7 +149,8 @@ function checkMissing(
   const isExpected =
     isElectable(check, replica) && (isListLost || directory.isNew || last.isUnknown);
   if (!isListed && !isExpected) return undefined;
-  return `${directory.path}/${name}${partitionDir === undefined ? "" : "/partition.metadata"} is missing.`;
+  if (partitionDir === undefined) return `${directory.path}/${name} is missing.`;
+  return `${partitionDir.path}/partition.metadata is missing or unreadable.`;
 }
 
 /** Checks a replica whose directory belongs to another topic with the same name. */

@@ -1,5 +1,5 @@
 import { isDiskError, renameWhenFree } from "@naru/runtime";
-import type { Disk, Logger, Runtime, Timer, Workers } from "@naru/runtime";
+import type { Logger, Runtime, Timer, Workers } from "@naru/runtime";
 import type { DiskReserve } from "../log/disk-reserve.ts";
 import type { HotTail } from "../log/hot-tail.ts";
 import { JOURNAL_BYTES_MIN, Journal } from "../log/journal/journal.ts";
@@ -8,13 +8,12 @@ import { replayJournal } from "../log/journal/replay-journal.ts";
 import type { LogConfig } from "../log/log-config.ts";
 import { CorruptLogError, Log, type LogOptions } from "../log/log.ts";
 import { FileLimits } from "../log/file-limits.ts";
-import { PartitionMetadataLinker } from "../log/partition-metadata.ts";
 import type { ProducerLimit } from "../log/producer-limit.ts";
 import { sharedSync } from "../log/shared-sync.ts";
 import { SyncQueue } from "../log/sync-queue.ts";
 import { describeRecoveries } from "../log/recovery-report.ts";
 import type { SavedRecords } from "../log/saved-records.ts";
-import { segmentsIn } from "../log/segment-files.ts";
+import { segmentsIn, wasNeverWritten } from "../log/segment-files.ts";
 import { markFolderDeleted } from "../log/segment-removal.ts";
 import type { Segment } from "../log/segment.ts";
 import type { WriteTurn } from "../log/write-turn.ts";
@@ -74,7 +73,6 @@ export class Logs {
   readonly #open = new Map<string, OpenLog>();
   readonly #fileLimits: FileLimits;
   readonly #syncFolder: () => Promise<void>;
-  readonly #metadataLinker: PartitionMetadataLinker;
   readonly #syncQueue = new SyncQueue();
   readonly #journal: Journal | undefined;
   /** Timers for the delayed removal of deleted logs' files. */
@@ -101,7 +99,6 @@ export class Logs {
         }),
     });
     this.#syncFolder = sharedSync(() => disk.syncFolder(path));
-    this.#metadataLinker = new PartitionMetadataLinker(disk);
     this.checkpoints = new OffsetCheckpoints({
       ...options,
       disk,
@@ -174,7 +171,7 @@ export class Logs {
         logger.info(`${found.path}: completed an interrupted deletion.`);
       }
       if (found.kind !== "log" || reason === undefined) continue;
-      if (found.topicId === undefined && holdsNoRecords(disk, found.path)) {
+      if (found.topicId === undefined && wasNeverWritten(disk, found.path)) {
         // Left by a crash during log creation. Keeping these as strays would only accumulate them.
         await disk.removeFolder(found.path);
         logger.info(`${found.path}: ${reason} and no records. The directory was removed.`);
@@ -422,7 +419,6 @@ export class Logs {
       fileLimits: this.#fileLimits,
       producerLimit: this.#options.producerLimit,
       syncParent: this.#syncFolder,
-      metadataLinker: this.#metadataLinker,
       syncQueue: this.#syncQueue,
       journal: this.#journal,
       reserve: this.reserve,
@@ -447,11 +443,6 @@ export class Logs {
     this.#open.set(name, { ...replica, log });
     return log;
   }
-}
-
-/** Returns whether all segments in a directory are empty. */
-function holdsNoRecords(disk: Disk, path: string): boolean {
-  return disk.list(path).every(({ name, bytes }) => !name.endsWith(".log") || bytes === 0);
 }
 
 function keyOf({ topicId, partition }: ReplicaId): string {

@@ -198,5 +198,6 @@ function toEntry(name: string, stats: fs.Stats): DiskEntry {
     kind: isFolder ? "folder" : "file",
     bytes: isFolder ? 0 : stats.size,
     modifiedMs: Math.floor(stats.mtimeMs),
+    ...(!isFolder && stats.nlink > 1 && { linkCount: stats.nlink }),
   };
 }

@@ -9,6 +9,7 @@ import {
 import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { probeDisk } from "../../log/disk-space.ts";
+import { readTopicId } from "../../log/partition-metadata.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
@@ -18,12 +19,7 @@ import { readKnownControllers } from "./known-controllers.ts";
 import type { MetaProperties } from "./meta-properties.ts";
 import { META_PROPERTIES, formatMetaProperties, readMetaProperties } from "./meta-properties.ts";
 import type { PartitionFolder } from "./partition-folders.ts";
-import {
-  METADATA_FOLDER,
-  isSystemFolder,
-  partitionFoldersIn,
-  topicIdOf,
-} from "./partition-folders.ts";
+import { METADATA_FOLDER, isSystemFolder, partitionFoldersIn } from "./partition-folders.ts";
 import { snapshotName } from "../metadata-log/snapshot-file.ts";
 import { checkRebuildComplete } from "../quorum-rebuild/rebuild-marker.ts";
 import { straySuffix } from "./set-aside.ts";
@@ -142,7 +138,7 @@ export class DataFolder {
     const { disk } = this.#runtime;
     return partitionFoldersIn(disk, this.path).map((folder) => {
       const path = `${this.path}/${folder.name}`;
-      return { ...folder, path, topicId: topicIdOf(disk, path) };
+      return { ...folder, path, topicId: readTopicId(disk, path) };
     });
   }
 

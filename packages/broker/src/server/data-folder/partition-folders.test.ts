@@ -4,7 +4,8 @@ import { SimulatedDisk } from "@naru/runtime/simulated";
 import { topicId, withTopic } from "../../apis/api.fixture.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { emptyImage } from "../../metadata/metadata-image.ts";
-import { parsePartitionFolder, strayReason, topicIdOf } from "./partition-folders.ts";
+import { readTopicId } from "../../log/partition-metadata.ts";
+import { parsePartitionFolder, strayReason } from "./partition-folders.ts";
 
 test("a log is stray unless the metadata assigns its topic id and partition to the broker", () => {
   const { topics } = withTopic(emptyImage, "orders", [{ replicas: [5, 7] }, { replicas: [5, 6] }]);
@@ -24,7 +25,7 @@ test("a damaged partition.metadata has no topic id", async () => {
   disk.makeFolder("/orders-0");
   const idIn = async (text: string): Promise<string | undefined> => {
     await replaceFile(disk, "/orders-0/partition.metadata", Buffer.from(text));
-    return topicIdOf(disk, "/orders-0");
+    return readTopicId(disk, "/orders-0");
   };
 
   assert.equal(await idIn(`version: 0\ntopic_id: ${topicId("o")}`), topicId("o"));

@@ -1,5 +1,4 @@
-import { isUuid } from "@naru/protocol";
-import { TextDecoder, type Disk } from "@naru/runtime";
+import type { Disk } from "@naru/runtime";
 import type { TopicsImage } from "../../metadata/topics-image.ts";
 import { DataFolderError } from "./data-folder-error.ts";
 
@@ -82,16 +81,10 @@ export function partitionFoldersIn(disk: Disk, path: string): PartitionFolder[] 
   return folders;
 }
 
-/** Large enough for any partition.metadata: two short lines. */
-const PARTITION_METADATA_BYTES_MAX = 1024;
-
-/** Returns the topic id in `partition.metadata`, or undefined if it is missing or invalid. */
-export function topicIdOf(disk: Disk, folder: string): string | undefined {
-  const path = `${folder}/partition.metadata`;
-  if (disk.stat(path) === undefined) return undefined;
-  const text = new TextDecoder().decode(disk.readWhole(path, PARTITION_METADATA_BYTES_MAX));
-  const id = /^topic_id: (\S+)$/m.exec(text)?.[1];
-  return id !== undefined && isUuid(id) ? id : undefined;
+/** Returns the path of the broker's metadata log. A combined node's controller has its own. */
+export function brokerMetadataPath(disk: Disk, path: string): string {
+  const copy = `${path}/${METADATA_COPY_FOLDER}`;
+  return disk.stat(copy) === undefined ? `${path}/${METADATA_FOLDER}` : copy;
 }
 
 /**

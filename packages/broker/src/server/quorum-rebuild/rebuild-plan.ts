@@ -1,5 +1,6 @@
 import { isUuid } from "@naru/protocol";
 import type { Disk, Runtime } from "@naru/runtime";
+import { readTopicId } from "../../log/partition-metadata.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import { lastControllerProperty } from "../combined-node/controller-properties.ts";
 import { DataFolderError } from "../data-folder/data-folder-error.ts";
@@ -8,7 +9,6 @@ import type { MetaProperties } from "../data-folder/meta-properties.ts";
 import {
   partitionFoldersIn,
   strayReason,
-  topicIdOf,
   type PartitionFolder,
 } from "../data-folder/partition-folders.ts";
 import { readIdentity } from "../metadata-log/controller-folder.ts";
@@ -180,7 +180,8 @@ function partitionsAtRisk(
   const assigned = new Set<string>();
   const strays: TopicPartition[] = [];
   for (const log of partitionFoldersIn(disk, path).filter(({ kind }) => kind === "log")) {
-    const topicId = topicIdOf(disk, `${path}/${log.name}`);
+    // The broker restores a lost topic ID when it starts, or asks the operator to.
+    const topicId = readTopicId(disk, `${path}/${log.name}`) ?? topics.byName(log.topic)?.id;
     if (strayReason({ ...log, topicId }, topics, nodeId) === undefined) assigned.add(log.name);
     else strays.push(log);
   }
