@@ -2,12 +2,11 @@ import { assert, DiskError, isDiskError } from "@naru/runtime";
 import { RecordBatch } from "@naru/protocol";
 
 import { acceptedAppend, rejectedAppend } from "./append-result.ts";
-import type { AppendError, AppendResult, ValidAppend } from "./append-result.ts";
+import type { AppendResult, ValidAppend } from "./append-result.ts";
 import { areMarkers, checkFollowerOffsets } from "./append-rules/follower-batches.ts";
 import { validateOwnBatches } from "./append-rules/own-batches.ts";
-import { validateAppendJob } from "./append-rules/validate-append.job.ts";
-import { isSlowToValidate, validateAppend } from "./append-rules/validate-append.ts";
-import type { AppendContext } from "./append-rules/validate-append.ts";
+import { validateAppend } from "./append-rules/validate-append.ts";
+import { appendContextOf } from "./append-validation.ts";
 import { BackgroundWrite } from "./background-write.ts";
 import { RESERVE_REACHED } from "./disk-reserve.ts";
 import type { LogCore } from "./log-core.ts";
@@ -72,14 +71,23 @@ export class LogWriter implements StagedLog {
 
   append(records: Uint8Array, options: AppendOptions): AppendResult {
     const core = this.#core;
-    if (this.#cannotAppend()) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
+    if (this.#hasFailed()) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
 
-    const context = this.#contextOf(options);
+    const context = appendContextOf(core, options);
     const valid = options.valid ?? validateAppend(records, core.config, context);
     if (valid.error !== "NONE") return this.#reject(valid);
 
     const duplicateOrRejection = this.#checkProducers(valid.batches, options);
     if (duplicateOrRejection !== undefined) return duplicateOrRejection;
+
+    const result = this.#appendIfSpace(valid, options, context.nowMs);
+    if (result.error !== "NONE") core.parts.producers.rejected.add(valid.batches, context.nowMs);
+    return result;
+  }
+
+  #appendIfSpace(valid: ValidAppend, options: AppendOptions, nowMs: number): AppendResult {
+    const core = this.#core;
+    if (this.#isRollingBack()) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
 
     const kind = options.origin === "client" ? "produce" : "internal";
     if (core.parts.reserve?.claim(kind, valid.batches.length) === false)
@@ -87,7 +95,7 @@ export class LogWriter implements StagedLog {
 
     const hasAppendTime =
       core.config.messageTimestampType === "LogAppendTime" && options.origin !== "raft";
-    const appendTimeMs = hasAppendTime ? context.nowMs : undefined;
+    const appendTimeMs = hasAppendTime ? nowMs : undefined;
     const offsets = this.#stage(valid.batches, options, {
       leaderEpoch: options.leaderEpoch,
       appendTimeMs,
@@ -103,28 +111,11 @@ export class LogWriter implements StagedLog {
     });
   }
 
-  /**
-   * Validates a produced batch on a worker thread if compressing or decompressing it would block
-   * the event loop. Pass the result to `append` as `valid`. Returns undefined if `append` can
-   * validate the batch itself.
-   */
-  validateOffLoop(
-    records: Uint8Array,
-    options: Pick<AppendOptions, "origin" | "produceVersion">,
-  ): Promise<ValidAppend | AppendError> | undefined {
-    const { config, parts } = this.#core;
-    if (options.origin !== "client" || !isSlowToValidate(records, config)) return undefined;
-
-    // Copy the bytes, because the caller reuses its buffer. Buffer's `slice` would not copy.
-    const bytes = new Uint8Array(records);
-    const input = { bytes, config, context: this.#contextOf(options) };
-    return parts.runtime.workers.run(validateAppendJob, input, [bytes.buffer]);
-  }
-
   /** Appends batches fetched from the leader, keeping their offsets and leader epochs. */
   appendAsFollower(records: Uint8Array, options: FollowerAppendOptions): AppendResult {
     const core = this.#core;
-    if (this.#cannotAppend()) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
+    if (this.#hasFailed() || this.#isRollingBack())
+      return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
 
     const valid = validateOwnBatches(records);
     if (valid.error !== "NONE") return this.#reject(valid);
@@ -242,18 +233,9 @@ export class LogWriter implements StagedLog {
     return this.roll(this.#core.logEndOffset, { writesIndexes: false });
   }
 
-  #contextOf({
-    origin,
-    produceVersion,
-  }: Pick<AppendOptions, "origin" | "produceVersion">): AppendContext {
-    const { runtime, name: topicPartition, decompressedBatchBytesMax } = this.#core.parts;
-    const nowMs = runtime.clock.nowMs();
-    return { origin, produceVersion, nowMs, topicPartition, decompressedBatchBytesMax };
-  }
-
-  #cannotAppend(): boolean {
+  #hasFailed(): boolean {
     assert(!this.#core.isTruncating, "nothing is appended to a log while it is truncated");
-    return this.#isRollingBack() || this.#core.failure !== undefined;
+    return this.#core.failure !== undefined;
   }
 
   /** Whether the batches of a failed write could still reach the file, or be replayed into it. */
@@ -387,10 +369,12 @@ export class LogWriter implements StagedLog {
   /** Rolls back the staged batches after a failed write, restoring the log's previous state. */
   #rollBack(error: DiskError): void {
     const core = this.#core;
-    const { producers, epochs } = core.parts;
+    const { producers, epochs, runtime } = core.parts;
     const stagedBytes = core.tail.stagedBytes;
 
     if (this.#backgroundWrite !== undefined) this.#backgroundWrite.state = "abandoned";
+    for (const batches of core.tail.staged())
+      producers.rejected.add(batches, runtime.clock.nowMs());
     core.tail.dropStaged();
     core.logEndOffset = core.writtenEndOffset;
     producers.rollback(core.writtenEndOffset);

@@ -4,6 +4,7 @@ import type { Timer } from "@naru/runtime";
 
 import { abortedTransactions } from "./aborted-transactions.ts";
 import type { AppendError, AppendResult, ValidAppend } from "./append-result.ts";
+import { validateOffLoop } from "./append-validation.ts";
 import { cleanLog, type CleanOptions } from "./cleaner/clean-log.ts";
 import { cleanableOf, type CleanableLog } from "./cleaner/cleanable.ts";
 import type { CleaningReport } from "./cleaner/cleaning-report.ts";
@@ -190,12 +191,12 @@ export class Log {
     return this.#writer.append(records, options);
   }
 
-  /** Runs slow validation on a worker thread. See `LogWriter.validateOffLoop`. */
+  /** Runs slow validation on a worker thread. Pass the result to `append` as `valid`. */
   validateOffLoop(
     records: Uint8Array,
     options: Pick<AppendOptions, "origin" | "produceVersion">,
   ): Promise<ValidAppend | AppendError> | undefined {
-    return this.#writer.validateOffLoop(records, options);
+    return validateOffLoop(this.#core, records, options);
   }
 
   /**
@@ -373,8 +374,10 @@ export class Log {
     const core = this.#core;
     if (this.#isClosed || core.isTruncating) return;
 
-    const monotonicMs = this.#options.runtime.clock.monotonicMs();
+    const { runtime, producers, reserve } = core.parts;
+    const monotonicMs = runtime.clock.monotonicMs();
     this.#reportStalls(monotonicMs);
+    producers.rejected.expire(runtime.clock.nowMs(), { isFull: reserve?.isReached === true });
 
     // Until it is synced, a rolled segment keeps its files open and holds back the recovery point.
     if (core.flusher.hasRolledSegments && core.flusher.isIdle) core.flusher.syncSoon(() => {});

@@ -3,7 +3,7 @@
  * I/O. The log passes batches to it and manages its snapshots.
  *
  * Invariants:
- *   - `check` never modifies the state
+ *   - `check` never modifies a producer's entry
  *   - `update` is called for every batch in log order, both at runtime and during recovery
  *   - `#open` contains a transaction exactly while its producer's entry marks it as open
  *   - the first unstable offset is the first offset of the oldest transaction that is open, or
@@ -20,6 +20,7 @@ import type {
 } from "./append-rules/producer-rules.ts";
 import { ProducerEntry, recentBatchOf } from "./producer-entry.ts";
 import type { ProducerLimit } from "./producer-limit.ts";
+import { RejectedBatches } from "./rejected-batches.ts";
 import { readTransactionMarker } from "./transaction-marker.ts";
 import type { TransactionMarker } from "./transaction-marker.ts";
 import { NO_GUARD, VerificationStates } from "./verification-states.ts";
@@ -32,7 +33,14 @@ export interface CompletedTransaction {
   readonly isAborted: boolean;
 }
 
+const BEHIND_REJECTED_BATCH: ProducerVerdict = {
+  kind: "refused",
+  error: "KAFKA_STORAGE_ERROR",
+  message: "An earlier batch was rejected for lack of disk space, and must be retried first.",
+};
+
 export class ProducerState {
+  readonly rejected: RejectedBatches = new RejectedBatches();
   readonly #producers = new Map<number, ProducerEntry>();
   /** Open transactions: first offset -> producer id, oldest first. */
   readonly #open = new Map<number, number>();
@@ -107,6 +115,9 @@ export class ProducerState {
 
   checkData(batch: DataHeader, claim: AppendClaim): ProducerVerdict {
     const entry = this.#producers.get(batch.producerId);
+    if (claim.origin === "client" && this.rejected.holdsBack(batch, entry))
+      return BEHIND_REJECTED_BATCH;
+
     const verification = this.#verifications.find(batch.producerId);
     const isNew = entry === undefined && claim.origin === "client";
     const rejection = isNew ? this.#limit?.check(batch) : undefined;
