@@ -123,16 +123,18 @@ ordersTest(
   },
 );
 
-ordersTest("offsets and new logs do not use the last half of the reserve", small, async (rig) => {
+ordersTest("new logs stop at half of the reserve, and offsets at a quarter", small, async (rig) => {
   const admin = rig.kafka.admin();
   const commit = (): Promise<unknown> =>
     admin.alterConsumerGroupOffsets("billing", [{ ...ORDERS, offset: 0 }]);
-  await commit();
   await fill(rig, BROKERS, 0.49);
 
-  await assert.rejects(commit());
+  await commit();
   await admin.createTopic({ name: "new", replicationFactor: 3 }).catch(() => {});
   assert.equal(rig.cluster.disk("b1").stat("/data/new-0"), undefined);
+
+  await fill(rig, BROKERS, 0.24);
+  await assert.rejects(commit());
 
   await fill(rig, BROKERS, 5);
   await commit();

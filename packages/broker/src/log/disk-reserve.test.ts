@@ -37,7 +37,7 @@ test("the default is a tenth of the volume, within the limits of the node's role
 for (const [kind, usableBytes] of [
   ["produce", 1_000],
   ["replicate", 750],
-  ["internal", 501],
+  ["create", 501],
 ] as const) {
   test(`${kind} needs ${usableBytes} bytes of a reserve of 1000, and never takes the last half`, () => {
     const reserve = reserveOf({ totalBytes: 10_000, usableBytes });
@@ -48,6 +48,23 @@ for (const [kind, usableBytes] of [
     );
   });
 }
+
+test("internal topics and compaction use the last half, except on a combined node", () => {
+  for (const [kind, isCombinedNode, floorBytes] of [
+    ["internal", false, 250],
+    ["compact", false, 125],
+    ["internal", true, 500],
+    ["compact", true, 500],
+  ] as const) {
+    const space = { totalBytes: 10_000, usableBytes: floorBytes + 1 };
+    const reserve = reserveOf(space, { configuredBytes: 1_000, isCombinedNode });
+
+    assert.deepEqual(
+      [2, 1, 1].map((bytes) => reserve.claim(kind, bytes)),
+      [false, true, false],
+    );
+  }
+});
 
 test("nothing is rejected if the reserve is 0, or the volume reports no size", () => {
   const full = { totalBytes: 10_000, usableBytes: 0 };
@@ -103,9 +120,9 @@ test("the journal does not grow into the reserve", async () => {
   assert.equal(await JournalFile.create(new SimulatedDisk(), options), undefined);
 });
 
-test("compaction and saved records use only the first half of the reserve", async () => {
+test("on a combined node, compaction and saved records use only the first half of the reserve", async () => {
   const space = { totalBytes: 100 * MIB, usableBytes: 100 * MIB };
-  const reserve = reserveOf(space);
+  const reserve = reserveOf(space, { isCombinedNode: true });
   const rig = await LogRig.open({ config: compacted, reserve });
   const saved = new SavedRecords({
     runtime: rig,

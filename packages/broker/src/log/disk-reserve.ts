@@ -5,9 +5,12 @@
  *   the reserve        produced records, and growth of the journal
  *   3/4 of it          records from a leader. They stop later, so that followers on equal volumes
  *                      can copy all that their leader has accepted, and stay in the ISR
- *   1/2 of it          internal topics, transaction markers, new logs, compaction, saved records
+ *   1/2 of it          new logs of ordinary topics, and saved records
+ *   1/4 of it          internal topics and transaction markers
+ *   1/8 of it          compaction, which must be able to shrink the internal topics
  *
- * The last half is left for the metadata log, the controller, checkpoints and recovery.
+ * The rest is left for the metadata log, checkpoints and recovery. On a combined node, every writer
+ * leaves half of the reserve to Apache Kafka's controller.
  *
  * An append costs a subtraction. The volume is measured every second, and whenever a sixteenth of
  * the reserve has been claimed, because other processes may write to it too.
@@ -21,9 +24,21 @@ import type { HotTail } from "./hot-tail.ts";
 
 const MIB = 1_048_576;
 const MEASUREMENTS_PER_RESERVE = 16;
+/** The cleaner copies a segment, so a segment must still fit when the volume is much fuller. */
+const UNCOMPACTED_FRACTION = 1 / 8;
+/** Compacting less would free little more than the blocks of a new segment's files. */
+const UNCOMPACTED_BYTES_MIN = 65_536;
 
 /** The fraction of the reserve that must be free for each kind of write. */
-const freeFractions = { produce: 1, replicate: 3 / 4, internal: 1 / 2 } as const;
+const freeFractions = {
+  // While space is plentiful, the cleaner's temporary copy must not cause rejected records.
+  compactEarly: 5 / 4,
+  produce: 1,
+  replicate: 3 / 4,
+  create: 1 / 2,
+  internal: 1 / 4,
+  compact: 1 / 8,
+} as const;
 
 export type WriteKind = keyof typeof freeFractions;
 
@@ -71,6 +86,11 @@ export class DiskReserve {
     return this.#freeBytes < 2 * this.#bytes;
   }
 
+  /** The size at which a compacted log is rolled and cleaned, regardless of its configuration. */
+  get uncompactedBytesMax(): number {
+    return Math.max((this.#freeBytes - this.#bytes) * UNCOMPACTED_FRACTION, UNCOMPACTED_BYTES_MIN);
+  }
+
   /** Returns whether a write may proceed, and if so, deducts it from the free space. */
   claim(kind: WriteKind, bytes: number): boolean {
     if (this.#freeBytes < this.#measureBelowBytes) this.#measure();
@@ -104,12 +124,15 @@ export class DiskReserve {
     } else logger.info(`${path}: disk space is available again; accepting writes.`);
   }
 
-  /** A write may cross its own limit. Otherwise small batches would overtake a rejected one. */
+  /**
+   * A write may cross a limit in the first half of the reserve. Otherwise small batches would
+   * overtake a rejected one.
+   */
   #allows(kind: WriteKind, bytes: number): boolean {
-    return (
-      this.#freeBytes >= this.#bytes * freeFractions[kind] &&
-      this.#freeBytes - bytes >= this.#bytes * freeFractions.internal
-    );
+    const limitBytes = this.#bytes * freeFractions[kind];
+    const halfBytes = this.#bytes / 2;
+    const floorBytes = this.#options.isCombinedNode ? halfBytes : Math.min(limitBytes, halfBytes);
+    return this.#freeBytes >= limitBytes && this.#freeBytes - bytes >= floorBytes;
   }
 
   #measure(): void {

@@ -135,6 +135,13 @@ export class LogCore {
     return this.segments.active;
   }
 
+  /** `segment.bytes`, or less for a compacted log while disk space is short. */
+  get segmentBytesMax(): number {
+    const { segmentBytes, cleanupCompact } = this.config;
+    const limitBytes = cleanupCompact ? this.parts.reserve?.uncompactedBytesMax : undefined;
+    return Math.min(segmentBytes, limitBytes ?? Infinity);
+  }
+
   get epochsAreWritten(): boolean {
     return this.parts.epochCheckpoint.isCurrent;
   }

@@ -349,13 +349,14 @@ export class LogWriter implements StagedLog {
   }
 
   #rollIfNeeded(batch: RecordBatch, baseOffset: number, stamp: Stamp | undefined): boolean {
-    const { activeSegment, config, parts, tail } = this.#core;
+    const { activeSegment, config, segmentBytesMax, parts, tail } = this.#core;
     const next = {
       lengthBytes: batch.lengthBytes,
       lastOffset: baseOffset + batch.lastOffsetDelta,
       maxTimestamp: stamp?.appendTimeMs ?? batch.maxTimestamp,
     };
-    const context = { config, clock: parts.runtime.clock, stagedBytes: tail.stagedBytes };
+    const { clock } = parts.runtime;
+    const context = { config, segmentBytesMax, clock, stagedBytes: tail.stagedBytes };
     if (!shouldRoll(activeSegment, next, context)) return true;
 
     // Start the new segment at the log end offset if possible. A follower of a compacted log then

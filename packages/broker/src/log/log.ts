@@ -21,6 +21,7 @@ import { openCore } from "./open-core.ts";
 import { producerView, type ProducerView } from "./producer-view.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
 import { prepareRetention, retain } from "./retention.ts";
+import { claimUrgentRoll } from "./roll.ts";
 import { markFolderDeleted } from "./segment-removal.ts";
 import {
   findByTimestamp,
@@ -369,7 +370,7 @@ export class Log {
     return this.#core.parts.producers.expire(nowMs, expirationMs);
   }
 
-  /** Periodic upkeep: reports a stalled disk, syncs rolled segments and enforces `flush.ms`. */
+  /** Periodic upkeep: reports a stalled disk, rolls and syncs segments, and enforces `flush.ms`. */
   maintain(): void {
     const core = this.#core;
     if (this.#isClosed || core.isTruncating) return;
@@ -379,6 +380,7 @@ export class Log {
     this.#reportStalls(monotonicMs);
     producers.rejected.expire(runtime.clock.nowMs(), { isFull: reserve?.isReached === true });
 
+    if (claimUrgentRoll(core)) this.roll();
     // Until it is synced, a rolled segment keeps its files open and holds back the recovery point.
     if (core.flusher.hasRolledSegments && core.flusher.isIdle) core.flusher.syncSoon(() => {});
 

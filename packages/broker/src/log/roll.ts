@@ -7,7 +7,11 @@
 import type { Clock } from "@naru/runtime";
 
 import type { LogConfig } from "./log-config.ts";
+import type { LogCore } from "./log-core.ts";
 import type { Segment } from "./segment.ts";
+
+/** One block each for the two indexes and the producer snapshot. */
+const ROLL_BYTES = 3 * 4_096;
 
 /** The batch that is to be appended. */
 export interface NextBatch {
@@ -19,6 +23,7 @@ export interface NextBatch {
 
 export interface RollContext {
   readonly config: LogConfig;
+  readonly segmentBytesMax: number;
   readonly clock: Clock;
   /** Staged bytes, which will be in the segment's file before the batch. */
   readonly stagedBytes: number;
@@ -27,14 +32,25 @@ export interface RollContext {
 /** Returns whether the log must roll before appending the batch. */
 export function shouldRoll(active: Segment, next: NextBatch, context: RollContext): boolean {
   if (!active.holdsRelative(next.lastOffset)) return true;
-  const { config, stagedBytes } = context;
+  const { segmentBytesMax, stagedBytes } = context;
   const sizeBytes = active.sizeBytes + stagedBytes;
   // An empty segment need not be rolled.
   if (sizeBytes === 0) return false;
   return (
-    sizeBytes + next.lengthBytes > config.segmentBytes ||
+    sizeBytes + next.lengthBytes > segmentBytesMax ||
     isTooOld(active, next, context) ||
     indexesAreFull(active, context)
+  );
+}
+
+/**
+ * Returns whether a log must roll without an append, so that compaction can free disk space. If so,
+ * the space for the roll is claimed.
+ */
+export function claimUrgentRoll({ config, activeSegment, parts: { reserve } }: LogCore): boolean {
+  if (!config.cleanupCompact || reserve === undefined) return false;
+  return (
+    activeSegment.sizeBytes >= reserve.uncompactedBytesMax && reserve.claim("compact", ROLL_BYTES)
   );
 }
 

@@ -146,8 +146,7 @@ export class SavedRecords {
     const { disk } = this.#options.runtime;
     const file = disk.open(path, { mode: "new" });
     const append = (chunks: readonly Uint8Array[]): void => {
-      for (const { length } of chunks)
-        this.#options.reserve?.claimOrThrow("internal", path, length);
+      for (const { length } of chunks) this.#options.reserve?.claimOrThrow("create", path, length);
       file.append(chunks);
     };
 

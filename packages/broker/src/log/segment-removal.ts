@@ -50,3 +50,13 @@ export function removeLater(
   });
   core.removals.set(timer, segments);
 }
+
+/** Like `removeLater` with a delay of 0, but resolves when the files are gone. */
+export async function removeNow(
+  { parts }: LogCore,
+  segments: readonly Segment[],
+  paths: readonly string[],
+): Promise<void> {
+  for (const segment of segments) segment.close();
+  await deferIfInUse(parts.logger, removeFiles(parts.runtime.disk, paths));
+}

@@ -10,8 +10,8 @@ import type { MetadataPublisher } from "./metadata-publisher.ts";
 
 /** Maximum interval between checks of `flush.ms`. With Kafka's default, it is never checked. */
 const MAINTAIN_MS_MAX = 1_000;
-/** Interval of the retention check while free space is near the disk reserve. */
-const URGENT_RETENTION_MS = 1_000;
+/** Interval of retention and compaction while disk space is short. */
+const URGENT_MS = 1_000;
 const WARNING_INTERVAL_MS = 3_600_000;
 
 export interface HousekeepingOptions {
@@ -38,15 +38,22 @@ export class Housekeeping {
   constructor(options: HousekeepingOptions) {
     this.#clock = options.clock;
     this.#logger = options.logger;
-    const { logs, publisher, config, logger } = options;
+    const { logs, config, logger } = options;
     this.cleaner = new LogCleaner({
       clock: this.#clock,
       logger,
       config: () => cleanerConfigOf(config()),
+      reserve: logs.reserve,
       logs: () => logs.named(),
       checkpointRecoveryPoints: () => logs.checkpoints.write(["recoveryPoint"]),
       checkpointCleanedOffsets: () => logs.checkpoints.write(["cleanedOffset"]),
     });
+
+    this.#scheduleTasks(options);
+  }
+
+  #scheduleTasks(options: HousekeepingOptions): void {
+    const { logs, publisher, config, logger } = options;
     const failed = (error: unknown): "go on" | "stop" => {
       if (!isDiskError(error) || error.code !== "ENOSPC") {
         options.onFailure(error);
@@ -82,8 +89,12 @@ export class Housekeeping {
       Math.min(config().logInitialTaskDelayMs, config().logRetentionCheckIntervalMs),
     );
     every(
-      () => URGENT_RETENTION_MS,
+      () => URGENT_MS,
       () => (logs.reserve?.isNear === true ? logs.retain() : undefined),
+    );
+    every(
+      () => URGENT_MS,
+      () => this.cleaner.runUrgent(),
     );
     every(
       () => Math.max(1, config().logCleanerBackoffMs),
@@ -108,9 +119,7 @@ export class Housekeeping {
     const nowMs = this.#clock.monotonicMs();
     if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
     this.#warnedMs = nowMs;
-    this.#logger.warn(
-      `${error.message} Checkpoints and compaction are postponed. Free disk space.`,
-    );
+    this.#logger.warn(`${error.message} Checkpoints are postponed. Free disk space.`);
   }
 
   /** Stops all periodic work. Resolves when no log is being cleaned. */

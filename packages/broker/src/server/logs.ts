@@ -395,7 +395,11 @@ export class Logs {
     const name = nameOf(replica);
     const path = `${directory.path}/${name}`;
     if (runtime.disk.stat(path) === undefined) {
-      this.reserve?.claimOrThrow("internal", path, NEW_LOG_BYTES);
+      this.reserve?.claimOrThrow(
+        isInternalTopic(topic) ? "internal" : "create",
+        path,
+        NEW_LOG_BYTES,
+      );
       await this.checkpoints.rewriteIfStale();
     }
     // A new or clean log waits for no I/O, so thousands in a row would block health checks.

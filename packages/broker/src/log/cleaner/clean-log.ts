@@ -11,6 +11,7 @@ import { batchesIn } from "@naru/protocol";
 import { isDiskError } from "@naru/runtime";
 
 import { abortedTransactions } from "../aborted-transactions.ts";
+import type { WriteKind } from "../disk-reserve.ts";
 import { CLEANED_SUFFIX, SEGMENT_SUFFIXES, offsetFileName } from "../file-names.ts";
 import type { LogCore } from "../log-core.ts";
 import { Segment } from "../segment.ts";
@@ -73,6 +74,8 @@ class CleaningPass {
   readonly #options: PassOptions;
   readonly #nowMs: number;
   readonly #truncationCount: number;
+  readonly #logBytes: number;
+  readonly #writeKind: WriteKind;
   /** The source segments of the current step. */
   #sources: readonly Segment[] = [];
   #cleaned: Segment | undefined;
@@ -87,6 +90,8 @@ class CleaningPass {
     this.#core = core;
     this.#options = options;
     this.#truncationCount = core.truncationCount;
+    this.#logBytes = core.segments.sizeBytes;
+    this.#writeKind = core.parts.reserve?.isNear === true ? "compact" : "compactEarly";
     this.#nowMs = core.parts.runtime.clock.nowMs();
   }
 
@@ -110,10 +115,9 @@ class CleaningPass {
     const endOffset = map.latestOffset + 1;
     const segments = this.#segmentsBelow(endOffset);
     const bytesBefore = segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
-    const { segmentBytes, segmentIndexBytes } = this.#core.config;
-    const limits = { segmentBytes, indexBytes: segmentIndexBytes };
     const groups = groupSegments(segments, {
-      ...limits,
+      segmentBytes: this.#core.segmentBytesMax,
+      indexBytes: this.#core.config.segmentIndexBytes,
       endOffset: this.#options.cleanable.endOffset,
     });
     for (const group of groups) await this.#cleanGroup(group, map);
@@ -200,11 +204,13 @@ class CleaningPass {
       isInPlace = await replaceSegments(core, {
         old: group,
         cleaned,
+        needsSpace: this.#logBytes >= (core.parts.reserve?.uncompactedBytesMax ?? Infinity),
         isStillValid: () => !this.isInterrupted,
       });
       if (!isInPlace) throw new Interruption("The segments have changed.");
     } finally {
       if (!isInPlace) await this.#discard(cleaned);
+      core.parts.reserve?.refresh();
     }
   }
 
@@ -223,7 +229,11 @@ class CleaningPass {
       const filtered = await this.#filter(bytes, plans, map);
       this.#checkInterrupted(filtered.fault);
       if (filtered.bytes.length > 0) {
-        this.#core.parts.reserve?.claimOrThrow("internal", cleaned.path, filtered.bytes.length);
+        this.#core.parts.reserve?.claimOrThrow(
+          this.#writeKind,
+          cleaned.path,
+          filtered.bytes.length,
+        );
         cleaned.write([filtered.bytes]);
       }
       this.#recordsBefore += filtered.recordsRead;

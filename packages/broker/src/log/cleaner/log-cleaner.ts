@@ -1,5 +1,6 @@
-import type { Clock, Logger } from "@naru/runtime";
+import { isDiskError, type Clock, type Logger } from "@naru/runtime";
 
+import type { DiskReserve } from "../disk-reserve.ts";
 import type { Log } from "../log.ts";
 import type { CleanableLog } from "./cleanable.ts";
 import { describeCleaning } from "./cleaning-report.ts";
@@ -26,10 +27,15 @@ export interface LogCleanerOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly config: () => CleanerConfig;
+  readonly reserve?: DiskReserve | undefined;
   logs(): Iterable<NamedLog>;
   /** Resolves when the logs' current recovery points are durably checkpointed. */
   checkpointRecoveryPoints(): Promise<void>;
   checkpointCleanedOffsets(): Promise<void>;
+}
+
+interface Candidate extends NamedLog {
+  readonly cleanable: CleanableLog;
 }
 
 /** Compacts the logs with `cleanup.policy=compact`, starting with the dirtiest. */
@@ -40,6 +46,8 @@ export class LogCleaner {
   readonly #throttle: Throttle;
   /** Logs with an unreadable batch. They are retried after a broker restart. */
   readonly #uncleanable = new WeakSet<Log>();
+  /** Logs whose last pass ran out of disk space. Only `run` retries them. */
+  readonly #lacksSpace = new WeakSet<Log>();
   readonly #inProgress = new Set<Log>();
   readonly #stop = new AbortController();
   #running: Promise<unknown> = Promise.resolve();
@@ -56,15 +64,19 @@ export class LogCleaner {
     return count;
   }
 
-  /** Compacts logs until none is due. Rejects if the disk fails or is full. */
-  async run(): Promise<void> {
-    const { enable, threads } = this.#options.config();
-    if (!enable) return;
-    const done = new Set<Log>();
-    const passes = Promise.all(Array.from({ length: threads }, () => this.#cleanDue(done)));
-    // `stop` awaits this promise and must not see its error.
-    this.#running = passes.catch(() => {});
-    await passes;
+  /** Compacts logs until none is due. Rejects if the disk fails. */
+  run(): Promise<void> {
+    return this.#enqueue(
+      ({ cleanable }) => cleanable.isDue || this.#isUrgent(cleanable.cleanableBytes),
+    );
+  }
+
+  /** Like `run`, but only for the logs that must be compacted to keep the disk from filling. */
+  runUrgent(): Promise<void> {
+    return this.#enqueue(
+      ({ log, cleanable }) =>
+        this.#isUrgent(cleanable.cleanableBytes) && !this.#lacksSpace.has(log),
+    );
   }
 
   /** Aborts the running passes, and resolves when they have ended. */
@@ -73,9 +85,26 @@ export class LogCleaner {
     await this.#running;
   }
 
-  async #cleanDue(done: Set<Log>): Promise<void> {
+  #isUrgent(uncompactedBytes: number): boolean {
+    return uncompactedBytes >= (this.#options.reserve?.uncompactedBytesMax ?? Infinity);
+  }
+
+  async #enqueue(isDue: (candidate: Candidate) => boolean): Promise<void> {
+    const { enable, threads } = this.#options.config();
+    if (!enable) return;
+
+    const done = new Set<Log>();
+    const passes = this.#running.then(() =>
+      Promise.all(Array.from({ length: threads }, () => this.#cleanDue(isDue, done))),
+    );
+    // `stop` and the next run await this promise, and must not see its error.
+    this.#running = passes.catch(() => {});
+    await passes;
+  }
+
+  async #cleanDue(isDue: (candidate: Candidate) => boolean, done: Set<Log>): Promise<void> {
     for (;;) {
-      const next = this.#stop.signal.aborted ? undefined : this.#dirtiest(done);
+      const next = this.#stop.signal.aborted ? undefined : this.#dirtiest(isDue, done);
       if (next === undefined) return;
       this.#inProgress.add(next.log);
       try {
@@ -86,23 +115,27 @@ export class LogCleaner {
     }
   }
 
-  #dirtiest(done: ReadonlySet<Log>): (NamedLog & { cleanable: CleanableLog }) | undefined {
+  #dirtiest(
+    isDue: (candidate: Candidate) => boolean,
+    done: ReadonlySet<Log>,
+  ): Candidate | undefined {
     const nowMs = this.#options.clock.nowMs();
     this.lastRunMs = this.#options.clock.monotonicMs();
-    let dirtiest: (NamedLog & { cleanable: CleanableLog }) | undefined;
+
+    let dirtiest: Candidate | undefined;
     for (const { name, log } of this.#options.logs()) {
       if (!log.config.cleanupCompact || log.isTruncating || done.has(log)) continue;
       if (this.#inProgress.has(log) || this.#uncleanable.has(log)) continue;
-      const cleanable = log.cleanable(nowMs);
-      if (!cleanable.isDue) continue;
-      if (dirtiest !== undefined && cleanable.dirtyRatio <= dirtiest.cleanable.dirtyRatio) continue;
-      dirtiest = { name, log, cleanable };
+
+      const candidate = { name, log, cleanable: log.cleanable(nowMs) };
+      const isDirtier = candidate.cleanable.dirtyRatio > (dirtiest?.cleanable.dirtyRatio ?? -1);
+      if (isDirtier && isDue(candidate)) dirtiest = candidate;
     }
     return dirtiest;
   }
 
   /** Runs one pass. Returns whether it made progress, so that the log may need another pass. */
-  async #clean({ name, log, cleanable }: NamedLog & { cleanable: CleanableLog }): Promise<boolean> {
+  async #clean({ name, log, cleanable }: Candidate): Promise<boolean> {
     const { logger } = this.#options;
     const { threads, dedupeBufferBytes, loadFactor, ioBufferBytes } = this.#options.config();
     try {
@@ -118,16 +151,30 @@ export class LogCleaner {
       });
       if (report === undefined) return false;
       await this.#options.checkpointCleanedOffsets();
+      this.#lacksSpace.delete(log);
       logger.info(describeCleaning(name, report));
       return report.endOffset > report.startOffset;
     } catch (error) {
-      if (log.isClosed) return false;
-      if (!(error instanceof UncleanableError)) throw error;
+      if (!log.isClosed) this.#passFailed({ name, log }, error);
+      return false;
+    }
+  }
+
+  /** Logs a failure that affects only one log, and throws any other. */
+  #passFailed({ name, log }: NamedLog, error: unknown): void {
+    const { logger } = this.#options;
+
+    if (error instanceof UncleanableError) {
       this.#uncleanable.add(log);
       logger.error(
         `${name}: ${error.message} The log remains available, but will not be compacted until the broker restarts.`,
       );
-      return false;
+    } else if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
+    else if (!this.#lacksSpace.has(log)) {
+      this.#lacksSpace.add(log);
+      logger.warn(
+        `${name}: compaction is postponed, because there is too little disk space to copy a segment. Free disk space; no restart is needed.`,
+      );
     }
   }
 }

@@ -14,12 +14,14 @@
  */
 import { DELETED_SUFFIX, SWAP_SUFFIX } from "../file-names.ts";
 import type { LogCore } from "../log-core.ts";
-import { removeLater } from "../segment-removal.ts";
+import { removeLater, removeNow } from "../segment-removal.ts";
 import type { Segment } from "../segment.ts";
 
 export interface Replacement {
   readonly old: readonly Segment[];
   readonly cleaned: Segment;
+  /** Whether the old files are removed without `file.delete.delay.ms`. */
+  readonly needsSpace: boolean;
   /** Returns whether the swap is still valid. Called while the segments cannot change. */
   readonly isStillValid: () => boolean;
 }
@@ -27,7 +29,7 @@ export interface Replacement {
 /** Performs the swap. Returns false if the log has changed since the segments were cleaned. */
 export async function replaceSegments(
   core: LogCore,
-  { old, cleaned, isStillValid }: Replacement,
+  { old, cleaned, needsSpace, isStillValid }: Replacement,
 ): Promise<boolean> {
   return await core.exclusively(async () => {
     await core.journaled.leave();
@@ -48,7 +50,9 @@ export async function replaceSegments(
     await core.syncFolder();
     await cleaned.renameIndexes("");
     await core.syncFolder();
-    removeLater(core, old, gone);
+
+    if (needsSpace) await removeNow(core, old, gone);
+    else removeLater(core, old, gone);
     await dropSnapshots(core, old, cleaned);
     return true;
   });

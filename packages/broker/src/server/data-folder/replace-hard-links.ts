@@ -21,7 +21,7 @@ export async function replaceHardLinks(
       const linkCount = disk.stat(`${path}/${PARTITION_METADATA}`)?.linkCount ?? 1;
       if (linkCount === 1 || topicId === undefined) return;
 
-      reserve?.claimOrThrow("internal", path, BLOCK_BYTES);
+      reserve?.claimOrThrow("create", path, BLOCK_BYTES);
       await writeTopicId(disk, path, topicId);
     } catch (error) {
       if (!isDiskError(error)) throw error;
