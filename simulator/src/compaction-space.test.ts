@@ -76,11 +76,11 @@ ordersTest("the offsets topic is compacted after commits have stopped", small, a
 
 const lagging = { ...single, topic: { ...COMPACT, "min.compaction.lag.ms": "60000" } };
 ordersTest("min.compaction.lag.ms holds inside the reserve", lagging, async (rig) => {
-  await write(rig, { keyCount: 1 });
+  await write(rig, { bytes: 0.8 * MB, keyCount: 1 });
 
   await fill(rig, 0.9 * MB);
   await rig.wait(50_000);
-  assert.equal((await rig.values()).length, 20);
+  assert.equal((await rig.values()).length, 16);
   await rig.wait(10_000);
   assert.equal((await rig.values()).length, 1);
 });

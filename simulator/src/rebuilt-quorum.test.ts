@@ -2,8 +2,8 @@
 // Apache Kafka's in the quorum-rebuild suite.
 import assert from "node:assert/strict";
 import { handOverQuorum, readIdentity, rebuildQuorum, writeIdentity } from "@naru/broker/tools";
-import { copyDirectory, restoreDirectory } from "./disk-damage.ts";
-import { ordersTest, type OrdersRig } from "./orders.fixture.ts";
+import { copyDirectory, removeDirectory, restoreDirectory, segmentsOf } from "./disk-damage.ts";
+import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 import { BROKERS, CONTROLLER } from "./simulated-cluster.ts";
 
 const METADATA = "/data/__cluster_metadata-0";
@@ -93,6 +93,54 @@ for (const [name, setup] of Object.entries({
         state!.producers.filter(({ producerId }) => producerId >= nextProducerId).length,
         1,
       );
+    },
+  );
+}
+
+for (const hasElr of [true, false]) {
+  for (const count of [0, 3]) {
+    ordersTest(
+      `an intact sole replica with ${count} records is elected (ELR: ${hasElr})`,
+      { replicas: [2], hasElr },
+      async (rig) => {
+        await rig.send(count);
+        await rig.stop("b2");
+        await rebuild(rig, ["b1", "b2"]);
+
+        await rig.start(...BROKERS);
+        assert.equal((await rig.describe()).leader, 2);
+        await rig.send(1);
+        assert.deepEqual(await rig.values(), rig.acknowledged);
+      },
+    );
+  }
+}
+
+for (const lost of ["disk", "directory", "segment"]) {
+  ordersTest(
+    `a sole replica that lost its ${lost} waits for the operator, also after a restart`,
+    { replicas: [2] },
+    async (rig) => {
+      await rig.send(3);
+      await rig.stop("b2");
+      await rebuild(rig, lost === "disk" ? ["b1"] : ["b1", "b2"]);
+      const disk = rig.cluster.disk("b2");
+      if (lost === "directory") await removeDirectory(disk, "orders-0");
+      if (lost === "segment") await disk.unlink(segmentsOf(disk, "orders-0")[0]!);
+
+      await rig.start(...BROKERS);
+      await rig.stop("b2");
+      await rig.start("b2");
+      assert.equal((await rig.describe()).leader, undefined);
+      assert.equal(rig.logged(/orders-0: no leader.*only replica is missing/).length, 2);
+
+      const admin = rig.kafka.admin();
+      const set = { "unclean.leader.election.enable": "true" };
+      if (lost === "directory") await admin.electLeaders("unclean", [ORDERS]);
+      else await admin.incrementalAlterConfigs([{ type: "topic", name: "orders", set }]);
+      await rig.send(1);
+      assert.deepEqual(await rig.values(), ["<3>"]);
+      assert.equal(rig.cluster.disk("b2").stat("/data/orders-0/naru-rebuild"), undefined);
     },
   );
 }

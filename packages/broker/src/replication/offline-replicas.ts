@@ -11,7 +11,13 @@ import type { Partition } from "../partition/partition.ts";
 import type { Replicas } from "../partition/replicas.ts";
 import { assignDirectory, type ReplicaId } from "./assign-directory.ts";
 import { requestLogEnd, type BrokerRequests } from "./log-ends.ts";
-import { afterComparison, isRebuilt, offlineStep, type OfflineStep } from "./offline-rules.ts";
+import {
+  afterComparison,
+  isRebuilt,
+  needsReview,
+  offlineStep,
+  type OfflineStep,
+} from "./offline-rules.ts";
 
 const REVIEW_MS = 1_000;
 const UNCLEAN = 1;
@@ -30,11 +36,13 @@ export interface OfflineReplicasOptions {
     readonly minInsyncReplicas: number;
     readonly uncleanLeaderElectionEnable: boolean;
   };
+  /** Returns whether a log is marked as having lost its records. */
+  readonly isEmptied: (replica: ReplicaId) => boolean;
   /** Resolves to whether the disk reserve is free and a test write succeeds. */
   readonly probeDisk: () => Promise<boolean>;
 }
 
-/** A partition with an offline replica, this broker's or another's. */
+/** A partition with an offline replica on any broker, or without a leader since a rebuild. */
 interface Watched extends ReplicaId {
   /** The partition epoch in which this broker's replica resigned. */
   resignedEpoch?: number | undefined;
@@ -65,8 +73,7 @@ export class OfflineReplicas {
   published(delta: MetadataDelta): void {
     const { brokerId } = this.#options.identity();
     for (const { topic, partition, after } of changedPartitions(delta)) {
-      if (!after.replicas.includes(brokerId) || !after.directories.includes(LOST_DIRECTORY))
-        continue;
+      if (!after.replicas.includes(brokerId) || !needsReview(after)) continue;
       this.#watch({ topic: topic.name, topicId: topic.id, partition });
     }
     void this.#review();
@@ -144,7 +151,7 @@ export class OfflineReplicas {
     const partition = this.#imageOf(watched);
     if (partition === undefined) return true;
     const isResigning = watched.resignedEpoch !== undefined && !this.#isDiskWritable;
-    return !isResigning && !partition.directories.includes(LOST_DIRECTORY);
+    return !isResigning && !needsReview(partition);
   }
 
   #reviewLater(): void {
@@ -190,6 +197,16 @@ export class OfflineReplicas {
       isDiskWritable: this.#isDiskWritable || (isNeeded && watched.isAtReserve === true),
     });
     if (step !== "compare") return step;
+
+    if (this.#needsOperator(watched, partition)) {
+      this.#warn(
+        watched,
+        "no leader since the quorum was rebuilt, because the log of its only replica is missing. Restore this node's data " +
+          "from a backup. To continue with an empty partition instead, set unclean.leader.election.enable=true on the topic.",
+      );
+      return "wait";
+    }
+
     try {
       return await this.#compare(own, partition);
     } catch (error) {
@@ -198,6 +215,14 @@ export class OfflineReplicas {
       if (!isLagging) this.#warnLeaderless(watched, partition, messageOf(error));
       return "wait";
     }
+  }
+
+  /** An emptied sole replica goes online, so that an operator can elect it, and then waits. */
+  #needsOperator(watched: Watched, partition: PartitionImage): boolean {
+    const { topicConfig, isEmptied } = this.#options;
+    if (partition.replicas.length > 1 || lostReplicas(partition).length > 0) return false;
+
+    return !topicConfig(watched.topic).uncleanLeaderElectionEnable && isEmptied(watched);
   }
 
   async #compare(own: Partition, partition: PartitionImage): Promise<OfflineStep> {

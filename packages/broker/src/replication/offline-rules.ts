@@ -17,7 +17,12 @@
  * Not protected: if the most complete replica fails between its request and the election, a later
  * one in the assignment is elected.
  */
-import { lostReplicas, NO_LEADER, type PartitionImage } from "../metadata/partition-image.ts";
+import {
+  LOST_DIRECTORY,
+  lostReplicas,
+  NO_LEADER,
+  type PartitionImage,
+} from "../metadata/partition-image.ts";
 
 /** The end of a replica's log. `epoch` is that of its last record, or -1 when it has none. */
 export interface LogEnd {
@@ -48,8 +53,14 @@ export function offlineStep(partition: PartitionImage, own: OwnReplica): Offline
   // the last ISR member stays in the ISR even if it has lost records.
   const isEligible = elr.includes(own.brokerId) || (own.hasResigned && isr.includes(own.brokerId));
   if (isLost && isEligible) return "go-online";
-  const isStuck = lost.length > 0 && elr.length === 0 && isr.every((id) => lost.includes(id));
+  const isStuck =
+    needsReview(partition) && elr.length === 0 && isr.every((id) => lost.includes(id));
   return isStuck ? "compare" : "wait";
+}
+
+/** Returns whether a partition has an offline replica, or awaits its election after a rebuild. */
+export function needsReview(partition: PartitionImage): boolean {
+  return partition.directories.includes(LOST_DIRECTORY) || isRebuilt(partition);
 }
 
 /**
@@ -58,7 +69,7 @@ export function offlineStep(partition: PartitionImage, own: OwnReplica): Offline
  * for the others even if unclean elections are enabled.
  */
 export function isRebuilt({ isr, elr, lastKnownElr }: PartitionImage): boolean {
-  return [...isr, ...elr, ...lastKnownElr].length === 0;
+  return isr.length + elr.length + lastKnownElr.length === 0;
 }
 
 /** Returns the next step, given the log ends of the replicas in the order of their assignment. */

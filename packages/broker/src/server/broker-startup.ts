@@ -24,7 +24,7 @@ import { closeCoordinators, createCoordinators, type Coordinators } from "./coor
 import type { DataFolder, FoundPartition } from "./data-folder/data-folder.ts";
 import { replaceHardLinks } from "./data-folder/replace-hard-links.ts";
 import { readLastIncarnation, writeIncarnation } from "./data-folder/synced-incarnations.ts";
-import { findDamage, isReplicated, outdatedReplicas } from "./find-damage.ts";
+import { findDamage, isReplicated, markEmptiedReplicas, outdatedReplicas } from "./find-damage.ts";
 import { Housekeeping } from "./housekeeping.ts";
 import { createLocalState, type LocalState } from "./local-state.ts";
 import { logConfigOf } from "./log-settings.ts";
@@ -392,6 +392,7 @@ export class BrokerStartup {
     const { topics, brokers } = buffered[0]!.image;
 
     await logs.tidy(topics);
+    await markEmptiedReplicas(this.#options.runtime.disk, { directory, logs, topics });
     await logs.delete(
       outdatedReplicas({
         directory,

@@ -14,7 +14,7 @@
  * Not detected: loss above the last checkpoint, corruption in segments that are not read, and a
  * middle segment of a compacted log that is missing together with its indexes.
  */
-import { isDiskError, isErrorNamed, type Logger } from "@naru/runtime";
+import { isDiskError, isErrorNamed, type Disk, type Logger } from "@naru/runtime";
 import {
   DELETED_SUFFIX,
   INDEX_SUFFIX,
@@ -27,6 +27,7 @@ import type { CorruptLogError, Log, LogConfig } from "../log/log.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
+import { isRebuilt } from "../replication/offline-rules.ts";
 import type { DataFolder, FoundPartition } from "./data-folder/data-folder.ts";
 import type { LastIncarnation } from "./data-folder/synced-incarnations.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
@@ -81,10 +82,7 @@ export async function findDamage(check: DamageCheck): Promise<DamageReport> {
     if (damage === undefined && !last.isUnknown && !check.isJournalLost) return;
     damaged.push(replica);
     if (damage === undefined) return;
-    const consequence = isReplicated(replica)
-      ? "This replica will copy the records from the leader, and cannot become leader while another replica may have more records."
-      : LOST;
-    logger.error(`${nameOf(replica)}: ${damage} ${consequence}`);
+    logger.error(`${nameOf(replica)}: ${damage} ${consequenceOf(replica)}`);
   });
   if (last.isUnknown) {
     logger.error(
@@ -131,8 +129,26 @@ export function outdatedReplicas(
   });
 }
 
+/** Marks the sole replicas that await their election after a quorum rebuild, and have no log. */
+export async function markEmptiedReplicas(
+  disk: Disk,
+  { directory, logs, topics }: Pick<DamageCheck, "directory" | "logs" | "topics">,
+): Promise<void> {
+  for (const replica of assignedReplicas(topics, directory.nodeId)) {
+    if (isReplicated(replica) || !isRebuilt(replica.image)) continue;
+    if (disk.stat(`${directory.path}/${nameOf(replica)}`) === undefined)
+      await logs.rebuilds.request(replica);
+  }
+}
+
 export function isReplicated({ image }: AssignedReplica): boolean {
   return image.replicas.length > 1;
+}
+
+function consequenceOf(replica: AssignedReplica): string {
+  if (!isReplicated(replica)) return isRebuilt(replica.image) ? "This is the only replica." : LOST;
+
+  return "This replica will copy the records from the leader, and cannot become leader while another replica may have more records.";
 }
 
 function checkMissing(
@@ -175,11 +191,8 @@ function isElectable(
 async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<string | undefined> {
   const { logs, last } = check;
   const config = check.configOf(replica.topic);
-  if (isOnlyCopy(check, replica)) {
-    const log = await logs.open(replica, config);
-    logGaps(check, replica, log);
-    return checkEnd(check, replica, log);
-  }
+  if (isOnlyCopy(check, replica)) return await checkOnlyCopy(check, replica, config);
+
   const wasDamaged = logs.rebuilds.has(replica) ? "the log is still damaged." : undefined;
   // Fetching from the log end would restore neither expired tombstones nor old segments.
   if (config.cleanupCompact && last.isUnknown) await logs.rebuilds.request(replica);
@@ -190,6 +203,20 @@ async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<s
     await logs.rebuilds.request(replica);
   }
   return damage ?? wasDamaged;
+}
+
+async function checkOnlyCopy(
+  check: DamageCheck,
+  replica: AssignedReplica,
+  config: LogConfig,
+): Promise<string | undefined> {
+  const log = await check.logs.open(replica, config);
+  logGaps(check, replica, log);
+
+  const damage = checkEnd(check, replica, log);
+  const isEmptied = damage !== undefined && log.sizeBytes === 0;
+  if (isEmptied && isRebuilt(replica.image)) await check.logs.rebuilds.request(replica);
+  return damage;
 }
 
 /** Runs the same checks without repairing the log, because the broker has already registered. */

@@ -29,7 +29,7 @@ export interface ReplicationOptions {
   readonly truncation: FollowerTruncation;
   readonly offline: Pick<
     OfflineReplicasOptions,
-    "directoryId" | "image" | "topicConfig" | "probeDisk"
+    "directoryId" | "image" | "topicConfig" | "isEmptied" | "probeDisk"
   >;
 }
 
@@ -87,6 +87,7 @@ export function createReplication(options: ReplicationOptions): Replication {
     directoryId: options.offline.directoryId,
     image: options.offline.image,
     topicConfig: options.offline.topicConfig,
+    isEmptied: options.offline.isEmptied,
     probeDisk: options.offline.probeDisk,
   });
 

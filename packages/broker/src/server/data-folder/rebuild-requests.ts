@@ -2,6 +2,9 @@
  * `naru-rebuild`: an empty file in the directory of a damaged log that must be copied from the
  * leader as a whole. The log stays as it is until there is a leader, because it may be the most
  * complete one. Apache Kafka ignores the file.
+ *
+ * After a quorum rebuild, the file also marks a sole replica that has lost its log. The new, empty
+ * log would otherwise pass for an intact one at the next start.
  */
 import type { Disk } from "@naru/runtime";
 
@@ -27,6 +30,7 @@ export class RebuildRequests {
   }
 
   async request(log: LogName): Promise<void> {
+    this.#disk.makeFolder(this.#directoryOf(log));
     this.#disk.open(`${this.#directoryOf(log)}/${FILE_NAME}`, { mode: "any" }).close();
     await this.#disk.syncFolder(this.#directoryOf(log));
   }
