@@ -60,7 +60,12 @@ export {
 export { configResourceTypes } from "./metadata/configs-image.ts";
 export { diskSpace } from "./log/disk-space.ts";
 export { untilSpaceForController } from "./server/combined-node/controller-space.ts";
-export { StoppedLogs, type Deletion, type TopicSize } from "./server/data-folder/stopped-logs.ts";
+export {
+  StoppedLogs,
+  type Deletion,
+  type SetAside,
+  type TopicSize,
+} from "./server/data-folder/stopped-logs.ts";
 export type {
   BrokerControls,
   HookedBrokerOptions,

@@ -5,7 +5,7 @@ export const freeSpaceDeclaration = {
   summary: "Free disk space in the data directory of a broker that cannot start.",
   details:
     "Removes the files of topics and segments that were already deleted, and lists the topics " +
-    "by size. With --topic, it also deletes the oldest segments of that topic, after a " +
+    "and stray directories by size. With --topic, it also deletes the oldest segments of that topic, after a " +
     "confirmation. The broker must be stopped.",
   arguments: [],
   options: [

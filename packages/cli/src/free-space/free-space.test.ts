@@ -50,3 +50,21 @@ test("free-space rejects unsafe topics and invalid options", async () => {
   }
   assert.match((await rig.line("free-space --data-dir /none")).err, /not a data directory/);
 });
+
+test("free-space shows stray directories and saved records, and keeps them", async () => {
+  const rig = await filled();
+  const { disk } = rig.sim;
+  const stray = `clicks-0.${"0".repeat(32)}-stray`;
+  const saved = "00000000000000000002.orders-0.1798300800000.detached.log";
+  disk.makeFolder(`/broker-1/${stray}/nested`);
+  for (const [name, bytes] of [
+    [`${stray}/nested/0.log`, 900],
+    [saved, 50],
+  ] as const)
+    disk.open(`/broker-1/${name}`, { mode: "new" }).append([new Uint8Array(bytes)]);
+
+  await rig.line(COMMAND);
+  const { out, err } = await rig.line(COMMAND);
+  assert.match(out, new RegExp(`\n${stray} +900 B\n${saved} +50 B\n$`));
+  assert.match(err, /move them to another volume/);
+});

@@ -1,8 +1,9 @@
 import { resolve } from "node:path";
-import { StoppedLogs, type Deletion, type TopicSize } from "@naru/broker/tools";
+import { StoppedLogs, type Deletion, type SetAside, type TopicSize } from "@naru/broker/tools";
 import { bytesText, parseBytes } from "@naru/lab/tools";
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
+import { keepingOwner } from "../keeping-owner.ts";
 import { refuse } from "../lab/flag-values.ts";
 import type { Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -14,6 +15,10 @@ const size: Column<{ readonly bytes: number }> = {
   cell: ({ bytes }) => bytesText(bytes),
 };
 const topicColumns: Column<TopicSize>[] = [{ title: "TOPIC", cell: ({ topic }) => topic }, size];
+const setAsideColumns: Column<SetAside>[] = [
+  { title: "SET ASIDE", cell: ({ name }) => name },
+  size,
+];
 const deletionColumns: Column<Deletion>[] = [
   { title: "PARTITION", cell: ({ name }) => name },
   {
@@ -34,7 +39,9 @@ export async function freeSpace(
   if (topic === undefined && options.bytes !== undefined)
     throw new Error("--bytes requires --topic.");
   const bytesMin = parseBytes(bytes) || refuse("bytes", bytes, "a size such as 500MB or 10GB");
-  const logs = new StoppedLogs(services.runtime, resolve(options.dataDir));
+
+  const path = resolve(options.dataDir);
+  const logs = new StoppedLogs(keepingOwner(services.runtime, path), path);
   try {
     const removedBytes = await logs.removeDeleted();
     if (removedBytes > 0) io.err(`Removed ${bytesText(removedBytes)} that were already deleted.`);
@@ -42,10 +49,20 @@ export async function freeSpace(
       return await deleteOldest(logs, await logs.plan(topic, bytesMin), options, io);
     for (const line of table(topicColumns, logs.topics())) io.out(line);
     io.err("To delete the oldest records of a topic, add --topic NAME.");
+    printSetAside(logs.setAside(), io);
     return 0;
   } finally {
     logs.release();
   }
+}
+
+function printSetAside(entries: readonly SetAside[], io: Io): void {
+  if (entries.length === 0) return;
+
+  for (const line of ["", ...table(setAsideColumns, entries)]) io.out(line);
+  io.err(
+    "The broker does not load these entries, but they may be the last copy of their records. To free their space, move them to another volume.",
+  );
 }
 
 async function deleteOldest(

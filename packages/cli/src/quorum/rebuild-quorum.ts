@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { planRebuild, rebuildQuorum, type RebuildPlan } from "@naru/broker/tools";
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
+import { keepingOwner } from "../keeping-owner.ts";
 import type { Services } from "../services.ts";
 import { shellWord } from "../shell.ts";
 import { votersOfFlag } from "../start/voters.ts";
@@ -32,10 +33,14 @@ export async function rebuild(
     return 0;
   }
 
-  const rebuilt = await rebuildQuorum(runtime, request, async (plan) => {
-    print(plan);
-    return options.yes || isConfirmed("This node will permanently leave its old quorum.", io);
-  });
+  const rebuilt = await rebuildQuorum(
+    keepingOwner(runtime, request.path),
+    request,
+    async (plan) => {
+      print(plan);
+      return options.yes || isConfirmed("This node will permanently leave its old quorum.", io);
+    },
+  );
   if (rebuilt === undefined) {
     io.err("The quorum was not rebuilt.");
     return 1;

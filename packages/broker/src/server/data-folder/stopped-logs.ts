@@ -1,4 +1,10 @@
-import { silentLogger, type Disk, type DiskLock, type Runtime } from "@naru/runtime";
+import {
+  silentLogger,
+  type Disk,
+  type DiskEntry,
+  type DiskLock,
+  type Runtime,
+} from "@naru/runtime";
 import { isInternalTopic } from "../../apis/find-leader.ts";
 import { DELETED_SUFFIX } from "../../log/file-names.ts";
 import { segmentsIn } from "../../log/segment-files.ts";
@@ -14,6 +20,12 @@ import { METADATA_COPY_FOLDER, partitionFoldersIn } from "./partition-folders.ts
 /** The size of a topic's files in one data directory. */
 export interface TopicSize {
   readonly topic: string;
+  readonly bytes: number;
+}
+
+/** A directory or file that the broker has set aside, and does not load. */
+export interface SetAside {
+  readonly name: string;
   readonly bytes: number;
 }
 
@@ -75,6 +87,17 @@ export class StoppedLogs {
     return all.toSorted((a, b) => b.bytes - a.bytes);
   }
 
+  /** Returns the stray directories, saved records and kept journals, largest first. */
+  setAside(): SetAside[] {
+    return this.#disk
+      .list(this.#path)
+      .filter(({ name }) =>
+        /(-stray|-future|(committed|damaged|detached)\.log|\.stale|\.damaged)$/.test(name),
+      )
+      .map((entry) => ({ name: entry.name, bytes: this.#sizeOf(this.#path, entry) }))
+      .toSorted((a, b) => b.bytes - a.bytes);
+  }
+
   /** Selects the oldest segments of a topic, until they total `bytesMin` or none is left. */
   async plan(topic: string, bytesMin: number): Promise<Deletion[]> {
     const { partitions } = await this.#deletableTopic(topic);
@@ -113,6 +136,13 @@ export class StoppedLogs {
 
   release(): void {
     this.#lock.release();
+  }
+
+  #sizeOf(parent: string, { name, kind, bytes }: DiskEntry): number {
+    if (kind === "file") return bytes;
+
+    const path = `${parent}/${name}`;
+    return this.#disk.list(path).reduce((sum, entry) => sum + this.#sizeOf(path, entry), 0);
   }
 
   #logs(): { name: string; topic: string }[] {

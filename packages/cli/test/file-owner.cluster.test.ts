@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import * as fs from "node:fs";
+import { after, test } from "node:test";
+import { startBroker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { cliOutput } from "@naru/harness/cli-process";
+import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { silentLogger as logger } from "@naru/runtime";
+
+const OWNER = 1_000;
+const skip = process.geteuid?.() !== 0 && "needs root";
+
+after(removeAllFolders);
+
+for (const command of ["free-space --topic orders", "quorum rebuild --voters a,b,c"]) {
+  test(`as root, '${command}' leaves all files with the broker's user`, { skip }, async () => {
+    const dataDir = newFolder("owner");
+    {
+      await using broker = await startBroker({ dataDir, port: 0, logger });
+      await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, logger });
+      await kafka.producer().send({ topic: "orders", value: "book" });
+    }
+    const paths = (): string[] =>
+      fs
+        .readdirSync(dataDir, { recursive: true, encoding: "utf8" })
+        .map((name) => `${dataDir}/${name}`);
+    fs.rmSync(`${dataDir}/.lock`);
+    for (const path of paths()) fs.chownSync(path, OWNER, OWNER);
+
+    await cliOutput([...command.split(" "), "--yes", "--data-dir", dataDir]);
+    assert.deepEqual(
+      paths().filter((path) => fs.statSync(path).uid !== OWNER),
+      [],
+    );
+  });
+}
