@@ -181,7 +181,9 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.segment.delete.delay.ms",
-    doc: "Time a deleted segment is kept as a `.deleted` file before it is removed from disk.",
+    doc:
+      "Time a deleted segment is kept as a `.deleted` file before it is removed from disk. " +
+      "Compaction does not wait if disk space is short.",
   },
   "message.timestamp.type": {
     type: "string",
@@ -268,7 +270,7 @@ export const topicConfigs = {
     importance: "medium",
     state: "has-effect",
     brokerKey: "log.cleaner.min.cleanable.ratio",
-    doc: "Fraction of uncompacted bytes above which the log is compacted.",
+    doc: "Fraction of uncompacted bytes above which the log is compacted. It is compacted earlier if disk space is short.",
   },
   "leader.replication.throttled.replicas": {
     type: "list",

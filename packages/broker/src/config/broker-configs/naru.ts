@@ -129,7 +129,7 @@ export const naruConfigs = {
     importance: "high",
     state: "has-effect",
     doc:
-      "Free disk space below which Produce requests fail with a retriable error. Half of it is kept for " +
+      "Free disk space below which Produce requests fail with a retriable error. Part of it is kept for " +
       "the cluster metadata. If unset, it is a tenth of the volume, up to 64 MiB, or between 8 and " +
       "256 MiB on a combined node. 0 disables the reserve.",
   },
