@@ -61,7 +61,7 @@ function printSetAside(entries: readonly SetAside[], io: Io): void {
 
   for (const line of ["", ...table(setAsideColumns, entries)]) io.out(line);
   io.err(
-    "The broker does not load these entries, but they may be the last copy of their records. To free their space, move them to another volume.",
+    "These entries are not loaded, but may be the last copy of their records. To free their space, move them to another volume.",
   );
 }
 

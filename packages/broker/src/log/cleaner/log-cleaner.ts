@@ -173,7 +173,7 @@ export class LogCleaner {
     else if (!this.#lacksSpace.has(log)) {
       this.#lacksSpace.add(log);
       logger.warn(
-        `${name}: compaction is postponed, because there is too little disk space to copy a segment. Free disk space; no restart is needed.`,
+        `${name}: compaction is postponed, because the copy of a segment does not fit on the disk. Free space; no restart is needed.`,
       );
     }
   }
