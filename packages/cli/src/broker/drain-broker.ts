@@ -2,10 +2,13 @@ import { METADATA_VERSION_CORDONS } from "@naru/broker/tools";
 import { messageOf } from "@naru/runtime";
 import {
   clearUnusedThrottles,
+  openBrokers,
   planReassignment,
   readLayout,
+  unregisteredReplicas,
   type ClusterLayout,
   type Move,
+  type PlacedPartition,
 } from "@naru/client/tools";
 import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
@@ -14,6 +17,7 @@ import {
   beginMoves,
   followMoves,
   leaderlessText,
+  printUnregistered,
   type ReassignmentContext,
 } from "../reassignment/moves.ts";
 import { addressText, nameOf, nodeIdOf } from "../name-of.ts";
@@ -33,9 +37,8 @@ export function drainBroker(options: DrainOptions, services: Services, io: Io): 
 async function drain(context: ReassignmentContext, id: number): Promise<number> {
   const { admin, io } = context;
   let layout = await readLayout(admin);
-  const isKnown =
-    layout.brokers.some(({ nodeId }) => nodeId === id) ||
-    layout.partitions.some(({ replicas }) => replicas.includes(id));
+  const isRegistered = layout.brokers.some(({ nodeId }) => nodeId === id);
+  const isKnown = isRegistered || layout.partitions.some(({ replicas }) => replicas.includes(id));
   if (!isKnown) {
     io.err(noBroker(id));
     return 1;
@@ -46,6 +49,7 @@ async function drain(context: ReassignmentContext, id: number): Promise<number> 
   // Topics created during the drain may get replicas on the broker, so repeat until none remain.
   while (moves.length > 0) {
     for (const { topic } of moves) topics.add(topic);
+    printUnregistered(io, layout, moves);
     await beginMoves(context, moves);
     await handOverLeaders(context, moves, id);
     const exitCode = await followMoves(context, moves);
@@ -57,6 +61,12 @@ async function drain(context: ReassignmentContext, id: number): Promise<number> 
   const stuck = layout.partitions.filter(({ replicas }) => replicas.includes(id));
   for (const partition of stuck) io.err(leaderlessText(partition));
   if ((await balanceLeaders(context, topics)) !== 0 || stuck.length > 0) return 1;
+
+  if (!isRegistered) {
+    io.out(`Broker ${id} has no replicas, and is not registered.`);
+    return 0;
+  }
+
   io.out(
     `Broker ${id} has no replicas. Stop it, then run 'naru broker remove ${id}' to unregister it.`,
   );
@@ -73,12 +83,26 @@ function planDrain(layout: ClusterLayout, id: number): Move[] {
   const { moves, unplaced } = planReassignment(layout, hosted, { without: id });
   const [partition] = unplaced;
   if (partition === undefined) return moves;
-  const count = partition.target.length;
-  const fewer = `, or reduce the replication factor: naru topic alter ${partition.topic} --replication-factor ${count - 1}`;
-  throw new Error(
-    `${nameOf(partition)}: no other running broker can take its replica from broker ${id}. ` +
-      `Start another broker${count > 1 ? fewer : "."}`,
+
+  throw new Error(tooFewBrokersText(layout, partition, id));
+}
+
+function tooFewBrokersText(layout: ClusterLayout, partition: PlacedPartition, id: number): string {
+  const { topic, target } = partition;
+  const leaving = [...new Set([id, ...unregisteredReplicas(layout, partition)])];
+  const usable = new Set(
+    [...target, ...openBrokers(layout)].filter((each) => !leaving.includes(each)),
   );
+  const missingCount = target.length - usable.size;
+
+  const problem =
+    leaving.length === 1
+      ? `no other running broker can take its replica from broker ${id}`
+      : `too few running brokers can take its replicas from brokers ${leaving.join(", ")}. ` +
+        "A reassignment cannot keep a replica on an unregistered broker";
+  const more = missingCount === 1 ? "another broker" : `${missingCount} more brokers`;
+  const fewer = `, or reduce the replication factor: naru topic alter ${topic} --replication-factor ${usable.size}`;
+  return `${nameOf(partition)}: ${problem}. Start ${more}${usable.size > 0 ? fewer : "."}`;
 }
 
 /**

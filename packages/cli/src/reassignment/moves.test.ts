@@ -129,6 +129,94 @@ test("draining a dead broker redirects a reassignment that targets it", async ()
   assert.deepEqual((await partitionsOf(rig))[0]?.isr, [1, 3]);
 });
 
+async function unregister({ sim, brokers }: CommandRig, ...ids: number[]): Promise<void> {
+  await sim.run(async () => {
+    for (const id of ids) await brokers.get(id)!.close();
+
+    await using kafka = new Kafka({ bootstrapServers: "localhost:9092", runtime: sim });
+    for (const id of ids) await kafka.admin().unregisterBroker(id);
+    await sim.clock.after(100);
+  });
+}
+
+async function replicasOf(rig: CommandRig): Promise<string[]> {
+  const partitions = await partitionsOf(rig);
+  return partitions.map(({ replicas }) => replicas.toSorted((a, b) => a - b).join(""));
+}
+
+for (const [line, expected] of [
+  ["broker drain 2", "145"],
+  ["broker drain 1", "456"],
+  ["topic alter orders --replication-factor 2", "14"],
+  ["topic alter orders --replication-factor 4", "1456"],
+]) {
+  test(`${line} replaces the replicas of all unregistered brokers`, async () => {
+    const rig = await clusterWith("aaaaaa", "1:2:3");
+    await unregister(rig, 2, 3);
+
+    const { code, err } = await rig.line(`${line} --throttle 100000`);
+
+    assert.equal(code, 0, err);
+    assert.match(err, /Broker 3 is not registered, so it is removed from 1 partition/);
+    assert.deepEqual(await replicasOf(rig), [expected]);
+    assert.doesNotMatch(await succeeds(rig, "topic describe orders"), /throttled/);
+  });
+}
+
+test("a drain keeps the replicas of a registered offline broker, and of a partition without a leader", async () => {
+  const rig = await clusterWith("aaaaa", "1:2:4,2:3:4");
+  await rig.sim.run(rig.brokers.get(4)!.close());
+  await unregister(rig, 2, 3);
+
+  assert.match(await fails(rig, "broker drain 2"), /Cannot move orders-1/);
+  assert.deepEqual(await replicasOf(rig), ["145", "234"]);
+});
+
+test("a drain with too few brokers suggests a replication factor that is possible", async () => {
+  const rig = await clusterWith("aaa", "1:2:3");
+  await unregister(rig, 2, 3);
+
+  const err = await fails(rig, "broker drain 2");
+  assert.match(err, /from brokers 2, 3.*Start 2 more brokers/);
+  assert.deepEqual(await replicasOf(rig), ["123"]);
+
+  await succeeds(rig, /naru (topic alter .*)/.exec(err)![1]!);
+  assert.deepEqual(await replicasOf(rig), ["1"]);
+});
+
+test("a reassignment to an unregistered broker is skipped by a rebalance, and redirected by a drain", async () => {
+  const rig = await clusterWith("aaaa", "1:2");
+  await interrupted(rig, "broker drain 2 --throttle 1000");
+  await unregister(rig, 2, 3);
+  rig.sim.clock.schedule(60_000, () => rig.stop.abort("SIGINT"));
+
+  assert.match(await fails(rig, "broker rebalance"), /Skipped 1 partition/);
+  assert.match(await succeeds(rig, "broker drain 2"), /has no replicas, and is not registered/);
+  assert.deepEqual(await replicasOf(rig), ["14"]);
+});
+
+test("redirecting a reassignment keeps a new replica that is the only one in sync", async () => {
+  const rig = await clusterWith("aaaa", "2");
+  await rig.sim.run(async () => {
+    await rig.brokers.get(3)!.close();
+
+    await using kafka = new Kafka({ bootstrapServers: "localhost:9092", runtime: rig.sim });
+    const admin = kafka.admin();
+    const set = { "unclean.leader.election.enable": "true" };
+    await admin.incrementalAlterConfigs([{ type: "topic", name: "orders", set }]);
+    await admin.alterPartitionReassignments([
+      { topic: "orders", partition: 0, targetReplicas: [1, 3] },
+    ]);
+    await rig.sim.clock.after(2_000);
+  });
+  await unregister(rig, 2, 3);
+
+  await succeeds(rig, "broker drain 3");
+
+  assert.deepEqual(await replicasOf(rig), ["14"]);
+  assert.doesNotMatch(await succeeds(rig, "broker list"), / 0 bytes/);
+});
+
 test("invalid broker, topic and quorum commands fail with actionable messages", async () => {
   const rig = await clusterWith("ab", "1:2");
   for (const [line, expected] of [

@@ -4,10 +4,12 @@ import {
   readLayout,
   setThrottles,
   startReassignment,
+  unregisteredReplicas,
   type ClusterLayout,
   type Move,
   type PlacedPartition,
 } from "@naru/client/tools";
+import { groupBy } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { exitCodeOfStop } from "../kafka-tools/framework/tool.ts";
 import { nameOf } from "../name-of.ts";
@@ -27,6 +29,14 @@ export interface ReassignmentContext {
   readonly io: Io;
   /** --throttle, in bytes per second. */
   readonly throttle: number | undefined;
+}
+
+/** Prints the unregistered brokers that lose replicas, which the command may not have named. */
+export function printUnregistered(io: Io, layout: ClusterLayout, moves: readonly Move[]): void {
+  const replicas = moves.flatMap((move) => unregisteredReplicas(layout, move));
+
+  for (const [id, { length }] of groupBy(replicas, (each) => each))
+    io.err(`Broker ${id} is not registered, so it is removed from ${partitionsText(length)}.`);
 }
 
 /** Sets the throttle, and starts the reassignment. */

@@ -9,6 +9,7 @@ import {
   beginMoves,
   followMoves,
   leaderlessText,
+  printUnregistered,
   type ReassignmentContext,
 } from "../reassignment/moves.ts";
 import { noTopic } from "./no-topic.ts";
@@ -39,6 +40,7 @@ export async function alterReplicationFactor(
     );
   }
   for (const partition of stuck) io.err(leaderlessText(partition));
+  printUnregistered(io, layout, moves);
   await beginMoves(context, moves);
   const exitCode = await followMoves(context, moves);
   if (exitCode !== 0) return exitCode;

@@ -36,6 +36,17 @@ export function openBrokers({ brokers }: ClusterLayout): number[] {
   return brokers.filter((each) => !each.isFenced && !each.isCordoned).map(({ nodeId }) => nodeId);
 }
 
+/**
+ * Returns the target replicas on unregistered brokers, which the controller rejects in a new
+ * target. An in-sync replica is registered, but its broker may lack the client's listener.
+ */
+export function unregisteredReplicas(
+  { brokers }: ClusterLayout,
+  { target, isr }: PlacedPartition,
+): number[] {
+  return target.filter((id) => !isr.includes(id) && !brokers.some(({ nodeId }) => nodeId === id));
+}
+
 export async function readLayout(admin: Admin): Promise<ClusterLayout> {
   const partitions = await readPartitions(admin);
   const nodes = await withFallback(

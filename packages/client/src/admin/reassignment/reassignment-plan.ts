@@ -1,6 +1,11 @@
 import type { Admin } from "../admin.ts";
 import { nameOfPartition } from "../calls/by-topic.ts";
-import { openBrokers, type ClusterLayout, type PlacedPartition } from "./cluster-layout.ts";
+import {
+  openBrokers,
+  unregisteredReplicas,
+  type ClusterLayout,
+  type PlacedPartition,
+} from "./cluster-layout.ts";
 import { leaderRules, spreadEvenly } from "./even-spread.ts";
 import { ReplicaChooser } from "./replica-chooser.ts";
 
@@ -15,6 +20,7 @@ export interface Move extends PlacedPartition {
 /**
  * Plans the reassignment of partitions to a replication factor, or off one broker. Partitions
  * without a leader cannot be copied and are omitted. `unplaced` lists those with too few brokers.
+ * Replicas on unregistered brokers are always replaced.
  */
 export function planReassignment(
   layout: ClusterLayout,
@@ -26,10 +32,12 @@ export function planReassignment(
   const unplaced: PlacedPartition[] = [];
   for (const partition of partitions.filter(({ leader }) => leader !== undefined)) {
     const { target } = partition;
+    const unregistered = unregisteredReplicas(layout, partition);
     const isMet = "count" in goal ? target.length === goal.count : !target.includes(goal.without);
-    const targetReplicas = isMet
-      ? target
-      : chooser.choose(partition, { count: target.length, ...goal });
+    const targetReplicas =
+      isMet && unregistered.length === 0
+        ? target
+        : chooser.choose(partition, { count: target.length, unregistered, ...goal });
     if (targetReplicas === undefined) unplaced.push(partition);
     else moves.push({ ...partition, targetReplicas });
   }
@@ -62,13 +70,18 @@ export async function startReassignment(admin: Admin, moves: readonly Move[]): P
   );
   for (let at = 0; at < changed.length; at += PARTITIONS_PER_REQUEST) {
     const some = changed.slice(at, at + PARTITIONS_PER_REQUEST);
-    // Kafka's controller would keep waiting for a new replica that the target no longer has.
-    const replaced = some.filter(({ adding, targetReplicas }) =>
-      adding.some((id) => !targetReplicas.includes(id)),
-    );
     await admin.alterPartitionReassignments(
-      replaced.map((move) => ({ ...move, targetReplicas: null })),
+      some.filter(needsCancellation).map((move) => ({ ...move, targetReplicas: null })),
     );
     await admin.alterPartitionReassignments(some);
   }
+}
+
+/**
+ * Kafka's controller would keep waiting for a new replica that the target no longer has. A
+ * cancellation deletes all new replicas, so it is safe only while an original replica is in sync.
+ */
+function needsCancellation({ adding, isr, targetReplicas }: Move): boolean {
+  const dropsNewReplica = adding.some((id) => !targetReplicas.includes(id));
+  return dropsNewReplica && isr.some((id) => !adding.includes(id));
 }

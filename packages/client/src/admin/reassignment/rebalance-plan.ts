@@ -1,5 +1,6 @@
 import {
   openBrokers,
+  unregisteredReplicas,
   type ClusterLayout,
   type PlacedBroker,
   type PlacedPartition,
@@ -42,10 +43,13 @@ export function planRebalance(layout: ClusterLayout, scope: RebalanceScope): Reb
     spreadEvenly(placements, open, rules);
   }
   spreadEvenly(placements, open, leaderRules);
+
+  const isProgressing = (partition: PlacedPartition): boolean =>
+    partition.isMoving && unregisteredReplicas(layout, partition).length === 0;
   const moves = placements
     .map(({ partition, replicas }) => ({ ...partition, targetReplicas: replicas }))
-    .filter((move) => move.isMoving || move.target.join() !== move.targetReplicas.join());
-  const skipped = layout.partitions.filter((each) => !each.isMoving && !isInSync(each));
+    .filter((move) => isProgressing(move) || move.target.join() !== move.targetReplicas.join());
+  const skipped = layout.partitions.filter((each) => !isProgressing(each) && !isInSync(each));
   return { moves: moves.filter(isSelected), skipped: skipped.filter(isSelected) };
 }
 

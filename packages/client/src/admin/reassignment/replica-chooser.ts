@@ -3,6 +3,13 @@ import type { PlacedBroker, PlacedPartition } from "./cluster-layout.ts";
 type Broker = Pick<PlacedBroker, "nodeId" | "rack" | "isFenced" | "isCordoned">;
 type Partition = Pick<PlacedPartition, "topic" | "target" | "isr" | "leader">;
 
+interface Goal {
+  readonly count: number;
+  /** The broker that is being drained. */
+  readonly without?: number;
+  readonly unregistered: readonly number[];
+}
+
 /**
  * Places replicas, one partition at a time, and keeps existing ones where possible. A new replica
  * goes to the rack with the fewest replicas of its partition, and there to the broker with the
@@ -22,12 +29,9 @@ export class ReplicaChooser {
   }
 
   /** Returns `count` replicas, preferred leader first, or undefined with too few brokers. */
-  choose(
-    partition: Partition,
-    { count, without }: { readonly count: number; readonly without?: number },
-  ): number[] | undefined {
+  choose(partition: Partition, { count, without, unregistered }: Goal): number[] | undefined {
     const { topic, target, isr, leader } = partition;
-    let chosen = target.filter((id) => id !== without);
+    let chosen = target.filter((id) => id !== without && !unregistered.includes(id));
     const inRack = (id: number): number =>
       chosen.filter((each) => this.#rackOf(each) === this.#rackOf(id)).length;
     const loads = (id: number): number[] => this.#replicaCounts.of(topic, id);
