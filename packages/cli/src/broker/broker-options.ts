@@ -21,7 +21,14 @@ export const safeToStopDeclaration = {
     "Exits with 0 if a majority of the voters and min.insync.replicas of each of the node's " +
     "partitions would remain in sync. Exits with 1 otherwise, and if that cannot be determined.",
   arguments: [{ name: "id", doc: "Node ID of the broker, controller or combined node." }],
-  options: [...clusterOptions],
+  options: [
+    {
+      name: "allow-unreplicated",
+      kind: "switch",
+      doc: "Accept that partitions with one replica are unavailable while the node is stopped.",
+    },
+    ...clusterOptions,
+  ],
   examples: [{ line: "naru broker safe-to-stop 3", doc: "Check node 3 before restarting it." }],
 } as const satisfies CommandDeclaration;
 

@@ -3,9 +3,10 @@ import { messageOf, type Clock } from "@naru/runtime";
 import { metadataVersionOf } from "../feature/metadata-version.ts";
 import type { Io } from "../io.ts";
 import { nodeIdOf } from "../name-of.ts";
+import { partitionsText } from "../reassignment/moves.ts";
 import { withKafka, type Services } from "../services.ts";
 import type { SafeToStopOptions } from "./broker-options.ts";
-import { stopProblems, type ClusterHealth } from "./stop-rules.ts";
+import { stopProblems, unreplicatedPartitions, type ClusterHealth } from "./stop-rules.ts";
 import { confirmedVoterHealth, type VoterHealth } from "./voter-health.ts";
 
 const QUORUM_TIMEOUT_MS = 10_000;
@@ -18,23 +19,49 @@ export async function safeToStop(
   io: Io,
 ): Promise<number> {
   const id = nodeIdOf(options.id);
-  const problems = await withKafka(services, options, (kafka) =>
+  const { problems, unreplicated } = await withKafka(services, options, (kafka) =>
     readHealth(kafka.admin(), services.runtime.clock, id).then(
-      (cluster) => stopProblems(cluster, id),
-      (error: unknown) => [`The state of the cluster is unknown. ${messageOf(error)}`],
+      (cluster) => ({
+        problems: stopProblems(cluster, id),
+        unreplicated: unreplicatedPartitions(cluster, id),
+      }),
+      (error: unknown) => ({
+        problems: [`The state of the cluster is unknown. ${messageOf(error)}`],
+        unreplicated: [],
+      }),
     ),
   );
 
-  if (problems.length === 0) {
-    io.out(`Node ${id} is safe to stop.`);
-    return 0;
+  if (unreplicated.length > 0 && !options.allowUnreplicated) {
+    printProblems(io, id, [
+      ...problems,
+      ...unreplicated.map((name) => `${name} has no other replica.`),
+    ]);
+    io.err(
+      "Add replicas with 'naru topic alter --replication-factor', or pass --allow-unreplicated " +
+        "to accept that partitions with one replica are unavailable while the node is stopped.",
+    );
+    return 1;
   }
 
+  if (problems.length > 0) {
+    printProblems(io, id, problems);
+    return 1;
+  }
+
+  io.out(`Node ${id} is safe to stop.`);
+  if (unreplicated.length > 0)
+    io.err(
+      `${partitionsText(unreplicated.length)} with one replica will be unavailable, such as ${unreplicated[0]}.`,
+    );
+  return 0;
+}
+
+function printProblems(io: Io, id: number, problems: readonly string[]): void {
   io.err(`Node ${id} is not safe to stop.`);
   for (const problem of problems.slice(0, PRINTED_PROBLEMS_MAX)) io.err(`  ${problem}`);
   if (problems.length > PRINTED_PROBLEMS_MAX)
     io.err(`  ... and ${problems.length - PRINTED_PROBLEMS_MAX} more.`);
-  return 1;
 }
 
 async function readHealth(admin: PublicAdmin, clock: Clock, id: number): Promise<ClusterHealth> {

@@ -9,7 +9,17 @@ export interface ClusterHealth extends ClusterLayout {
   readonly minIsr: ReadonlyMap<string, number>;
 }
 
-/** Returns the reasons why a node is not safe to stop. Missing information is such a reason. */
+/** Returns the names of the partitions whose only replica is on a node. */
+export function unreplicatedPartitions({ partitions }: ClusterLayout, id: number): string[] {
+  return partitions
+    .filter(({ replicas }) => replicas.length === 1 && replicas[0] === id)
+    .map(nameOf);
+}
+
+/**
+ * Returns the reasons why a node is not safe to stop, other than its unreplicated partitions.
+ * Missing information is such a reason.
+ */
 export function stopProblems(cluster: ClusterHealth, id: number): string[] {
   if (![...cluster.brokers, ...cluster.voters].some(({ nodeId }) => nodeId === id))
     return [`Node ${id} is neither a broker nor a voter. Run 'naru broker list' to list brokers.`];
@@ -55,12 +65,11 @@ function partitionProblems({ brokers, partitions, minIsr }: ClusterHealth, id: n
 
   return partitions.flatMap((partition) => {
     const { topic, replicas, isr } = partition;
-    if (!replicas.includes(id)) return [];
+    if (!replicas.includes(id) || replicas.length === 1) return [];
 
     const name = nameOf(partition);
     const remaining = isr.filter((each) => each !== id && responding.has(each)).length;
     const required = minIsr.get(topic);
-    if (replicas.length === 1) return `${name} has no other replica.`;
     if (remaining === 0) return `${name} would have no in-sync replica.`;
     if (required === undefined) return `${name} has an unknown min.insync.replicas.`;
     if (remaining >= required) return [];

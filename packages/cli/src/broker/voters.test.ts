@@ -126,6 +126,21 @@ test("safe-to-stop protects min.insync.replicas, last replicas and a single cont
   );
 });
 
+test("safe-to-stop lists unreplicated partitions last, and --allow-unreplicated accepts only those", async () => {
+  const rig = await CommandRig.startCluster("abc");
+  const create = "--bootstrap-server localhost:9092 --create --replica-assignment";
+  await rig.kafkaTopics(`${create} 1${",1".repeat(11)} --topic cache`);
+  await rig.kafkaTopics(`${create} 1:3 --topic orders --config min.insync.replicas=1`);
+  const allowing = "broker safe-to-stop 1 --allow-unreplicated";
+
+  await exits(rig, "broker safe-to-stop 1", 1, /and 2 more.\n.*--allow-unreplicated/);
+  await exits(rig, allowing, 0, /is safe[^]*12 partitions .* unavailable.* cache-0/);
+
+  await stop(rig, 3);
+  await exits(rig, "broker safe-to-stop 1", 1, /to stop.\n +orders-0 .*\n +cache-0/);
+  await exits(rig, allowing, 1, /to stop.\n +orders-0 would have no in-sync replica.\s*$/);
+});
+
 for (const [method, text] of [
   ["listTopics", /1 replica\(s\) of topics that were not described/],
   ["describeConfigs", /unknown min.insync.replicas/],
