@@ -240,7 +240,8 @@ export class ReplicaFetcher {
     });
 
     const error = errorByCode(response.errorCode);
-    if (error.includes("FETCH_SESSION")) return this.#session.reset();
+    // A full request that fails needs a backoff, because its retry would be the same request.
+    if (error.includes("FETCH_SESSION") && draft.sessionEpoch !== 0) return this.#session.reset();
     if (error !== "NONE") throw new Error(`The Fetch request failed with ${error}.`);
     this.#failures.clear();
     this.#session.answered(response);
@@ -302,41 +303,60 @@ export class ReplicaFetcher {
     connection: BrokerConnection,
   ): Promise<void> {
     this.#followed.activate(followed);
-    const { partition } = followed;
-    const { log } = partition;
-    const { divergingEpoch, highWatermark, logStartOffset } = answer;
+
     const error = errorByCode(answer.errorCode);
-    const diverging = divergingEpoch.epoch < 0 ? undefined : divergingEpoch;
-    const step = afterFetch(log, { error, diverging });
-    if (step.kind === "append") {
-      const records = upToEpoch(answer.records ?? NOTHING, partition.leaderEpoch);
-      const appending = this.#append(partition, records, { highWatermark, logStartOffset });
-      const problem = await (followed.working = appending);
-      followed.lag = Math.max(0, highWatermark - log.logEndOffset);
-      this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
-      if (problem === undefined) {
-        followed.backoffMs = 0;
-        followed.problem = undefined;
-        followed.waitingSinceMs = undefined;
-      } else this.#backOff(followed, problem);
-    } else if (step.kind === "truncate") {
-      this.#renewSession();
-      const truncating = this.#options.truncation.truncate(partition, step.offset);
-      const problem = await (followed.working = truncating);
-      if (problem !== undefined) this.#backOff(followed, problem);
-    } else if (step.kind === "find-start") await this.#findStart(followed, connection);
+    const diverging = answer.divergingEpoch.epoch < 0 ? undefined : answer.divergingEpoch;
+    const step = afterFetch(followed.partition.log, { error, diverging });
+
+    if (step.kind === "append") await this.#handleRecords(followed, answer);
+    else if (step.kind === "truncate") await this.#truncate(followed, step.offset);
+    else if (step.kind === "find-start") await this.#findStart(followed, connection);
     else if (step.kind === "wait") this.#backOff(followed, this.#disagreement(followed, error));
     else this.#backOff(followed, refusalText(this.#options.leaderId, error));
   }
 
-  #disagreement(followed: Followed, error: ErrorName): string | undefined {
+  async #handleRecords(followed: Followed, answer: PartitionAnswer): Promise<void> {
+    const { partition } = followed;
+    const { highWatermark, logStartOffset } = answer;
+    const received = answer.records ?? NOTHING;
+    const records = upToEpoch(received, partition.leaderEpoch);
+
+    const appending = this.#append(partition, records, { highWatermark, logStartOffset });
+    const problem = await (followed.working = appending);
+    followed.lag = Math.max(0, highWatermark - partition.log.logEndOffset);
+    this.#options.throttled.fetched(partition, { bytes: records.length, highWatermark });
+
+    if (problem !== undefined) this.#backOff(followed, problem);
+    else if (records.length < received.length)
+      this.#backOff(followed, this.#disagreement(followed, "records of a newer leader epoch"));
+    else {
+      followed.backoffMs = 0;
+      followed.problem = undefined;
+      followed.waitingSinceMs = undefined;
+    }
+  }
+
+  async #truncate(followed: Followed, offset: number): Promise<void> {
+    const { partition } = followed;
+    const { log } = partition;
+    const { logEndOffset, latestEpoch } = log;
+
+    this.#renewSession();
+    const problem = await (followed.working = this.#options.truncation.truncate(partition, offset));
+
+    if (problem !== undefined) this.#backOff(followed, problem);
+    else if (log.logEndOffset === logEndOffset && log.latestEpoch === latestEpoch)
+      this.#backOff(followed, this.#disagreement(followed, "a diverging epoch"));
+  }
+
+  #disagreement(followed: Followed, response: string): string | undefined {
     const { runtime, leaderId, address } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
     followed.waitingSinceMs ??= nowMs;
     if (nowMs - followed.waitingSinceMs < DISAGREEMENT_MS_MAX) return undefined;
     const { host, port } = address();
     return (
-      `the leader, broker ${leaderId}, keeps returning ${error} at ${host}:${port}. Check ` +
+      `the leader, broker ${leaderId}, keeps returning ${response} at ${host}:${port}. Check ` +
       "that its advertised.listeners do not point to another broker, and that both brokers " +
       "can reach the controller"
     );
@@ -401,10 +421,17 @@ export class ReplicaFetcher {
       logger.error(`${topic}-${index}: ${problem}. Retrying.`);
       followed.problem = problem;
     }
+
+    const backoffMsMax = config().replicaFetchBackoffMs;
     const doubledMs =
       problem === undefined ? Math.max(2 * followed.backoffMs, BACKOFF_MS_MIN) : Infinity;
-    followed.backoffMs = Math.min(doubledMs, config().replicaFetchBackoffMs);
+    followed.backoffMs = Math.min(doubledMs, backoffMsMax);
     followed.retryAtMs = runtime.clock.monotonicMs() + followed.backoffMs;
+
+    // Lasting failures retry at multiples of the backoff, so that they share one request.
+    // Otherwise, the request rate would grow with the number of failing partitions.
+    if (followed.backoffMs === backoffMsMax && backoffMsMax > 0)
+      followed.retryAtMs -= followed.retryAtMs % backoffMsMax;
   }
 }
 
