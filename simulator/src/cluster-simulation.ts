@@ -103,11 +103,9 @@ async function runWorkloads(
     Record<"hasMoves" | "hasShareGroup" | "hasFailedSends", boolean>,
 ): Promise<Findings> {
   const { clock } = cluster.sim;
-  const [calm, over, settled] = [
-    new AbortController(),
-    new AbortController(),
-    new AbortController(),
-  ];
+  const calm = new AbortController();
+  const over = new AbortController();
+  const settled = new AbortController();
   const stage = { ...given, cluster, calm: calm.signal, over: over.signal };
   await cluster.startAll();
   const numbers = new Numbers(stage);
@@ -145,17 +143,24 @@ async function runWorkloads(
   await Promise.all([injectFaults(), ...moves, ...workloads.map((workload) => workload.run())]);
   await cluster.startAll();
   await cluster.inSync(kafka, [...new Set([...topics.map(({ name }) => name), ...COMPARED])]);
-  await clock.after(SETTLE_MS);
-  // The cluster is healthy now, so every seed checks that silent connections fence no broker.
-  membership.mayFenceUntilMs = 0;
-  for (const name of BROKERS) cluster.sim.links.silence(name, CONTROLLER);
-  await clock.after(SETTLE_MS);
+
+  const busyLoops = await cluster.requestRates.busyLoops(SETTLE_MS);
+  if (busyLoops.length > 0) return [...membership.findings, ...busyLoops];
+
+  await silenceController(cluster, membership);
   settled.abort();
   const { findings } = membership;
   for (const workload of workloads) findings.push(...(await workload.check(kafka)));
   await kafka.close();
   findings.push(...(await differingReplicas(cluster, COMPARED)));
   return findings.length > 0 ? findings : lastReads(stage, numbers);
+}
+
+/** Checks that silent connections to the controller fence no broker of a healthy cluster. */
+function silenceController({ sim }: SimulatedCluster, membership: MembershipWatch): Promise<void> {
+  membership.mayFenceUntilMs = 0;
+  for (const name of BROKERS) sim.links.silence(name, CONTROLLER);
+  return sim.clock.after(SETTLE_MS);
 }
 
 /**

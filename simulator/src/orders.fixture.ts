@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import type { Kafka, TopicDescription } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { BROKERS, SimulatedCluster } from "./simulated-cluster.ts";
@@ -105,9 +105,9 @@ export class OrdersRig {
 export function ordersTest(
   name: string,
   setup: Setup,
-  run: (rig: OrdersRig) => Promise<void>,
+  run: (rig: OrdersRig, context: TestContext) => Promise<void>,
 ): void {
-  test(name, async () => {
+  test(name, async (context) => {
     const rig = new OrdersRig(setup);
     const { topic: configs = {}, replicas = [1, 2, 3], hasElr = true } = setup;
     const story = async (): Promise<void> => {
@@ -118,7 +118,7 @@ export function ordersTest(
         await admin.updateFeatures([{ name: feature, level: 0, type: "safe-downgrade" }]);
       }
       await admin.createTopic({ name: "orders", replicasAssignments: [replicas], configs });
-      await run(rig);
+      await run(rig, context);
     };
     const hang = rig.wait(3_600_000).then(() => assert.fail(rig.lines.join("\n")));
     await rig.cluster.run(() => Promise.race([story(), hang]));

@@ -1,6 +1,6 @@
 import { startBroker, startController, type Broker, type Controller } from "@naru/broker";
 import { Kafka, type KafkaOptions } from "@naru/client";
-import { isDiskError, silentLogger, type Logger, type LogLevel } from "@naru/runtime";
+import { isDiskError, silentLogger, type Logger, type LogLevel, type Runtime } from "@naru/runtime";
 import {
   simulatedRuntime,
   type SimulatedDisk,
@@ -10,7 +10,8 @@ import {
 import type { MetadataImage } from "../../packages/broker/src/metadata/metadata-image.ts";
 import { CorruptLogError } from "../../packages/broker/src/log/corrupt-log-error.ts";
 import { ControllerImage } from "./controller-image.ts";
-import { tapFetches } from "./fetch-tap.ts";
+import { RequestRates } from "./request-rates.ts";
+import { tapRequests } from "./request-tap.ts";
 
 type Config = Readonly<Record<string, string | number | boolean>>;
 
@@ -59,6 +60,7 @@ interface WorldOptions {
 /** A simulated cluster of three brokers and a controller, each on its own machine that can fail. */
 export class SimulatedCluster {
   readonly sim: SimulatedRuntime;
+  readonly requestRates: RequestRates;
   readonly #config: Config;
   readonly #logger: Logger;
   readonly #machines = new Map<string, SimulatedNode>();
@@ -92,6 +94,7 @@ export class SimulatedCluster {
       ...latencies,
       ...(diskCapacityBytes === undefined ? {} : { diskCapacityBytes }),
     });
+    this.requestRates = new RequestRates(this.sim.clock);
     this.#config = config;
     this.#logger = logger;
   }
@@ -247,13 +250,8 @@ export class SimulatedCluster {
   }
 
   #startBroker(name: string): Promise<Broker> {
-    const { clock, crypto, disk, random, workers, network } = this.machine(name);
-    const tapped = tapFetches(network, (followerId) => {
-      this.#lastFetchesMs.set(`${name} ${followerId}`, this.sim.clock.monotonicMs());
-    });
     return startBroker({
       ...this.#placed(name, 9092),
-      runtime: { clock, crypto, disk, random, workers, network: tapped },
       config: {
         ...BROKER_CONFIG,
         "node.id": Number(name.slice(1)),
@@ -269,15 +267,30 @@ export class SimulatedCluster {
   }
 
   #placed(host: string, port: number): Parameters<typeof startBroker>[0] & object {
-    const runtime = this.machine(host);
     return {
-      runtime,
+      runtime: this.#tappedRuntime(host),
       dataDir: "/data",
       host,
       port,
       insecureListen: true,
       logger: this.#loggerOf(host),
     };
+  }
+
+  #tappedRuntime(name: string): Runtime {
+    const { clock, crypto, disk, random, workers, network } = this.machine(name);
+    const tapped = tapRequests(network, {
+      onConnect: (host) => this.requestRates.count(`connection attempts from ${name} to ${host}`),
+      onRequest: ({ api, clientId }) => {
+        this.requestRates.count(`${api} requests from ${clientId} to ${name}`);
+
+        const followerId = /^broker-(\d+)-fetcher$/.exec(clientId)?.[1];
+        if (api === "Fetch" && followerId !== undefined)
+          this.#lastFetchesMs.set(`${name} ${followerId}`, this.sim.clock.monotonicMs());
+      },
+    });
+
+    return { clock, crypto, disk, random, workers, network: tapped };
   }
 
   #loggerOf(name: string): Logger {
