@@ -113,7 +113,7 @@ test("a dead broker is drained despite a throttle, except for partitions with no
   await rig.sim.run(rig.brokers.get(3)!.close());
   assert.match(
     await fails(rig, "broker drain 3 --throttle 100000"),
-    /Cannot move lone-0: its only replica is on broker 3/,
+    /Cannot move lone-0: it has no leader, and its only replica is on broker 3/,
   );
   assert.deepEqual(
     (await partitionsOf(rig)).map(({ replicas }) => replicas),
@@ -168,7 +168,10 @@ test("a drain keeps the replicas of a registered offline broker, and of a partit
   await rig.sim.run(rig.brokers.get(4)!.close());
   await unregister(rig, 2, 3);
 
-  assert.match(await fails(rig, "broker drain 2"), /Cannot move orders-1/);
+  assert.match(
+    await fails(rig, "broker drain 2"),
+    /Cannot move orders-1: it has no leader.*running\.$/m,
+  );
   assert.deepEqual(await replicasOf(rig), ["145", "234"]);
 });
 

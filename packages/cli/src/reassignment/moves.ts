@@ -111,11 +111,11 @@ function restText({ brokers }: ClusterLayout, moving: readonly PlacedPartition[]
 /** Returns the error message for a partition that cannot be copied because it has no leader. */
 export function leaderlessText(partition: PlacedPartition): string {
   const { replicas } = partition;
-  const where =
+  const advice =
     replicas.length === 1
-      ? `its only replica is on broker ${replicas.join()}, which is down. Start that broker`
-      : `none of the brokers ${replicas.join(", ")} can become its leader. Start the offline brokers`;
-  return `Cannot move ${nameOf(partition)}: ${where}, or delete the topic.`;
+      ? `its only replica is on broker ${replicas.join()}. Start that broker, or check its log if it is running`
+      : `its replicas are on brokers ${replicas.join(", ")}. Start them, and check the logs of those that are running`;
+  return `Cannot move ${nameOf(partition)}: it has no leader, and ${advice}.`;
 }
 
 export function partitionsText(count: number): string {
