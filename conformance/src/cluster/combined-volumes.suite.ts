@@ -6,7 +6,9 @@ import { eventually, PATIENCE_MS, writeProperties } from "@naru/harness/brokers/
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import type { Suite } from "../runner/suite.ts";
+import { confluentKafka } from "../runner/toolchains.ts";
 import { interrupt, kill } from "./cli-session.ts";
+import { MIXED_TOPICS, MixedWorkload, WORKLOAD_SETTINGS } from "./mixed-workload.ts";
 import { NODE_IDS, ThreeMachines, untilHealthy } from "./three-machines.ts";
 
 const START = "start --config server.properties --set naru.allow.streams.version=true";
@@ -16,7 +18,7 @@ export const combinedVolumes: Suite = {
   name: "combined-volumes",
   about: "the directories of Apache Kafka's combined nodes move to Naru and back",
   targets: ["naru"],
-  needs: [apacheKafka],
+  needs: [apacheKafka, confluentKafka],
   limitMs: 8 * PATIENCE_MS,
   checkLimitMs: 4 * PATIENCE_MS,
   async run({ check, isLong, note }) {
@@ -28,7 +30,7 @@ export const combinedVolumes: Suite = {
       assert.ok(!fs.readFileSync(written, "utf8").includes(PASSWORD));
       if (isLong) await replacesLostDisk(cluster);
       for (const id of NODE_IDS) await cluster.replace(id, "java");
-      await cluster.checkRecords();
+      await cluster.workload.verify();
     });
     if (!isLong)
       return note("--all adds: lost disks in a static quorum, and a single static voter");
@@ -46,12 +48,14 @@ async function replacesLostDisk(cluster: KafkaVolumes): Promise<void> {
   await wipe(3);
   assert.match(await machines.on(3).refused(START), /naru\.allow\.empty\.static\.voter=true/);
   await machines.start(3, `${START} --set naru.allow.empty.static.voter=true`);
+  cluster.workload.acceptLostDisks([3]);
   await untilHealthy(kafka);
   await machines
     .on(1)
     .run(`feature upgrade kraft.version=1 --bootstrap-server ${machines.bootstrap}`);
   await wipe(2);
   await machines.start(2, START);
+  cluster.workload.acceptLostDisks([2]);
   await untilHealthy(kafka);
 }
 
@@ -65,10 +69,11 @@ async function rebuilds(): Promise<void> {
   const voters = NODE_IDS.map((id) => machines.controller(id)).join();
   await machines.on(2).run(`quorum rebuild --voters ${voters} --data-dir data --yes`);
   await Promise.all(NODE_IDS.map((id) => machines.start(id, START)));
+  await cluster.workload.electEmptiedReplicas([1, 3]);
   await untilHealthy(kafka);
 
   await cluster.replace(2, "java");
-  await cluster.checkRecords();
+  await cluster.workload.verify();
 }
 
 async function growsFromStaticVoter(): Promise<void> {
@@ -79,14 +84,14 @@ async function growsFromStaticVoter(): Promise<void> {
   await Promise.all(NODE_IDS.map((id) => machines.start(id, START)));
   await untilHealthy(kafka);
   assert.equal((await kafka.admin().describeMetadataQuorum()).voters.length, 3);
-  await cluster.checkRecords();
+  await cluster.workload.verify();
 }
 
 /** Combined nodes formatted by Apache Kafka with its defaults. Controllers use SASL/PLAIN. */
 class KafkaVolumes implements AsyncDisposable {
   readonly machines: ThreeMachines;
   readonly kafka: Kafka;
-  readonly #acknowledged: string[] = [];
+  readonly workload: MixedWorkload;
 
   static async create(ids: readonly number[]): Promise<KafkaVolumes> {
     const machines = await ThreeMachines.create();
@@ -95,9 +100,12 @@ class KafkaVolumes implements AsyncDisposable {
       const clusterId = randomUuid();
       await Promise.all(ids.map((id) => formatStorage(cluster.configure(id, ids), { clusterId })));
       for (const id of ids) cluster.#startJava(id);
-      const topic = { name: "orders", numPartitions: 3, replicationFactor: ids.length };
-      await eventually("a topic", () => cluster.kafka.admin().createTopic(topic));
-      await cluster.#produce();
+      await eventually("the brokers", async () =>
+        assert.equal((await cluster.kafka.admin().describeCluster()).nodes.length, ids.length),
+      );
+
+      await cluster.workload.createTopics(MIXED_TOPICS, ids);
+      await cluster.workload.produce();
       return cluster;
     } catch (error) {
       await cluster[Symbol.asyncDispose]();
@@ -108,6 +116,7 @@ class KafkaVolumes implements AsyncDisposable {
   private constructor(machines: ThreeMachines, kafka: Kafka) {
     this.machines = machines;
     this.kafka = kafka;
+    this.workload = new MixedWorkload(machines);
   }
 
   configure(id: number, voterIds: readonly number[]): string {
@@ -126,7 +135,10 @@ class KafkaVolumes implements AsyncDisposable {
       "sasl.enabled.mechanisms": "PLAIN",
       "sasl.mechanism.controller.protocol": "PLAIN",
       "listener.name.controller.plain.sasl.jaas.config": `org.apache.kafka.common.security.plain.PlainLoginModule required ${login};`,
-      "log.cleaner.dedupe.buffer.size": 4_194_304,
+      "offsets.topic.replication.factor": voterIds.length,
+      "transaction.state.log.replication.factor": voterIds.length,
+      "transaction.state.log.min.isr": 1,
+      ...WORKLOAD_SETTINGS,
     });
   }
 
@@ -136,7 +148,9 @@ class KafkaVolumes implements AsyncDisposable {
     if (kind === "java") this.#startJava(id);
     else await this.machines.start(id, START);
     await untilHealthy(this.kafka);
-    await this.#produce();
+
+    await this.workload.verify();
+    await this.workload.produce();
   }
 
   async stop(id: number): Promise<void> {
@@ -144,13 +158,6 @@ class KafkaVolumes implements AsyncDisposable {
     assert.ok(node.isRunning, node.output);
     node.signal("SIGTERM");
     await node.exited;
-  }
-
-  async checkRecords(): Promise<void> {
-    await using consumer = this.kafka.consumer({ topics: ["orders"], autoOffsetReset: "earliest" });
-    const read: string[] = [];
-    for await (const { value } of consumer.records({ until: "end" })) read.push(String(value));
-    assert.deepEqual(read.toSorted(), this.#acknowledged.toSorted());
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -162,15 +169,5 @@ class KafkaVolumes implements AsyncDisposable {
   #startJava(id: number): void {
     const file = this.machines.file(id, "server.properties");
     this.machines.nodes.set(id, new RunningProcess("java", kafkaNodeArguments(file)));
-  }
-
-  async #produce(): Promise<void> {
-    await using producer = this.kafka.producer();
-    const values = Array.from(
-      { length: 100 },
-      (_, index) => `${this.#acknowledged.length + index}`,
-    );
-    await Promise.all(values.map((value) => producer.send({ topic: "orders", key: value, value })));
-    this.#acknowledged.push(...values);
   }
 }

@@ -3,36 +3,50 @@ import * as fs from "node:fs";
 import type { Kafka } from "@naru/client";
 import { eventually } from "@naru/harness/brokers/mixed-nodes";
 import { nodeRuntime } from "@naru/runtime/node";
+import { copyLikeKubectl } from "../storage/kubectl-copy.ts";
 import { kill } from "./cli-session.ts";
+import {
+  MIXED_TOPICS,
+  MixedWorkload,
+  WORKLOAD_SETTINGS,
+  type TopicLayout,
+} from "./mixed-workload.ts";
 import { NODE_IDS, ThreeMachines, untilHealthy } from "./three-machines.ts";
 
 const { disk } = nodeRuntime();
 const ADMIN = "naru-secure/admin.properties";
-const FEW_PARTITIONS =
-  "--set offsets.topic.num.partitions=3 --set transaction.state.log.num.partitions=3";
-/** With unclean elections, Kafka would elect an empty replica as soon as its broker registers. */
-const TOPICS = {
-  orders: {},
-  prices: { "cleanup.policy": "compact" },
-  clicks: { "unclean.leader.election.enable": "true" },
-};
+/** Has an ACL for each topic that is created after the mixed topics. */
+const READER = "User:reader";
 
-/** Three secure combined nodes, and a ledger of everything that they have acknowledged. */
+interface ClusterOptions {
+  readonly kafkaVersion?: string | undefined;
+  readonly brokerSettings?: Readonly<Record<string, number>>;
+}
+
+/** Three secure combined nodes with the mixed workload, a user, ACLs and a dynamic config. */
 export class LedgerCluster implements AsyncDisposable {
   readonly machines: ThreeMachines;
-  /** `<topic> <value>` of each acknowledged record. */
-  records: string[] = [];
+  readonly workload: MixedWorkload;
+  readonly #flags: string;
+  readonly #readerTopics: string[] = [];
   #settings = "";
 
-  static async create(kafkaVersion?: string): Promise<LedgerCluster> {
-    return new LedgerCluster(await ThreeMachines.create(kafkaVersion));
+  static async create({
+    kafkaVersion,
+    brokerSettings,
+  }: ClusterOptions = {}): Promise<LedgerCluster> {
+    const settings = Object.entries({ ...WORKLOAD_SETTINGS, ...brokerSettings });
+    const flags = settings.map(([key, value]) => `--set ${key}=${value}`).join(" ");
+    return new LedgerCluster(await ThreeMachines.create(kafkaVersion), flags);
   }
 
-  private constructor(machines: ThreeMachines) {
+  private constructor(machines: ThreeMachines, flags: string) {
     this.machines = machines;
+    this.workload = new MixedWorkload(machines, machines.file(1, ADMIN));
+    this.#flags = flags;
   }
 
-  /** Starts a new cluster with topics, records, an offset, a user, ACLs and a dynamic config. */
+  /** Starts a new cluster, and writes its first data. */
   async fill(): Promise<void> {
     const first = this.start([1]);
     await eventually("certificates", () => fs.accessSync(`${this.dataDir(1)}/.lock`));
@@ -40,14 +54,9 @@ export class LedgerCluster implements AsyncDisposable {
     await Promise.all([first, this.start([2, 3])]);
 
     await using kafka = this.client();
-    const admin = kafka.admin();
     await untilHealthy(kafka);
-    for (const [name, configs] of Object.entries(TOPICS))
-      await admin.createTopic({ name, numPartitions: 3, configs });
-    await this.produce();
-    await admin.alterConsumerGroupOffsets("billing", [
-      { topic: "orders", partition: 0, offset: 7 },
-    ]);
+    await this.workload.createTopics(MIXED_TOPICS, NODE_IDS);
+    await this.workload.produce();
     await this.run("user create alice");
     await this.run("acl allow alice --produce orders");
     await this.run("topic alter __transaction_state --config min.insync.replicas=1");
@@ -57,16 +66,16 @@ export class LedgerCluster implements AsyncDisposable {
     assert.match(this.#settings, /User:alice/);
   }
 
-  /** Copies the directories and the ledger of a stopped cluster. */
+  /** Copies the ledger of a stopped cluster, and its directories as `kubectl cp` does. */
   restore(original: LedgerCluster): void {
     for (const id of NODE_IDS)
-      fs.cpSync(original.machines.on(id).folder, this.machines.on(id).folder, { recursive: true });
+      copyLikeKubectl({ from: original.machines.on(id).folder, to: this.machines.on(id).folder });
     fs.appendFileSync(
       this.machines.file(1, ADMIN),
       `\nbootstrap.servers=${this.machines.bootstrap}\n`,
     );
 
-    this.records = [...original.records];
+    this.workload.copyFrom(original.workload);
     this.#settings = original.#settings;
   }
 
@@ -75,7 +84,7 @@ export class LedgerCluster implements AsyncDisposable {
   }
 
   command(id: number, flags = ""): string {
-    return this.machines.command(id, `--secure ${FEW_PARTITIONS} ${flags}`.trim());
+    return this.machines.command(id, `--secure ${this.#flags} ${flags}`.trim());
   }
 
   async start(ids: readonly number[] = NODE_IDS, flags = ""): Promise<void> {
@@ -109,46 +118,50 @@ export class LedgerCluster implements AsyncDisposable {
     return this.machines.on(1).run(`${line} --command-config ${ADMIN}`);
   }
 
-  /** Writes to every partition, idempotently and in a transaction. */
-  async produce(): Promise<void> {
-    await using kafka = this.client();
-    const batch = (): { topic: string; partition: number; key: string; value: string }[] =>
-      Object.keys(TOPICS).flatMap((topic) =>
-        Array.from({ length: 30 }, (_, index) => {
-          const value = String(this.records.length);
-          this.records.push(`${topic} ${value}`);
-          return { topic, partition: index % 3, key: value, value };
-        }),
-      );
+  /** Creates a topic on these brokers, and an ACL for it. */
+  async createTopic(
+    name: string,
+    brokerIds: readonly number[],
+    layout: TopicLayout = {},
+  ): Promise<void> {
+    await this.workload.createTopics({ [name]: layout }, brokerIds);
 
-    const producer = kafka.producer();
-    await Promise.all(batch().map((record) => producer.send(record)));
-    await kafka.producer({ transactionalId: "import" }).transaction(async (transaction) => {
-      await Promise.all(batch().map((record) => transaction.send(record)));
-    });
+    await using kafka = this.client();
+    const topic = { resourceType: "topic", resourceName: name, patternType: "literal" } as const;
+    await kafka
+      .admin()
+      .createAcls([
+        { ...topic, principal: READER, host: "*", operation: "read", permissionType: "allow" },
+      ]);
+    this.#readerTopics.push(name);
   }
 
-  /** Checks that the cluster accepts writes, and has exactly the contents of the ledger. */
+  /** Checks that the cluster is healthy, has its data, and accepts writes. */
   async verify(): Promise<void> {
     await using kafka = this.client();
     await untilHealthy(kafka);
-    await this.produce();
+    // New writes would hide the loss of offsets and of compacted values.
+    await this.verifyData();
 
-    await eventually("the ledger's records", async () => {
-      const topics = Object.keys(TOPICS);
-      await using consumer = kafka.consumer({
-        topics,
-        autoOffsetReset: "earliest",
-        isolationLevel: "read_committed",
-      });
-      const read: string[] = [];
-      for await (const { topic, value } of consumer.records({ until: "end" }))
-        read.push(`${topic} ${String(value)}`);
-      assert.deepEqual(read.toSorted(), this.records.toSorted());
-    });
-
-    assert.equal(await this.#describeSettings(kafka), this.#settings);
+    await this.workload.produce();
+    await this.workload.verify();
     assert.equal((await kafka.admin().describeMetadataQuorum()).voters.length, 3);
+  }
+
+  /** Checks the records, offsets, configs, users and ACLs without writing. */
+  async verifyData(): Promise<void> {
+    await this.workload.verify();
+
+    await using kafka = this.client();
+    await eventually("the acknowledged metadata", async () => {
+      assert.equal(await this.#describeSettings(kafka), this.#settings);
+
+      const acls = await kafka.admin().describeAcls({ principal: READER });
+      assert.deepEqual(
+        acls.map(({ resourceName }) => resourceName).toSorted(),
+        this.#readerTopics.toSorted(),
+      );
+    });
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -157,13 +170,12 @@ export class LedgerCluster implements AsyncDisposable {
 
   async #describeSettings(kafka: Kafka): Promise<string> {
     const admin = kafka.admin();
-    const names = [...Object.keys(TOPICS), "__transaction_state"];
+    const names = [...Object.keys(MIXED_TOPICS), "__transaction_state"];
     const configs = await admin.describeConfigs(names.map((name) => ({ type: "topic", name })));
     const lines = [
       ...configs.map(({ entries }) => Array.from(entries.values(), ({ value }) => value)),
-      ...(await admin.describeAcls()),
+      ...(await admin.describeAcls()).filter(({ principal }) => principal !== READER),
       ...(await admin.describeUserScramCredentials()),
-      ...(await admin.listConsumerGroupOffsets("billing")),
     ];
     return lines
       .map((each) => JSON.stringify(each))

@@ -7,8 +7,10 @@ import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
+import { confluentKafka } from "../runner/toolchains.ts";
 import { interrupt } from "./cli-session.ts";
 import { LedgerCluster } from "./ledger-cluster.ts";
+import { MixedWorkload } from "./mixed-workload.ts";
 import { NODE_IDS } from "./three-machines.ts";
 
 const CONTROLLER_LOG = `__cluster_metadata-0/${"0".repeat(20)}.log`;
@@ -16,9 +18,9 @@ const CONTROLLER_LOG = `__cluster_metadata-0/${"0".repeat(20)}.log`;
 /** Runs the procedures of docs/operating/quorum-recovery.md. */
 export const quorumRebuild: Suite = {
   name: "quorum-rebuild",
-  about: "combined nodes recover from lost disks, erased metadata, new addresses and stray nodes",
+  about: "combined nodes recover from backups, lost disks, erased metadata and stray nodes",
   targets: ["naru"],
-  needs: [apacheKafka],
+  needs: [apacheKafka, confluentKafka],
   limitMs: 20 * PATIENCE_MS,
   checkLimitMs: 4 * PATIENCE_MS,
   async run({ check, isLong, note }) {
@@ -28,19 +30,22 @@ export const quorumRebuild: Suite = {
     const onCopy = (
       name: string,
       body: (cluster: LedgerCluster) => Promise<void>,
-      version?: string,
+      kafkaVersion?: string,
     ): Promise<void> =>
       check(name, async () => {
-        await using cluster = await LedgerCluster.create(version);
+        await using cluster = await LedgerCluster.create({ kafkaVersion });
         cluster.restore(backup);
         await body(cluster);
       });
 
-    await onCopy("the nodes start at new addresses, and stop if the quorum forgets", forgetsTopic);
-    await onCopy("one survivor of two lost disks keeps every record", losesTwoDisks);
+    await onCopy(
+      "a kubectl cp copy starts at new addresses, and is rebuilt if the quorum forgets",
+      forgetsTopic,
+    );
+    await onCopy("the backup of one node restores every record that it had", losesTwoDisks);
     if (!isLong)
       return note(
-        "--all adds: backups, a lagging survivor, stray nodes, metadata.log.dir and Kafka 4.4",
+        "--all adds: a running original, a lagging survivor, stray nodes, metadata.log.dir and Kafka 4.4",
       );
 
     await onCopy("a backup is restored under new names beside its original", (copy) =>
@@ -93,12 +98,19 @@ async function losesTwoDisks(cluster: LedgerCluster): Promise<void> {
   const { machines } = cluster;
   for (const id of [1, 2]) fs.renameSync(cluster.dataDir(id), machines.file(id, "old"));
 
-  assert.doesNotMatch(await cluster.rebuild([3]), /Out of sync|Not on this node/);
+  const report = await cluster.rebuild([3]);
+  assert.doesNotMatch(report, /Out of sync/);
+  assert.deepEqual(report.match(/(?<=Not on this node[^]*^ {2})\S+: .*/gm)?.toSorted(), [
+    "logs: 0, 1, 3, 4",
+    "sessions: 0, 1",
+  ]);
+
   assert.match(
     await machines.on(3).refused(machines.command(3, "--log-level warn")),
     /would not enforce ACLs/,
   );
   await cluster.start();
+  await cluster.workload.electEmptiedReplicas([1, 2]);
   await cluster.verify();
 
   await interrupt(machines.nodes.get(1)!);
@@ -106,7 +118,7 @@ async function losesTwoDisks(cluster: LedgerCluster): Promise<void> {
   const error = await machines.on(1).refused(cluster.command(1).replace("naru-data", "old"));
   assert.match(error, /majority of the voters belongs to cluster rebuilt-.*Keep this directory/);
   assert.deepEqual(digestsOf(machines.file(1, "old")), before);
-  await cluster.produce();
+  await cluster.workload.produce({ stoppedId: 1 });
 }
 
 async function restoresBeside(backup: LedgerCluster, copy: LedgerCluster): Promise<void> {
@@ -119,7 +131,7 @@ async function restoresBeside(backup: LedgerCluster, copy: LedgerCluster): Promi
 
     // The first node must not lead a partition that it lacks, even with unclean elections.
     fs.rmSync(`${copy.dataDir(2)}/clicks-0`, { recursive: true });
-    assert.match(await copy.rebuild([2, 1, 3]), /Not on this node.*\n {2}clicks: 0\n/);
+    assert.match(await copy.rebuild([2, 1, 3]), /Not on this node[^]*\n {2}clicks: 0\n/);
     await copy.start([2], "--set unclean.leader.election.interval.ms=500");
     await eventually("a waiting partition", () =>
       assert.match(copy.machines.nodes.get(2)!.stderr, /clicks-0: no leader.*Start broker/),
@@ -177,16 +189,18 @@ async function lags(cluster: LedgerCluster): Promise<void> {
   await cluster.start();
   await cluster.verify();
   await interrupt(cluster.machines.nodes.get(3)!);
-  const survived = [...cluster.records];
-  await cluster.produce();
+  const survived = new MixedWorkload(cluster.machines);
+  survived.copyFrom(cluster.workload);
+  await cluster.workload.produce({ stoppedId: 3 });
   const issued = await producerIds(cluster);
 
   await cluster.kill([1, 2]);
   for (const id of [1, 2]) fs.rmSync(cluster.dataDir(id), { recursive: true });
   assert.match(await cluster.rebuild([3]), /Out of sync on this node[^]*orders: 0, 1, 2/);
 
-  cluster.records = survived;
+  cluster.workload.copyFrom(survived);
   await cluster.start();
+  await cluster.workload.electEmptiedReplicas([1, 2]);
   const kept = await until("a leader", PATIENCE_MS, () => producerIds(cluster));
   await cluster.verify();
   const added = (await producerIds(cluster)).filter((id) => !kept.includes(id));
@@ -219,6 +233,7 @@ async function outvotesStray(cluster: LedgerCluster): Promise<void> {
 
   fs.renameSync(cluster.dataDir(1), machines.file(1, "stray"));
   await cluster.start([1]);
+  cluster.workload.acceptLostDisks([1]);
   await cluster.verify();
 }
 
@@ -237,6 +252,7 @@ async function movesMetadata(cluster: LedgerCluster): Promise<void> {
   await cluster.kill([2]);
   fs.rmSync(cluster.dataDir(2), { recursive: true });
   await cluster.start([2], separate);
+  cluster.workload.acceptLostDisks([2]);
   await cluster.verify();
 
   await cluster.kill();

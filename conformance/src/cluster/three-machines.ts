@@ -94,6 +94,21 @@ export class ThreeMachines implements AsyncDisposable {
     return new Kafka({ ...settings, logger: silentLogger, defaultApiTimeoutMs: PATIENCE_MS });
   }
 
+  /** Returns librdkafka's equivalent of the settings of `client`. */
+  librdkafkaSettings(commandConfig?: string): Record<string, string> {
+    if (commandConfig === undefined) return { "bootstrap.servers": this.bootstrap };
+
+    const text = fs.readFileSync(commandConfig, "utf8");
+    return {
+      "bootstrap.servers": this.bootstrap,
+      "security.protocol": "SASL_SSL",
+      "ssl.ca.location": path.join(path.dirname(commandConfig), "ca.crt"),
+      "sasl.mechanism": "SCRAM-SHA-512",
+      "sasl.username": /username="(.*?)"/.exec(text)![1]!,
+      "sasl.password": /password="(.*?)"/.exec(text)![1]!,
+    };
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all(this.#sessions.map((each) => each[Symbol.asyncDispose]()));
   }
