@@ -111,3 +111,29 @@ export function windowedState(
   const options = { applicationId: "windowed", stateDir, topic: keptForever };
   return { streams: new KafkaStreams(kafka, builder, options), results };
 }
+
+/** Creates an application that joins each purchase to its item. `titles` has the last results. */
+export function foreignKeyJoin(
+  { serdes, topic, KafkaStreams, StreamsBuilder }: Packages,
+  kafka: Client.Kafka,
+  directory: string,
+): { streams: Streams.KafkaStreams; titles: Record<string, unknown> } {
+  const titles: Record<string, unknown> = {};
+  const text = { key: serdes.string, value: serdes.string };
+  const builder = new StreamsBuilder();
+  const items = builder.table(topic("items", text), { store: "items" });
+  builder
+    .table(topic("purchases", text), { store: "purchases" })
+    .join(
+      items,
+      (item) => item,
+      (_, title) => title,
+      { name: "titles" },
+    )
+    .toStream()
+    .foreach((purchase, title) => void (titles[purchase] = title));
+
+  const stateDir = path.join(directory, "streams");
+  const options = { applicationId: "joined", stateDir, commitIntervalMs: 100 };
+  return { streams: new KafkaStreams(kafka, builder, options), titles };
+}

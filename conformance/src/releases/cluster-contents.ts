@@ -21,6 +21,9 @@ export function savedFiles(directory: string): string[] {
   return fs.globSync(path.join(directory, "data/*/*committed.log"));
 }
 
+/** The record after the gap in the `detached-segments` fixture starts with this text. */
+export const DETACHED_VALUE = "after the gap";
+
 /** Returns a sorted description of the cluster's data as clients see it, with one fact per line. */
 export async function contentsOf(
   kafka: Kafka,

@@ -1,11 +1,14 @@
+import * as path from "node:path";
 import { newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { kafkaHomeVariables } from "../cluster/cli-session.ts";
 import type { StartOptions } from "./started-naru.ts";
 
-/** The fixture that needs Java, and that the `released-combined-node` suite opens. */
-export const COMBINED_FIXTURE = "combined-node";
+/** The fixtures that need Java, and that the `released-combined-node` suite opens. */
+export const COMBINED_FIXTURES = ["combined-node", "metadata-directory", "rebuilt-quorum"] as const;
 
-/** The nodes that joined the fixture's quorum, and whose controllers were then unregistered. */
+type NodeOptions = Required<Pick<StartOptions, "address" | "words" | "env">>;
+
+/** The nodes that joined the quorum of `combined-node`, and were then unregistered. */
 export const REMOVED_NODE_IDS = [2, 3];
 
 /** The metadata log stores the voters' addresses, so they are fixed. No other suite uses them. */
@@ -15,12 +18,20 @@ const PORT = 6_092;
 /** Returns the address of a node's controller. */
 export const controllerOf = (nodeId: number): string => `${hostOf(nodeId)}:${PORT + 1}`;
 
+export const VOTERS_FLAG = `--voters=${[1, ...REMOVED_NODE_IDS].map(controllerOf).join()}`;
+
 /** Returns the options of one of three combined nodes. */
-export function combinedNode(nodeId: number): Pick<StartOptions, "address" | "words" | "env"> {
-  const voters = [1, ...REMOVED_NODE_IDS].map(controllerOf);
+export function combinedNode(nodeId: number): NodeOptions {
   return {
     address: { host: hostOf(nodeId), port: PORT },
-    words: [`--voters=${voters.join()}`, `--host=${hostOf(nodeId)}`, "--insecure-listen"],
+    words: [VOTERS_FLAG, `--host=${hostOf(nodeId)}`, "--insecure-listen"],
     env: kafkaHomeVariables(newerKafkaVersion),
   };
+}
+
+/** Returns the options of node 1 with a `metadata.log.dir` beside its data directory. */
+export function withMetadataDirectory(directory: string): NodeOptions {
+  const node = combinedNode(1);
+  const setting = `--set=metadata.log.dir=${path.join(directory, "metadata")}`;
+  return { ...node, words: [...node.words, setting] };
 }

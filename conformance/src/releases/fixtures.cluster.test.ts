@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { DatabaseSync } from "node:sqlite";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka, serdes, topic } from "@naru/client";
@@ -15,9 +16,11 @@ import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { repository } from "@naru/harness/brokers/naru";
 import { endAllProcesses, output } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { until } from "@naru/harness/waiting";
 import {
   CLICK_MS,
   JOB_COUNT,
+  foreignKeyJoin,
   jobOptions,
   shareOptions,
   shareWords,
@@ -27,8 +30,14 @@ import {
   windowedState,
   wordCount,
 } from "./applications.ts";
-import { TRUNCATED_VALUE, clientOf, contentsOf, savedFiles } from "./cluster-contents.ts";
-import { COMBINED_FIXTURE } from "./combined-node.ts";
+import {
+  DETACHED_VALUE,
+  TRUNCATED_VALUE,
+  clientOf,
+  contentsOf,
+  savedFiles,
+} from "./cluster-contents.ts";
+import { COMBINED_FIXTURES } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { authorizerWords, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
@@ -63,6 +72,11 @@ const fixtures: Record<
   "metadata-33": { words: authorizerWords, checks: [hasLevel(33), appliesCidrAcls] },
   "log-start-marker": { checks: [appendsAfterOldRecords] },
   "restored-controller": { words: ["--brokers=2"], checks: [inheritsControllerSettings] },
+  "detached-segments": {
+    words: ["--set=naru.saved.records.retention.ms=1"],
+    checks: [appendsAfterOldRecords, keepsDetachedSegment],
+  },
+  "foreign-key-join": { checks: [resumesForeignKeyJoin] },
 };
 
 after(() => {
@@ -73,7 +87,7 @@ after(() => {
 const testdata = path.join(import.meta.dirname, "testdata");
 for (const archive of fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted()) {
   const name = path.basename(archive, ".tar.gz");
-  if (name === COMBINED_FIXTURE) continue;
+  if (COMBINED_FIXTURES.some((each) => each === name)) continue;
   const { words = [], checks } = fixtures[name]!;
   test(`the fixture "${name}" of ${path.dirname(archive)} opens with its data intact`, async (t) => {
     const directory = await extract(archive);
@@ -115,6 +129,32 @@ test("the size that d4fc61a5 recorded in its journal reveals a truncated file", 
   await naru.kill();
   assert.match(naru.output(), /the journal is missing or damaged/);
 });
+
+test("extracting a fixture of 68c72ddd recreates the hard links between its topic ID files", async () => {
+  const directory = await extract("68c72ddd/stopped.tar.gz");
+
+  assert.deepEqual(linkCounts(directory, "orders"), [3, 3, 3]);
+  assert.deepEqual(linkCounts(directory, "__consumer_offsets"), [2, 2]);
+});
+
+test("the stores of 68c72ddd record each kind of layout", async () => {
+  const directory = await extract("68c72ddd/windowed-state.tar.gz");
+
+  const layouts = fs.globSync(path.join(directory, "streams/**/*.sqlite")).map((file) => {
+    using store = new DatabaseSync(file);
+    return store.prepare("SELECT json ->> 'layout' AS layout FROM checkpoint").get()?.["layout"];
+  });
+  for (const layout of ["window/3660000", "session/3660000", "suppress/3600000"])
+    assert.ok(layouts.includes(layout), `${layout} is not in ${JSON.stringify(layouts)}`);
+});
+
+/** Returns the number of hard links to each `partition.metadata` of the matching topics. */
+function linkCounts(directory: string, topicGlob: string): number[] {
+  const files = fs.globSync(
+    path.join(directory, `data/**/${topicGlob}-+([0-9])/partition.metadata`),
+  );
+  return files.map((file) => fs.statSync(file).nlink);
+}
 
 async function extract(archive: string): Promise<string> {
   const directory = newFolder(path.basename(archive, ".tar.gz"));
@@ -259,6 +299,31 @@ async function keepsWindowsWithNewSettings({ kafka, directory }: Opened) {
 async function keepsSavedRecords({ directory }: Opened) {
   const [file] = savedFiles(directory);
   assert.ok((await fs.promises.readFile(file!)).includes(TRUNCATED_VALUE));
+}
+
+async function keepsDetachedSegment({ kafka, directory }: Opened) {
+  const sent = await kafka.producer().send({ topic: "large", value: "new" });
+  assert.equal(sent.offset, 1);
+
+  const [file] = fs.globSync(path.join(directory, "data/*.detached.log"));
+  assert.ok(fs.readFileSync(file!).includes(DETACHED_VALUE));
+}
+
+/** An item's update reaches a purchase only through the subscription that the release stored. */
+async function resumesForeignKeyJoin({ kafka, directory }: Opened) {
+  const packages = { serdes, topic, KafkaStreams, StreamsBuilder };
+  const places = { "from files": directory, "from changelogs": newFolder("restored") };
+
+  for (const [value, place] of Object.entries(places)) {
+    const { streams, titles } = foreignKeyJoin(packages, kafka, place);
+    await using _running = streams;
+    await streams.start();
+    assert.equal(streams.metrics()["restore-total"] === 0, place === directory);
+
+    await kafka.producer().send(["tea", "book"].map((key) => ({ topic: "items", key, value })));
+    await until("both results", 60_000, () => titles["matched"] && titles["unmatched"]);
+    assert.deepEqual(titles, { matched: value, unmatched: value });
+  }
 }
 
 function hasLevel(level: number) {

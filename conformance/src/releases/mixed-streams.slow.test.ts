@@ -1,4 +1,4 @@
-// Streams instances of the last release and of the working tree in one group, in virtual time.
+// Streams instances of a release and of the working tree in one group, in virtual time.
 // The first instance to start is the group leader.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
@@ -11,8 +11,14 @@ import { loadPackages } from "./counts/packages.ts";
 import { LAST_RELEASE } from "./rolling-restart.suite.ts";
 
 const checkout = checkOut(LAST_RELEASE);
-after(() => checkout[Symbol.dispose]());
+/** The last release whose instances do not report their topology. */
+const olderCheckout = checkOut("d4fc61a5");
+after(() => {
+  checkout[Symbol.dispose]();
+  olderCheckout[Symbol.dispose]();
+});
 const versions = {
+  older: await loadPackages(olderCheckout.directory),
   released: await loadPackages(checkout.directory),
   current: await loadPackages(root),
 };
@@ -75,24 +81,41 @@ for (const [from, to] of [
       await assertCounts(stage, 3);
       assert.deepEqual(stage.warnings, []);
     }));
+
+  for (const joins of [true, false]) {
+    const change = joins ? "adds a join" : "removes a join";
+
+    test(`a ${to} member that ${change} runs under a ${from} leader, and then takes over`, () =>
+      Stage.run(4, async (stage) => {
+        await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+        const leader = await start(stage, from, { joins: !joins });
+        await start(stage, to, { joins });
+        await assertCounts(stage, 1);
+        assert.match(stage.warnings.join(), /instances run different topologies/);
+        assert.doesNotMatch(stage.warnings.join(), /computed for a different topology/);
+
+        await leader.close();
+        await assertCounts(stage, 2);
+      }));
+  }
 }
 
 for (const joins of [true, false]) {
   const change = joins ? "adds a join" : "removes a join";
 
-  test(`a current leader that ${change} assigns a released member only tasks that it can run`, () =>
+  test(`a current leader that ${change} assigns an older member only tasks that it can run`, () =>
     Stage.run(4, async (stage) => {
       await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
       await start(stage, "current", { joins });
-      await start(stage, "released", { joins: !joins });
+      await start(stage, "older", { joins: !joins });
 
       await assertCounts(stage, 1);
     }));
 
-  test(`a current member that ${change} warns under a released leader, and then takes over`, () =>
+  test(`a current member that ${change} warns under an older leader, and then takes over`, () =>
     Stage.run(4, async (stage) => {
       await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
-      const leader = await start(stage, "released", { joins: !joins });
+      const leader = await start(stage, "older", { joins: !joins });
       const starting = start(stage, "current", { joins });
       await stage.sim.clock.after(20_000);
       assert.match(stage.warnings.join(), /computed for a different topology/);

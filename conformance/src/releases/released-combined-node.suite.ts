@@ -1,18 +1,32 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import type { Kafka } from "@naru/client";
+import { eventually, PATIENCE_MS, untilInSync } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
 import { newerApacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import { newFolder } from "@naru/harness/temp-directories";
 import type { Suite } from "../runner/suite.ts";
 import { clientOf, contentsOf } from "./cluster-contents.ts";
-import { COMBINED_FIXTURE, combinedNode, REMOVED_NODE_IDS } from "./combined-node.ts";
+import {
+  COMBINED_FIXTURES,
+  combinedNode,
+  REMOVED_NODE_IDS,
+  withMetadataDirectory,
+} from "./combined-node.ts";
 import { metadataLevelOf } from "./metadata-levels.ts";
 import { startNaru } from "./started-naru.ts";
 
 const testdata = path.join(import.meta.dirname, "testdata");
+
+type FixtureName = (typeof COMBINED_FIXTURES)[number];
+
+const fixtures = {
+  "combined-node": { optionsOf: () => combinedNode(1), verify: keepsQuorum },
+  "metadata-directory": { optionsOf: withMetadataDirectory, verify: usesMetadataDirectory },
+  "rebuilt-quorum": { optionsOf: withMetadataDirectory, verify: completesRebuild },
+} as const satisfies Record<FixtureName, object>;
 
 /** Opens the fixtures that need Java. `fixtures.cluster.test.ts` opens the others. */
 export const releasedCombinedNode: Suite = {
@@ -20,36 +34,72 @@ export const releasedCombinedNode: Suite = {
   about: "a combined node that a release wrote opens with its data and its quorum intact",
   targets: ["naru"],
   needs: [newerApacheKafka],
+  limitMs: 4 * PATIENCE_MS,
   checkLimitMs: 2 * PATIENCE_MS,
   async run({ check }) {
-    const archives = fs.globSync(`*/${COMBINED_FIXTURE}.tar.gz`, { cwd: testdata });
-    assert.notDeepEqual(archives, []);
-    for (const archive of archives)
-      await check(`the node of ${path.dirname(archive)} opens`, () => opensIntact(archive));
+    for (const name of COMBINED_FIXTURES) {
+      const archives = fs.globSync(`*/${name}.tar.gz`, { cwd: testdata });
+      assert.notDeepEqual(archives, []);
+
+      for (const archive of archives)
+        await check(`the fixture "${name}" of ${path.dirname(archive)} opens`, () =>
+          opensIntact(archive, fixtures[name]),
+        );
+    }
   },
 };
 
-async function opensIntact(archive: string): Promise<void> {
-  const directory = newFolder(COMBINED_FIXTURE);
+async function opensIntact(
+  archive: string,
+  { optionsOf, verify }: (typeof fixtures)[FixtureName],
+): Promise<void> {
+  const directory = newFolder("combined-node");
   await output("tar", ["-xzf", path.join(testdata, archive)], { cwd: directory });
-  const read = (file: string): string => fs.readFileSync(path.join(directory, file), "utf8");
-  await using naru = await startNaru({ sources: repository, directory, ...combinedNode(1) });
+  await using naru = await startNaru({ sources: repository, directory, ...optionsOf(directory) });
   await using kafka = clientOf(directory, naru.bootstrapServers);
-  const admin = kafka.admin();
+  await untilInSync(kafka.admin());
 
-  assert.deepEqual(await contentsOf(kafka, { isSecure: false }), read("contents.txt").split("\n"));
-  assert.equal(await metadataLevelOf(kafka), 33);
-  const { voters } = await admin.describeMetadataQuorum();
-  assert.deepEqual(
-    voters.map((voter) => voter.replicaDirectoryId),
-    [read("voter.txt")],
-  );
-  for (const id of REMOVED_NODE_IDS)
-    await assert.rejects(admin.unregisterController(id), {
-      code: "CONTROLLER_ID_NOT_REGISTERED",
-    });
+  const expected = fs.readFileSync(path.join(directory, "contents.txt"), "utf8").split("\n");
+  assert.deepEqual(await contentsOf(kafka, { isSecure: false }), expected);
+  await verify(kafka, directory);
 
-  await admin.createTopic({ name: "later", replicationFactor: 1 });
+  await kafka.admin().createTopic({ name: "later", replicationFactor: 1 });
   const sent = await kafka.producer().send({ topic: "orders", partition: 1, value: "new" });
   assert.equal(sent.offset, 20);
+}
+
+async function keepsQuorum(kafka: Kafka, directory: string): Promise<void> {
+  assert.equal(await metadataLevelOf(kafka), 33);
+  assert.equal(
+    await soleVoterOf(kafka),
+    fs.readFileSync(path.join(directory, "voter.txt"), "utf8"),
+  );
+
+  for (const id of REMOVED_NODE_IDS)
+    await assert.rejects(kafka.admin().unregisterController(id), {
+      code: "CONTROLLER_ID_NOT_REGISTERED",
+    });
+}
+
+async function usesMetadataDirectory(kafka: Kafka, directory: string): Promise<void> {
+  const meta = fs.readFileSync(path.join(directory, "metadata/meta.properties"), "utf8");
+
+  assert.ok(meta.includes(`directory.id=${await soleVoterOf(kafka)}`), meta);
+  assert.ok(!fs.existsSync(path.join(directory, "data/__cluster_metadata-0")));
+}
+
+async function completesRebuild(kafka: Kafka, directory: string): Promise<void> {
+  await usesMetadataDirectory(kafka, directory);
+
+  await eventually("the removal of the marker", () =>
+    assert.ok(!fs.existsSync(path.join(directory, "data/naru-quorum-rebuild.json"))),
+  );
+  assert.notDeepEqual(fs.globSync("metadata/*-stray/__cluster_metadata-0", { cwd: directory }), []);
+}
+
+/** Returns the directory ID of the quorum's only voter. */
+async function soleVoterOf(kafka: Kafka): Promise<string> {
+  const { voters } = await kafka.admin().describeMetadataQuorum();
+  assert.equal(voters.length, 1);
+  return voters[0]!.replicaDirectoryId;
 }

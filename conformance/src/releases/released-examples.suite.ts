@@ -32,6 +32,12 @@ const thirdRelease = {
   "schema-evolution": { prints: /9007199254740993: 19.99 USD[^]*25000.00 KRW/ },
 };
 
+const fourthRelease = {
+  ...thirdRelease,
+  "postgres-outbox": { prints: /Invoices: tea, book\./ },
+  "typed-orders": { prints: /Total of c-1: 1200 cents\nNot billed: piano/ },
+};
+
 /** Every example of every release, by commit and directory. The oldest release is first. */
 const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   "991a72d": {
@@ -40,11 +46,8 @@ const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   },
   "72ff1c0": secondRelease,
   a4d27f1e: thirdRelease,
-  d4fc61a5: {
-    ...thirdRelease,
-    "postgres-outbox": { prints: /Invoices: tea, book\./ },
-    "typed-orders": { prints: /Total of c-1: 1200 cents\nNot billed: piano/ },
-  },
+  d4fc61a5: fourthRelease,
+  "68c72ddd": fourthRelease,
 };
 
 const history: Need = {

@@ -19,6 +19,7 @@ import type { LagWords, Notice } from "@naru/monitor/words";
 import type { Clock, DiskFile, Runtime } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
+import type { StreamsBuilder } from "@naru/streams";
 
 type Assignable<From extends To, To> = [From, To];
 type Side = "producer" | "consumer" | undefined;
@@ -112,6 +113,30 @@ export async function fourthReleaseProgram(
   const consumer = kafka.consumer({ topics: [dates] });
   const [record] = await consumer.poll({ timeoutMs: 1_000 });
   return record && { ...record }.value;
+}
+
+/** A program written for release 68c72ddd. It is compiled, not run. */
+export async function fifthReleaseProgram(kafka: Kafka, builder: StreamsBuilder): Promise<void> {
+  const key = serdes.string;
+  const orders = topic("orders", { key, value: serdes.json<{ item: string }>({ lossy: true }) });
+  kafka.producer({ transactionalId: "a", recoverExpiredTransactionalId: true });
+  await new KafkaTemplate(kafka, { lossyJson: true }).send(orders, { item: "tea" });
+
+  const titles = builder.table(topic("titles", { key, value: serdes.string }));
+  builder
+    .table(orders)
+    .leftJoin(
+      titles,
+      (order) => order.item,
+      (order, title) => title ?? order.item,
+      { name: "a" },
+    )
+    .toStream()
+    .mapValuesAsync(
+      (title, _key, { signal }) => Promise.resolve(signal.aborted ? 0 : (title?.length ?? 0)),
+      { concurrency: 4 },
+    )
+    .to(topic("lengths", { key, value: serdes.long }));
 }
 
 test("fromSpring and fromProperties accept the released option types", () => {

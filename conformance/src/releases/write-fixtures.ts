@@ -1,5 +1,5 @@
 // Runs a release, and stores the data that it writes as testdata/COMMIT/*.tar.gz. Existing
-// fixtures are kept. The combined node needs Java and `npm run conformance -- --prepare`.
+// fixtures are kept. The combined nodes need Java and `npm run conformance -- --prepare`.
 //
 //   node --conditions=@naru/source conformance/src/releases/write-fixtures.ts COMMIT
 import * as fs from "node:fs";
@@ -17,6 +17,7 @@ import { checkOut } from "../../../tools/releases/checkout.ts";
 import {
   CLICK_MS,
   JOB_COUNT,
+  foreignKeyJoin,
   jobOptions,
   keptForever,
   shareOptions,
@@ -27,8 +28,20 @@ import {
   wordCount,
   words,
 } from "./applications.ts";
-import { TRUNCATED_VALUE, clientOf, contentsOf, savedFiles } from "./cluster-contents.ts";
-import { COMBINED_FIXTURE, combinedNode, controllerOf, REMOVED_NODE_IDS } from "./combined-node.ts";
+import {
+  DETACHED_VALUE,
+  TRUNCATED_VALUE,
+  clientOf,
+  contentsOf,
+  savedFiles,
+} from "./cluster-contents.ts";
+import {
+  combinedNode,
+  controllerOf,
+  REMOVED_NODE_IDS,
+  VOTERS_FLAG,
+  withMetadataDirectory,
+} from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { authorizerWords, cidrAcls } from "./metadata-levels.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
@@ -51,15 +64,17 @@ type Fill = (
 ) => Promise<void>;
 
 interface FixtureOptions extends Omit<StartOptions, "sources" | "directory"> {
+  /** Default: a new temporary directory. */
+  readonly directory?: string;
   readonly isKilled?: boolean;
   readonly beforeStart?: (directory: string) => Promise<void>;
-  readonly afterStop?: (directory: string) => void;
+  readonly afterStop?: (directory: string) => Promise<void> | void;
 }
 
 async function writeFixture(name: string, fill: Fill, options: FixtureOptions = {}): Promise<void> {
   const archive = path.join(import.meta.dirname, "testdata", commit!, `${name}.tar.gz`);
   if (fs.existsSync(archive)) return;
-  const directory = newFolder(name);
+  const directory = options.directory ?? newFolder(name);
   await options.beforeStart?.(directory);
   {
     await using naru = await startNaru({ ...options, sources, directory });
@@ -70,9 +85,11 @@ async function writeFixture(name: string, fill: Fill, options: FixtureOptions = 
     if (options.isKilled === true) await naru.kill();
     await kafka.close({ timeoutMs: 1_000 });
   }
-  options.afterStop?.(directory);
+  await options.afterStop?.(directory);
+
   fs.mkdirSync(path.dirname(archive), { recursive: true });
-  await output("tar", ["-czf", archive, "."], { cwd: directory });
+  // Unlike git, tar stores hard links.
+  await output("tar", ["-czf", archive, "--exclude=naru-controller.log", "."], { cwd: directory });
   console.log(`wrote ${archive}`);
 }
 
@@ -275,6 +292,37 @@ const fillWindowedState: Fill = async (kafka, { directory, bootstrapServers }) =
   await streams.close();
 };
 
+const fillForeignKeyJoin: Fill = async (kafka, { directory, bootstrapServers }) => {
+  const release = await load<typeof Client & typeof Streams>("client/src", "streams/src");
+  await kafka.admin().createTopics([{ name: "purchases", numPartitions: 2 }, { name: "items" }]);
+  await kafka.producer().send([
+    { topic: "items", key: "tea", value: "Tea" },
+    { topic: "purchases", key: "unmatched", value: "book" },
+    { topic: "purchases", key: "matched", value: "tea" },
+  ]);
+
+  await using released = new release.Kafka({ bootstrapServers });
+  const { streams, titles } = foreignKeyJoin(release, released, directory);
+  await streams.start();
+  await until(() => Promise.resolve("matched" in titles));
+  await streams.close();
+};
+
+/** Removes the second of three segments after a crash, before any checkpoint covers it. */
+async function loseMiddleSegment(directory: string): Promise<void> {
+  const words = ["--set=replica.high.watermark.checkpoint.interval.ms=3600000"];
+  await using naru = await startNaru({ sources, directory, words });
+  await using kafka = clientOf(directory, naru.bootstrapServers);
+  await kafka.admin().createTopic({ name: "large", configs: { "segment.bytes": "1048576" } });
+
+  const producer = kafka.producer({ acks: 1, enableIdempotence: false, compressionType: "none" });
+  for (const value of ["before the gap", "lost", DETACHED_VALUE])
+    await producer.send({ topic: "large", value: value.padEnd(600_000) });
+  await naru.kill();
+
+  for (const file of fs.globSync(path.join(directory, "data/large-0/*01.*"))) fs.rmSync(file);
+}
+
 /** Requires full-checkpoint-disk.ts. */
 const deleteRecordsOnFullDisk: Fill = async (kafka, place) => {
   await fillJournal(kafka, place);
@@ -333,6 +381,42 @@ const fillCombinedNode: Fill = async (kafka, { directory }) => {
   fs.writeFileSync(path.join(directory, "voter.txt"), voters[0]!.replicaDirectoryId);
 };
 
+async function rebuildQuorum(directory: string): Promise<void> {
+  const line = `quorum rebuild ${VOTERS_FLAG} --data-dir data --metadata-dir metadata --yes`;
+  await output(process.execPath, [...cliOf(sources), ...line.split(" ")], { cwd: directory });
+}
+
+/** Leaves a node that has not started since its rebuild, so that it still has the marker. */
+async function rebuildAfterStop(directory: string): Promise<void> {
+  await rebuildQuorum(directory);
+
+  const marker = fs.readFileSync(path.join(directory, "data/naru-quorum-rebuild.json"), "utf8");
+  const { clusterId } = JSON.parse(marker) as { clusterId: string };
+  const file = path.join(directory, "contents.txt");
+  fs.writeFileSync(
+    file,
+    fs.readFileSync(file, "utf8").replace(/^cluster .*/m, `cluster ${clusterId}`),
+  );
+}
+
+/** A new combined node would wait for the other two, but a rebuilt one starts alone. */
+function soleVoter(): FixtureOptions {
+  const directory = newFolder("sole-voter");
+  const node = withMetadataDirectory(directory);
+  const oneReplica = ["default", "offsets.topic", "transaction.state.log"].map(
+    (prefix) => `--set=${prefix}.replication.factor=1`,
+  );
+
+  const beforeStart = async (): Promise<void> => {
+    {
+      await using _single = await startNaru({ sources, directory });
+    }
+    fs.mkdirSync(path.join(directory, "metadata"));
+    await rebuildQuorum(directory);
+  };
+  return { ...node, directory, beforeStart, words: [...node.words, ...oneReplica] };
+}
+
 async function until(isReached: () => Promise<boolean>): Promise<void> {
   const signal = AbortSignal.timeout(WAIT_MS_MAX);
   while (!(await isReached())) await sleep(100, undefined, { signal });
@@ -380,10 +464,18 @@ if (has("broker/src/server/combined-node")) {
     words: ["--brokers=2"],
     beforeStart: loseController,
   });
-  await writeFixture(COMBINED_FIXTURE, fillCombinedNode, {
+  await writeFixture("combined-node", fillCombinedNode, {
     ...combinedNode(1),
     beforeStart: fillSingleNode,
-    afterStop: (directory) => fs.rmSync(path.join(directory, "data/naru-controller.log")),
+  });
+}
+if (has("broker/src/server/quorum-rebuild")) {
+  await writeFixture("foreign-key-join", fillForeignKeyJoin);
+  await writeFixture("detached-segments", fillJournal, { beforeStart: loseMiddleSegment });
+  await writeFixture("metadata-directory", fillAndDeleteRecords, soleVoter());
+  await writeFixture("rebuilt-quorum", fillAndDeleteRecords, {
+    ...soleVoter(),
+    afterStop: rebuildAfterStop,
   });
 }
 process.exit(0);
