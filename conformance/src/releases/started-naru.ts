@@ -1,6 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { spawnNode } from "@naru/harness/cli-process";
+import { repository } from "@naru/harness/brokers/naru";
+import { spawnCli, spawnNode } from "@naru/harness/cli-process";
 import { freePort, freePorts } from "@naru/harness/ports";
 
 /** A running `naru start`. Disposal stops it cleanly. */
@@ -72,8 +73,14 @@ export async function runNaru(
   words: readonly string[],
   env: StartOptions["env"] = {},
 ): Promise<RunningNaru> {
-  const running = spawnNode([...cliOf(sources), "start", ...words], { env, limitMs: LIFE_MS_MAX });
+  const options = { env, limitMs: LIFE_MS_MAX };
+  // The bundle starts faster than the sources, but only the working tree has one.
+  const running =
+    sources === repository
+      ? spawnCli(["start", ...words], options)
+      : spawnNode([...cliOf(sources), "start", ...words], options);
   await running.line(0);
+
   const end = async (signal: NodeJS.Signals): Promise<void> => {
     if (!running.isRunning) return;
     running.signal(signal);
