@@ -17,6 +17,7 @@ import { repository } from "@naru/harness/brokers/naru";
 import { endAllProcesses, output } from "@naru/harness/processes";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
+import { copyLikeKubectl } from "../storage/kubectl-copy.ts";
 import {
   CLICK_MS,
   JOB_COUNT,
@@ -100,6 +101,10 @@ for (const archive of fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted()) {
     for (const check of checks) {
       await t.test(check.name, () => check({ kafka, directory, bootstrapServers }));
     }
+
+    await kafka.close();
+    await naru[Symbol.asyncDispose]();
+    assert.deepEqual(new Set(linkCounts(directory, "*")), new Set([1]));
   });
 }
 
@@ -136,6 +141,22 @@ test("extracting a fixture of 68c72ddd recreates the hard links between its topi
   assert.deepEqual(linkCounts(directory, "orders"), [3, 3, 3]);
   assert.deepEqual(linkCounts(directory, "__consumer_offsets"), [2, 2]);
 });
+
+for (const name of ["stopped", "journal", "cluster"]) {
+  test(`a kubectl cp copy of the fixture "${name}" of 68c72ddd opens with its data intact`, async () => {
+    const directory = newFolder("copy");
+    copyLikeKubectl({ from: await extract(`68c72ddd/${name}.tar.gz`), to: directory });
+    const files = fs.globSync(path.join(directory, "**/partition.metadata"));
+    assert.ok(files.some((file) => fs.statSync(file).size === 0));
+
+    const { words = [] } = fixtures[name]!;
+    await using naru = await startNaru({ sources: repository, directory, words });
+    await using kafka = clientOf(directory, naru.bootstrapServers);
+
+    const expected = fs.readFileSync(path.join(directory, "contents.txt"), "utf8").split("\n");
+    assert.deepEqual(await contentsOf(kafka, { isSecure: false }), expected);
+  });
+}
 
 test("the stores of 68c72ddd record each kind of layout", async () => {
   const directory = await extract("68c72ddd/windowed-state.tar.gz");
