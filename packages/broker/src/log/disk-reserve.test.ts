@@ -66,6 +66,15 @@ test("internal topics and compaction use the last half, except on a combined nod
   }
 });
 
+test("compaction starts sooner as space shrinks, but its segments stay large at the reserve", () => {
+  const limitsMib = [864, 64, 0].map((mib) => {
+    const reserve = reserveOf({ totalBytes: 1_000 * MIB, usableBytes: mib * MIB });
+    return `${reserve.uncompactedBytesMax / MIB} ${reserve.segmentBytesMax / MIB}`;
+  });
+
+  assert.deepEqual(limitsMib, ["100 108", "0.0625 8", "0.0625 0.0625"]);
+});
+
 test("nothing is rejected if the reserve is 0, or the volume reports no size", () => {
   const full = { totalBytes: 10_000, usableBytes: 0 };
   const failing = new SimulatedDisk({ capacityBytes: 1 });

@@ -91,6 +91,11 @@ export class DiskReserve {
     return Math.max((this.#freeBytes - this.#bytes) * UNCOMPACTED_FRACTION, UNCOMPACTED_BYTES_MIN);
   }
 
+  /** The size limit of a compacted log's segments, so that the cleaner has space to copy one. */
+  get segmentBytesMax(): number {
+    return Math.max(this.#freeBytes * UNCOMPACTED_FRACTION, UNCOMPACTED_BYTES_MIN);
+  }
+
   /** Returns whether a write may proceed, and if so, deducts it from the free space. */
   claim(kind: WriteKind, bytes: number): boolean {
     if (this.#freeBytes < this.#measureBelowBytes) this.#measure();

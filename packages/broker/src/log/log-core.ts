@@ -138,7 +138,7 @@ export class LogCore {
   /** `segment.bytes`, or less for a compacted log while disk space is short. */
   get segmentBytesMax(): number {
     const { segmentBytes, cleanupCompact } = this.config;
-    const limitBytes = cleanupCompact ? this.parts.reserve?.uncompactedBytesMax : undefined;
+    const limitBytes = cleanupCompact ? this.parts.reserve?.segmentBytesMax : undefined;
     return Math.min(segmentBytes, limitBytes ?? Infinity);
   }
 
