@@ -131,8 +131,9 @@ for (const lost of ["disk", "directory", "segment"]) {
       await rig.start(...BROKERS);
       await rig.stop("b2");
       await rig.start("b2");
+      await rig.wait();
       assert.equal((await rig.describe()).leader, undefined);
-      assert.equal(rig.logged(/orders-0: no leader.*only replica is missing/).length, 2);
+      assert.notDeepEqual(rig.logged(/orders-0: no leader.*lost its log/), []);
 
       const admin = rig.kafka.admin();
       const set = { "unclean.leader.election.enable": "true" };
@@ -140,7 +141,40 @@ for (const lost of ["disk", "directory", "segment"]) {
       else await admin.incrementalAlterConfigs([{ type: "topic", name: "orders", set }]);
       await rig.send(1);
       assert.deepEqual(await rig.values(), ["<3>"]);
-      assert.equal(rig.cluster.disk("b2").stat("/data/orders-0/naru-rebuild"), undefined);
+      assert.equal(rig.cluster.disk("b2").stat("/data/orders-0/naru-emptied"), undefined);
+    },
+  );
+}
+
+ordersTest(
+  "a partition whose replicas were all emptied waits for the operator",
+  { replicas: [2, 3] },
+  async (rig) => {
+    await rig.send(3);
+    await rebuild(rig, ["b1"]);
+
+    await rig.start(...BROKERS);
+    await rig.wait();
+    assert.equal((await rig.describe()).leader, undefined);
+
+    const set = { "unclean.leader.election.enable": "true" };
+    await rig.kafka.admin().incrementalAlterConfigs([{ type: "topic", name: "orders", set }]);
+    await rig.send(1);
+    assert.deepEqual(await rig.values(), ["<3>"]);
+  },
+);
+
+for (const survivors of [["b3"], ["b2", "b3"], [...BROKERS]]) {
+  ordersTest(
+    `a partition that never had a record needs no operator with ${survivors.length} survivor(s)`,
+    {},
+    async (rig) => {
+      await rig.wait();
+      await rebuild(rig, survivors);
+
+      await rig.start(...BROKERS);
+      await assertNothingLost(rig);
+      assert.deepEqual(rig.logged(/lost its log/), []);
     },
   );
 }

@@ -20,6 +20,8 @@ import {
 } from "./offline-rules.ts";
 
 const REVIEW_MS = 1_000;
+/** Gives an intact replica that has never had a record the time to be elected. */
+const EMPTIED_WARNING_DELAY_MS = 5_000;
 const UNCLEAN = 1;
 
 export interface OfflineReplicasOptions {
@@ -48,6 +50,8 @@ interface Watched extends ReplicaId {
   resignedEpoch?: number | undefined;
   /** Whether it resigned at the disk reserve, where it can still serve reads and copy markers. */
   isAtReserve?: boolean;
+  /** When an emptied replica started to wait for an operator. */
+  waitingSinceMs?: number;
   /** The last logged warning, kept to avoid repeating it. */
   problem?: string;
 }
@@ -198,17 +202,12 @@ export class OfflineReplicas {
     });
     if (step !== "compare") return step;
 
-    if (this.#needsOperator(watched, partition)) {
-      this.#warn(
-        watched,
-        "no leader since the quorum was rebuilt, because the log of its only replica is missing. Restore this node's data " +
-          "from a backup. To continue with an empty partition instead, set unclean.leader.election.enable=true on the topic.",
-      );
-      return "wait";
-    }
-
     try {
-      return await this.#compare(own, partition);
+      const next = await this.#compare(own, partition);
+      if (!this.#needsOperator(own, partition, next)) return next;
+
+      this.#warnEmptied(watched);
+      return "wait";
     } catch (error) {
       const isLagging =
         isErrorNamed(error, "ProtocolError") && /LEADER_EPOCH/.test(messageOf(error));
@@ -217,12 +216,15 @@ export class OfflineReplicas {
     }
   }
 
-  /** An emptied sole replica goes online, so that an operator can elect it, and then waits. */
-  #needsOperator(watched: Watched, partition: PartitionImage): boolean {
+  /** Returns whether a step would make an emptied replica the leader without an operator. */
+  #needsOperator(own: Partition, partition: PartitionImage, step: OfflineStep): boolean {
     const { topicConfig, isEmptied } = this.#options;
-    if (partition.replicas.length > 1 || lostReplicas(partition).length > 0) return false;
+    const { topic, topicId, index, log } = own;
+    // A sole replica goes online, because Kafka's controller lets no operator elect an offline one.
+    const mayLead = step === "elect" || (step === "go-online" && partition.replicas.length > 1);
+    if (!mayLead || topicConfig(topic).uncleanLeaderElectionEnable) return false;
 
-    return !topicConfig(watched.topic).uncleanLeaderElectionEnable && isEmptied(watched);
+    return log.sizeBytes === 0 && isEmptied({ topic, topicId, partition: index });
   }
 
   async #compare(own: Partition, partition: PartitionImage): Promise<OfflineStep> {
@@ -259,6 +261,18 @@ export class OfflineReplicas {
 
   #assign(id: string, replicas: readonly ReplicaId[]): Promise<void> {
     return assignDirectory(this.#options.controller, this.#options.identity(), { id, replicas });
+  }
+
+  #warnEmptied(watched: Watched): void {
+    const nowMs = this.#options.clock.monotonicMs();
+    watched.waitingSinceMs ??= nowMs;
+    if (nowMs - watched.waitingSinceMs < EMPTIED_WARNING_DELAY_MS) return;
+
+    this.#warn(
+      watched,
+      "no leader since the quorum was rebuilt, because this replica lost its log and no other has records. Restore a backup " +
+        "of a node that had the log. To continue with an empty partition, set unclean.leader.election.enable=true on the topic.",
+    );
   }
 
   #warnLeaderless(watched: Watched, partition: PartitionImage, reason: string): void {

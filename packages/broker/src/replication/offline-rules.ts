@@ -80,8 +80,14 @@ export function afterComparison(
 ): OfflineStep {
   const lost = lostReplicas(partition);
   const online = ends.filter((end) => !lost.includes(end.brokerId));
-  // Among equal logs, the first online replica wins.
-  const best = [...online, ...ends].reduce((one, other) => (holdsMore(other, one) ? other : one));
+  // Among equal logs, the first online replica wins. If all are empty after a rebuild, each one
+  // volunteers, because only its own broker knows whether it is intact.
+  const volunteers = ends.filter(
+    (end) => end.brokerId === brokerId && end.offset === 0 && isRebuilt(partition),
+  );
+  const best = [...online, ...volunteers, ...ends].reduce((one, other) =>
+    holdsMore(other, one) ? other : one,
+  );
   if (best.brokerId === brokerId) {
     if (lost.includes(brokerId)) return "go-online";
     return online[0] === best ? "elect" : "wait";

@@ -129,16 +129,16 @@ export function outdatedReplicas(
   });
 }
 
-/** Marks the sole replicas that await their election after a quorum rebuild, and have no log. */
+/** Marks the replicas that await their election after a quorum rebuild, and have no log. */
 export async function markEmptiedReplicas(
   disk: Disk,
   { directory, logs, topics }: Pick<DamageCheck, "directory" | "logs" | "topics">,
 ): Promise<void> {
-  for (const replica of assignedReplicas(topics, directory.nodeId)) {
-    if (isReplicated(replica) || !isRebuilt(replica.image)) continue;
-    if (disk.stat(`${directory.path}/${nameOf(replica)}`) === undefined)
-      await logs.rebuilds.request(replica);
-  }
+  const emptied = [...assignedReplicas(topics, directory.nodeId)]
+    .filter(({ image }) => isRebuilt(image))
+    .filter((replica) => disk.stat(`${directory.path}/${nameOf(replica)}`) === undefined);
+
+  await forEachConcurrently(emptied, logs.opensAtOnce, (replica) => logs.emptied.add(replica));
 }
 
 export function isReplicated({ image }: AssignedReplica): boolean {
@@ -195,12 +195,12 @@ async function checkLog(check: DamageCheck, replica: AssignedReplica): Promise<s
 
   const wasDamaged = logs.rebuilds.has(replica) ? "the log is still damaged." : undefined;
   // Fetching from the log end would restore neither expired tombstones nor old segments.
-  if (config.cleanupCompact && last.isUnknown) await logs.rebuilds.request(replica);
+  if (config.cleanupCompact && last.isUnknown) await logs.rebuilds.add(replica);
   const { log, corruption } = await openIntactPart(logs, replica, config);
   const missing = checkStart(check, replica, log) ?? checkOrphans(log);
   const damage = corruption ?? missing ?? checkEnd(check, replica, log);
   if (damage !== undefined && (config.cleanupCompact || missing !== undefined)) {
-    await logs.rebuilds.request(replica);
+    await logs.rebuilds.add(replica);
   }
   return damage ?? wasDamaged;
 }
@@ -215,7 +215,7 @@ async function checkOnlyCopy(
 
   const damage = checkEnd(check, replica, log);
   const isEmptied = damage !== undefined && log.sizeBytes === 0;
-  if (isEmptied && isRebuilt(replica.image)) await check.logs.rebuilds.request(replica);
+  if (isEmptied && isRebuilt(replica.image)) await check.logs.emptied.add(replica);
   return damage;
 }
 

@@ -76,7 +76,7 @@ export function createLocalState(options: LocalStateOptions): LocalState {
       directoryId: directory.directoryId,
       image: () => publisher.image,
       topicConfig: (name) => configs.topic(name),
-      isEmptied: (replica) => logs.rebuilds.has(replica),
+      isEmptied: (replica) => logs.emptied.has(replica),
       probeDisk: async () => logs.reserve?.isReached !== true && (await directory.isWritable()),
     },
   });

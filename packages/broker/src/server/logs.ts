@@ -23,7 +23,7 @@ import { DescriptorBudget } from "../network/descriptor-budget.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import type { DataFolder } from "./data-folder/data-folder.ts";
 import { strayReason } from "./data-folder/partition-folders.ts";
-import { RebuildRequests } from "./data-folder/rebuild-requests.ts";
+import { LogMarkers } from "./data-folder/log-markers.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { OffsetCheckpoints } from "./offset-checkpoints.ts";
 import type { SyncObserver } from "../log/sync-observer.ts";
@@ -65,7 +65,8 @@ const NEW_LOG_BYTES = 3 * 4_096;
 /** The logs of a data directory, and their checkpoints. */
 export class Logs {
   readonly checkpoints: OffsetCheckpoints;
-  readonly rebuilds: RebuildRequests;
+  readonly rebuilds: LogMarkers;
+  readonly emptied: LogMarkers;
   /** Returns the number of connections, which share the descriptor limit. Set once listening. */
   connectionCount = (): number => 0;
   readonly #descriptors: DescriptorBudget;
@@ -107,7 +108,8 @@ export class Logs {
       logs: this.#open,
       isDurable: directory.cleanShutdown !== undefined,
     });
-    this.rebuilds = new RebuildRequests(disk, path);
+    this.rebuilds = new LogMarkers(disk, path, "naru-rebuild");
+    this.emptied = new LogMarkers(disk, path, "naru-emptied");
     const { journalBytes: bytesMax } = options;
     if (bytesMax >= JOURNAL_BYTES_MIN)
       this.#journal = new Journal({ ...options, dataDir: path, bytesMax });

@@ -309,17 +309,19 @@ export class MetadataPublisher {
     if (after.leaderEpoch > replica.leaderEpoch) {
       // Stop the in-flight fetch, which belongs to the previous leader epoch.
       await fetchers.release(replica);
-      if (after.leader !== NO_LEADER) await this.#rebuildIfRequested(change, replica);
+      if (after.leader !== NO_LEADER) await this.#clearMarkers(change, replica);
     }
     replica.applyMetadata(after, configs.topic(topic.name).minInsyncReplicas);
     if (replica.isFollower) fetchers.follow(replica);
   }
 
-  /** Empties a log that is marked for a rebuild, unless the replica is in the ISR or the ELR. */
-  async #rebuildIfRequested(change: PartitionDelta, { log }: Partition): Promise<void> {
+  /** Also empties a log that is marked for a rebuild, unless it is in the ISR or the ELR. */
+  async #clearMarkers(change: PartitionDelta, { log }: Partition): Promise<void> {
     const { logs, nodeId } = this.#options;
     const { isr, elr } = change.after;
     const id = idOf(change);
+    if (logs.emptied.has(id)) await logs.emptied.remove(id);
+
     if (!logs.rebuilds.has(id)) return;
     if (![...isr, ...elr].includes(nodeId)) await logs.rebuild(id, log);
     await logs.rebuilds.remove(id);
