@@ -158,8 +158,8 @@ async function startedOf(
   for (const { name, words } of failed) {
     io.err(
       `${name} did not start, and the cluster is running without it. Fix the error above. ` +
-        "If its data directory is damaged, move the directory away. The broker then restores " +
-        "every partition that has another replica.",
+        "If its data directory cannot be repaired, and all its partitions have a leader, move " +
+        "the directory away. The broker then copies them from their leaders.",
     );
     io.err("To start it again:");
     io.err(`  ${services.commandName} ${shellLine(words)}`);
