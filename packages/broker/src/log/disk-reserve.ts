@@ -98,7 +98,7 @@ export class DiskReserve {
 
   /** Returns whether a write may proceed, and if so, deducts it from the free space. */
   claim(kind: WriteKind, bytes: number): boolean {
-    if (this.#freeBytes < this.#measureBelowBytes) this.#measure();
+    if (this.#freeBytes < this.#measureBelowBytes) this.measure();
     if (!this.#allows(kind, bytes)) return false;
 
     this.#freeBytes -= bytes;
@@ -117,7 +117,7 @@ export class DiskReserve {
   refresh(): void {
     const { logger, path } = this.#options;
 
-    this.#measure();
+    this.measure();
     if (this.isReached === this.#wasReached) return;
     this.#wasReached = this.isReached;
 
@@ -129,18 +129,8 @@ export class DiskReserve {
     } else logger.info(`${path}: disk space is available again; accepting writes.`);
   }
 
-  /**
-   * A write may cross a limit in the first half of the reserve. Otherwise small batches would
-   * overtake a rejected one.
-   */
-  #allows(kind: WriteKind, bytes: number): boolean {
-    const limitBytes = this.#bytes * freeFractions[kind];
-    const halfBytes = this.#bytes / 2;
-    const floorBytes = this.#options.isCombinedNode ? halfBytes : Math.min(limitBytes, halfBytes);
-    return this.#freeBytes >= limitBytes && this.#freeBytes - bytes >= floorBytes;
-  }
-
-  #measure(): void {
+  /** Makes freed space available without waiting for the next `refresh`. */
+  measure(): void {
     const { disk, path, tail, configuredBytes } = this.#options;
     const space = configuredBytes === 0 ? undefined : diskSpace(disk, path);
 
@@ -153,6 +143,17 @@ export class DiskReserve {
     this.#bytes = configuredBytes ?? this.#defaultBytes(space.totalBytes);
     this.#freeBytes = Math.max(0, space.usableBytes - tail.stagedBytes);
     this.#measureBelowBytes = this.#freeBytes - this.#bytes / MEASUREMENTS_PER_RESERVE;
+  }
+
+  /**
+   * A write may cross a limit in the first half of the reserve. Otherwise small batches would
+   * overtake a rejected one.
+   */
+  #allows(kind: WriteKind, bytes: number): boolean {
+    const limitBytes = this.#bytes * freeFractions[kind];
+    const halfBytes = this.#bytes / 2;
+    const floorBytes = this.#options.isCombinedNode ? halfBytes : Math.min(limitBytes, halfBytes);
+    return this.#freeBytes >= limitBytes && this.#freeBytes - bytes >= floorBytes;
   }
 
   #defaultBytes(volumeBytes: number): number {

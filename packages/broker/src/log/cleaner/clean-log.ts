@@ -210,7 +210,7 @@ class CleaningPass {
       if (!isInPlace) throw new Interruption("The segments have changed.");
     } finally {
       if (!isInPlace) await this.#discard(cleaned);
-      core.parts.reserve?.refresh();
+      core.parts.reserve?.measure();
     }
   }
 
