@@ -31,5 +31,10 @@ export function checkOut(commit: string): Checkout {
       fs.symlinkSync(path.join(root, nested), path.join(directory, nested));
     }
   }
+
+  // The generators of some reference pages import the harness.
+  const harness = path.join(directory, "harness");
+  if (fs.existsSync(harness)) fs.symlinkSync(harness, path.join(modules, "@naru/harness"));
+
   return { directory, [Symbol.dispose]: () => fs.rmSync(directory, { recursive: true }) };
 }
