@@ -24,9 +24,7 @@ const RUN_MS_MAX = 1_800_000;
 /** Longer than the broker session timeout, and than the time to write transaction markers. */
 const SETTLE_MS = 12_000;
 const INTERNAL = ["__consumer_offsets", "__transaction_state"];
-/**
- * Topics whose replicas must be byte-identical. No run is long enough to compact the internal ones.
- */
+/** Topics whose replicas are compared on disk. */
 const COMPARED = ["numbers", "copies", "transfers", ...INTERNAL];
 const NEAREST = {
   "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { leaveFree } from "./disk-damage.ts";
 import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
+import { differingReplicas } from "./replica-logs.ts";
 import { BROKERS } from "./simulated-cluster.ts";
 
 const MB = 1_000_000;
@@ -73,6 +74,26 @@ ordersTest("the offsets topic is compacted after commits have stopped", small, a
   assert.ok(bytesOf(rig, "__consumer_offsets") < 0.05 * MB);
   await admin.alterConsumerGroupOffsets("billing", [{ ...ORDERS, offset: 100 }]);
 });
+
+ordersTest(
+  "an internal log that one broker has compacted differs only if it lacks a value",
+  small,
+  async (rig) => {
+    const metadata = "x".repeat(4_000);
+    const commit = (offset: number) =>
+      rig.kafka.admin().alterConsumerGroupOffsets("billing", [{ ...ORDERS, offset, metadata }]);
+    const compare = () => differingReplicas(rig.cluster, ["__consumer_offsets"]);
+    for (let offset = 0; offset < 30; offset += 1) await commit(offset);
+
+    leaveFree(rig.cluster.disk("b1"), MB);
+    await rig.wait();
+    assert.deepEqual(await compare(), []);
+
+    await rig.stop("b1");
+    await commit(30);
+    assert.match((await compare()).join(), /first at key 0/);
+  },
+);
 
 const lagging = { ...single, topic: { ...COMPACT, "min.compaction.lag.ms": "60000" } };
 ordersTest("min.compaction.lag.ms holds inside the reserve", lagging, async (rig) => {
