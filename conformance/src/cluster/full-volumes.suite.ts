@@ -53,13 +53,13 @@ export const fullVolumes: Suite = {
         await verifyRecovered(scenario);
       });
 
-    for (const count of [1, 2, 3]) {
+    for (const count of isLong ? [1, 2, 3] : [2, 3]) {
       await underLoad(
         `traffic fills ${count} volume(s), and the running cluster frees them`,
         (scenario) => survivesTraffic(scenario, count),
       );
     }
-    for (const count of isLong ? [1, 2, 3] : [1, 2]) {
+    for (const count of isLong ? [1, 2, 3] : [1]) {
       await underLoad(`a foreign file fills ${count} volume(s), and is removed`, (scenario) =>
         survivesForeignFile(scenario, count),
       );
@@ -70,7 +70,9 @@ export const fullVolumes: Suite = {
     );
     await underLoad("a compacted topic accepts more updates than the volumes can hold", compacts);
     if (!isLong)
-      note("--all adds: recovery without a restart, and shutdowns, with three volumes at 0 bytes");
+      note(
+        "--all adds: traffic on one volume, foreign files on two and three, and shutdowns at 0 bytes",
+      );
   },
 };
 
