@@ -76,3 +76,4 @@ export {
 } from "./producer/oversized-copies.ts";
 export { ErrorReporter } from "./error-reporter.ts";
 export { OutageLog } from "./outage-log.ts";
+export { TimeSlice } from "./time-slice.ts";

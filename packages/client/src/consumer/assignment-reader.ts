@@ -3,6 +3,7 @@ import { ClosedError } from "@naru/protocol";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { MetadataFollower } from "../cluster/metadata-updates.ts";
 import type { Topic } from "../serdes/topic.ts";
+import { TimeSlice } from "../time-slice.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Assignment, type PartitionRecords } from "./assignment.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
@@ -27,6 +28,8 @@ export interface AssignmentReaderOptions {
 /** Reads the assigned partitions: resolves positions, fetches, and returns records on demand. */
 export class AssignmentReader implements MetadataFollower {
   readonly assignment = new Assignment();
+  /** Shared by the loops that deliver these records. */
+  readonly slice: TimeSlice;
   readonly #options: AssignmentReaderOptions;
   readonly #fetcher: Fetcher;
   readonly #positions: Positions;
@@ -41,6 +44,7 @@ export class AssignmentReader implements MetadataFollower {
   constructor(options: AssignmentReaderOptions) {
     const { cluster, settings, committed, serdesOf, watch } = options;
     this.#options = options;
+    this.slice = new TimeSlice(cluster.runtime.clock);
     readerCount += 1;
 
     const onChange = (): void => this.changed();

@@ -1,8 +1,10 @@
 import { toError } from "@naru/runtime";
+import type { TimeSlice } from "../time-slice.ts";
 
 /** The operations that a loop needs from its consumer. */
 export interface LoopSource<Taken, Item> {
   readonly unprocessed: { markProcessed(): void; rewind(): void };
+  readonly slice: TimeSlice;
   /** Returns the next buffered item, if there is one. */
   take(): Taken | undefined;
   /** Completes an item before delivery, if a serde requires that. */
@@ -46,7 +48,8 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
     const isFinished = source.isFinished();
 
     // Fast path: a buffered item is returned with a single resolved promise.
-    if (source.prepare === undefined && isFinished === false && !this.#isAborted) {
+    const isImmediate = source.prepare === undefined && isFinished === false && !this.#isAborted;
+    if (isImmediate && !source.slice.isSpent()) {
       try {
         const taken = source.take();
         if (taken !== undefined)
@@ -76,6 +79,10 @@ export class ConsumeLoop<Taken, Item> implements AsyncIterableIterator<Item> {
     try {
       for (let done = await isFinished; !this.#isEnded; done = await source.isFinished()) {
         if (this.#isAborted || done) return this.#end();
+        if (source.slice.isSpent()) {
+          await source.slice.pause();
+          continue;
+        }
 
         const taken = source.take();
         if (taken !== undefined) {

@@ -158,7 +158,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     this.#membership.polled();
     this.#reader.assignment.unprocessed.markProcessed();
 
-    for (;;) {
+    for (const { slice } = this.#reader; ;) {
+      while (slice.isSpent()) await slice.pause();
       options.signal?.throwIfAborted();
 
       const batch = this.#reader.nextBatch();
@@ -427,6 +428,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return new ConsumeLoop<Taken, Item>(
       {
         unprocessed: this.#reader.assignment.unprocessed,
+        slice: this.#reader.slice,
         take,
         deliver,
         prepare: this.#hasAsyncSerde ? decode : undefined,

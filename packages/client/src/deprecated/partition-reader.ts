@@ -82,7 +82,8 @@ export class PartitionReader {
     const { clock } = this.#cluster.runtime;
     const deadlineMs = clock.monotonicMs() + (options.timeoutMs ?? POLL_TIMEOUT_MS);
     for (const topic of this.#uncheckedTopics) void this.#checkExists(topic);
-    for (;;) {
+    for (const { slice } = this.#reader; ;) {
+      while (slice.isSpent()) await slice.pause();
       const records = this.#reader.isClosed ? [] : this.#take();
       if (records.length > 0) return records;
       this.#reader.throwIfFailed();

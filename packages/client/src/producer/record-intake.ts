@@ -5,6 +5,7 @@ import type { ProducerRecord } from "../records/producer-record.ts";
 import type { RecordMetadata, SentRecords } from "../records/record-metadata.ts";
 import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
+import { TimeSlice } from "../time-slice.ts";
 import { traceSend } from "./trace-send.ts";
 import {
   outgoingRecord,
@@ -80,7 +81,7 @@ export class RecordIntake {
     signal: AbortSignal | undefined,
   ): Promise<number> {
     const waiting: WaitingRecord[] = [];
-    return sendAllOf(source, signal, (record, call) => {
+    return sendAllOf(source, { signal, slice: new TimeSlice(this.#clock) }, (record, call) => {
       const nowMs = this.#clock.nowMs();
       this.#appendOrWait(
         record as ProducerRecord<string | Topic>,

@@ -1,6 +1,7 @@
 import { isError, toError } from "@naru/runtime";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import type { Topic } from "../serdes/topic.ts";
+import type { TimeSlice } from "../time-slice.ts";
 import type { SendCall } from "./producer-batch.ts";
 import { sendError } from "./send-error.ts";
 
@@ -84,7 +85,7 @@ export class StreamSend implements SendCall {
  */
 export async function sendAllOf<T extends string | Topic>(
   source: RecordSource<T>,
-  signal: AbortSignal | undefined,
+  { signal, slice }: { readonly signal: AbortSignal | undefined; readonly slice: TimeSlice },
   send: (record: ProducerRecord<T>, call: StreamSend) => Promise<void> | undefined,
 ): Promise<number> {
   const call = new StreamSend();
@@ -92,7 +93,10 @@ export async function sendAllOf<T extends string | Topic>(
   const stop = (): void => call.stopReading?.();
   signal?.addEventListener("abort", stop);
   try {
-    await submitAll(source, call, { isEnded, send: (record) => send(record, call) });
+    await submitAll(source, call, {
+      isEnded,
+      send: (record) => send(record, call) ?? (slice.isSpent() ? slice.pause() : undefined),
+    });
     await call.waitForPending(0);
 
     if (call.failure !== undefined) throw call.failure;

@@ -6,6 +6,7 @@ import { ConsumeLoop } from "../consumer/consume-loop.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import type { Topic } from "../serdes/topic.ts";
+import { TimeSlice } from "../time-slice.ts";
 import type { AcknowledgeType } from "./acknowledgements.ts";
 import { ConsumedRecord } from "../records/record-data.ts";
 import { AcquisitionLock } from "./acquisition-lock.ts";
@@ -31,6 +32,7 @@ const LOOP_CLOSE_SHARE = 0.9;
 export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements AsyncIterable<R> {
   readonly #cluster: Cluster;
   readonly #clock: Clock;
+  readonly #slice: TimeSlice;
   readonly #reader: ShareReader;
   /** The last delivery, in implicit mode. */
   #current: readonly LockedRecord[] = [];
@@ -48,6 +50,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
   ) {
     this.#cluster = cluster;
     this.#clock = cluster.runtime.clock;
+    this.#slice = new TimeSlice(cluster.runtime.clock);
     this.#reader = new ShareReader(cluster, options, defaults);
   }
 
@@ -102,6 +105,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
       const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
       // Only a wait starts a fetch, so even a timeout of 0 waits once.
       for (let leftMs = Math.max(1, timeoutMs); ; leftMs = deadlineMs - this.#clock.monotonicMs()) {
+        while (this.#slice.isSpent()) await this.#slice.pause();
         signal?.throwIfAborted();
         this.#checkOpen();
         const records = this.#take(maxRecords);
@@ -207,6 +211,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     return new ConsumeLoop<Taken, Taken>(
       {
         unprocessed,
+        slice: this.#slice,
         take,
         prepare: undefined,
         deliver: (taken) => taken,

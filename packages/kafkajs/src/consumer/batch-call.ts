@@ -1,3 +1,4 @@
+import type { TimeSlice } from "@naru/client/parts";
 import { deferred } from "@naru/runtime";
 import { asyncContext } from "@naru/runtime/node";
 import type {
@@ -25,11 +26,9 @@ export interface RunParts {
   readonly flowControl: FlowControl;
   readonly commits: Commits;
   readonly lease: Lease;
+  readonly slice: TimeSlice;
   readonly isRunning: () => boolean;
 }
-
-/** Interval for yielding to the event loop, so that CPU-bound handlers do not block heartbeats. */
-const TURN_MS_MAX = 20;
 
 /** The async context that identifies the handler call of the running code. */
 export const currentCall = asyncContext<object>("kafkajs.handler");
@@ -40,14 +39,12 @@ export class BatchCall {
   /** Resolves when `stop` and rebalances no longer need to wait for this call. */
   readonly released = deferred<void>();
   readonly #parts: RunParts;
-  #turnEndMs: number;
   #hasReportedStale = false;
   #hasEnded = false;
 
   constructor(parts: RunParts, held: HeldPartition) {
     this.#parts = parts;
     this.held = held;
-    this.#turnEndMs = parts.link.clock.monotonicMs() + TURN_MS_MAX;
   }
 
   /** Rejects with the handler's error. Consumption resumes after the last resolved record. */
@@ -56,7 +53,7 @@ export class BatchCall {
     const reader = new MessageReader(held.beginBatch());
     try {
       await reader.prepare();
-      await this.#parts.lease.awaitOverdueHeartbeat();
+      await this.#yieldIfDue();
       if (this.#mayDeliver(this.#parts.link.clock.monotonicMs()))
         await currentCall.run(this, () => this.#handle(reader));
     } finally {
@@ -90,6 +87,7 @@ export class BatchCall {
   async #eachMessage(handler: EachMessageHandler, reader: Messages): Promise<void> {
     const {
       commits,
+      slice,
       link: { clock },
     } = this.#parts;
     const { topic, partition } = this.held.assigned;
@@ -110,9 +108,9 @@ export class BatchCall {
       this.held.resolve(reader.offset + 1);
       nowMs = clock.monotonicMs();
       const isDue = commits.isAutomatic && commits.isDue(nowMs);
-      if (!isDue && nowMs < this.#turnEndMs) continue;
+      if (!isDue && !slice.isSpent(nowMs)) continue;
       if (isDue) await commits.commitAutomatically();
-      await this.#yieldToEventLoop();
+      await this.#yieldIfDue();
       nowMs = clock.monotonicMs();
     }
     this.held.resolve(reader.endOffset);
@@ -177,7 +175,7 @@ export class BatchCall {
 
   /** Heartbeats run on their own timer. This yields to it, and throws if a rebalance has begun. */
   readonly #heartbeat = async (): Promise<void> => {
-    if (this.#parts.link.clock.monotonicMs() >= this.#turnEndMs) await this.#yieldToEventLoop();
+    if (this.#parts.slice.isSpent()) await this.#yieldIfDue();
     const mustEnd = this.held.assigned.isRevoked || this.#parts.lease.hasLapsed();
     if (mustEnd && !this.#hasEnded) throw protocolError("REBALANCE_IN_PROGRESS");
   };
@@ -189,11 +187,11 @@ export class BatchCall {
     return () => this.#parts.flowControl.set(choice, { isPaused: false });
   };
 
-  async #yieldToEventLoop(): Promise<void> {
-    const { clock } = this.#parts.link;
-    await new Promise<void>((resolve) => clock.atEndOfTurn(resolve));
-    await this.#parts.lease.awaitOverdueHeartbeat();
-    this.#turnEndMs = clock.monotonicMs() + TURN_MS_MAX;
+  /** Yields to the event loop after a time slice, and waits for an overdue heartbeat. */
+  async #yieldIfDue(): Promise<void> {
+    const { slice, lease } = this.#parts;
+    await lease.awaitOverdueHeartbeat();
+    while (slice.isSpent()) await slice.pause();
   }
 
   #logged(error: unknown, handler: string, offset: string | null): unknown {

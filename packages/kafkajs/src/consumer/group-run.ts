@@ -83,6 +83,7 @@ export class GroupRun implements PartitionOwner {
       commits: this.commits,
       lease: this.#lease,
       reader: this.#reader,
+      slice: this.#reader.slice,
       held: this.#held,
       isCommittedOnly: settings.isolationLevel === "read_committed",
       isRunning: () => this.#isRunning,

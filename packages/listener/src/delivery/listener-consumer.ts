@@ -22,8 +22,6 @@ const PARTITION_BACKOFF_MS = 30_000;
 const LEAVING_MS_MAX = 3_000;
 /** A long wait keeps idle listeners cheap, since an empty fetch costs as much as any other. */
 const FETCH_MAX_WAIT_MS = 15_000;
-/** Number of records to enqueue before yielding to the event loop. */
-const RECORDS_PER_TICK = 500;
 
 /**
  * One group membership of a listener, from join to leave, like Spring's ListenerConsumer. It keeps
@@ -50,7 +48,6 @@ export class ListenerConsumer {
   /** Wakes `#catchUp` when a delivery is done. Set only while it waits. */
   #onDeliveryDone: (() => void) | undefined;
   #hasStarted = false;
-  #recordsInTick = 0;
   #failureCount = 0;
   #closing: Promise<void> | undefined;
 
@@ -213,13 +210,7 @@ export class ListenerConsumer {
       const isCatchingUp = !this.#hasGroup && !this.#hasStarted;
       try {
         const batches = this.#consumer.batches(isCatchingUp ? { until: "end" } : {});
-        for await (const batch of batches) {
-          this.#enqueue(batch);
-          this.#recordsInTick += batch.records.length;
-          // The consumer frees the memory of paused partitions between event-loop iterations.
-          if (this.#recordsInTick >= RECORDS_PER_TICK || this.workers.isFull(batch))
-            await this.#yieldToEventLoop();
-        }
+        for await (const batch of batches) this.#enqueue(batch);
         if (isCatchingUp) await this.#catchUp();
       } catch (error) {
         const failure: Error & { code?: unknown } = toError(error);
@@ -264,14 +255,6 @@ export class ListenerConsumer {
     this.workers.commits?.commitSoon();
     this.workers.applyBackpressure(worker);
     this.#onDeliveryDone?.();
-  }
-
-  /** Yields to the event loop, so that synchronous handlers do not starve timers and sockets. */
-  #yieldToEventLoop(): Promise<void> {
-    this.#recordsInTick = 0;
-    return new Promise((resolve) => {
-      this.#clock.atEndOfTurn(resolve);
-    });
   }
 
   /** Waits until all existing records are processed, then marks the consumer as started. */

@@ -1,3 +1,4 @@
+import { TimeSlice } from "@naru/client/parts";
 import { Fifo, toError, type Clock } from "@naru/runtime";
 import type { Delivery } from "./delivery.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
@@ -41,11 +42,14 @@ export interface WorkQueueOptions {
 export class WorkQueue {
   readonly #options: WorkQueueOptions;
   readonly #readyWorkers = new Fifo<PartitionWorker>();
+  readonly #slice: TimeSlice;
+  #isYielding = false;
   /** The number of concurrency slots in use. */
   #usedSlotCount = 0;
 
   constructor(options: WorkQueueOptions) {
     this.#options = options;
+    this.#slice = new TimeSlice(options.clock);
   }
 
   get isSaturated(): boolean {
@@ -162,8 +166,18 @@ export class WorkQueue {
     this.#readyWorkers.push(worker);
   }
 
-  /** Returns the next partition that has a ready delivery. */
+  async #yieldToEventLoop(): Promise<void> {
+    this.#isYielding = true;
+    await this.#slice.pause();
+    this.#isYielding = false;
+    this.#fillSlots();
+  }
+
+  /** Returns the next partition that has a ready delivery, unless the time slice is spent. */
   #dequeue(): PartitionWorker | undefined {
+    if (this.#isYielding || this.#readyWorkers.size === 0) return undefined;
+    if (this.#slice.isSpent()) return void this.#yieldToEventLoop();
+
     for (
       let worker = this.#readyWorkers.shift();
       worker !== undefined;
