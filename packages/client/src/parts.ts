@@ -46,7 +46,9 @@ export type {
 } from "./consumer/group/group-member.ts";
 export { memberFor } from "./consumer/group/create-member.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
-export { AssignmentReader } from "./consumer/assignment-reader.ts";
+export { isTopicDeleted } from "./consumer/topic-id.ts";
+export { warnWhileWaiting } from "./consumer/partition-wait.ts";
+export { AssignmentReader, readerBehind } from "./consumer/assignment-reader.ts";
 export { consumerConfigs } from "./options/consumer-configs.ts";
 export { producerConfigs } from "./options/producer-configs.ts";
 export { keyHash } from "./producer/key-hash.ts";

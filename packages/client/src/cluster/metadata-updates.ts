@@ -165,9 +165,20 @@ export class MetadataUpdates {
       requests.push(this.#options.requestMetadata([...others], { allowAutoTopicCreation: false }));
     for (const view of await Promise.all(requests)) metadata.merge(view);
     if (isAll)
-      metadata.mergeAll(
-        await this.#options.requestMetadata(null, { allowAutoTopicCreation: false }),
-      );
+      await this.#requestAll(followed.flatMap((each) => (each === "all" ? [] : [...each])));
+  }
+
+  /** The response omits deleted and forbidden topics alike, so used ones are requested by name. */
+  async #requestAll(used: readonly string[]): Promise<void> {
+    const { metadata } = this.#options;
+    const options = { allowAutoTopicCreation: false };
+    const all = await this.#options.requestMetadata(null, options);
+
+    const omitted = [...new Set(used)].filter(
+      (name) => !all.topics.has(name) && metadata.errorOf(name) !== "UNKNOWN_TOPIC_OR_PARTITION",
+    );
+    const named = omitted.length > 0 ? await this.#options.requestMetadata(omitted, options) : all;
+    metadata.mergeAll({ ...all, topics: new Map([...all.topics, ...named.topics]) });
   }
 }
 

@@ -213,17 +213,3 @@ test("chunkDone marks all records of a fetch as processed at once", () => {
   partition.chunkDone(partition.firstChunk!.scan().offset);
   assert.deepEqual([offsetsOf(partition), partition.firstChunk!.nextOffset], [[2, 2, 5], 2]);
 });
-
-test("a recreated topic starts at offset 0, without the state of the deleted one", () => {
-  const partition = partitionAt(5, 3);
-  const preferredReplica = { nodeId: 2, untilMs: 9 };
-  const old = {
-    committed: 4,
-    highWatermark: 9,
-    lastStableOffset: 8,
-    stopOffset: 9,
-    preferredReplica,
-  };
-  Object.assign(partition, { ...old, topicId: "old" }).resetForRecreatedTopic("new");
-  assert.deepEqual(partition, Object.assign(partitionAt(0), { topicId: "new" }));
-});

@@ -37,7 +37,7 @@ export class AssignedPartition implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
   readonly name: string;
-  /** The id of the topic that the offsets belong to; undefined before the first fetch. */
+  /** The id of the topic that the offsets belong to; undefined while it is not known. */
   topicId: string | undefined;
   /** -1 until a committed offset, an offset reset or a seek sets the starting position. */
   position = -1;
@@ -57,6 +57,8 @@ export class AssignedPartition implements TopicPartition {
   logStartOffset = -1;
   /** Whether the partition has been removed from the assignment, by revocation or loss. */
   isGone = false;
+  /** Whether a new topic has taken the name. Nothing more is fetched, delivered or committed. */
+  isRecreated = false;
   /** Orders the partitions of an assignment from the least recently read. */
   readOrder = 0;
   /** The fetch request or fetch session that includes the partition. */
@@ -78,6 +80,7 @@ export class AssignedPartition implements TopicPartition {
   #committed = -1;
   #stopOffset = Number.POSITIVE_INFINITY;
   #isPaused = false;
+  #isQueueFull = false;
   #isRevoked = false;
   #retryAtMs = 0;
 
@@ -118,6 +121,17 @@ export class AssignedPartition implements TopicPartition {
   set isPaused(isPaused: boolean) {
     if (isPaused === this.#isPaused) return;
     this.#isPaused = isPaused;
+    this.changed();
+  }
+
+  /** Whether a listener has queued the partition's share of the memory. It acts like a pause. */
+  get isQueueFull(): boolean {
+    return this.#isQueueFull;
+  }
+
+  set isQueueFull(isQueueFull: boolean) {
+    if (isQueueFull === this.#isQueueFull) return;
+    this.#isQueueFull = isQueueFull;
     this.changed();
   }
 
@@ -169,17 +183,20 @@ export class AssignedPartition implements TopicPartition {
     return this.lastRead !== undefined && this.fetchOffset < this.highWatermark;
   }
 
+  get #isActive(): boolean {
+    return !this.#isPaused && !this.#isQueueFull && !this.#isRevoked && !this.isRecreated;
+  }
+
   /** Whether records may be delivered now. */
   get isReadable(): boolean {
-    return !this.isPaused && !this.isRevoked && this.position < this.stopOffset;
+    return this.#isActive && this.position < this.stopOffset;
   }
 
   /** Whether the partition may be included in a fetch request now. */
   get isFetchable(): boolean {
     return (
       this.hasPosition &&
-      !this.isPaused &&
-      !this.isRevoked &&
+      this.#isActive &&
       !this.isInFlight &&
       this.#buffered.length < BUFFERED_COUNT_MAX
     );
@@ -217,20 +234,6 @@ export class AssignedPartition implements TopicPartition {
     const done = this.done === this.position ? offset : Math.min(this.done, offset);
     this.seek(offset, leaderEpoch);
     this.done = done;
-    this.changed();
-  }
-
-  /**
-   * Restarts at offset 0 after the topic was deleted and recreated, which also deletes its commits.
-   */
-  resetForRecreatedTopic(topicId: string): void {
-    this.topicId = topicId;
-    this.seek(0);
-    this.committed = -1;
-    this.highWatermark = -1;
-    this.lastStableOffset = -1;
-    this.stopOffset = Number.POSITIVE_INFINITY;
-    this.preferredReplica = undefined;
     this.changed();
   }
 

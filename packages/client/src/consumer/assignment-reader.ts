@@ -8,8 +8,9 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 import { Assignment, type PartitionRecords } from "./assignment.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
+import { FetchMemory } from "./fetch/fetch-memory.ts";
 import { Fetcher, type FetchWatch } from "./fetch/fetcher.ts";
-import type { RecordView } from "./fetch/record-view.ts";
+import { RecordView } from "./fetch/record-view.ts";
 import { topicIdOf } from "./topic-id.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { Positions, type PositionsOptions } from "./positions.ts";
@@ -21,6 +22,8 @@ export interface AssignmentReaderOptions {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly committed: PositionsOptions["committed"];
+  /** Must remove the partitions in `assignment.recreated`, and add them again. */
+  readonly onRecreated?: () => void;
   readonly watch?: FetchWatch;
   readonly serdesOf: (topic: string) => Topic | undefined;
 }
@@ -31,6 +34,7 @@ export class AssignmentReader implements MetadataFollower {
   /** Shared by the loops that deliver these records. */
   readonly slice: TimeSlice;
   readonly #options: AssignmentReaderOptions;
+  readonly #memory: FetchMemory;
   readonly #fetcher: Fetcher;
   readonly #positions: Positions;
   readonly #errors: Error[] = [];
@@ -50,12 +54,14 @@ export class AssignmentReader implements MetadataFollower {
     const onChange = (): void => this.changed();
     const onError = (error: Error): void => this.fail(error);
     this.#positions = new Positions({ cluster, settings, committed, onChange, onError });
+    this.#memory = new FetchMemory(settings, this.assignment);
     this.#fetcher = new Fetcher({
       cluster,
       settings,
       serdesOf,
       watch,
       assignment: this.assignment,
+      memory: this.#memory,
       lane: `consumer-${readerCount}`,
       onChange,
       onError,
@@ -70,24 +76,38 @@ export class AssignmentReader implements MetadataFollower {
     return Array.from(this.assignment.partitions, ({ topic }) => topic);
   }
 
-  /** Restarts a partition whose topic id changed. The old offset would skip its first records. */
+  /** Stops the partitions whose topic id changed. Their offsets mean nothing in the new topic. */
   metadataChanged(): void {
-    const { metadata, logger } = this.#options.cluster;
+    const { cluster, onRecreated = () => this.replaceRecreated() } = this.#options;
     for (const partition of this.assignment.partitions) {
-      const topicId = topicIdOf(metadata, partition.topic);
-      if (topicId === undefined || topicId === (partition.topicId ?? topicId)) continue;
+      const topicId = topicIdOf(cluster.metadata, partition.topic);
+      partition.topicId ??= topicId;
+      if (topicId === undefined || topicId === partition.topicId || partition.isRecreated) continue;
 
-      logger.warn(
+      cluster.logger.warn(
         `${partition.name}: the topic was deleted and recreated. Consuming from offset 0.`,
       );
-      partition.resetForRecreatedTopic(topicId);
-      this.changed();
+      partition.isRecreated = true;
+      partition.changed();
     }
+
+    if (this.assignment.recreated.size > 0) onRecreated();
+  }
+
+  /** Replaces the partitions of recreated topics, for an owner that keeps no state for them. */
+  replaceRecreated(): void {
+    const partitions = [...this.assignment.recreated];
+    this.assignment.remove(partitions);
+    this.add(partitions);
+    this.changed();
   }
 
   /** Starts reading partitions from their committed offsets, or per `auto.offset.reset`. */
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
+    const { metadata } = this.#options.cluster;
     const added = this.assignment.add(partitions);
+    for (const partition of added) partition.topicId = topicIdOf(metadata, partition.topic);
+
     if (added.length > 0) void this.#positions.find(added);
     this.#fetcher.preconnect(added);
     return added;
@@ -118,9 +138,22 @@ export class AssignmentReader implements MetadataFollower {
 
   nextBatch(): PartitionRecords | undefined {
     const { maxPollRecords, flowControl } = this.#options.settings;
-    const batch = this.assignment.nextBatch(maxPollRecords, flowControl);
     this.#fetcher.wake();
+    if (flowControl === undefined) return this.assignment.nextBatch(maxPollRecords);
+    // Until a batch handler is free, its records stay here and can form a larger batch.
+    if (flowControl.batchConcurrency !== undefined && flowControl.hasBacklog()) return undefined;
+
+    const batch = this.assignment.nextBatch(maxPollRecords, {
+      acceptedBytes: (partition) => this.#memory.acceptedBytes(partition),
+      recordOverheadBytes: flowControl.recordOverheadBytes,
+    });
+    if (batch !== undefined) RecordView.detach(batch.records);
     return batch;
+  }
+
+  /** Counts the bytes in a listener's queue of a partition toward the memory budget. */
+  setQueued(partition: AssignedPartition, bytes: number): void {
+    if (this.#memory.setQueued(partition, bytes)) this.changed();
   }
 
   metrics(): ConsumerMetrics {
@@ -214,4 +247,12 @@ export class AssignmentReader implements MetadataFollower {
     for (const partition of failed) partition.retryAtMs = 0;
     void this.#positions.find(failed);
   }
+}
+
+/** The key of a `Consumer`'s reader. It is registered, because the package may be loaded twice. */
+export const READER = Symbol.for("naru.consumer.reader");
+
+/** Returns the reader of a `Consumer`, for a listener that shares its partition state. */
+export function readerBehind(consumer: object): AssignmentReader {
+  return Reflect.get(consumer, READER) as AssignmentReader;
 }

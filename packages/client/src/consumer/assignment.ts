@@ -1,6 +1,5 @@
 import { AssignedPartition } from "./assigned-partition.ts";
-import type { FlowControl } from "./flow-control.ts";
-import { RecordView } from "./fetch/record-view.ts";
+import type { RecordView } from "./fetch/record-view.ts";
 import { PartitionSubset } from "./partition-subset.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { UnprocessedRecords } from "./unprocessed-records.ts";
@@ -11,18 +10,26 @@ export interface PartitionRecords {
   readonly records: readonly RecordView[];
 }
 
-type PauseState = Pick<AssignedPartition, "topic" | "partition" | "isPaused">;
+/** Limits a batch by its size in memory. Its first record is always delivered. */
+export interface BatchLimit {
+  readonly acceptedBytes: (partition: AssignedPartition) => number;
+  readonly recordOverheadBytes: number;
+}
+
+type RevokedState = Pick<AssignedPartition, "topic" | "partition" | "isPaused" | "isRecreated">;
 
 /** The partitions assigned to a consumer. They are read in round-robin order. */
 export class Assignment {
   readonly unprocessed = new UnprocessedRecords();
   /** Total number of delivered records. */
   takenCount = 0;
+  /** Total number of partitions that were added. */
+  addedCount = 0;
   readonly #partitions = new Map<string, AssignedPartition>();
   /** Names of partitions that were previously assigned. */
   readonly #moved = new Set<string>();
   /** Partitions that were removed since the last assignment, which may return them. */
-  readonly #revoked = new Map<string, PauseState>();
+  readonly #revoked = new Map<string, RevokedState>();
   /** The partition of the last delivered record. It is read to the end of its current chunk. */
   #current: AssignedPartition | undefined;
   #lastReadOrder = 0;
@@ -30,8 +37,8 @@ export class Assignment {
   readonly #subsets: PartitionSubset[] = [];
   /** The partitions that have buffered records. */
   readonly buffered: PartitionSubset = this.subset(({ firstChunk }) => firstChunk !== undefined);
-  /** The partitions that have a `stopOffset`. */
-  readonly bounded: PartitionSubset = this.subset(({ stopOffset }) => stopOffset !== Infinity);
+  /** The partitions whose owner must replace them, because their topic was recreated. */
+  readonly recreated: PartitionSubset = this.subset(({ isRecreated }) => isRecreated);
 
   /** Calls `watcher` whenever a partition is added, changed or removed. */
   watch(watcher: (partition: AssignedPartition) => void): void {
@@ -67,7 +74,7 @@ export class Assignment {
     return [...this.partitions, ...this.#revoked.values()].filter(({ isPaused }) => isPaused);
   }
 
-  findRevoked({ topic, partition }: TopicPartition): PauseState | undefined {
+  findRevoked({ topic, partition }: TopicPartition): RevokedState | undefined {
     return this.#revoked.get(`${topic}-${partition}`);
   }
 
@@ -81,7 +88,10 @@ export class Assignment {
     return this.#moved.has(`${topic}-${partition}`);
   }
 
-  /** Adds the partitions that are new, and returns them. One that was revoked keeps its pause. */
+  /**
+   * Adds the partitions that are new, and returns them. One that was just removed keeps its pause.
+   * If its topic was recreated, it starts at offset 0, because all of its records are unread.
+   */
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
     const added: AssignedPartition[] = [];
     for (const place of partitions) {
@@ -92,10 +102,14 @@ export class Assignment {
       partition.readOrder = this.#lastReadOrder += 1;
       this.#partitions.set(partition.name, partition);
       this.#moved.delete(partition.name);
-      partition.isPaused = this.findRevoked(partition)?.isPaused ?? false;
+
+      const previous = this.findRevoked(partition);
+      partition.isPaused = previous?.isPaused ?? false;
+      if (previous?.isRecreated === true) partition.seek(0);
       partition.changed();
     }
 
+    this.addedCount += added.length;
     this.forgetRevoked();
     return added;
   }
@@ -111,7 +125,12 @@ export class Assignment {
       found.isRevoked = true;
       this.#partitions.delete(name);
       this.#moved.add(name);
-      this.#revoked.set(name, { topic, partition, isPaused: found.isPaused });
+      this.#revoked.set(name, {
+        topic,
+        partition,
+        isPaused: found.isPaused,
+        isRecreated: found.isRecreated,
+      });
     }
   }
 
@@ -137,31 +156,21 @@ export class Assignment {
     return this.#nextOfOthers();
   }
 
-  /** Returns up to `countMax` records of one partition. */
-  nextBatch(countMax: number, flowControl?: FlowControl): PartitionRecords | undefined {
-    if (flowControl?.batches === undefined)
-      return this.#nextBatch(countMax, "this fetch", flowControl);
-    if (!flowControl.batches.isWanted()) return undefined;
-
-    // A batch listener gets as many records as possible, and then another partition.
-    const batch = this.#nextBatch(countMax, "any fetch", flowControl);
-    this.#current = undefined;
-    return batch;
-  }
-
-  #nextBatch(
-    countMax: number,
-    scope: "this fetch" | "any fetch",
-    flowControl?: FlowControl,
-  ): PartitionRecords | undefined {
+  /**
+   * Returns up to `countMax` records of one partition. With a listener's `limit`, a batch may span
+   * fetches, and the next batch is of another partition.
+   */
+  nextBatch(countMax: number, limit?: BatchLimit): PartitionRecords | undefined {
     const first = this.next();
     const partition = this.#current;
     if (first === undefined || partition === undefined) return undefined;
+    if (limit !== undefined) this.#current = undefined;
 
     const records = [first];
-    const overheadBytes = flowControl?.recordOverheadBytes ?? 0;
+    const scope = limit === undefined ? "this fetch" : "any fetch";
+    const overheadBytes = limit?.recordOverheadBytes ?? 0;
     let remainingBytes =
-      (flowControl?.acceptedBytes(partition) ?? Infinity) - first.sizeBytes - overheadBytes;
+      (limit?.acceptedBytes(partition) ?? Infinity) - first.sizeBytes - overheadBytes;
 
     try {
       while (records.length < countMax && remainingBytes > 0) {
@@ -178,7 +187,6 @@ export class Assignment {
       // The next call starts at the unreadable batch and throws the error then.
     }
 
-    if (flowControl !== undefined) RecordView.detach(records);
     return { partition, records };
   }
 

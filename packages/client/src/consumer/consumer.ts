@@ -7,18 +7,17 @@ import { SerdeRetries } from "../serdes/serde-retries.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { PartitionRecords } from "./assignment.ts";
-import type { AssignmentReader } from "./assignment-reader.ts";
+import { READER, type AssignmentReader } from "./assignment-reader.ts";
 import type { ConsumerBatch, ConsumerOrigin } from "./consumer-batch.ts";
 import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./consumer-options.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
 import { consumerSettings, type ConsumerSettings } from "./consumer-settings.ts";
 import { batchOf, eagerBatch } from "./delivered-batch.ts";
-import { firstOffsetOf, lastOffsetOf, type Place } from "./seek-target.ts";
-import type { TopicPartition } from "./topic-partition.ts";
+import { firstOffsetOf, isOfTopic, type Place } from "./seek-target.ts";
+import { topicPartitionOf, type TopicPartition } from "./topic-partition.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group/group-member.ts";
 import { StopOffsets } from "./stop-offsets.ts";
 import { Membership } from "./membership.ts";
-import { movedBeforeCommit } from "./offset-commits.ts";
 import { OffsetQueries, type PartitionOffset } from "./offset-queries.ts";
 import { ConsumeLoop } from "./consume-loop.ts";
 
@@ -86,6 +85,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       serdesOf: (topic) => this.#serdes.get(topic),
     });
     this.#reader = this.#membership.reader;
+    Object.defineProperty(this, READER, { value: this.#reader });
     this.#queries = new OffsetQueries(cluster, this.#settings);
 
     if (topics !== undefined) this.subscribe(topics);
@@ -202,21 +202,16 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     const { assignment } = this.#reader;
     if (Array.isArray(what)) {
       const offsets = what as readonly OffsetToCommit[];
+      const partitions = offsets.map((place) => assignment.find(place));
       await this.#membership.commits.commit(offsets, options);
-      for (const place of offsets) assignment.find(place)?.doneUpTo(place.offset);
+      for (const [index, { offset }] of offsets.entries()) partitions[index]?.doneUpTo(offset);
       return;
     }
 
     const place = what as Place | undefined;
-    if (place === undefined) {
-      await this.#membership.commits.commitDelivered(options);
-      return;
-    }
-
-    const partition = this.#findUnlessMoved(place);
-    if (partition === undefined) throw movedBeforeCommit(place);
-    partition.done = Math.max(partition.done, lastOffsetOf(place) + 1);
-    await this.#membership.commits.commitDone([partition], options);
+    const { commits } = this.#membership;
+    if (place === undefined) await commits.commitDelivered(options);
+    else await commits.commitThrough(place, this.#findUnlessMoved(place), options);
   }
 
   /**
@@ -225,7 +220,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    */
   seek(place: Place): void {
     const offset = firstOffsetOf(place);
-    this.#findUnlessMoved(place)?.seek(offset);
+    const partition = this.#findUnlessMoved(place);
+    if (partition !== undefined && isOfTopic(place, partition.topicId)) partition.seek(offset);
     this.#reader.changed();
   }
 
@@ -422,7 +418,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     const isStoppedAtStart = this.#isStopped;
     const stopOffsets =
       options.until === "end"
-        ? new StopOffsets(this.#cluster, this.#membership, this.#queries)
+        ? new StopOffsets(this.#cluster, this.#membership, this.#settings)
         : undefined;
 
     return new ConsumeLoop<Taken, Item>(
@@ -432,7 +428,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
         take,
         deliver,
         prepare: this.#hasAsyncSerde ? decode : undefined,
-        throwIfFailed: () => this.#reader.throwIfFailed(),
+        throwIfFailed: () => {
+          this.#reader.throwIfFailed();
+          if (stopOffsets?.failure !== undefined) throw stopOffsets.failure;
+        },
         wait: (signal) => this.#reader.wait({ signal }),
         isFinished: () => this.#isStopped || (stopOffsets?.areReached() ?? false),
         onPoll: () => {
@@ -459,7 +458,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return {
       groupId,
       enableAutoCommit,
-      isOwned: () => assignment.find(partition) === partition,
+      isOwned: () => !partition.isGone && !partition.isRecreated,
       groupMetadata: () => this.groupMetadata(),
       giveBack: () => assignment.unprocessed.rewind(),
       committed: () => {
@@ -489,7 +488,3 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
 const POLL_TIMEOUT_MS = 5_000;
 const CLOSE_TIMEOUT_MS = 30_000;
-
-function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition {
-  return { topic, partition };
-}

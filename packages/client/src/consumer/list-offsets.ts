@@ -26,20 +26,22 @@ export interface LookupOptions {
   readonly isCommittedOnly: boolean;
   readonly timeoutMs: number;
   readonly signal?: AbortSignal | undefined;
+  /** Called with the offsets of each response, while other partitions may still be retried. */
+  readonly onFound?: (found: readonly OffsetAndTimestamp[]) => void;
 }
 
 /** Looks up offsets on the partition leaders, and retries the partitions that failed. */
 export async function offsetsFor(
   cluster: Cluster,
   queries: readonly OffsetQuery[],
-  { isCommittedOnly, ...options }: LookupOptions,
+  { isCommittedOnly, onFound, ...options }: LookupOptions,
 ): Promise<OffsetAndTimestamp[]> {
   const found: OffsetAndTimestamp[] = [];
   let open = queries;
   await cluster.withRetries(
     `offsets of ${[...new Set(queries.map(({ topic }) => topic))].join(", ")}`,
     async () => {
-      const outcome = await askLeaders(cluster, open, isCommittedOnly);
+      const outcome = await askLeaders(cluster, open, isCommittedOnly, onFound);
       found.push(...outcome.found);
       open = outcome.open;
       if (outcome.error === undefined) return;
@@ -62,6 +64,7 @@ export async function askLeaders(
   cluster: Cluster,
   queries: readonly OffsetQuery[],
   isCommittedOnly: boolean,
+  onFound?: LookupOptions["onFound"],
 ): Promise<Outcome> {
   const byLeader = groupBy(
     queries,
@@ -72,7 +75,9 @@ export async function askLeaders(
       if (leaderId === -1)
         return { found: [], open: asked, error: noLeaderError(cluster.metadata, asked[0]!) };
       try {
-        return await askLeader(cluster, asked, { leaderId, isCommittedOnly });
+        const outcome = await askLeader(cluster, asked, { leaderId, isCommittedOnly });
+        onFound?.(outcome.found);
+        return outcome;
       } catch (error) {
         return { found: [], open: asked, error: error as Error };
       }

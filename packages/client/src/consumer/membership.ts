@@ -5,7 +5,7 @@ import { diagnostics, type RebalanceMessage } from "../diagnostics.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { ConsumerOptions } from "./consumer-options.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
-import type { TopicPartition } from "./topic-partition.ts";
+import { topicPartitionOf, type TopicPartition } from "./topic-partition.ts";
 import { fetchCommitted, type CommittedOffset } from "./group/committed-offsets.ts";
 import type {
   GroupMember,
@@ -57,6 +57,10 @@ export class Membership implements PartitionOwner {
   #pollTimer: Timer | undefined;
   /** Whether the member is leaving after a poll timeout. It can rejoin once it has left. */
   #isLeavingLate = false;
+  /** The number of rebalance steps in progress. */
+  #stepCount = 0;
+  /** Set while the partitions of a recreated topic are being replaced. */
+  #replacing: Promise<void> | undefined;
   /** Set by `close`. Resolves when the member has left the group. */
   #left: Promise<void> | undefined;
 
@@ -67,6 +71,7 @@ export class Membership implements PartitionOwner {
       cluster,
       settings,
       serdesOf: options.serdesOf,
+      onRecreated: () => void this.#replaceRecreated(),
       committed: (partitions) => this.committed(partitions),
     });
     this.#member = memberFor(cluster, settings, this);
@@ -84,7 +89,7 @@ export class Membership implements PartitionOwner {
 
   /** Whether there is a current assignment, which may be empty. False during a rebalance. */
   get isAssigned(): boolean {
-    return this.#isAssigned;
+    return this.#isAssigned && this.#replacing === undefined;
   }
 
   get isAssignedManually(): boolean {
@@ -175,8 +180,54 @@ export class Membership implements PartitionOwner {
     this.#member.enforceRebalance(reason);
   }
 
-  async partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
-    this.#isAssigned = true;
+  partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
+    return this.#step(() => {
+      this.#isAssigned = true;
+      return this.#add(partitions);
+    });
+  }
+
+  partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {
+    return this.#step(() => this.#revoke(partitions));
+  }
+
+  partitionsLost(partitions: readonly TopicPartition[]): Promise<void> {
+    return this.#step(() => {
+      // Without a group, partitions are lost only by topic deletion, and no assignment follows.
+      if (this.#options.settings.groupId !== null) this.#isAssigned = false;
+      return this.#lose(partitions);
+    });
+  }
+
+  /** Runs a rebalance step. Its callback never overlaps those of `#replaceRecreated`. */
+  async #step(apply: () => Promise<void>): Promise<void> {
+    this.#stepCount += 1;
+    if (this.#replacing !== undefined) await this.#replacing;
+    await apply();
+    this.#stepCount -= 1;
+
+    void this.#replaceRecreated();
+  }
+
+  /** Treats the partitions of a recreated topic as lost, and then as newly assigned. */
+  async #replaceRecreated(): Promise<void> {
+    const { recreated, unprocessed } = this.reader.assignment;
+    // Until the loop body ends, its commits and seeks refer to the deleted topic.
+    await unprocessed.released(recreated);
+    const isBusy = this.#stepCount > 0 || this.#replacing !== undefined;
+    if (recreated.size === 0 || isBusy || this.reader.isClosed) return;
+    if (this.isAssignedManually) return this.reader.replaceRecreated();
+
+    const partitions = Array.from(recreated, topicPartitionOf);
+    this.#replacing = this.#lose(partitions).then(() => this.#add(partitions));
+    await this.#replacing;
+    this.#replacing = undefined;
+
+    this.reader.changed();
+    await this.#replaceRecreated();
+  }
+
+  async #add(partitions: readonly TopicPartition[]): Promise<void> {
     const added = this.reader.add(partitions);
     // Hold back records, so that a seek or pause in the callback applies from the first record.
     for (const partition of added) partition.isRevoked = true;
@@ -185,7 +236,7 @@ export class Membership implements PartitionOwner {
     this.reader.changed();
   }
 
-  async partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {
+  async #revoke(partitions: readonly TopicPartition[]): Promise<void> {
     this.#isAssigned = false;
     const { assignment } = this.reader;
     const revoked = partitions.flatMap((each) => assignment.find(each) ?? []);
@@ -198,9 +249,7 @@ export class Membership implements PartitionOwner {
     assignment.remove(partitions);
   }
 
-  async partitionsLost(partitions: readonly TopicPartition[]): Promise<void> {
-    // Without a group, partitions are lost only by topic deletion, and no assignment follows.
-    if (this.#options.settings.groupId !== null) this.#isAssigned = false;
+  async #lose(partitions: readonly TopicPartition[]): Promise<void> {
     this.reader.assignment.remove(partitions);
     await this.#call("onPartitionsLost", partitions);
   }

@@ -121,7 +121,7 @@ test("a queued commit is not applied to a recreated topic that the consumer alre
   await cluster.pass(1);
   cluster.topics.set("t", { leaders: [1], topicId: OTHER_ID });
   await refresh();
-  t.resetForRecreatedTopic(OTHER_ID);
+  t.topicId = OTHER_ID;
   await cluster.run(queued);
 });
 

@@ -8,7 +8,8 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember, OffsetToCommit } from "./group/group-member.ts";
-import { topicIdOf } from "./topic-id.ts";
+import { isOfTopic, lastOffsetOf, type Place } from "./seek-target.ts";
+import { isTopicDeleted } from "./topic-id.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
 const commits = diagnostics["naru:client:commit"];
@@ -65,6 +66,19 @@ export class OffsetCommits {
     return this.commitDone(assignment.partitions, options);
   }
 
+  /** Marks a partition as processed through a record or batch, and commits its offset. */
+  async commitThrough(
+    place: Place,
+    partition: AssignedPartition | undefined,
+    options: { readonly signal?: AbortSignal | undefined },
+  ): Promise<void> {
+    if (partition === undefined) throw movedBeforeCommit(place);
+    if (!isOfTopic(place, partition.topicId)) throw deletedBeforeCommit(place);
+
+    partition.done = Math.max(partition.done, lastOffsetOf(place) + 1);
+    await this.commitDone([partition], options);
+  }
+
   /** Commits the processed offsets of these partitions, skipping any recently committed. */
   async commitDone(
     partitions: Iterable<AssignedPartition>,
@@ -91,11 +105,14 @@ export class OffsetCommits {
   ): Promise<void> {
     if (offsets.length === 0) return Promise.resolve();
 
+    const { metadata } = this.#options.cluster;
     const readIds = this.#readTopicIds(offsets);
     const attempt = (): Promise<void> => {
       const moved = options.of?.find(({ isGone }) => isGone);
       if (moved !== undefined) throw movedBeforeCommit(moved);
-      const deleted = offsets.find(({ topic }) => this.#isDeleted(topic, readIds.get(topic)));
+      const deleted = offsets.find(({ topic }) =>
+        isTopicDeleted(metadata, { topic, topicId: readIds.get(topic) }),
+      );
       if (deleted !== undefined) throw deletedBeforeCommit(deleted);
       return this.#commit(offsets, options);
     };
@@ -129,11 +146,13 @@ export class OffsetCommits {
     options: { readonly signal?: AbortSignal | undefined },
   ): Promise<void> {
     const { cluster, member, assignment } = this.#options;
+    // A partition may be replaced while the request is in flight.
+    const partitions = offsets.map((each) => assignment.find(each));
     await this.#traced(offsets, member.commit(offsets, options));
 
     const atMs = cluster.runtime.clock.monotonicMs();
-    for (const sent of offsets) {
-      const assigned = assignment.find(sent);
+    for (const [index, sent] of offsets.entries()) {
+      const assigned = partitions[index];
       if (assigned === undefined) continue;
       assigned.committed = sent.offset;
       assigned.lastCommit = { leaderEpoch: sent.leaderEpoch, metadata: sent.metadata, atMs };
@@ -191,14 +210,8 @@ export class OffsetCommits {
   }
 
   #withoutDeleted(partitions: Iterable<AssignedPartition>): AssignedPartition[] {
-    return [...partitions].filter(({ topic, topicId }) => !this.#isDeleted(topic, topicId));
-  }
-
-  /** Returns whether the consumed topic was deleted, even if it has been recreated since. */
-  #isDeleted(topic: string, readId: string | undefined): boolean {
     const { metadata } = this.#options.cluster;
-    if (metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION") return true;
-    return readId !== undefined && (topicIdOf(metadata, topic) ?? readId) !== readId;
+    return [...partitions].filter((partition) => !isTopicDeleted(metadata, partition));
   }
 
   #arm(): void {
@@ -249,7 +262,7 @@ function deletedBeforeCommit({ topic, partition }: TopicPartition): ProtocolErro
 }
 
 /** Returns the error that the coordinator would return for a commit to a reassigned partition. */
-export function movedBeforeCommit({ topic, partition }: TopicPartition): ProtocolError {
+function movedBeforeCommit({ topic, partition }: TopicPartition): ProtocolError {
   return new ProtocolError(
     "ILLEGAL_GENERATION",
     `${topic}-${partition}: the offset was not committed because the partition was ` +

@@ -84,7 +84,7 @@ test("a partition starts at its committed offset, with its leader epoch and meta
   await find();
   assert.deepEqual([a.position, a.committed, a.fetchEpoch, a.metadata], [20, 20, 2, "note"]);
   await find();
-  assert.deepEqual([b.position, group.fetchesMs.length, events.changeCount], [20, 1, 1]);
+  assert.deepEqual([b.position, group.fetchesMs.length, events.changeCount], [20, 1, 3]);
   assert.deepEqual([a.retryAtMs, cluster.countOf(apis.ListOffsets)], [0, 0]);
 });
 
@@ -147,7 +147,7 @@ test("a permanent failure is reported, and suspends only the partitions without 
   leader.error = "TOPIC_AUTHORIZATION_FAILED";
   await find();
   await cluster.pass(1_000);
-  assert.deepEqual([a.retryAtMs, b.retryAtMs, events.changeCount], [0, Infinity, 1]);
+  assert.deepEqual([a.retryAtMs, b.retryAtMs, events.changeCount], [0, Infinity, 2]);
   assert.deepEqual(
     errors.map(({ code }) => code),
     [leader.error],

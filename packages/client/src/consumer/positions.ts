@@ -11,6 +11,7 @@ import {
   EARLIEST,
   LATEST,
   offsetsFor,
+  type LookupOptions,
   type OffsetAndTimestamp,
   type OffsetQuery,
 } from "./list-offsets.ts";
@@ -28,7 +29,10 @@ export interface PositionsOptions {
   readonly onError: (error: Error) => void;
 }
 
-/** Determines starting positions from the committed offsets, or else from `auto.offset.reset`. */
+/**
+ * Determines starting positions from the committed offsets, or else from `auto.offset.reset`. Each
+ * partition starts when its offset arrives, so one without a leader delays no other.
+ */
 export class Positions {
   readonly #options: PositionsOptions;
   readonly #errorReporter: ErrorReporter;
@@ -57,7 +61,9 @@ export class Positions {
         found.committed = offset;
         found.lastCommit = { leaderEpoch, metadata, atMs };
         found.metadata = metadata;
+        this.#resolved(found);
       }
+
       await this.#reset(
         unknown.filter(({ hasPosition }) => !hasPosition),
         "has no committed offset",
@@ -94,15 +100,22 @@ export class Positions {
     return fresh;
   }
 
+  #resolved(partition: AssignedPartition): void {
+    this.#pending.delete(partition);
+    this.#errorReporter.recovered(partition.name);
+    this.#options.onChange();
+  }
+
   async #run(partitions: readonly AssignedPartition[], look: () => Promise<void>): Promise<void> {
     try {
       await look();
       for (const { name } of partitions) this.#errorReporter.recovered(name);
     } catch (error) {
       const failure = toError(error);
-      if (isRetriable(failure)) this.#findLater(partitions, failure);
+      const unresolved = partitions.filter((each) => this.#pending.has(each));
+      if (isRetriable(failure)) this.#findLater(unresolved, failure);
       else {
-        for (const partition of partitions) {
+        for (const partition of unresolved) {
           if (!partition.hasPosition) partition.retryAtMs = Number.POSITIVE_INFINITY;
         }
         this.#options.onError(failure);
@@ -122,9 +135,13 @@ export class Positions {
     });
   }
 
-  #listOffsets(queries: readonly OffsetQuery[]): Promise<OffsetAndTimestamp[]> {
+  #listOffsets(
+    queries: readonly OffsetQuery[],
+    options: Pick<LookupOptions, "onFound"> = {},
+  ): Promise<OffsetAndTimestamp[]> {
     const { cluster, settings } = this.#options;
     return offsetsFor(cluster, queries, {
+      ...options,
       isCommittedOnly: settings.isolationLevel === "read_committed",
       // A lookup that times out is logged and repeated.
       timeoutMs: Math.min(settings.defaultApiTimeoutMs, GRACE_MS),
@@ -166,25 +183,38 @@ export class Positions {
         : reset === "earliest"
           ? EARLIEST
           : LATEST;
-    const before = new Map(partitions.map((partition) => [partition, partition.position]));
-    const look = async (at: number, asked: readonly AssignedPartition[]): Promise<void> => {
-      const queries = asked.map(({ topic, partition }) => ({
-        topic,
-        partition,
-        timestamp: settings.earliestTopics?.has(topic) === true ? EARLIEST : at,
-      }));
-      const findAsked = indexByPartition(asked);
-      for (const found of await this.#listOffsets(queries)) {
-        const partition = findAsked(found);
-        // A concurrent seek takes precedence.
-        const isWanted = partition !== undefined && partition.position === before.get(partition);
-        if (found.offset >= 0 && isWanted) partition.move(found.offset, found.leaderEpoch);
-      }
-    };
-    await look(timestamp, partitions);
-    // If no record is at or after the requested time, start at the log end.
-    const atEnd = partitions.filter((each) => each.position === before.get(each));
-    if (typeof reset === "object" && atEnd.length > 0) await look(LATEST, atEnd);
+    await this.#moveToTime(partitions, timestamp);
     return true;
+  }
+
+  /** Moves each partition to its first record at or after a time, or else to its log end. */
+  async #moveToTime(partitions: readonly AssignedPartition[], timestamp: number): Promise<void> {
+    const { earliestTopics } = this.#options.settings;
+    const queries = partitions.map((assigned) => {
+      const { topic, partition, position } = assigned;
+      const isEarliest = earliestTopics?.has(topic) === true;
+      return { topic, partition, timestamp: isEarliest ? EARLIEST : timestamp, assigned, position };
+    });
+    const findQuery = indexByPartition(queries);
+    const endLookups: Promise<void>[] = [];
+
+    const onFound = (offsets: readonly OffsetAndTimestamp[]): void => {
+      const atEnd: AssignedPartition[] = [];
+      for (const found of offsets) {
+        const { assigned, position } = findQuery(found)!;
+        // A concurrent seek takes precedence.
+        if (assigned.position !== position) continue;
+
+        if (found.offset >= 0) {
+          assigned.move(found.offset, found.leaderEpoch);
+          this.#resolved(assigned);
+        } else if (timestamp !== LATEST && timestamp !== EARLIEST) atEnd.push(assigned);
+      }
+      if (atEnd.length > 0)
+        endLookups.push(this.#run(atEnd, () => this.#moveToTime(atEnd, LATEST)));
+    };
+
+    await this.#listOffsets(queries, { onFound });
+    await Promise.all(endLookups);
   }
 }

@@ -1,3 +1,4 @@
+import { TOPIC_ID } from "../records/record-data.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
 /** A seek target: a consumed record or batch, or an offset. */
@@ -19,4 +20,11 @@ export function firstOffsetOf(place: Place): number {
 /** Returns the offset of the last record that a commit covers. */
 export function lastOffsetOf(place: Place): number {
   return "records" in place ? (place.records.at(-1)?.offset ?? -1) : place.offset;
+}
+
+/** Returns false for a record or batch that was read from an earlier topic of the same name. */
+export function isOfTopic(place: Place, topicId: string | undefined): boolean {
+  const record = "records" in place ? (place.records[0] ?? {}) : place;
+  const readId: unknown = Reflect.get(record, TOPIC_ID);
+  return readId === undefined || topicId === undefined || readId === topicId;
 }

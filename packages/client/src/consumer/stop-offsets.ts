@@ -1,34 +1,51 @@
 import { isProtocolError, ProtocolError } from "@naru/protocol";
+import { toError } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
+import type { ConsumerSettings } from "./consumer-settings.ts";
+import { LATEST, offsetsFor, type OffsetAndTimestamp } from "./list-offsets.ts";
 import type { Membership } from "./membership.ts";
-import type { OffsetQueries } from "./offset-queries.ts";
+import { warnWhileWaiting } from "./partition-wait.ts";
+import { indexByPartition } from "./topic-partition.ts";
 
-/** The offsets at which a loop with `until: "end"` stops: the end offsets when it began. */
+/**
+ * The offsets at which a loop with `until: "end"` stops: the end offsets when it began. A partition
+ * is read as soon as its own end offset is known.
+ */
 export class StopOffsets {
   readonly #cluster: Cluster;
   readonly #membership: Membership;
-  readonly #queries: OffsetQueries;
-  /** The partitions that the last scan found below their stop offsets. */
+  readonly #settings: ConsumerSettings;
+  /** Infinity while an offset is being looked up. */
+  readonly #endOffsets = new WeakMap<AssignedPartition, number>();
+  readonly #loopEnd = new AbortController();
+  /** The assignment's `addedCount` at the last lookup. */
+  #addedCount = 0;
+  /** The partitions that the last scan found below their end offsets. */
   #unfinished: AssignedPartition[] = [];
+  /** The error of a failed lookup. */
+  failure: Error | undefined;
 
-  constructor(cluster: Cluster, membership: Membership, queries: OffsetQueries) {
+  constructor(cluster: Cluster, membership: Membership, settings: ConsumerSettings) {
     this.#cluster = cluster;
     this.#membership = membership;
-    this.#queries = queries;
+    this.#settings = settings;
   }
 
-  /** Returns whether all partitions were read to their stop offsets. Looks up new partitions. */
+  /** Returns whether all partitions were read to their end offsets. Looks up new partitions. */
   areReached(): boolean | Promise<boolean> {
-    if (!this.#membership.isAssigned) return false;
     const { assignment } = this.#membership.reader;
-    if (assignment.bounded.size < assignment.size) return this.#fetchEndOffsets();
+    if (assignment.addedCount !== this.#addedCount) {
+      this.#addedCount = assignment.addedCount;
+      void this.#lookUp([...assignment.partitions].filter((each) => !this.#endOffsets.has(each)));
+    }
+    if (!this.#membership.isAssigned) return false;
 
-    while (this.#unfinished.length > 0 && !isUnfinished(this.#unfinished.at(-1)!))
+    while (this.#unfinished.length > 0 && !this.#isUnfinished(this.#unfinished.at(-1)!))
       this.#unfinished.pop();
     // A finished partition may have been rewound since.
     if (this.#unfinished.length === 0)
-      this.#unfinished = [...assignment.partitions].filter(isUnfinished);
+      this.#unfinished = [...assignment.partitions].filter((each) => this.#isUnfinished(each));
     if (this.#unfinished.length > 0) return false;
 
     const { metadata } = this.#cluster;
@@ -37,6 +54,7 @@ export class StopOffsets {
   }
 
   forget(): void {
+    this.#loopEnd.abort();
     for (const partition of this.#membership.reader.assignment.partitions) {
       partition.stopOffset = Number.POSITIVE_INFINITY;
     }
@@ -57,19 +75,50 @@ export class StopOffsets {
     return this.areReached();
   }
 
-  async #fetchEndOffsets(): Promise<boolean> {
-    const { assignment } = this.#membership.reader;
-    const open = [...assignment.partitions].filter(
-      ({ stopOffset }) => stopOffset === Number.POSITIVE_INFINITY,
-    );
-    for (const end of await this.#queries.endOffsets(open)) {
-      const partition = assignment.find(end);
-      if (partition !== undefined) partition.stopOffset = end.offset;
-    }
-    return this.areReached();
-  }
-}
+  async #lookUp(partitions: readonly AssignedPartition[]): Promise<void> {
+    const { reader } = this.#membership;
+    const { isolationLevel, defaultApiTimeoutMs: timeoutMs } = this.#settings;
+    const { signal } = this.#loopEnd;
+    for (const partition of partitions) this.#setEndOffset(partition, Infinity);
 
-function isUnfinished({ isGone, position, stopOffset }: AssignedPartition): boolean {
-  return !isGone && position < stopOffset;
+    const find = indexByPartition(partitions);
+    const onFound = (offsets: readonly OffsetAndTimestamp[]): void => {
+      if (signal.aborted) return;
+      for (const found of offsets) this.#setEndOffset(find(found)!, found.offset);
+      reader.changed();
+    };
+
+    const awaited = (): AssignedPartition[] =>
+      partitions.filter((each) => !each.isGone && this.#endOffsets.get(each) === Infinity);
+    const warning = warnWhileWaiting(
+      this.#cluster,
+      "consumer: waiting for the end offset of",
+      awaited,
+    );
+    const queries = partitions.map(({ topic, partition }) => ({
+      topic,
+      partition,
+      timestamp: LATEST,
+    }));
+    const isCommittedOnly = isolationLevel === "read_committed";
+    try {
+      await offsetsFor(this.#cluster, queries, { isCommittedOnly, timeoutMs, signal, onFound });
+    } catch (error) {
+      if (awaited().length > 0) this.failure = toError(error);
+      reader.changed();
+    }
+    warning.cancel();
+  }
+
+  #setEndOffset(partition: AssignedPartition, offset: number): void {
+    this.#endOffsets.set(partition, offset);
+    // A listener only needs to know when it has caught up, and continues after that.
+    if (this.#settings.flowControl === undefined)
+      partition.stopOffset = offset === Infinity ? 0 : offset;
+  }
+
+  #isUnfinished(partition: AssignedPartition): boolean {
+    const { isGone, isRecreated, position } = partition;
+    return !isGone && (isRecreated || position < this.#endOffsets.get(partition)!);
+  }
 }

@@ -11,3 +11,8 @@ export function indexByPartition<Item extends TopicPartition>(
   const index = new Map(Array.from(items, (item) => [`${item.topic}-${item.partition}`, item]));
   return ({ topic, partition }) => index.get(`${topic}-${partition}`);
 }
+
+/** Returns a plain object with only the topic and the partition. */
+export function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition {
+  return { topic, partition };
+}

@@ -33,8 +33,8 @@ export class UnprocessedRecords {
   }
 
   /** Resolves when these partitions have no unprocessed records. */
-  async released(partitions: readonly AssignedPartition[]): Promise<void> {
-    while (partitions.some((partition) => partition === this.#partition)) {
+  async released(partitions: Iterable<AssignedPartition>): Promise<void> {
+    while ([...partitions].some((partition) => partition === this.#partition)) {
       await new Promise<void>((resolve) => {
         this.#waiting.push(resolve);
       });

@@ -6,6 +6,9 @@ import type { RecordHeaders } from "./headers.ts";
 
 type AnyRecord = ConsumerRecord<string, unknown, unknown>;
 
+/** Reads the id of the topic that a consumed record came from. A copy does not have it. */
+export const TOPIC_ID = Symbol("naru.record.topicId");
+
 /** A key and a value. Reading one throws if its serde fails. */
 export type RecordParts = Pick<AnyRecord, "key" | "value">;
 
@@ -60,6 +63,10 @@ export abstract class RecordData implements AnyRecord {
 
   get partition(): number {
     return this.#view.partition;
+  }
+
+  get [TOPIC_ID](): unknown {
+    return Reflect.get(this.#view, TOPIC_ID);
   }
 
   toJSON(): object {

@@ -29,7 +29,7 @@ export class HeldPartition {
     return this.hasBatch ? this.#resolvedInBatch : this.assigned.position;
   }
 
-  /** Whether a handler is processing a batch. false if the topic was recreated meanwhile. */
+  /** Whether a handler is processing a batch. false if the log was truncated meanwhile. */
   get hasBatch(): boolean {
     return this.#currentBatch !== undefined && this.#currentBatch === this.assigned.firstChunk;
   }

@@ -1,5 +1,6 @@
 import {
   isRetriable,
+  isTopicDeleted,
   OutageLog,
   type AssignedPartition,
   type GroupMember,
@@ -71,8 +72,7 @@ export class Commits {
     const open = [...this.#active]
       .flatMap(({ name }) => this.#held.get(name) ?? [])
       .filter(
-        ({ uncommittedCount, assigned }) =>
-          uncommittedCount !== 0 && !this.#isDeleted(assigned.topic),
+        ({ uncommittedCount, assigned }) => uncommittedCount !== 0 && !this.#isDeleted(assigned),
       )
       .toSorted((a, b) => a.assigned.partition - b.assigned.partition || a.ordinal - b.ordinal);
     return {
@@ -99,7 +99,7 @@ export class Commits {
   commit(topics?: OffsetList[]): Promise<void> {
     const named = flatOffsets(topics ?? []).flatMap((place) => this.#held.get(nameOf(place)) ?? []);
     return this.#enqueue(() => {
-      if (named.some(({ assigned }) => assigned.isGone))
+      if (named.some(({ assigned }) => assigned.isGone || assigned.isRecreated))
         throw protocolError("REBALANCE_IN_PROGRESS");
       return this.#send(topics ?? this.uncommitted().topics);
     });
@@ -144,7 +144,7 @@ export class Commits {
     await this.#last;
   }
 
-  /** Records offsets as committed, by this consumer or by a transaction. */
+  /** Records offsets that a transaction has committed. */
   readonly note = (groupId: string, offsets: readonly OffsetToCommit[]): void => {
     if (groupId !== this.#member.metadata.groupId) return;
     for (const place of offsets) this.#held.get(nameOf(place))?.committed(place.offset);
@@ -163,7 +163,7 @@ export class Commits {
 
   #startingOffsets(): OffsetToCommit[] {
     return [...this.#neverCommitted]
-      .filter(({ name, topic }) => this.#held.has(name) && !this.#isDeleted(topic))
+      .filter((assigned) => this.#held.has(assigned.name) && !this.#isDeleted(assigned))
       .map(({ topic, partition, position }) => ({ topic, partition, offset: position }));
   }
 
@@ -174,16 +174,19 @@ export class Commits {
   }
 
   async #request(offsets: readonly OffsetToCommit[]): Promise<void> {
+    // A partition may be replaced while the request is in flight.
+    const held = offsets.map((place) => this.#held.get(nameOf(place)));
     await this.#member
       .commit(offsets, this.#ending)
       .catch((error: unknown) => Promise.reject(commitError(error)));
     this.#outages.recovered(SUBJECT);
-    this.note(this.#member.metadata.groupId, offsets);
+    for (const [index, { offset }] of offsets.entries()) held[index]?.committed(offset);
   }
 
   /** A commit for a deleted topic would be retried until it times out, blocking later commits. */
-  #isDeleted(topic: string): boolean {
-    return this.#link.cluster?.metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION";
+  #isDeleted(assigned: AssignedPartition): boolean {
+    const metadata = this.#link.cluster?.metadata;
+    return metadata !== undefined && isTopicDeleted(metadata, assigned);
   }
 
   async #send(topics: OffsetList[]): Promise<void> {

@@ -13,6 +13,7 @@ import {
   fetchCommitted,
   memberFor,
   AssignmentReader,
+  type AssignedPartition,
   type Cluster,
   type ConsumerSettings,
   type GroupMember,
@@ -72,6 +73,7 @@ export class GroupRun implements PartitionOwner {
       cluster,
       settings,
       watch: this.#events,
+      onRecreated: () => this.#replaceRecreated(),
       serdesOf: () => undefined,
       committed: (partitions) => fetchCommitted(cluster, settings, partitions),
     });
@@ -142,12 +144,28 @@ export class GroupRun implements PartitionOwner {
     for (const assigned of added) assigned.isPaused = true;
     await within(link.clock, POSITIONS_MS, this.#reader.waitForPositions(added));
     if (!this.#isRunning) return;
-    for (const assigned of added) this.#held.set(assigned.name, new HeldPartition(assigned));
     this.#hasJoined = true;
-    this.commits.commitStartingOffsets().catch((error: unknown) => this.membershipFailed(error));
+    this.#hold(added);
+    this.#replaceRecreated();
     this.#events.joined(this.#member.metadata, this.assignment);
     this.#started.resolve();
+  }
+
+  #hold(added: readonly AssignedPartition[]): void {
+    for (const assigned of added) this.#held.set(assigned.name, new HeldPartition(assigned));
+    this.commits.commitStartingOffsets().catch((error: unknown) => this.membershipFailed(error));
     this.dispatcher.revisit(added.map(({ name }) => name));
+  }
+
+  /** Treats the partitions of a recreated topic as lost, and then as newly assigned. */
+  #replaceRecreated(): void {
+    const partitions = [...this.#reader.assignment.recreated].filter(
+      ({ name, isRevoked }) => this.#held.has(name) && !isRevoked,
+    );
+    if (partitions.length === 0) return;
+
+    this.#drop(partitions);
+    this.#hold(this.#reader.add(partitions));
   }
 
   async partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {

@@ -5,8 +5,21 @@ import type {
   PartitionError,
   TopicPartition,
 } from "@naru/client";
-import { clusterBehind, OutageLog, type FlowControl } from "@naru/client/parts";
-import { deferred, exponentialBackoffMs, toError, type Clock, type Logger } from "@naru/runtime";
+import {
+  clusterBehind,
+  OutageLog,
+  readerBehind,
+  warnWhileWaiting,
+  type FlowControl,
+} from "@naru/client/parts";
+import {
+  deferred,
+  exponentialBackoffMs,
+  isErrorNamed,
+  toError,
+  type Clock,
+  type Logger,
+} from "@naru/runtime";
 import { PartitionWorkers, nameOf } from "./partition-workers.ts";
 import { Delivery, type RawRecord } from "./delivery.ts";
 import type { ContainerOptions } from "./container-options.ts";
@@ -52,7 +65,7 @@ export class ListenerConsumer {
   #closing: Promise<void> | undefined;
 
   constructor(options: ContainerOptions, isPaused: (partition: TopicPartition) => boolean) {
-    const { kafka, events, ordering, isBatch, concurrency, maxBufferedBytes } = options;
+    const { kafka, events, ordering } = options;
     const { clock } = kafka.runtime;
     const { testHooks } = clusterBehind(kafka);
 
@@ -63,30 +76,28 @@ export class ListenerConsumer {
     this.#clock = clock;
     this.#queue = this.#createQueue();
 
-    const consumerOptions = {
-      ...consumerOptionsOf(options),
-      flowControl: this.#createFlowControl(),
-    };
+    const configured = consumerOptionsOf(options);
+    const consumerOptions = { ...configured, flowControl: this.#createFlowControl(configured) };
     this.#hasGroup = consumerOptions.groupId !== undefined;
     this.#consumer = kafka.consumer({
       ...consumerOptions,
       // Not awaited, so that looking up the start offsets does not delay the rebalance.
       onPartitionsAssigned: (partitions) => void this.#onAssigned(partitions),
       onPartitionsRevoked: (partitions) => this.workers.revoked(partitions),
-      onPartitionsLost: (partitions) => this.workers.lost(partitions),
+      onPartitionsLost: (partitions) => {
+        this.workers.lost(partitions);
+        this.#onDeliveryDone?.();
+      },
     });
 
     this.workers = new PartitionWorkers({
       clock,
       closeClock: testHooks.closeClock,
       logger: this.#logger,
-      consumer: this.#consumer,
+      reader: readerBehind(this.#consumer),
       queue: this.#queue,
       events,
       ordering,
-      isBatch,
-      concurrency,
-      maxBufferedBytes,
       revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
       isPaused,
       onFirstCommitFailed: (error) => this.#onFirstCommitFailed(error),
@@ -100,6 +111,7 @@ export class ListenerConsumer {
         testHooks,
         consumer: this.#consumer,
         transactions: options.transactions,
+        positionOf: (worker) => this.workers.positionOf(worker),
         workers: () => this.workers.all,
       });
     }
@@ -115,8 +127,8 @@ export class ListenerConsumer {
       concurrency,
       process,
       onDone: (worker) => this.#onProgress(worker),
-      // Resuming no partition wakes the poll loop, which may now read the next batch.
-      onSlotFree: isBatch ? () => this.#consumer.resume() : undefined,
+      // Wakes the poll loop, which may now read the next batch.
+      onSlotFree: isBatch ? () => readerBehind(this.#consumer).changed() : undefined,
       onInternalError: (worker, { message }) =>
         this.#logger.error(
           `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
@@ -124,13 +136,13 @@ export class ListenerConsumer {
     });
   }
 
-  #createFlowControl(): FlowControl {
-    const { concurrency, isBatch } = this.#options;
+  #createFlowControl({ fetchMaxBytes = 0 }: ConsumerOptions): FlowControl {
+    const { concurrency, isBatch, maxBufferedBytes } = this.#options;
     return {
-      acceptedBytes: (partition) => this.workers.acceptedBytes(partition),
+      budgetBytes: Math.max(maxBufferedBytes, fetchMaxBytes),
       recordOverheadBytes: DELIVERY_BYTES,
-      isSaturated: () => this.#queue.isSaturated,
-      batches: isBatch ? { concurrency, isWanted: () => !this.#queue.hasBacklog } : undefined,
+      batchConcurrency: isBatch ? concurrency : undefined,
+      hasBacklog: () => this.#queue.hasBacklog,
     };
   }
 
@@ -174,8 +186,15 @@ export class ListenerConsumer {
   }
 
   async #onAssigned(partitions: readonly TopicPartition[]): Promise<void> {
-    await this.workers.assigned(partitions);
-    if (this.#hasGroup) this.#markStarted();
+    const { workers } = this;
+    const text = `${this.#name}: waiting for the starting offset of`;
+    const warning = warnWhileWaiting(this.#options.kafka, text, () => [...workers.starting]);
+    await workers.assigned(partitions);
+    warning.cancel();
+
+    // If all partitions were revoked meanwhile, the next assignment completes the start.
+    const isCurrent = partitions.length === 0 || [...workers.all].length > 0;
+    if (this.#hasGroup && isCurrent && workers.starting.size === 0) this.#markStarted();
   }
 
   /** An authorization error fails the start. Any other error is retried. */
@@ -216,7 +235,9 @@ export class ListenerConsumer {
         const failure: Error & { code?: unknown } = toError(error);
         // A topic that does not exist yet has no records to catch up with.
         if (isCatchingUp && failure.code === "UNKNOWN_TOPIC_OR_PARTITION") await this.#catchUp();
-        else await this.#handleError(toError(error));
+        // The consumer has logged the partitions without an end offset. A backoff would stop all.
+        else if (!isCatchingUp || !isErrorNamed(failure, "TimeoutError"))
+          await this.#handleError(toError(error));
       }
     }
   }
@@ -226,11 +247,11 @@ export class ListenerConsumer {
     const first = records[0]!;
     let worker = this.workers.find(batch);
     // The partition was lost while this batch was in flight.
-    if (worker === undefined) return;
+    if (worker === undefined || !batch.origin.isOwned()) return;
 
     if (first.offset < worker.position) {
       if (worker.isClosed) return;
-      worker = this.workers.restartAt(batch, first.offset);
+      worker = this.workers.restartAt(worker, first.offset);
     }
 
     // Add the records even if the worker is closed. They then count as unprocessed, so no commit
@@ -317,7 +338,7 @@ export class ListenerConsumer {
 
 /** Merges consumer options: listener defaults, then the `Kafka` defaults, then its own options. */
 function consumerOptionsOf(options: ContainerOptions): ConsumerOptions {
-  const { kafka, consumer, maxBufferedBytes, transactions } = options;
+  const { kafka, consumer, transactions } = options;
   const defaults = kafka.defaults.consumer;
   const explicit = Object.fromEntries(
     Object.entries(consumer).filter(([, value]) => value !== undefined),
@@ -330,8 +351,6 @@ function consumerOptionsOf(options: ContainerOptions): ConsumerOptions {
     ...((consumer.fetchMinBytes ?? defaults?.fetchMinBytes ?? 1) > 1
       ? {}
       : { fetchMaxWaitMs: FETCH_MAX_WAIT_MS }),
-    // PartitionWorkers uses the other five eighths.
-    fetchMaxBytes: Math.ceil((maxBufferedBytes * 3) / 8),
     ...defaults,
     ...(hasGroup ? {} : { autoOffsetReset: "earliest" }),
     ...explicit,

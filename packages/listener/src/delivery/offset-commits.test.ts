@@ -35,10 +35,10 @@ function setUp({ clock, logger }: ListenerScene, { isTransactional = false } = {
     testHooks: { committers } as TestHooks,
     consumer: {
       commit: (offsets) => commit(offsets as readonly OffsetToCommit[]),
-      position: ({ topic }: TopicPartition) => positions.get(topic),
       groupMetadata: () => ({ generationId: 4 }) as GroupMetadata,
     },
     transactions: isTransactional ? { commitOffsets: commit } : undefined,
+    positionOf: ({ topic }: TopicPartition) => positions.get(topic) ?? -1,
     workers: () => workers,
   });
   const requestsAfter = (ms: number) => clock.after(ms).then(() => requests.splice(0));

@@ -8,9 +8,11 @@ export interface OffsetCommitsOptions {
   readonly logger: Logger;
   readonly commitIntervalMs: number;
   readonly testHooks: TestHooks;
-  readonly consumer: Pick<Consumer, "commit" | "position" | "groupMetadata">;
+  readonly consumer: Pick<Consumer, "commit" | "groupMetadata">;
   /** If set, handlers' transactions commit the offsets. This class commits only idle partitions. */
   readonly transactions: OffsetTransactions | undefined;
+  /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
+  readonly positionOf: (worker: PartitionWorker) => number | undefined;
   /** Returns the currently assigned partitions. */
   readonly workers: () => Iterable<PartitionWorker>;
 }
@@ -93,7 +95,10 @@ export class OffsetCommits {
 
     // Retry per topic, so that a deleted topic does not block the commits of the others.
     const errors: (Error | undefined)[] = [];
-    for (const ofTopic of topics.values()) errors.push(await this.#commit(ofTopic));
+    for (const ofTopic of topics.values()) {
+      const current = ofTopic.flatMap(({ worker }) => this.#pendingCommitOf(worker));
+      errors.push(await this.#commit(current));
+    }
     return errors.find((each) => each !== undefined);
   }
 
@@ -104,11 +109,13 @@ export class OffsetCommits {
   }
 
   #pendingCommitOf(worker: PartitionWorker): PendingCommit[] {
-    const { consumer, transactions } = this.#options;
+    const { positionOf, transactions } = this.#options;
+    const position = positionOf(worker);
+    if (position === undefined) return [];
     if (!worker.hasPosition || (transactions !== undefined && !worker.isDone)) return [];
 
     // The position also passes trailing markers and aborted records, so that lag can reach zero.
-    const progress = worker.progress(consumer.position(worker));
+    const progress = worker.progress(position);
     const last = worker.committed;
     const hasChanged = progress.offset !== last?.offset || progress.metadata !== last.metadata;
     return hasChanged ? [{ worker, progress }] : [];

@@ -1,8 +1,7 @@
-import type { Consumer, TopicPartition } from "@naru/client";
-import { OutageLog } from "@naru/client/parts";
+import type { TopicPartition } from "@naru/client";
+import { OutageLog, type AssignedPartition, type AssignmentReader } from "@naru/client/parts";
 import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
-import { batchLimits, recordLimits, type BufferLimits } from "./buffer-limits.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import type { OffsetCommits } from "./offset-commits.ts";
 import { PartitionWorker, type Ordering } from "./partition-worker.ts";
@@ -12,13 +11,10 @@ export interface PartitionWorkersOptions {
   readonly clock: Clock;
   readonly closeClock: Pick<Clock, "schedule">;
   readonly logger: Logger;
-  readonly consumer: Consumer;
+  readonly reader: AssignmentReader;
   readonly queue: WorkQueue;
   readonly events: Emitter<ListenerEvents>;
   readonly ordering: Ordering;
-  readonly isBatch: boolean;
-  readonly concurrency: number;
-  readonly maxBufferedBytes: number;
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly revokeTimeoutMs: number;
   readonly isPaused: (partition: TopicPartition) => boolean;
@@ -26,27 +22,20 @@ export interface PartitionWorkersOptions {
   readonly onFirstCommitFailed: (error: Error) => void;
 }
 
-type FetchPauseReason = "starting" | "buffer full" | "fetch error";
-
-/** Manages a worker for each assigned partition: assignment, backpressure and revocation. */
+/** Manages a worker for each of the consumer's partitions, from assignment to revocation. */
 export class PartitionWorkers {
   /** Commits the workers' progress. undefined without a group. */
   commits: OffsetCommits | undefined;
   readonly #options: PartitionWorkersOptions;
   readonly #workers = new Map<string, PartitionWorker>();
-  /** The workers of a batch listener that hold records. */
-  readonly #filled = new Set<PartitionWorker>();
-  readonly #fetchPauses = new Map<PartitionWorker, Set<FetchPauseReason>>();
-  readonly #limits: BufferLimits;
+  /** The consumer's state of each worker's partition. */
+  readonly #assigned = new Map<PartitionWorker, AssignedPartition>();
+  /** The workers whose starting offset is not known or not committed yet. */
+  readonly starting = new Set<PartitionWorker>();
   #isClosing = false;
 
   constructor(options: PartitionWorkersOptions) {
-    const { maxBufferedBytes, isBatch, concurrency } = options;
-    const queues = { maxBufferedBytes, all: this.#workers, filled: this.#filled };
     this.#options = options;
-    this.#limits = isBatch
-      ? batchLimits(queues, concurrency)
-      : recordLimits(queues, this.#fetchPauses);
   }
 
   get all(): Iterable<PartitionWorker> {
@@ -57,24 +46,39 @@ export class PartitionWorkers {
     return this.#workers.get(nameOf(partition));
   }
 
-  /** Resolves when the start offsets are known and the first records can be processed. */
+  /** Starts each partition when its offset is known. Resolves when all have started or are gone. */
   async assigned(partitions: readonly TopicPartition[]): Promise<void> {
-    const workers = new Set(partitions.map((partition) => this.#add(partition)));
-    this.#options.events.emit("assigned", { partitions });
-
-    const positions = await this.#options.consumer.startingPositions(partitions);
-    for (const position of positions) {
-      const worker = this.find(position);
-      if (worker === undefined || !workers.has(worker)) continue;
-
-      const { offset, metadata } = position;
-      worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
-      if (metadata !== undefined) {
-        worker.committed = { offset, metadata: metadata ?? "" };
-      }
+    const { reader, events } = this.#options;
+    let pending = partitions.map((partition) => this.#add(partition));
+    for (const worker of pending) {
+      this.starting.add(worker);
+      this.#applyPause(worker);
     }
+    events.emit("assigned", { partitions });
 
-    await this.#resumeAfterFirstCommit([...workers]);
+    const starts: Promise<void>[] = [];
+    while (!reader.isClosed) {
+      const found = pending.filter((worker) => this.#assigned.get(worker)?.hasPosition);
+      for (const worker of found) this.#setStartPosition(worker);
+      if (found.length > 0) starts.push(this.#resumeAfterFirstCommit(found));
+
+      pending = pending.filter((worker) => !worker.hasPosition && this.starting.has(worker));
+      if (pending.length === 0) break;
+      await reader.wait({});
+    }
+    await Promise.all(starts);
+  }
+
+  #setStartPosition(worker: PartitionWorker): void {
+    const { position: offset, metadata } = this.#assigned.get(worker)!;
+    worker.startAt({ offset, done: decodeOffsetMetadata(offset, metadata) });
+    if (metadata !== undefined) worker.committed = { offset, metadata: metadata ?? "" };
+  }
+
+  /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
+  positionOf(worker: PartitionWorker): number | undefined {
+    const assigned = this.#assigned.get(worker);
+    return assigned === undefined || assigned.isRecreated ? undefined : assigned.position;
   }
 
   /** Resolves when the partitions have no records in progress and their progress is committed. */
@@ -93,15 +97,15 @@ export class PartitionWorkers {
     this.#remove(partitions);
   }
 
-  /**
-   * Drops partitions that another member already owns. That member repeats any unfinished records.
-   */
+  /** Drops partitions that another member already owns, or whose topic was recreated. */
   lost(partitions: readonly TopicPartition[]): void {
-    for (const partition of partitions) {
-      const worker = this.find(partition);
-      if (worker === undefined) continue;
-      void worker.close();
-      this.#options.queue.abandon(worker, `${nameOf(partition)} was reassigned to another member.`);
+    const workers = partitions.flatMap((partition) => this.find(partition) ?? []);
+    for (const worker of workers) void worker.close();
+
+    for (const worker of workers) {
+      const { name, isRecreated } = this.#assigned.get(worker)!;
+      const reason = isRecreated ? "was deleted and recreated" : "was reassigned to another member";
+      this.#options.queue.abandon(worker, `${name} ${reason}.`);
     }
 
     this.#remove(partitions);
@@ -130,53 +134,30 @@ export class PartitionWorkers {
     }
   }
 
-  /**
-   * Applies backpressure: pauses a partition while its buffer is full, and resumes it afterwards.
-   */
+  /** Reports a queue's size to the consumer, which delivers no records while the queue is full. */
   applyBackpressure(worker: PartitionWorker): void {
-    if (worker.bytes === 0) this.#filled.delete(worker);
-    else if (this.#options.isBatch && this.find(worker) === worker) this.#filled.add(worker);
-
-    if (this.#limits.isFull(worker.bytes)) this.#pauseFetching(worker, "buffer full");
-    else if (this.#fetchPauses.has(worker) && this.#limits.isDrained(worker.bytes))
-      this.#resumeFetching(worker, "buffer full");
-  }
-
-  isFull(partition: TopicPartition): boolean {
-    return this.#limits.isFull(this.find(partition)?.bytes ?? 0);
-  }
-
-  /** Returns how many more bytes a partition may queue. */
-  acceptedBytes(partition: TopicPartition): number {
-    return this.#limits.acceptedBytes(this.find(partition)?.bytes ?? 0);
+    const assigned = this.#assigned.get(worker);
+    if (assigned !== undefined) this.#options.reader.setQueued(assigned, worker.bytes);
   }
 
   /** Pauses a partition whose next records cannot be read, and retries it after a delay. */
   backOff(worker: PartitionWorker, backoffMs: number, error: string): void {
     worker.fetchError = error;
-    this.#pauseFetching(worker, "fetch error");
+    this.#applyPause(worker);
     this.#options.clock.schedule(backoffMs, () => {
       worker.fetchError = undefined;
-      this.#resumeFetching(worker, "fetch error");
+      this.#applyPause(worker);
     });
   }
 
   /** Restarts a partition at an offset, after log truncation replaced records that were read. */
-  restartAt(partition: TopicPartition, offset: number): PartitionWorker {
-    const old = this.find(partition);
-    if (old !== undefined) {
-      void old.close();
-      this.#options.queue.abandon(
-        old,
-        `the log of ${nameOf(partition)} was truncated to ${offset}.`,
-      );
-      this.#fetchPauses.delete(old);
-      this.#filled.delete(old);
-    }
+  restartAt(old: PartitionWorker, offset: number): PartitionWorker {
+    void old.close();
+    this.#options.queue.abandon(old, `the log of ${nameOf(old)} was truncated to ${offset}.`);
+    this.#delete(old);
 
-    const worker = this.#add(partition);
+    const worker = this.#add(old);
     worker.startAt({ offset, done: [] });
-    this.#resumeFetching(worker, "starting");
     return worker;
   }
 
@@ -186,7 +167,7 @@ export class PartitionWorkers {
     if (this.#isClosing) void worker.close();
 
     this.#workers.set(nameOf(partition), worker);
-    this.#pauseFetching(worker, "starting");
+    this.#assigned.set(worker, this.#options.reader.assignment.find(partition)!);
     return worker;
   }
 
@@ -205,8 +186,8 @@ export class PartitionWorkers {
       );
       pending = pending.filter((worker) => {
         const isReady = this.commits === undefined || worker.committed !== undefined;
-        if (isReady) this.#resumeFetching(worker, "starting");
-        return !isReady && !worker.isClosed && worker.hasPosition;
+        if (isReady && this.starting.delete(worker)) this.#applyPause(worker);
+        return !isReady && !worker.isClosed;
       });
 
       if (error === undefined) outages.recovered(subject);
@@ -217,34 +198,24 @@ export class PartitionWorkers {
     }
   }
 
-  #pauseFetching(worker: PartitionWorker, reason: FetchPauseReason): void {
-    const reasons = this.#fetchPauses.get(worker);
-    if (reasons !== undefined) {
-      reasons.add(reason);
-      return;
-    }
+  #applyPause(worker: PartitionWorker): void {
+    const assigned = this.#assigned.get(worker);
+    if (assigned === undefined) return;
 
-    this.#fetchPauses.set(worker, new Set([reason]));
-    this.#options.consumer.pause(worker);
+    assigned.isPaused =
+      this.starting.has(worker) || worker.fetchError !== undefined || worker.isClosed;
+    this.#options.reader.changed();
   }
 
-  #resumeFetching(worker: PartitionWorker, reason: FetchPauseReason): void {
-    const reasons = this.#fetchPauses.get(worker);
-    if (reasons?.delete(reason) !== true || reasons.size > 0) return;
-
-    this.#fetchPauses.delete(worker);
-    if (!worker.isClosed) this.#options.consumer.resume(worker);
+  #delete(worker: PartitionWorker): void {
+    this.#options.reader.setQueued(this.#assigned.get(worker)!, 0);
+    this.#assigned.delete(worker);
+    this.starting.delete(worker);
+    this.#workers.delete(nameOf(worker));
   }
 
   #remove(partitions: readonly TopicPartition[]): void {
-    for (const partition of partitions) {
-      const worker = this.find(partition);
-      if (worker === undefined) continue;
-      this.#fetchPauses.delete(worker);
-      this.#filled.delete(worker);
-      this.#workers.delete(nameOf(partition));
-    }
-
+    for (const worker of partitions.flatMap((each) => this.find(each) ?? [])) this.#delete(worker);
     this.#options.events.emit("revoked", { partitions });
   }
 }

@@ -52,10 +52,6 @@ export class WorkQueue {
     this.#slice = new TimeSlice(options.clock);
   }
 
-  get isSaturated(): boolean {
-    return this.#usedSlotCount >= this.#options.concurrency;
-  }
-
   /** Whether more first attempts than retries wait for a slot. Retries may never end. */
   get hasBacklog(): boolean {
     const firstAttempts = [...this.#readyWorkers].filter((worker) => worker.hasFirstAttempt);

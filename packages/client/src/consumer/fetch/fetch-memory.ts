@@ -1,96 +1,140 @@
+/**
+ * Owns a consumer's memory budget, which covers fetched records and those in a listener's queues.
+ *
+ * The partitions with a backlog have equal shares, which limit their queues and their fetches.
+ * Brokers return whole batches, so the budget can fill before every partition has records. The
+ * others then wait until consumption frees memory. Fetched records are discarded only if that wait
+ * would starve a partition.
+ */
 import type { AssignedPartition } from "../assigned-partition.ts";
 import type { Assignment } from "../assignment.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import type { PartitionSubset } from "../partition-subset.ts";
+import type { FetchPlan } from "./fetch-plan.ts";
 
-/** How long other partitions wait for memory while all handlers are busy. */
-const SATURATED_WAIT_MS = 1_000;
+/** How long a partition waits for memory while all of a listener's handlers are busy. */
+const STARVED_AFTER_MS = 60_000;
 const PARTITION_FETCH_BYTES_MIN = 1_024;
 /** A grown fetch holds the records that the network and the application handle in this time. */
 const GROWN_FETCH_MS = 500;
+/** The limit of all partitions' grown fetches together. */
+const GROWN_FETCH_BYTES_MAX = 10 * 2 ** 20;
 
-/**
- * Limits the fetched records of all partitions, paused or not, to `fetch.max.bytes`. When paused
- * partitions fill that memory, their records are discarded and fetched again after a resume.
- */
+/** The partitions for which there is memory. A caught-up partition rarely returns much. */
+export type Admission = "all" | "caught up" | "none";
+
 export class FetchMemory {
+  /** Whether partitions wait for memory, so that `admit` must be repeated. */
+  isAwaited = false;
   readonly #settings: ConsumerSettings;
+  readonly #budgetBytes: number;
   readonly #buffered: PartitionSubset;
   readonly #backlogged: PartitionSubset;
-  readonly #isAnyWaiting: () => boolean;
+  /** The sizes of a listener's non-empty queues, and their sum. */
+  readonly #queues = new Map<AssignedPartition, number>();
+  #queuedBytes = 0;
+  #freeBytes = 0;
   #largestBatchBytes = PARTITION_FETCH_BYTES_MIN;
-  #fullSinceMs: number | undefined;
+  /** The time since which each partition has waited for memory. */
+  readonly #waitingSinceMs = new WeakMap<AssignedPartition, number>();
 
-  /** `isAnyWaiting` returns whether a fetchable partition has no buffered records. */
-  constructor(settings: ConsumerSettings, assignment: Assignment, isAnyWaiting: () => boolean) {
+  constructor(settings: ConsumerSettings, assignment: Assignment) {
     this.#settings = settings;
+    this.#budgetBytes = settings.flowControl?.budgetBytes ?? settings.fetchMaxBytes;
     this.#buffered = assignment.buffered;
     this.#backlogged = assignment.subset(
-      ({ position, highWatermark }) => highWatermark === -1 || position < highWatermark,
+      ({ position, highWatermark, isQueueFull }) =>
+        highWatermark === -1 || position < highWatermark || isQueueFull,
     );
-    this.#isAnyWaiting = isAnyWaiting;
   }
 
-  /** Returns the bytes that may be fetched now, after discarding records if necessary. */
-  reclaim(nowMs: number): number {
+  /** Returns which partitions may be fetched now, after discarding records if necessary. */
+  admit(plan: Pick<FetchPlan, "waiting" | "sources">, nowMs: number): Admission {
+    const { bufferedBytes, blocked, hasReadable } = this.#usage();
+    this.#freeBytes = this.#budgetBytes - this.#queuedBytes - bufferedBytes;
+
+    // A backlog is fetched if each broker's two requests fit, and the copy of a response.
+    const fetchCount = 2 * plan.sources.size + 1;
+    const neededBytes = Math.min(fetchCount * this.#fetchBytes, this.#shareOf(1));
+    this.isAwaited = false;
+    if (bufferedBytes === 0 || this.#freeBytes >= neededBytes) return "all";
+
+    const { lagging, hasCaughtUp } = plan.waiting();
+    const isStarved = this.#isAnyStarved(lagging, nowMs) && !hasReadable;
+    this.isAwaited = lagging.length > 0;
+
+    const wantedBytes = isStarved ? neededBytes : 1;
+    this.#reclaim(blocked, wantedBytes, ({ firstChunk }) => firstChunk!.freeDecompressed());
+    if (isStarved || hasCaughtUp)
+      this.#reclaim(blocked, wantedBytes, (each) => each.discardBuffered());
+
+    if (this.#freeBytes >= neededBytes || this.#buffered.size === 0) return "all";
+    return this.#freeBytes > 0 ? "caught up" : "none";
+  }
+
+  /** Returns the size of a request. A listener keeps memory free for the copies in its queues. */
+  requestMaxBytes(brokerCount: number): number {
     const { fetchMaxBytes, flowControl } = this.#settings;
-    const { usedBytes, paused } = this.#usage();
-    let freeBytes = fetchMaxBytes - usedBytes;
-    // With less than a quarter, the other partitions would make many small fetches.
-    const isFull = (): boolean => freeBytes < fetchMaxBytes / 4;
-    for (const { firstChunk } of paused) if (isFull()) freeBytes += firstChunk!.freeDecompressed();
+    if (flowControl === undefined) return Math.max(0, this.#freeBytes);
 
-    const fullSinceMs = this.#fullSinceMs ?? nowMs;
-    this.#fullSinceMs = undefined;
-    if (!isFull()) return freeBytes;
-    // The handlers have work, and a small fetch would become a small batch.
-    if (flowControl?.batches?.isWanted() === false) return 0;
-    if (!this.#isAnyWaiting()) return freeBytes;
-
-    if (flowControl?.isSaturated() === true && nowMs - fullSinceMs < SATURATED_WAIT_MS) {
-      this.#fullSinceMs = fullSinceMs;
-      return freeBytes;
-    }
-    return freeBytes + this.#discard(paused, fetchMaxBytes / 4 - freeBytes);
+    const bytes = Math.max(this.#fetchBytes, this.#freeBytes / (brokerCount + 1));
+    return Math.floor(Math.max(1, Math.min(bytes, this.#freeBytes, fetchMaxBytes)));
   }
 
-  /** Discards the records of paused partitions, and returns the freed bytes. */
-  #discard(paused: readonly AssignedPartition[], wantedBytes: number): number {
-    // Paused partitions may keep half of the memory. Consumption frees the rest.
-    const pausedBytes = paused.reduce((sum, each) => sum + each.bufferedBytes, 0);
-    const excessBytes = pausedBytes - this.#settings.fetchMaxBytes / 2;
-
-    let freedBytes = 0;
-    for (const partition of paused) {
-      if (freedBytes >= Math.min(wantedBytes, excessBytes)) break;
-      freedBytes += partition.bufferedBytes;
-      partition.discardBuffered();
-    }
-    return freedBytes;
-  }
-
-  /** Whether the last `reclaim` postponed discarding, and must be repeated. */
-  get isPostponed(): boolean {
-    return this.#fullSinceMs !== undefined;
-  }
-
-  /** Returns a partition's fetch size. A listener's backlogged partitions share the memory. */
+  /** Returns a partition's fetch size. A loop reads one partition at a time, so it needs no share. */
   partitionMaxBytes(partition: AssignedPartition, nowMs: number): number {
-    const { fetchMaxBytes, maxPartitionFetchBytes, flowControl } = this.#settings;
-    if (flowControl === undefined)
-      return Math.max(maxPartitionFetchBytes, this.#grownBytes(partition, nowMs));
+    const { maxPartitionFetchBytes, flowControl } = this.#settings;
+    if (flowControl !== undefined) return this.#fetchBytes;
+    return Math.max(maxPartitionFetchBytes, this.#grownBytes(partition, nowMs));
+  }
 
-    const backlogCount = Math.max(1, this.#backlogged.size);
+  /** Records the size of a fetched batch, which ends the partition's wait. */
+  received(partition: AssignedPartition, batchBytes: number): void {
+    this.#waitingSinceMs.delete(partition);
+    this.#largestBatchBytes = Math.max(this.#largestBatchBytes, batchBytes);
+  }
 
-    // A record listener reads all partitions at once. With two fetches each, they use two thirds of
-    // the memory. A batch listener reads only one partition per handler.
-    const { batches } = flowControl;
-    const shareCount =
-      batches === undefined ? 3 * backlogCount : Math.min(backlogCount, batches.concurrency);
-    // Rounding to a power of two keeps the size stable, which avoids fetch session updates.
-    const shareBytes = 2 ** Math.floor(Math.log2(fetchMaxBytes / shareCount));
-    // Below the batch size, a response would have records of only one partition.
-    return Math.min(maxPartitionFetchBytes, Math.max(shareBytes, this.#largestBatchBytes));
+  /** Returns how many more bytes a listener may queue for a partition. */
+  acceptedBytes(partition: AssignedPartition): number {
+    const ownBytes = this.#queues.get(partition) ?? 0;
+    return this.#share(ownBytes) - ownBytes;
+  }
+
+  /** Records the size of a partition's queue. Returns false if the size has not changed. */
+  setQueued(partition: AssignedPartition, bytes: number): boolean {
+    const previousBytes = this.#queues.get(partition) ?? 0;
+    if (bytes === previousBytes) return false;
+
+    this.#queuedBytes += bytes - previousBytes;
+    if (bytes === 0) this.#queues.delete(partition);
+    else this.#queues.set(partition, bytes);
+
+    // A queue is refilled when it is half empty, so that its batches are not small.
+    const isFilling =
+      !partition.isQueueFull && this.#settings.flowControl?.batchConcurrency === undefined;
+    partition.isQueueFull = bytes >= this.#share(bytes) / (isFilling ? 1 : 2) && bytes > 0;
+    return true;
+  }
+
+  /** Returns the share of a partition that has queued `ownBytes`. */
+  #share(ownBytes = 0): number {
+    const { batchConcurrency = Infinity } = this.#settings.flowControl ?? {};
+    const readCount = Math.min(this.#backlogged.size, batchConcurrency);
+    return this.#shareOf(Math.max(1, readCount, this.#queues.size), ownBytes);
+  }
+
+  /**
+   * Divides the memory among partitions, with one share to spare. It excludes the queues of other
+   * partitions, which cannot be discarded. Stuck queues therefore never fill the budget.
+   */
+  #shareOf(partitionCount: number, ownBytes = 0): number {
+    return (this.#budgetBytes - this.#queuedBytes + ownBytes) / (partitionCount + 1);
+  }
+
+  /** The size of a useful fetch. Below the batch size, a response has only one partition. */
+  get #fetchBytes(): number {
+    const bytes = Math.max(Math.floor(this.#share()), this.#largestBatchBytes);
+    return Math.min(bytes, this.#settings.maxPartitionFetchBytes);
   }
 
   /**
@@ -98,31 +142,52 @@ export class FetchMemory {
    * measured rate, so a slow link does not time out and a slow loop starves no other partition.
    */
   #grownBytes({ lastRead, isCatchingUp }: AssignedPartition, nowMs: number): number {
-    const { growsFetches, fetchMaxBytes, maxPartitionFetchBytes } = this.#settings;
+    const { growsFetches, maxPartitionFetchBytes } = this.#settings;
     if (growsFetches !== true || !isCatchingUp) return 0;
 
     const bytesPerMs = lastRead!.sizeBytes / (nowMs - lastRead!.sentMs);
-    // With two fetches each, the partitions use less than half of the memory.
-    const shareBytes = fetchMaxBytes / 5 / Math.max(1, this.#backlogged.size);
-    const bytes = Math.min(shareBytes, bytesPerMs * GROWN_FETCH_MS);
+    const limitBytes = Math.min(this.#share(), GROWN_FETCH_BYTES_MAX / this.#backlogged.size);
+    const bytes = Math.min(limitBytes, bytesPerMs * GROWN_FETCH_MS);
     return bytes - (bytes % maxPartitionFetchBytes);
   }
 
-  /** Records the size of a fetched batch. */
-  received(batchBytes: number): void {
-    this.#largestBatchBytes = Math.max(this.#largestBatchBytes, batchBytes);
+  /** Returns whether a partition waits for memory although a handler is idle, or for too long. */
+  #isAnyStarved(waiting: readonly AssignedPartition[], nowMs: number): boolean {
+    for (const partition of waiting)
+      if (!this.#waitingSinceMs.has(partition)) this.#waitingSinceMs.set(partition, nowMs);
+
+    const limitMs = this.#settings.flowControl?.hasBacklog() === true ? STARVED_AFTER_MS : 0;
+    return waiting.some((partition) => nowMs - this.#waitingSinceMs.get(partition)! >= limitMs);
   }
 
-  #usage(): { usedBytes: number; paused: AssignedPartition[] } {
-    const usage = { usedBytes: 0, paused: [] as AssignedPartition[] };
+  /** Applies `free`, from the least recently read partition, until `wantedBytes` are free. */
+  #reclaim(
+    blocked: readonly AssignedPartition[],
+    wantedBytes: number,
+    free: (partition: AssignedPartition) => void,
+  ): void {
+    for (const partition of blocked) {
+      if (this.#freeBytes >= wantedBytes) return;
+
+      const { bufferedBytes } = partition;
+      free(partition);
+      this.#freeBytes += bufferedBytes - partition.bufferedBytes;
+    }
+  }
+
+  /** `blocked` lists the buffered partitions that are paused or have a full queue. */
+  #usage(): { bufferedBytes: number; blocked: AssignedPartition[]; hasReadable: boolean } {
+    const usage = { bufferedBytes: 0, blocked: [] as AssignedPartition[], hasReadable: false };
     for (const partition of this.#buffered) {
       // The application owns these records. A slow handler must not block other partitions.
       if (partition.isChunkInProcess) continue;
-      if (!partition.isReadable) {
+
+      if (partition.isReadable) usage.hasReadable = true;
+      else {
         partition.detachBuffered();
-        usage.paused.push(partition);
+        usage.blocked.push(partition);
       }
-      usage.usedBytes += partition.bufferedBytes;
+      usage.bufferedBytes += partition.bufferedBytes;
     }
     return usage;
   }

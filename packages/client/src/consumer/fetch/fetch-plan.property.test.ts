@@ -64,7 +64,7 @@ class Model {
         .filter((each) => !hasLag(each))
         .map((each) => this.fetchedMs.get(each) ?? 0);
       assert.deepEqual(numbersOf(source?.ready() ?? []), numbersOf(ready));
-      assert.equal(source?.hasReady ?? false, ready.length > 0);
+      assert.equal(source?.hasCaughtUp ?? false, times.length > 0);
       assert.equal(source?.hasLagging ?? false, ready.some(hasLag));
       assert.equal(source?.unpolledSinceMs ?? Infinity, Math.min(...times));
     }
@@ -72,8 +72,10 @@ class Model {
     const fetchable = this.#fetchable();
     assert.deepEqual(numbersOf(plan.leaderless), numbersOf(this.#ready(-1)));
     assert.equal(
-      plan.isAnyWaiting(),
-      fetchable.some(({ bufferedBytes }) => bufferedBytes === 0),
+      plan.waiting().lagging.length > 0,
+      NODES.flatMap((id) => this.#ready(id)).some(
+        (each) => hasLag(each) && each.bufferedBytes === 0,
+      ),
     );
     for (const { retryAtMs } of fetchable)
       assert.ok(retryAtMs <= this.nowMs || plan.retryAtMs <= retryAtMs);
@@ -85,7 +87,7 @@ class Model {
     );
   }
 
-  fetch(nodeId: number, kind: "long poll" | "lagging" | "ready"): void {
+  fetch(nodeId: number, kind: "long poll" | "lagging" | "all"): void {
     const source = this.#plan.sources.get(nodeId);
     if (source === undefined || (kind === "long poll" && source.longPoll.isInFlight)) return;
     const expected = this.#ready(nodeId).filter((each) => kind !== "lagging" || hasLag(each));
@@ -158,7 +160,7 @@ class Model {
 
 const events = {
   longPoll: (model, _, n) => model.fetch(n % 2, "long poll"),
-  fetchImmediately: (model, _, n) => model.fetch(n % 2, n < 2 ? "lagging" : "ready"),
+  fetchImmediately: (model, _, n) => model.fetch(n % 2, n < 2 ? "lagging" : "all"),
   respond: (model, { partition }, n) => model.respond(partition, Math.sign(n)),
   wait: (model, _, n) => (model.nowMs += n),
   read: (model) => model.assignment.next(),
@@ -167,7 +169,7 @@ const events = {
   pause: (_, partition, n) => (partition.isPaused = n === 0),
   revoke: (_, partition, n) => (partition.isRevoked = n === 0),
   backOff: (model, partition, n) => (partition.retryAtMs = model.nowMs + (n || Infinity)),
-  recreate: (_, partition) => partition.resetForRecreatedTopic("id"),
+  fillQueue: (_, partition, n) => (partition.isQueueFull = n === 0),
   elect: (model, _, n) =>
     n === 0 ? model.metadata.forget("t") : model.elect((index) => ((index + n) % 3) - 1),
   learnLeader: (model, partition, n) =>

@@ -63,13 +63,14 @@ export class FetchPlan {
     }
   }
 
-  /** Returns whether a fetchable partition has no buffered records. */
-  isAnyWaiting(): boolean {
-    const ready = Array.from(this.sources.values(), (source) => source.ready());
-    for (const partitions of [...ready, this.#backedOff, this.leaderless]) {
-      for (const { firstChunk } of partitions) if (firstChunk === undefined) return true;
-    }
-    return false;
+  /** Lists the lagging partitions that could be fetched now, and have no buffered records. */
+  waiting(): { readonly lagging: AssignedPartition[]; readonly hasCaughtUp: boolean } {
+    const sources = [...this.sources.values()];
+    const lagging = sources.flatMap((source) => [...source.lagging]);
+    return {
+      lagging: lagging.filter(({ firstChunk }) => firstChunk === undefined),
+      hasCaughtUp: sources.some((source) => source.hasCaughtUp),
+    };
   }
 
   /** Returns the preferred read replica if there is one, otherwise the leader, or -1. */

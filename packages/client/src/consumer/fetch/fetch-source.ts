@@ -12,6 +12,9 @@ export interface PlannedFetch {
   readonly fields: Pick<FetchRequestDraft, "topics" | "forgottenTopicsData" | "sessionEpoch">;
 }
 
+/** The ready partitions that a request includes. */
+export type Selection = "all" | "lagging" | "caught up";
+
 type PositionOf = (partition: AssignedPartition) => FetchedFrom;
 
 /** The partitions that are fetched from one broker. See fetch-plan.ts for their states. */
@@ -35,8 +38,12 @@ export class FetchSource {
     return this.#lagging.size > 0;
   }
 
-  get hasReady(): boolean {
-    return this.hasLagging || this.#caughtUp.size > 0 || this.#hasUnchanged;
+  get lagging(): Iterable<AssignedPartition> {
+    return this.#lagging;
+  }
+
+  get hasCaughtUp(): boolean {
+    return this.#caughtUp.size > 0 || this.#hasUnchanged;
   }
 
   /** The earliest end of a ready, caught-up partition's last fetch. Infinity without any. */
@@ -49,8 +56,9 @@ export class FetchSource {
   }
 
   /** Lists the partitions that may be fetched now. */
-  *ready(): Generator<AssignedPartition> {
-    yield* this.#lagging;
+  *ready(which: Selection = "all"): Generator<AssignedPartition> {
+    if (which !== "caught up") yield* this.#lagging;
+    if (which === "lagging") return;
     yield* this.#caughtUp;
     if (this.#hasUnchanged) yield* this.longPoll;
   }
@@ -70,15 +78,16 @@ export class FetchSource {
     if (from !== undefined) this.#removed.push(from);
   }
 
-  /** Starts the session's next request, which fetches all ready partitions. */
-  startLongPoll(positionOf: PositionOf): PlannedFetch {
+  /** Starts the session's next request. */
+  startLongPoll(positionOf: PositionOf, which: Selection = "all"): PlannedFetch {
+    const lagging = which === "caught up" ? [] : this.#lagging;
     const { session, longPoll: requested } = this;
     // A broker fills its response in the order of a full request, so that order must rotate.
     const added = inReadOrder(
-      session.isIncremental ? [...this.#lagging, ...this.#caughtUp] : this.ready(),
+      session.isIncremental ? [...lagging, ...this.#caughtUp] : this.ready(which),
     );
     // The response omits a partition whose records do not fit. That partition still has lag.
-    for (const partition of this.#lagging) requested.toRevisit.add(partition);
+    for (const partition of lagging) requested.toRevisit.add(partition);
 
     const put = this.#start(requested, added, positionOf);
     const removed = this.#removed;
@@ -88,9 +97,9 @@ export class FetchSource {
   }
 
   /** Starts a request outside the session. */
-  startImmediate(which: "lagging" | "ready", positionOf: PositionOf): PlannedFetch {
+  startImmediate(which: Selection, positionOf: PositionOf): PlannedFetch {
     const requested = new RequestedPartitions();
-    const added = inReadOrder(which === "lagging" ? this.#lagging : this.ready());
+    const added = inReadOrder(this.ready(which));
     for (const partition of added) requested.toRevisit.add(partition);
 
     return { requested, added, fields: singleRequest(this.#start(requested, added, positionOf)) };

@@ -10,13 +10,14 @@ import {
 } from "@naru/protocol";
 import type { FetchResponsePartitionData as PartitionData } from "@naru/protocol/messages/fetch";
 import type { Topic } from "../../serdes/topic.ts";
-import type { TopicPartition } from "../topic-partition.ts";
 import { PayloadCopies } from "./payload-copies.ts";
 import { RecordView, type RecordSource } from "./record-view.ts";
 import type { ResponseBuffers } from "./response-buffers.ts";
 
 /** Copying a larger batch costs more than reusing its response buffer saves. */
 const COPIED_BATCH_BYTES_MAX = 65_536;
+
+type ChunkPartition = Pick<RecordSource, "topic" | "topicId" | "partition">;
 
 export interface ChunkOptions {
   /** The requested offset. The first batch may contain earlier records, which are skipped. */
@@ -48,7 +49,7 @@ export interface EpochSpan {
  * Control batches are never delivered, nor are aborted batches with `isCommittedOnly`.
  */
 export class FetchedChunk {
-  readonly #topicPartition: TopicPartition;
+  readonly #topicPartition: ChunkPartition;
   readonly #options: ChunkOptions;
   #bytes: Uint8Array;
   /** Records before this offset are skipped. */
@@ -63,7 +64,7 @@ export class FetchedChunk {
   nextOffset: number;
 
   constructor(
-    topicPartition: TopicPartition,
+    topicPartition: ChunkPartition,
     data: Pick<PartitionData, "records" | "abortedTransactions">,
     options: ChunkOptions,
   ) {
@@ -104,11 +105,9 @@ export class FetchedChunk {
     this.#release = undefined;
   }
 
-  /** Frees the decompressed records of the open batch, and returns their size. */
-  freeDecompressed(): number {
-    const bytes = this.#batch?.decompressedBytes ?? 0;
-    if (bytes > 0) this.#closeBatch();
-    return bytes;
+  /** Frees the decompressed records of the open batch. */
+  freeDecompressed(): void {
+    if ((this.#batch?.decompressedBytes ?? 0) > 0) this.#closeBatch();
   }
 
   /** The next read opens the batch again, and skips the records that were delivered. */
@@ -261,7 +260,7 @@ class OpenBatch {
   #remainingCount: number;
 
   constructor(
-    { topic, partition }: TopicPartition,
+    { topic, topicId, partition }: ChunkPartition,
     batch: RecordBatch,
     records: Uint8Array,
     serdes: Topic | undefined,
@@ -271,7 +270,7 @@ class OpenBatch {
     const copies = new PayloadCopies(bytes);
 
     this.#batch = batch;
-    this.#source = { topic, partition, timestampType, leaderEpoch, bytes, copies, serdes };
+    this.#source = { topic, topicId, partition, timestampType, leaderEpoch, bytes, copies, serdes };
     this.#cursor = new RecordCursor(bytes);
     this.#baseOffset = batch.baseOffset;
     this.#baseTimestamp = batch.baseTimestamp;

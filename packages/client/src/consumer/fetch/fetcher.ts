@@ -14,9 +14,9 @@ import type { ConsumerSettings } from "../consumer-settings.ts";
 import type { FetchedFrom } from "@naru/connection";
 import { topicIdOf } from "../topic-id.ts";
 import { fetchByNameCall, fetchCall } from "./fetch-call.ts";
-import { FetchMemory } from "./fetch-memory.ts";
+import type { FetchMemory } from "./fetch-memory.ts";
 import { FetchPlan } from "./fetch-plan.ts";
-import type { FetchSource, PlannedFetch } from "./fetch-source.ts";
+import type { FetchSource, PlannedFetch, Selection } from "./fetch-source.ts";
 import { FetchedChunk } from "./fetched-chunk.ts";
 import { PartitionErrors } from "./partition-errors.ts";
 import { PositionValidator } from "./position-validator.ts";
@@ -34,6 +34,7 @@ export interface FetcherOptions {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly assignment: Assignment;
+  readonly memory: FetchMemory;
   readonly serdesOf: (topic: string) => Topic | undefined;
   /** Names dedicated connections, so that long-polling fetches do not block other requests. */
   readonly lane: string;
@@ -64,7 +65,6 @@ export class Fetcher {
   readonly counts = new FetchCounts();
   readonly #memory: FetchMemory;
   readonly #buffers = new ResponseBuffers();
-  #freeBytes = 0;
   #isWoken = false;
   #isClosed = false;
   #timer: Timer | undefined;
@@ -73,7 +73,7 @@ export class Fetcher {
     const { assignment, cluster, settings } = options;
     this.#options = options;
     this.#plan = new FetchPlan(assignment, cluster.metadata, settings);
-    this.#memory = new FetchMemory(settings, assignment, () => this.#plan.isAnyWaiting());
+    this.#memory = options.memory;
     this.#errors = new PartitionErrors(options);
     this.#validator = new PositionValidator(cluster.metadata, this.#errors);
   }
@@ -117,15 +117,16 @@ export class Fetcher {
     const plan = this.#plan;
     plan.update(nowMs);
 
-    this.#freeBytes = this.#memory.reclaim(nowMs);
-    let nextMs = nowMs + (this.#memory.isPostponed ? SHORT_POLL_INTERVAL_MS : Infinity);
-    if (this.#freeBytes <= 0) return this.#wakeAfter(nextMs - nowMs);
-
-    // `reclaim` may have discarded records.
+    const admitted = this.#memory.admit(plan, nowMs);
+    // `admit` may have discarded records.
     plan.update(nowMs);
-    nextMs = Math.min(nextMs, plan.retryAtMs);
+
+    let nextMs = Math.min(
+      plan.retryAtMs,
+      this.#memory.isAwaited ? nowMs + SHORT_POLL_INTERVAL_MS : Infinity,
+    );
     for (const source of plan.sources.values()) {
-      if (source.hasReady) nextMs = Math.min(nextMs, this.#fetchFrom(source, nowMs));
+      if (admitted !== "none") nextMs = Math.min(nextMs, this.#fetchFrom(source, admitted, nowMs));
     }
 
     if (plan.leaderless.size > 0) {
@@ -157,17 +158,20 @@ export class Fetcher {
   /**
    * Sends a long poll or an immediate fetch. Returns the time at which the next partition is due.
    */
-  #fetchFrom(source: FetchSource, nowMs: number): number {
+  #fetchFrom(source: FetchSource, admitted: Selection, nowMs: number): number {
+    const hasLagging = admitted === "all" && source.hasLagging;
+    if (!hasLagging && !source.hasCaughtUp) return Infinity;
+
     if (this.#canLongPoll(source, nowMs)) {
-      void this.#longPoll(source);
+      void this.#longPoll(source, admitted);
       return Infinity;
     }
 
     // Caught-up partitions are polled together, instead of each with a request of its own.
     const pollAtMs = source.unpolledSinceMs + this.#pollIntervalMs;
     const isPollDue = pollAtMs <= nowMs;
-    if ((isPollDue || source.hasLagging) && !source.isFetchingImmediately)
-      void this.#fetchImmediately(source, isPollDue ? "ready" : "lagging");
+    if ((isPollDue || hasLagging) && !source.isFetchingImmediately)
+      void this.#fetchImmediately(source, isPollDue ? admitted : "lagging");
     return isPollDue ? Infinity : pollAtMs;
   }
 
@@ -178,9 +182,9 @@ export class Fetcher {
     return fetchMaxWaitMs > POLL_INTERVAL_MS ? POLL_INTERVAL_MS : Number.POSITIVE_INFINITY;
   }
 
-  async #longPoll(source: FetchSource): Promise<void> {
+  async #longPoll(source: FetchSource, which: Selection): Promise<void> {
     const { settings, lane } = this.#options;
-    const fetch = source.startLongPoll(this.#positionOf);
+    const fetch = source.startLongPoll(this.#positionOf, which);
     const response = await this.#send(source.nodeId, fetch, lane, settings.fetchMaxWaitMs);
     if (response === undefined) source.session.reset();
     else if (errorByCode(response.errorCode) === "NONE") source.session.answered(response);
@@ -196,7 +200,7 @@ export class Fetcher {
     else this.#onFetchCompleted();
   }
 
-  async #fetchImmediately(source: FetchSource, which: "lagging" | "ready"): Promise<void> {
+  async #fetchImmediately(source: FetchSource, which: Selection): Promise<void> {
     source.isFetchingImmediately = true;
     const fetch = source.startImmediate(which, this.#positionOf);
     await this.#send(source.nodeId, fetch, this.#immediateLane, 0);
@@ -321,7 +325,7 @@ export class Fetcher {
       origin: { sizeBytes, sentMs },
       buffers: this.#buffers,
     });
-    this.#memory.received(chunk.firstBatchBytes);
+    this.#memory.received(partition, chunk.firstBatchBytes);
     partition.add(chunk);
   }
 
@@ -351,7 +355,7 @@ export class Fetcher {
       maxWaitMs,
       minBytes: maxWaitMs === 0 ? 0 : settings.fetchMinBytes,
       // The broker returns at least one batch even if it is larger, so the consumer cannot stall.
-      maxBytes: this.#freeBytes,
+      maxBytes: this.#memory.requestMaxBytes(this.#plan.sources.size),
       isolationLevel: settings.isolationLevel === "read_committed" ? 1 : 0,
       rackId: settings.clientRack,
     };

@@ -58,8 +58,14 @@ export class PartitionErrors {
 
   /** Reports partitions that cannot be fetched because they have no leader. */
   leaderless(partitions: readonly AssignedPartition[]): void {
-    const error = noLeaderError(this.#options.cluster.metadata, partitions[0]!);
-    for (const { name } of partitions) this.#reporter.failed(error, name);
+    const { metadata } = this.#options.cluster;
+    const error = noLeaderError(metadata, partitions[0]!);
+    for (const partition of partitions) {
+      this.#reporter.failed(error, partition.name);
+      // Unlike an election, a missing ACL may be permanent.
+      if (metadata.errorOf(partition.topic) === "TOPIC_AUTHORIZATION_FAILED")
+        this.#backOff(partition);
+    }
   }
 
   succeeded({ name }: AssignedPartition): void {

@@ -3,7 +3,7 @@ import { groupBy } from "@naru/runtime";
 import type { ConsumerRecord } from "../../records/consumer-record.ts";
 import { HAS_LAZY_FIELDS } from "../../records/forwarded-record.ts";
 import { NO_HEADERS, recordHeaders, type RecordHeaders } from "../../records/headers.ts";
-import { printableRecord } from "../../records/record-data.ts";
+import { printableRecord, TOPIC_ID } from "../../records/record-data.ts";
 import type { Serde } from "../../serdes/serde.ts";
 import type { SerdeRetries } from "../../serdes/serde-retries.ts";
 import type { Topic } from "../../serdes/topic.ts";
@@ -12,6 +12,7 @@ import { copyOf, PayloadCopies } from "./payload-copies.ts";
 /** The fields shared by all records of one batch. */
 export interface RecordSource {
   readonly topic: string;
+  readonly topicId?: string | undefined;
   readonly partition: number;
   readonly timestampType: TimestampType;
   readonly leaderEpoch: number;
@@ -90,6 +91,10 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
 
   get topic(): string {
     return this.#source.topic;
+  }
+
+  get [TOPIC_ID](): string | undefined {
+    return this.#source.topicId;
   }
 
   get partition(): number {

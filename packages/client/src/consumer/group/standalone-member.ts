@@ -109,9 +109,7 @@ export class StandaloneMember implements GroupMember {
       partitions.map(({ index }) => ({ topic: name, partition: index })),
     );
     // A lost partition would restart according to auto.offset.reset.
-    const gone = this.#owned
-      .without(current)
-      .filter(({ topic }) => !(this.#watch.isUnavailable(topic) && this.#watch.includes(topic)));
+    const gone = this.#owned.without(current).filter(({ topic }) => !this.#watch.isHidden(topic));
     if (gone.length > 0) return { kind: "lose", partitions: gone };
     if (!this.#isLookedUp || !this.#watch.isAnswered) return { kind: "wait" };
     const added = current.filter((each) => !this.#owned.has(each));

@@ -92,8 +92,14 @@ export class TopicWatch implements MetadataFollower {
       : this.names.includes(topic);
   }
 
+  /** Returns whether a subscribed topic may still exist, although its last lookup failed. */
+  isHidden(topic: string): boolean {
+    const error = this.#options.cluster.metadata.errorOf(topic);
+    return error !== undefined && error !== "UNKNOWN_TOPIC_OR_PARTITION" && this.includes(topic);
+  }
+
   /** Returns whether a topic's last lookup failed without showing that it is gone or forbidden. */
-  isUnavailable(topic: string): boolean {
+  #isUnavailable(topic: string): boolean {
     const error = this.#options.cluster.metadata.errorOf(topic);
     if (error === undefined || error === "UNKNOWN_TOPIC_OR_PARTITION") return false;
     return actionFor(errorRules.metadataTopic, error) === "retry";
@@ -150,7 +156,7 @@ export class TopicWatch implements MetadataFollower {
     if (error === undefined) return this.#errorReporter.recovered(topic);
 
     const text = `topic ${topic}: the broker returned ${error}.`;
-    if (this.isUnavailable(topic))
+    if (this.#isUnavailable(topic))
       this.#errorReporter.failed(new ProtocolError(error, text), topic);
     else if (error !== "UNKNOWN_TOPIC_OR_PARTITION" && !this.#refused.has(topic)) {
       this.#refused.add(topic);
