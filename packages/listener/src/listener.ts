@@ -237,12 +237,11 @@ export class Listener {
       return new ListenerContainer({ ...container, process: this.#processing.create(work) });
 
     const hasDeadLetters = retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT";
-    const limits = new GroupLimits(this.#kafka, groupId);
+    const limits = new GroupLimits(this.#kafka, groupId, { hasDeadLetters });
     const call = hasDeadLetters ? limits.rejectingLast(work.call) : work.call;
     return new ShareContainer({
       ...container,
       limits,
-      hasDeadLetters,
       process: this.#processing.createPlain({ call, isBatch: work.isBatch, policy: work.policy }),
     });
   }

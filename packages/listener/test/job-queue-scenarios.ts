@@ -6,7 +6,7 @@ import { collect, numbers, type ShareQueue } from "@naru/harness/share-queue";
 import { listen } from "./share-scenarios.ts";
 
 /** Connects to the same queue from a process that can be killed. */
-type Spawn = () => { readonly queue: ShareQueue; kill(): void };
+export type Spawn = () => { readonly queue: ShareQueue; kill(): void };
 
 /** Deploys, outages, pauses and crashes, which must cost no healthy job on any broker. */
 export const jobQueueScenarios: Readonly<
@@ -64,15 +64,18 @@ export const jobQueueScenarios: Readonly<
   },
 
   async "a job that crashes every process costs none of its neighbours"(queue, spawn) {
+    await queue.create(numbers(10));
     assert.deepEqual(await unfinishedJobs(queue, spawn, ["2"], {}), ["2"]);
   },
 
   async "only the job that crashes every process becomes a dead letter"(queue, spawn) {
+    await queue.create(numbers(10));
     assert.deepEqual(await unfinishedJobs(queue, spawn, ["2"], { retryableTopic: {} }), ["2"]);
     assert.deepEqual(await deadJobs(queue), ["2"]);
   },
 
   async "with several crashing jobs, every unfinished job is a dead letter"(queue, spawn) {
+    await queue.create(numbers(10));
     const unfinished = await unfinishedJobs(queue, spawn, ["1", "3"], { retryableTopic: {} });
     assert.deepEqual(await deadJobs(queue), unfinished);
   },
@@ -104,14 +107,13 @@ export const jobQueueScenarios: Readonly<
   },
 };
 
-/** Runs ten jobs at once, in a worker that is restarted after each crash. */
-async function unfinishedJobs(
+/** Runs the queue's ten jobs at once, in a worker that is restarted after each crash. */
+export async function unfinishedJobs(
   queue: ShareQueue,
   spawn: Spawn,
   crashing: readonly string[],
   options: ListenerOptions,
 ): Promise<string[]> {
-  await queue.create(numbers(10));
   const unfinished = new Set(numbers(10));
   const drained = queue.drained().then(() => true);
   for (let isDrained = false; !isDrained;) {

@@ -4,21 +4,22 @@ import { test } from "node:test";
 import { Hold, KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { diagnosticsChannel } from "@naru/runtime/node";
+import type { Cluster } from "@naru/testing";
 import { deliveries, numbers, take, type ShareQueue } from "@naru/harness/share-queue";
-import { jobQueueScenarios } from "./job-queue-scenarios.ts";
+import { jobQueueScenarios, unfinishedJobs, type Spawn } from "./job-queue-scenarios.ts";
 import { queueOn, withQueue } from "./share-cluster.ts";
 import { deadLetterErrors, listen } from "./share-scenarios.ts";
 
 for (const [name, run] of Object.entries(jobQueueScenarios)) {
-  test(name, () =>
-    withQueue((queue, cluster) => {
-      let count = 0;
-      return run(queue, () => {
-        const machine = cluster.clientMachine(`worker-${(count += 1)}`);
-        return { ...machine, queue: queueOn(cluster, machine.runtime) };
-      });
-    }),
-  );
+  test(name, () => withQueue((queue, cluster) => run(queue, spawnOn(cluster))));
+}
+
+function spawnOn(cluster: Cluster): Spawn {
+  let count = 0;
+  return () => {
+    const machine = cluster.clientMachine(`worker-${(count += 1)}`);
+    return { ...machine, queue: queueOn(cluster, machine.runtime) };
+  };
 }
 
 function fail(): never {
@@ -66,10 +67,41 @@ for (const [name, failingCount, durationMs, backoff] of [
     }));
 }
 
+test("jobs still run concurrently after two restarts have interrupted them", () =>
+  withQueue(async (queue) => {
+    await queue.create(numbers(4));
+    const counts: unknown[] = [];
+    const worker = await listen(queue, { concurrency: 4 }, (_, { deliveryCount }) => {
+      counts.push(deliveryCount);
+      return deferred().promise;
+    });
+    for (const _ of numbers(2)) {
+      await queue.after(5_000);
+      await worker.stop({ timeoutMs: 1_000 });
+      await worker.start();
+    }
+
+    await queue.after(5_000);
+    assert.equal(counts.join(""), "111122223333");
+  }));
+
+for (const [name, options, limits] of [
+  ["without", {}, [3, 4, 6]],
+  ["with", { retryableTopic: {} }, [4, 6]],
+] as const) {
+  for (const limit of limits) {
+    test(`a crashing job costs no other job at a delivery limit of ${limit}, ${name} dead letters`, () =>
+      withQueue(async (queue, cluster) => {
+        await queue.create(numbers(10), { "share.delivery.count.limit": String(limit) });
+        assert.deepEqual(await unfinishedJobs(queue, spawnOn(cluster), ["4"], options), ["4"]);
+      }));
+  }
+}
+
 test("a job near its delivery limit runs alone only for its first attempt", () =>
   withQueue(async (queue) => {
     await queue.create(["late", "b", "c"]);
-    await release(queue, 2);
+    await release(queue, 3);
     const steps: string[] = [];
     await listen(queue, { concurrency: 4 }, async (job, { attempt }) => {
       steps.push(`+${job}`);
@@ -107,7 +139,7 @@ test("a batch listener receives a record near its delivery limit in a batch of i
   withQueue(async (queue) => {
     await queue.create(["a", "b"]);
     await using consumer = queue.explicitConsumer();
-    for (const _ of numbers(2)) await consumer.release(await take(consumer, 2));
+    for (const _ of numbers(3)) await consumer.release(await take(consumer, 2));
     const seen: string[] = [];
     await new KafkaListeners(queue.kafka)
       .listen("jobs", { groupId: "jobs", groupType: "share", batch: true }, (all) =>

@@ -10,7 +10,8 @@ import type { SimulatedCluster } from "../simulated-cluster.ts";
 import { placeOf, type Ledger } from "./ledger.ts";
 
 const RESTART_DELAY_MS = 1_000;
-const FIRST_LATE_DELIVERY = 3;
+const FIRST_LATE_DELIVERY = 4;
+const FIRST_LATE_DELIVERY_WITH_DEAD_LETTERS = 3;
 
 /** The state that all workers share. */
 export interface Application {
@@ -102,14 +103,18 @@ class WorkerProcess {
   }
 
   async #handle(id: string, record: ListenerRecord): Promise<void> {
-    const { ledger } = this.#application;
+    const { ledger, options } = this.#application;
     const entry = ledger.entries.get(id);
     if (entry === undefined) return void ledger.findings.add(`replayed record: ${placeOf(record)}`);
     if (record.deliveryCount !== undefined) {
       ledger.checkDeliveries(entry, record.deliveryCount - 1);
       const running = [...this.#running.add(record)].filter(({ signal }) => !signal.aborted);
+      const firstLate =
+        options.retryableTopic === undefined
+          ? FIRST_LATE_DELIVERY
+          : FIRST_LATE_DELIVERY_WITH_DEAD_LETTERS;
       const late = running.find(
-        ({ deliveryCount, attempt }) => deliveryCount! >= FIRST_LATE_DELIVERY && attempt === 1,
+        ({ deliveryCount, attempt }) => deliveryCount! >= firstLate && attempt === 1,
       );
       if (late !== undefined && running.length > 1)
         ledger.findings.add(`not isolated: ${placeOf(late)}`);

@@ -13,12 +13,15 @@ export class GroupLimits {
   deliveryCountLimit = 5;
   /** A partition delivers no record that is this far ahead of its oldest unfinished one. */
   lockWindow = 2_000;
+  /** Whether a record's last delivery writes a dead letter instead of calling the handler. */
+  readonly hasDeadLetters: boolean;
   readonly #kafka: Kafka;
   readonly #groupId: string;
   readonly #outages: OutageLog;
   #readAtMs = -Infinity;
 
-  constructor(kafka: Kafka, groupId: string) {
+  constructor(kafka: Kafka, groupId: string, { hasDeadLetters }: { hasDeadLetters: boolean }) {
+    this.hasDeadLetters = hasDeadLetters;
     this.#kafka = kafka;
     this.#groupId = groupId;
     this.#outages = new OutageLog(kafka.logger);
@@ -50,9 +53,13 @@ export class GroupLimits {
     }
   }
 
-  /** Returns whether this is one of the last three deliveries, and not the first. */
+  /**
+   * Returns whether this is a redelivery, and at most one later delivery can call the handler. A
+   * job that waits behind a crashing job loses one late delivery, and runs first on the next.
+   */
   isLate(deliveryCount: number): boolean {
-    return deliveryCount >= Math.max(2, this.deliveryCountLimit - 2);
+    const lastHandled = this.deliveryCountLimit - (this.hasDeadLetters ? 1 : 0);
+    return deliveryCount >= Math.max(2, lastHandled - 1);
   }
 
   /** Returns whether the broker archives the record if this delivery ends without a result. */

@@ -39,7 +39,7 @@ export class ShareContainer implements Container {
   }
 
   async start(): Promise<void> {
-    const { kafka, consumer, limits, name, hasDeadLetters } = this.#options;
+    const { kafka, consumer, limits, name } = this.#options;
     const closeCount = this.#closeCount;
     const [unstartedTopics] = await Promise.all([
       prepareShareGroup(kafka, consumer),
@@ -56,7 +56,7 @@ export class ShareContainer implements Container {
     if (closeCount !== this.#closeCount)
       throw new Error(`listener ${name}: closed before it had started.`);
     if (this.failure !== undefined) throw this.failure;
-    if (hasDeadLetters) return;
+    if (limits.hasDeadLetters) return;
     kafka.logger.warn(
       `listener ${name}: there is no dead-letter topic, so a record is given up if crashes or restarts ` +
         `interrupt it ${limits.deliveryCountLimit} times. Configure one with retryableTopic.`,

@@ -12,6 +12,8 @@ import type { AcquiredRecord } from "./job.ts";
 import { ShareDeliveries } from "./share-deliveries.ts";
 
 type Options = ConstructorParameters<typeof ShareDeliveries>[0];
+type MemberOptions = Partial<Options> & { readonly hasDeadLetters?: boolean };
+
 const LAST = 5;
 
 class Lock {
@@ -46,10 +48,10 @@ class Member {
   readonly #scene: ListenerScene;
   readonly #steps: string[] = [];
 
-  constructor(scene: ListenerScene, options: Partial<Options>) {
+  constructor(scene: ListenerScene, options: MemberOptions) {
     const kafka = scene.kafka();
     this.#scene = scene;
-    this.limits = new GroupLimits(kafka, "g");
+    this.limits = new GroupLimits(kafka, "g", { hasDeadLetters: options.hasDeadLetters ?? false });
     this.deliveries = new ShareDeliveries({
       name: "jobs",
       kafka,
@@ -106,7 +108,7 @@ class Member {
 }
 
 function run(
-  options: Partial<Options>,
+  options: MemberOptions,
   program: (member: Member, scene: ListenerScene) => Promise<void>,
 ): Promise<void> {
   return ListenerScene.run((scene) => program(new Member(scene, options), scene));
@@ -197,7 +199,7 @@ test("a Hold slows acquisition only on a last delivery", () =>
 
 test("a batch is sorted, omits records near the delivery limit, and retries failed records singly", () =>
   run({ isBatch: true, concurrency: 2 }, async (member) => {
-    assert.deepEqual(await member.acquire([3], [1, 2], [9, 3], [2], [4]), ["run 9"]);
+    assert.deepEqual(await member.acquire([3], [1, 2], [9, 4], [2], [4]), ["run 9"]);
     assert.deepEqual(await member.end(9, "stop"), ["release 9", "run 1,2,3,4"]);
     const remaining = singlesOf(member.calls.get(1)!.delivery).slice(1, 3);
     const verdict = { retryAtMs: 0 };
@@ -215,7 +217,7 @@ test("a batch in which every record fails does not count as a success", () =>
 
 test("after a job near its delivery limit, no job starts until the broker confirms the accept", () =>
   run({}, async (member) => {
-    assert.deepEqual(await member.acquire([1, 3], [2]), ["run 1"]);
+    assert.deepEqual(await member.acquire([1, 4], [2]), ["run 1"]);
     assert.deepEqual(await member.end(1, "done"), ["accept 1"]);
     member.locks.get(1)!.confirmed.resolve();
     assert.deepEqual(await member.steps(), ["run 2"]);
@@ -267,7 +269,7 @@ test("a pause does not release a batch with a redelivered record, or a job near 
   run({ isBatch: true }, async (member) => {
     member.deliveries.isPaused = true;
     assert.deepEqual(await member.acquire([1], [2, 2]), []);
-    member.limits.deliveryCountLimit = 4;
+    member.limits.deliveryCountLimit = 3;
     assert.deepEqual(await member.acquire([3]), []);
   }));
 

@@ -26,8 +26,6 @@ const INTERNAL_ERROR_BACKOFF_MS = 10_000;
 export interface ShareContainerOptions extends Omit<ContainerOptions, "process"> {
   readonly process: PlainProcess;
   readonly limits: GroupLimits;
-  /** Whether `process` writes a dead letter on a record's last delivery. */
-  readonly hasDeadLetters: boolean;
 }
 
 interface ShareDeliveriesOptions extends ShareContainerOptions {
@@ -226,6 +224,6 @@ export class ShareDeliveries {
   }
 
   #isDeadLetter({ isLast }: Job): boolean {
-    return isLast && this.#options.hasDeadLetters;
+    return isLast && this.#options.limits.hasDeadLetters;
   }
 }
