@@ -9,6 +9,8 @@ export interface Benchmark {
   readonly rounds?: number;
   /** Whether `--quick` selects a shorter run. */
   readonly hasQuickForm?: boolean;
+  /** The names that `--only` accepts. */
+  readonly parts?: readonly string[];
   run(report: Report, options: BenchmarkOptions): Promise<void>;
 }
 
@@ -16,4 +18,6 @@ export interface BenchmarkOptions {
   /** Number of times each measurement is repeated. Medians and ranges are computed over rounds. */
   readonly rounds: number;
   readonly isQuick: boolean;
+  /** The parts that `--only` names. Empty without that option. */
+  readonly only: readonly string[];
 }

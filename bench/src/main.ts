@@ -6,16 +6,19 @@ import { endAllProcesses } from "@naru/harness/processes";
 import { Report } from "./measure/report.ts";
 import type { Benchmark } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks/all.ts";
-import { saveResults } from "./results/save.ts";
+import { serviceBenchmark } from "./benchmarks/service.ts";
+import { saveResults, saveRun } from "./results/save.ts";
 import { sections } from "./results/sections.ts";
 import { partNames, speedTable } from "./table/speed-table.ts";
 
 const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the main table
        npm run bench -- BENCHMARK... [options]                individual benchmarks
-       npm run bench -- --save                                the results page (under an hour)
+       npm run bench -- --save                                the results page (about an hour)
+       npm run bench -- --save BENCHMARK                      only its sections of that page
 
-  --quick          fewer rounds and sizes, for the table (ten minutes at most) and keyed benchmarks
+  --quick          fewer rounds and sizes, for the table (ten minutes at most), keyed and service
   --only PARTS     a comma-separated list of: ${partNames.join(", ")}
+                   For service: ${serviceBenchmark.parts?.join(", ")}
   --without-kafka  omits Apache Kafka from the table
   --rounds N       default: 5 for the table and keyed benchmarks, 3 for the others
   --json FILE      writes the figures to a file. Only the benchmarks of the results page support it
@@ -38,32 +41,45 @@ function commandLine() {
       save: { type: "boolean", default: false },
     },
   });
-  const parts = values.only?.split(",") ?? partNames;
-  checkNames(names, parts);
+  const only = values.only?.split(",") ?? [];
+  checkNames(names, only);
   checkOutput(values, names);
-  if (names.length > 0 && (values["without-kafka"] || parts !== partNames))
-    throw new Error("--only and --without-kafka cannot be used with a benchmark name.");
+  if (names.length > 0 && values["without-kafka"])
+    throw new Error("--without-kafka cannot be used with a benchmark name.");
   if (values.quick) checkQuickForms(names);
   if (!/^[1-9]\d*$/.test(values.rounds ?? "1"))
     throw new Error(`--rounds is '${values.rounds}', expected a positive integer.`);
   const rounds = values.rounds === undefined ? undefined : Number(values.rounds);
-  return { ...values, names, parts, rounds };
+  return { ...values, names, only, rounds };
 }
 
 function checkNames(names: readonly string[], parts: readonly string[]): void {
-  const unknown =
-    names.find((name) => !benchmarks.some((each) => each.name === name)) ??
-    parts.find((part) => !partNames.includes(part));
-  if (unknown !== undefined) throw new Error(`unknown benchmark or part '${unknown}'.`);
+  const checkParts = (owner: string, known: readonly string[] = []): void => {
+    const unknown = parts.find((part) => !known.includes(part));
+    if (unknown !== undefined) throw new Error(`--only: ${owner} has no part '${unknown}'.`);
+  };
+
+  if (names.length === 0) checkParts("the table", partNames);
+  for (const name of names) {
+    const benchmark = benchmarks.find((each) => each.name === name);
+    if (benchmark === undefined) throw new Error(`unknown benchmark '${name}'.`);
+    checkParts(name, benchmark.parts);
+  }
 }
 
 function checkOutput({ save, json }: { save: boolean; json?: string }, names: string[]): void {
-  if (save && process.argv.length > 3) throw new Error("--save takes no other arguments.");
-  if (json === undefined) return;
-  if (names.length > 1) throw new Error("--json needs a single benchmark.");
-  const isPublished = (name: string): boolean =>
-    sections.some(({ run }) => run.split(" ")[0] === name);
-  if (!names.every(isPublished)) throw new Error(`${names[0]} does not support --json.`);
+  if (save && process.argv.length > 3 + names.length)
+    throw new Error("--save takes no other options.");
+  if (!save && json === undefined) return;
+
+  const option = save ? "--save" : "--json";
+  if (names.length > 1) throw new Error(`${option} needs a single benchmark.`);
+  if (!names.every(publishedRun)) throw new Error(`${names[0]} does not support ${option}.`);
+}
+
+/** Returns the arguments with which the results page runs a benchmark. */
+function publishedRun(name: string): string | undefined {
+  return sections.find(({ run }) => run.split(" ")[0] === name)?.run;
 }
 
 function checkQuickForms(names: readonly string[]): void {
@@ -73,7 +89,8 @@ function checkQuickForms(names: readonly string[]): void {
 }
 
 async function measure(line: ReturnType<typeof commandLine>): Promise<void> {
-  const { names, parts, rounds, quick: isQuick } = line;
+  const { names, only, rounds, quick: isQuick } = line;
+  const parts = only.length > 0 ? only : partNames;
   const table: Benchmark = {
     name: "table",
     about: "Speed and memory of the broker and the client, compared with their targets",
@@ -86,6 +103,7 @@ async function measure(line: ReturnType<typeof commandLine>): Promise<void> {
     await benchmark.run(report, {
       rounds: rounds ?? (isQuick ? 1 : (benchmark.rounds ?? 3)),
       isQuick,
+      only,
     });
     if (line.json !== undefined) fs.writeFileSync(line.json, JSON.stringify(report.data));
   }
@@ -107,6 +125,7 @@ process.on("exit", () => {
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(1));
 const line = readOrExit();
 if (line.help) console.log(USAGE);
+else if (line.save && line.names.length > 0) await saveRun(publishedRun(line.names[0]!)!);
 else if (line.save) await saveResults();
 else await measure(line);
 process.exit(0);

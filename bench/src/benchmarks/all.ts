@@ -24,6 +24,7 @@ import { loginTimeBenchmark } from "./login-time.ts";
 import { secureStartBenchmark } from "./secure-start.ts";
 import { securityBenchmark } from "./security.ts";
 import { serdesBenchmark } from "./serdes.ts";
+import { serviceBenchmark } from "./service.ts";
 import { shareGroupsBenchmark } from "./share-groups.ts";
 import { testClusterBenchmark } from "./test-cluster.ts";
 import { streamsAsyncBenchmark } from "./streams-async.ts";
@@ -35,6 +36,7 @@ import { moveBenchmark, quorumBenchmark } from "./quorum.ts";
 export const benchmarks: readonly Benchmark[] = [
   ...keyedBenchmarks,
   clientsBenchmark,
+  serviceBenchmark,
   idlePartitionsBenchmark,
   idleClusterBenchmark,
   networkBenchmark,

@@ -58,6 +58,22 @@ test("a row without Naru's figure, or without any peer's, is an error", () => {
     assert.throws(() => firstRow(startup, figures), /'--only start' has no comparison for/);
 });
 
+test("only a section that was saved separately names its own commit", () => {
+  const results = resultsWith(keyed, { Naru: [1, 1, 1], "Apache Kafka": [1, 1, 1] });
+  const separateRuns = { [keyed.run]: { ...results, commit: "def" } };
+  const titles = resultsPage({ ...results, separateRuns })
+    .split("\n## ")
+    .filter((text) => text.includes("commit def"))
+    .map((text) => text.split("\n")[0]);
+  assert.deepEqual(titles, [keyed.title]);
+});
+
+test("a section whose command has never been saved is omitted", () => {
+  const results = resultsWith(keyed, {});
+  delete results.runs[keyed.run];
+  assert.ok(!resultsPage(results).includes(keyed.title));
+});
+
 test("no measurement appears twice on the page", () => {
   const all = sections.flatMap(({ run, rows }) => rows.map((row) => `${run} ${row.measurement}`));
   assert.deepEqual(all, [...new Set(all)]);

@@ -1,25 +1,26 @@
 import { short, type Summary } from "../measure/spread.ts";
 import { type Chart, charts } from "./charts.ts";
 import { compare, type Comparison } from "./comparison.ts";
-import { cellsOf, type Results } from "./results.ts";
+import { cellsOf, type Provenance, type Results } from "./results.ts";
 import { type Section, sections } from "./sections.ts";
 
 /** Renders bench/RESULTS.md. */
 export function resultsPage(results: Results): string {
   const { commit, date, machine, peers } = results;
+  const measured = sections.filter(({ run }) => run in results.runs);
   return `# Benchmark results
 
 <!-- Written by \`npm run bench -- --save\`. The text is in src/results. -->
 
-All figures are from commit ${commit}, measured on ${date} on an otherwise idle machine:
-${machine}. The peers are ${peers}.
+Unless a section names another commit, figures are from commit ${commit}, measured on ${date}
+on an otherwise idle machine: ${machine}. The peers are ${peers}.
 
 Each cell is a median, with the range of the rounds in parentheses. The last column compares Naru
 with the best peer in the row, and **the rows where Naru loses are in bold**. "Similar" means within
 10%. An asterisk means that the ranges overlap, so the difference may be noise. MB is 2^20 bytes.
 [The method](README.md#reading-the-results) explains what carries over to other machines.
 
-${sections.map((section) => sectionText(results, section)).join("\n")}`;
+${measured.map((section) => sectionText(results, section)).join("\n")}`;
 }
 
 function sectionText(results: Results, section: Section): string {
@@ -36,14 +37,20 @@ function sectionText(results: Results, section: Section): string {
     ];
   });
   const header = ["", ...section.columns.map(({ heading }) => heading), "Naru is"];
+  const provenance = results.separateRuns?.[section.run];
   const paragraphs = [
     `## ${section.title}`,
     `\`npm run bench -- ${section.run}\``,
     section.description,
+    ...(provenance === undefined ? [] : [provenanceText(provenance)]),
     markdownTable([header, ...rows]),
     ...charts.filter((chart) => chart.section === section).map(image),
   ];
   return `${paragraphs.join("\n\n")}\n`;
+}
+
+function provenanceText({ commit, date, machine, peers }: Provenance): string {
+  return `These figures are from commit ${commit}, measured on ${date}: ${machine}. The installed peers were ${peers}.`;
 }
 
 function cellText(summary: Summary | undefined): string {

@@ -4,15 +4,21 @@ import type { Figures } from "../measure/report.ts";
 import type { Summary } from "../measure/spread.ts";
 import type { Column, Row, Section } from "./sections.ts";
 
-/** The published figures, all from one commit and one machine. */
-export interface Results {
+/** When, where and against which peers figures were measured. */
+export interface Provenance {
   readonly commit: string;
   readonly date: string;
   readonly machine: string;
   /** The names and versions of the other brokers and clients. */
   readonly peers: string;
+}
+
+/** The published figures. */
+export interface Results extends Provenance {
   /** Figures by the arguments of the command that measured them. */
   readonly runs: Record<string, Figures>;
+  /** The provenance of each run that was saved separately from the others. */
+  readonly separateRuns?: Record<string, Provenance>;
 }
 
 /** One figure of a table. */

@@ -6,31 +6,53 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { newFolder } from "@naru/harness/temp-directories";
+import { confluentVersion } from "../load/clients/confluent.ts";
 import { peerClientVersions } from "../load/clients/versions.ts";
 import { machineCpuSeconds } from "../measure/process-usage.ts";
 import { type Figures, machine, type ReportData } from "../measure/report.ts";
 import { writeResultFiles } from "./files.ts";
-import { cellsOf, readResults, type Results, RESULTS_FILE } from "./results.ts";
-import { sections } from "./sections.ts";
+import { cellsOf, type Provenance, readResults, type Results, RESULTS_FILE } from "./results.ts";
+import { sections, SERVICE_RUN } from "./sections.ts";
 
-/** Holds the finished runs until all are done, so that the page never mixes commits. */
+/** Holds the finished runs until all are done, so that an interruption changes no page. */
 const PROGRESS_FILE = path.join(repository, ".cache/bench-results.json");
 const IDLE_CORES = 0.1;
 const IDLE_SECONDS = 3;
 const IDLE_ATTEMPTS = 20;
 
 export async function saveResults(): Promise<void> {
-  const results = resumedOrNew(cleanCommit());
-  for (const run of new Set(sections.map((section) => section.run))) {
+  const runs = [...new Set(sections.map((section) => section.run))];
+  const results = resumedOrNew(provenanceOf(runs));
+  for (const run of runs) {
     if (run in results.runs) continue;
-    await untilIdle();
-    results.runs[run] = publishedFigures(results, run, measure(run));
-    if (cleanCommit() !== results.commit) throw new Error("The commit changed during the run.");
+    results.runs[run] = await measureWhenIdle(results, run);
     fs.mkdirSync(path.dirname(PROGRESS_FILE), { recursive: true });
     fs.writeFileSync(PROGRESS_FILE, jsonOf(results));
   }
   fs.renameSync(PROGRESS_FILE, RESULTS_FILE);
   writeResultFiles(results);
+}
+
+/** Measures one command of the page, and keeps the figures of the others. */
+export async function saveRun(run: string): Promise<void> {
+  const provenance = provenanceOf([run]);
+  const figures = await measureWhenIdle(provenance, run);
+
+  const saved = readResults();
+  const results = {
+    ...saved,
+    runs: { ...saved.runs, [run]: figures },
+    separateRuns: { ...saved.separateRuns, [run]: provenance },
+  };
+  fs.writeFileSync(RESULTS_FILE, jsonOf(results));
+  writeResultFiles(results);
+}
+
+async function measureWhenIdle(provenance: Provenance, run: string): Promise<Figures> {
+  await untilIdle();
+  const figures = publishedFigures(provenance, run, measure(run));
+  if (cleanCommit() !== provenance.commit) throw new Error("The commit changed during the run.");
+  return figures;
 }
 
 /** Returns the current commit. Throws if the measured code differs from it. */
@@ -42,12 +64,17 @@ function cleanCommit(): string {
   return git("rev-parse", "--short=8", "HEAD");
 }
 
-function resumedOrNew(commit: string): Results {
+function resumedOrNew(provenance: Provenance): Results {
   const interrupted = fs.existsSync(PROGRESS_FILE) ? readResults(PROGRESS_FILE) : undefined;
-  if (interrupted?.commit === commit) return interrupted;
+  return interrupted?.commit === provenance.commit ? interrupted : { ...provenance, runs: {} };
+}
+
+/** Throws if a run needs Confluent's client and that client is unavailable. */
+function provenanceOf(runs: readonly string[]): Provenance {
   const date = new Date().toISOString().slice(0, 10);
-  const peers = `Apache Kafka ${kafkaVersion}, ${peerClientVersions}`;
-  return { commit, date, machine: machine(), peers, runs: {} };
+  const peers = [`Apache Kafka ${kafkaVersion}`, peerClientVersions];
+  if (runs.includes(SERVICE_RUN)) peers.push(confluentVersion());
+  return { commit: cleanCommit(), date, machine: machine(), peers: peers.join(", ") };
 }
 
 async function untilIdle(): Promise<void> {
@@ -72,8 +99,8 @@ function measure(run: string): Figures {
 }
 
 /** Keeps only the figures that the page shows. Throws if a row is missing. */
-function publishedFigures(results: Results, run: string, figures: Figures): Figures {
-  const measured = { ...results, runs: { [run]: figures } };
+function publishedFigures(provenance: Provenance, run: string, figures: Figures): Figures {
+  const measured = { ...provenance, runs: { [run]: figures } };
   const published: Figures = {};
   for (const section of sections.filter((each) => each.run === run)) {
     for (const row of section.rows) {

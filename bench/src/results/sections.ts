@@ -1,4 +1,13 @@
 /** The contents of the results page: which measurements it shows, and what they mean. */
+import {
+  CALLER_COUNT,
+  codecs,
+  measurementName,
+  metrics,
+  PARTITION_COUNT,
+  recordCounts,
+  type Task,
+} from "../load/service/service-load.ts";
 
 /** One table of the page. */
 export interface Section {
@@ -15,7 +24,7 @@ export interface Column {
   readonly heading: string;
   /** The contestant's name in the benchmark's report. */
   readonly contestant: string;
-  /** Whether the column is Naru with other settings, and so not a peer to compare with. */
+  /** Whether the column is a baseline or another way to use Naru, and so not a peer. */
   readonly isVariant?: true;
 }
 
@@ -37,7 +46,13 @@ const lower = (label: string, measurement: string): Row => ({
   better: "lower",
 });
 const column = (heading: string, contestant = heading): Column => ({ heading, contestant });
+const variant = (heading: string, contestant: string): Column => ({
+  heading,
+  contestant,
+  isVariant: true,
+});
 
+export const SERVICE_RUN = "service";
 const LOADS = "--only produce,small,durable,fetch,latency,client --rounds 7";
 const FIRST_RECORD = "ms from process start to first record";
 const KAFKA_SYNCING = "Kafka with `flush.messages=1`";
@@ -136,7 +151,7 @@ export const keyed: Section = {
     "The producer and the broker share the cores. Naru without sync sets `naru.acks.all.flush=page-cache`.",
   columns: [
     column("Naru"),
-    { ...column("Naru without sync", "Naru, page cache"), isVariant: true },
+    variant("Naru without sync", "Naru, page cache"),
     column("Apache Kafka"),
     column(KAFKA_SYNCING, "Apache Kafka, flush.messages=1"),
   ],
@@ -164,6 +179,56 @@ const idlePartitions: Section = {
       ),
     ),
   ),
+};
+
+function serviceRows(task: Task): Row[] {
+  return codecs.flatMap((codec) =>
+    metrics.map((metric) => ({
+      label: `${codec}, ${metric}`,
+      measurement: measurementName(task, codec, metric),
+      better: metric === "records/s" ? "higher" : "lower",
+    })),
+  );
+}
+
+const servicePeers = [column("KafkaJS", "kafkajs"), column("Confluent", "confluent")];
+
+const serviceSending: Section = {
+  title: "An ordinary service: sending",
+  run: SERVICE_RUN,
+  description:
+    `${CALLER_COUNT} callers each await one record at a time with \`acks=all\`, ` +
+    `for ${recordCounts.send.toLocaleString("en")} records. ` +
+    "A record is a keyed JSON event of about 700 B with three headers. " +
+    `The topic has ${PARTITION_COUNT} partitions, on a Naru broker that does not sync. ` +
+    "A stall is a period in which the event loop runs no timer. KafkaJS has no built-in lz4 or zstd. " +
+    "Clients use their defaults, so Naru's producer is idempotent and the peers are not. " +
+    "Confluent's client waits 5 ms for each batch (`linger.ms`), which limits its rate with a fixed number of callers.",
+  columns: [
+    column("Naru's producer", "naru"),
+    variant("@naru/kafkajs", "drop-in"),
+    ...servicePeers,
+  ],
+  rows: serviceRows("send"),
+};
+
+const serviceConsuming: Section = {
+  title: "An ordinary service: consuming",
+  run: SERVICE_RUN,
+  description:
+    `Each client joins a new group and consumes a backlog ` +
+    `of ${recordCounts.consume.toLocaleString("en")} of those events, one at a time. ` +
+    "The handler parses the JSON and decodes one header. The figures include the handler and joining the group. " +
+    "Confluent's client has `fetch.queue.backoff.ms=10`, because by default a full queue stops its fetches for a second. " +
+    "The last column compares Naru's consumer with the peers.",
+  columns: [
+    column("Naru's consumer", "naru"),
+    variant("Naru's listener", "listener"),
+    variant("@naru/kafkajs", "drop-in"),
+    ...servicePeers,
+    variant("Handler alone", "handler"),
+  ],
+  rows: serviceRows("consume"),
 };
 
 const peerClients = [
@@ -227,6 +292,8 @@ export const sections: readonly Section[] = [
   broker,
   keyed,
   idlePartitions,
+  serviceSending,
+  serviceConsuming,
   clients,
   network,
   dropIn,
