@@ -79,3 +79,4 @@ export {
 export { ErrorReporter } from "./error-reporter.ts";
 export { OutageLog } from "./outage-log.ts";
 export { TimeSlice } from "./time-slice.ts";
+export { headerNameAt } from "./records/header-names.ts";

@@ -17,14 +17,15 @@ export interface RecordHeaders extends ReadonlyArray<HeaderPair> {
   get(name: string): Buffer | null | undefined;
 }
 
-class HeaderPairs extends Array<HeaderPair> implements RecordHeaders {
-  /** Makes `map` and `filter` return plain arrays. */
-  static override get [Symbol.species](): ArrayConstructor {
-    return Array;
-  }
+export class HeaderPairs extends Array<HeaderPair> implements RecordHeaders {
+  /** Makes `map` and `filter` return plain arrays. A getter would slow down the constructor. */
+  static override readonly [Symbol.species]: ArrayConstructor = Array;
 
   get(name: string): Buffer | null | undefined {
-    return this.findLast(([key]) => key === name)?.[1];
+    // V8 has no fast `findLast` for a subclass of Array.
+    for (let index = this.length - 1; index >= 0; index -= 1)
+      if (this[index]![0] === name) return this[index]![1];
+    return undefined;
   }
 }
 

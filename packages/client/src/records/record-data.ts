@@ -43,7 +43,6 @@ export abstract class RecordData implements AnyRecord {
     this.#view = view;
     this.topic = view.topic;
     this.offset = view.offset;
-    this.headers = view.headers;
     this.timestampType = view.timestampType;
     this.leaderEpoch = view.leaderEpoch;
     this.serializedKeySize = view.serializedKeySize;
@@ -59,6 +58,7 @@ export abstract class RecordData implements AnyRecord {
     } catch {
       Object.defineProperty(this, "value", { enumerable: false, get: () => parts.value });
     }
+    this.headers = view.headers;
   }
 
   get partition(): number {

@@ -1,4 +1,4 @@
-import type { FetchedChunk } from "@naru/client/parts";
+import { headerNameAt, type FetchedChunk } from "@naru/client/parts";
 import {
   producerIdOf,
   ProtocolError,
@@ -140,21 +140,25 @@ class OpenBatch {
 
   #headers(): IHeaders {
     const varints = new VarintCursor(this.#bytes, this.#cursor.headersAt);
-    const part = (): Buffer => {
-      const length = varints.varint();
-      const view = this.#view(varints.position, length);
-      varints.skip(Math.max(0, length));
-      return view!;
-    };
-    // A Map, because a header may be named "__proto__" or "constructor".
-    const headers = new Map<string, Buffer | Buffer[]>();
+    let headers: Record<string, Buffer | Buffer[]> = {};
+
     for (let index = 0; index < this.#cursor.headerCount; index += 1) {
-      const name = part().toString();
-      const before = headers.get(name);
-      if (Array.isArray(before)) before.push(part());
-      else headers.set(name, before === undefined ? part() : [before, part()]);
+      const nameLength = varints.varint();
+      const name = headerNameAt(this.#bytes, varints.position, nameLength);
+      varints.skip(nameLength);
+
+      const length = varints.varint();
+      const value = this.#view(varints.position, length)!;
+      varints.skip(Math.max(0, length));
+
+      const before = headers[name];
+      if (before === undefined) headers[name] = value;
+      // An inherited name such as "__proto__" must be defined, not assigned.
+      else if (!Object.hasOwn(headers, name)) headers = { ...headers, [name]: value };
+      else if (Array.isArray(before)) before.push(value);
+      else headers[name] = [before, value];
     }
-    return Object.fromEntries(headers);
+    return headers;
   }
 }
 

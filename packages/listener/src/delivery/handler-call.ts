@@ -28,9 +28,10 @@ export class HandlerCall {
   call(delivery: Delivery): unknown {
     const { record } = delivery;
     const topic = this.#options.topics.get(record.topic);
-    return topic === undefined
-      ? this.#handler(record.value?.toString() ?? "", new HandledRecord(delivery, record))
-      : this.#decodeAndCall(delivery, topic);
+    if (topic !== undefined) return this.#decodeAndCall(delivery, topic);
+
+    const handled = new HandledRecord(delivery, record);
+    return this.#handler(record.value?.toString() ?? "", handled);
   }
 
   async #decodeAndCall(delivery: Delivery, topic: Topic): Promise<unknown> {

@@ -218,6 +218,8 @@ export class PartitionWorker implements TopicPartition {
   finish(delivery: Delivery): void {
     this.#startedCount -= 1;
 
+    // The batch retains this record, whose copies would survive each garbage collection.
+    (delivery.record as OwnRecord).dropCopies?.();
     const memory = delivery.memory!;
     memory.deliveryCount -= 1;
     if (memory.deliveryCount === 0) this.#bytes -= memory.bytes;
@@ -422,7 +424,9 @@ export class PartitionWorker implements TopicPartition {
 /** The approximate memory of a record and its delivery, excluding the key and value. */
 export const DELIVERY_BYTES = 400;
 
-/** Only the consumer's own records have a size that includes their headers. */
-function sizeOf(record: RawRecord & { readonly sizeBytes?: number }): number {
+/** Only the consumer's own records have these members. Their size includes the headers. */
+type OwnRecord = RawRecord & { readonly sizeBytes?: number; dropCopies?(): void };
+
+function sizeOf(record: OwnRecord): number {
   return record.sizeBytes ?? record.serializedKeySize + record.serializedValueSize;
 }

@@ -10,7 +10,7 @@ import {
 } from "@naru/protocol";
 import type { FetchResponsePartitionData as PartitionData } from "@naru/protocol/messages/fetch";
 import type { Topic } from "../../serdes/topic.ts";
-import { PayloadCopies } from "./payload-copies.ts";
+import { fillsItsBuffer, PayloadCopies } from "./payload-copies.ts";
 import { RecordView, type RecordSource } from "./record-view.ts";
 import type { ResponseBuffers } from "./response-buffers.ts";
 
@@ -97,12 +97,12 @@ export class FetchedChunk {
 
   /** Copies the batches out of the fetch response, so that they do not retain all of it. */
   detach(): void {
-    if (this.#bytes.length >= 0.9 * this.#bytes.buffer.byteLength) return;
+    if (fillsItsBuffer(this.#bytes)) return;
 
     this.#closeBatch();
     this.#bytes = new Uint8Array(this.#bytes.subarray(this.#position));
     this.#position = 0;
-    this.#release = undefined;
+    this.#releaseResponse();
   }
 
   /** Frees the decompressed records of the open batch. */

@@ -6,7 +6,7 @@ import { PayloadCopies } from "./payload-copies.ts";
 const BATCH_BYTES = 10_000;
 
 test("payload copies are correct in any read order, and unaffected by later changes to the batch", () => {
-  const parts = fc.array(fc.tuple(fc.nat(BATCH_BYTES), fc.nat(600)), { minLength: 30 });
+  const parts = fc.array(fc.tuple(fc.nat(BATCH_BYTES), fc.nat(1_200)), { minLength: 30 });
   const original = Buffer.from(Array.from({ length: BATCH_BYTES }, (_, at) => at % 251));
   fc.assert(
     fc.property(parts, (all) => {

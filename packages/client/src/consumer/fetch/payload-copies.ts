@@ -3,7 +3,7 @@
 
 /** Less than half of Node's buffer pool, so that it is pooled like any other small buffer. */
 const BLOCK_BYTES = 4_000;
-const SMALL_BYTES_MAX = 500;
+const SMALL_BYTES_MAX = 1_000;
 
 /** Copies parts of one batch. Two copies of the same part may share their memory. */
 export class PayloadCopies {
@@ -37,4 +37,9 @@ export function copyOf(bytes: Buffer, at: number, length: number): Buffer {
   const copy = Buffer.allocUnsafe(length);
   bytes.copy(copy, 0, at, at + length);
   return copy;
+}
+
+/** Returns whether `length` bytes are nearly all that `bytes` retains, so a copy frees nothing. */
+export function fillsItsBuffer(bytes: Uint8Array, length: number = bytes.length): boolean {
+  return length >= 0.9 * bytes.buffer.byteLength;
 }

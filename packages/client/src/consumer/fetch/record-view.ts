@@ -2,12 +2,13 @@ import { RecordCursor, VarintCursor, type TimestampType } from "@naru/protocol";
 import { groupBy } from "@naru/runtime";
 import type { ConsumerRecord } from "../../records/consumer-record.ts";
 import { HAS_LAZY_FIELDS } from "../../records/forwarded-record.ts";
-import { NO_HEADERS, recordHeaders, type RecordHeaders } from "../../records/headers.ts";
+import { headerNameAt } from "../../records/header-names.ts";
+import { HeaderPairs, NO_HEADERS, type RecordHeaders } from "../../records/headers.ts";
 import { printableRecord, TOPIC_ID } from "../../records/record-data.ts";
 import type { Serde } from "../../serdes/serde.ts";
 import type { SerdeRetries } from "../../serdes/serde-retries.ts";
 import type { Topic } from "../../serdes/topic.ts";
-import { copyOf, PayloadCopies } from "./payload-copies.ts";
+import { copyOf, fillsItsBuffer, PayloadCopies } from "./payload-copies.ts";
 
 /** The fields shared by all records of one batch. */
 export interface RecordSource {
@@ -73,7 +74,10 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   static detach(records: readonly RecordView[]): void {
     for (const [source, views] of groupBy(records, (view) => view.#source)) {
       const [start, last] = [views[0]!.#keyAt, views.at(-1)!];
-      const bytes = copyOf(source.bytes, start, last.#keyAt + last.#sizeBytes - start);
+      const length = last.#keyAt + last.#sizeBytes - start;
+      if (fillsItsBuffer(source.bytes, length)) continue;
+
+      const bytes = copyOf(source.bytes, start, length);
       const detached = { ...source, bytes, copies: new PayloadCopies(bytes) };
       for (const view of views) {
         view.#source = detached;
@@ -157,6 +161,13 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
     }
   }
 
+  /** Drops the copies of the key, value and headers. A later read copies them again. */
+  dropCopies(): void {
+    this.#key = UNREAD;
+    this.#value = UNREAD;
+    this.#headers = undefined;
+  }
+
   toJSON(): object {
     return printableRecord(this);
   }
@@ -183,20 +194,19 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   }
 
   #readHeaders(): RecordHeaders {
-    const { bytes } = this.#source;
+    const { bytes, copies } = this.#source;
     const varints = new VarintCursor(bytes, this.#headersAt);
-    const part = (): Buffer | null => {
+    const headers = new HeaderPairs(this.#headerCount);
+
+    for (let index = 0; index < this.#headerCount; index += 1) {
+      const nameLength = varints.varint();
+      const name = headerNameAt(bytes, varints.position, nameLength);
+      varints.skip(nameLength);
+
       const length = varints.varint();
-      if (length < 0) return null;
-      const at = varints.position;
-      varints.skip(length);
-      return Buffer.from(bytes.subarray(at, at + length));
-    };
-    return recordHeaders(
-      Array.from({ length: this.#headerCount }, () => {
-        const key = part()?.toString() ?? "";
-        return { key, value: part() };
-      }),
-    );
+      headers[index] = [name, length < 0 ? null : copies.copy(varints.position, length)];
+      varints.skip(Math.max(0, length));
+    }
+    return headers;
   }
 }
