@@ -46,7 +46,7 @@ export type {
 } from "./consumer/group/group-member.ts";
 export { memberFor } from "./consumer/group/create-member.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
-export { isTopicDeleted } from "./consumer/topic-id.ts";
+export { isCommittable } from "./consumer/topic-id.ts";
 export { warnWhileWaiting } from "./consumer/partition-wait.ts";
 export { AssignmentReader, readerBehind } from "./consumer/assignment-reader.ts";
 export { consumerConfigs } from "./options/consumer-configs.ts";

@@ -9,7 +9,7 @@ import type { Assignment } from "./assignment.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember, OffsetToCommit } from "./group/group-member.ts";
 import { isOfTopic, lastOffsetOf, type Place } from "./seek-target.ts";
-import { isTopicDeleted } from "./topic-id.ts";
+import { isCommittable, isPartitionMissing, isTopicDeleted } from "./topic-id.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
 const commits = diagnostics["naru:client:commit"];
@@ -88,8 +88,10 @@ export class OffsetCommits {
     await this.commit(open.map(processedOffsetOf), { ...options, of: open });
   }
 
-  #isDue({ done, committed, lastCommit }: AssignedPartition): boolean {
-    if (done < 0) return false;
+  #isDue(partition: AssignedPartition): boolean {
+    const { done, committed, lastCommit } = partition;
+    if (done < 0 || isPartitionMissing(this.#options.cluster.metadata, partition)) return false;
+
     const nowMs = this.#options.cluster.runtime.clock.monotonicMs();
     return done !== committed || nowMs - (lastCommit?.atMs ?? nowMs) >= RECOMMIT_MS;
   }
@@ -211,7 +213,7 @@ export class OffsetCommits {
 
   #withoutDeleted(partitions: Iterable<AssignedPartition>): AssignedPartition[] {
     const { metadata } = this.#options.cluster;
-    return [...partitions].filter((partition) => !isTopicDeleted(metadata, partition));
+    return [...partitions].filter((partition) => isCommittable(metadata, partition));
   }
 
   #arm(): void {

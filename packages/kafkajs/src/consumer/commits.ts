@@ -1,6 +1,6 @@
 import {
+  isCommittable,
   isRetriable,
-  isTopicDeleted,
   OutageLog,
   type AssignedPartition,
   type GroupMember,
@@ -186,7 +186,7 @@ export class Commits {
   /** A commit for a deleted topic would be retried until it times out, blocking later commits. */
   #isDeleted(assigned: AssignedPartition): boolean {
     const metadata = this.#link.cluster?.metadata;
-    return metadata !== undefined && isTopicDeleted(metadata, assigned);
+    return metadata !== undefined && !isCommittable(metadata, assigned);
   }
 
   async #send(topics: OffsetList[]): Promise<void> {

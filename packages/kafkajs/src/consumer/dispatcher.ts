@@ -95,10 +95,11 @@ export class Dispatcher {
     return held?.name === name && held.assigned.isGone;
   }
 
-  /** Cleans up after a removed partition, including any seek that was waiting for its handler. */
+  /** Cleans up after a removed partition, including a pending seek that no longer applies. */
   dropped(held: HeldPartition): void {
     held.backoff?.cancel();
-    if (this.#calls.has(held.name)) this.#options.flowControl.seeks.delete(held.name);
+    if (this.#calls.has(held.name) || held.assigned.isRecreated)
+      this.#options.flowControl.seeks.delete(held.name);
   }
 
   get #caller(): BatchCall | undefined {

@@ -58,8 +58,8 @@ export class ListenerConsumer {
   readonly #started = deferred<void>();
   /** Aborted on close, to cancel a pending backoff. */
   readonly #backoffAbort = new AbortController();
-  /** Wakes `#catchUp` when a delivery is done. Set only while it waits. */
-  #onDeliveryDone: (() => void) | undefined;
+  /** Without a group: the offsets that the workers must process before the listener has started. */
+  #catchUpOffsets: Map<PartitionWorker, number> | undefined;
   #hasStarted = false;
   #failureCount = 0;
   #closing: Promise<void> | undefined;
@@ -67,7 +67,7 @@ export class ListenerConsumer {
   constructor(options: ContainerOptions, isPaused: (partition: TopicPartition) => boolean) {
     const { kafka, events, ordering } = options;
     const { clock } = kafka.runtime;
-    const { testHooks } = clusterBehind(kafka);
+    const { testHooks, metadata } = clusterBehind(kafka);
 
     this.#options = options;
     this.#name = `listener ${options.name}`;
@@ -86,7 +86,7 @@ export class ListenerConsumer {
       onPartitionsRevoked: (partitions) => this.workers.revoked(partitions),
       onPartitionsLost: (partitions) => {
         this.workers.lost(partitions);
-        this.#onDeliveryDone?.();
+        this.#checkCaughtUp();
       },
     });
 
@@ -94,6 +94,7 @@ export class ListenerConsumer {
       clock,
       closeClock: testHooks.closeClock,
       logger: this.#logger,
+      metadata,
       reader: readerBehind(this.#consumer),
       queue: this.#queue,
       events,
@@ -176,7 +177,6 @@ export class ListenerConsumer {
   async #close(timeoutMs: number): Promise<void> {
     this.#started.reject(new Error(`${this.#name}: closed before it had started.`));
     this.#backoffAbort.abort();
-    this.#onDeliveryDone?.();
 
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const leavingMs = Math.min(LEAVING_MS_MAX, timeoutMs / 4);
@@ -226,15 +226,15 @@ export class ListenerConsumer {
     await previousClosed;
 
     while (!this.isClosing) {
-      const isCatchingUp = !this.#hasGroup && !this.#hasStarted;
+      const isCatchingUp = !this.#hasGroup && this.#catchUpOffsets === undefined;
       try {
         const batches = this.#consumer.batches(isCatchingUp ? { until: "end" } : {});
         for await (const batch of batches) this.#enqueue(batch);
-        if (isCatchingUp) await this.#catchUp();
+        if (isCatchingUp) this.#onReadToEnd();
       } catch (error) {
         const failure: Error & { code?: unknown } = toError(error);
         // A topic that does not exist yet has no records to catch up with.
-        if (isCatchingUp && failure.code === "UNKNOWN_TOPIC_OR_PARTITION") await this.#catchUp();
+        if (isCatchingUp && failure.code === "UNKNOWN_TOPIC_OR_PARTITION") this.#onReadToEnd();
         // The consumer has logged the partitions without an end offset. A backoff would stop all.
         else if (!isCatchingUp || !isErrorNamed(failure, "TimeoutError"))
           await this.#handleError(toError(error));
@@ -275,18 +275,23 @@ export class ListenerConsumer {
   #onProgress(worker: PartitionWorker): void {
     this.workers.commits?.commitSoon();
     this.workers.applyBackpressure(worker);
-    this.#onDeliveryDone?.();
+    this.#checkCaughtUp();
   }
 
-  /** Waits until all existing records are processed, then marks the consumer as started. */
-  async #catchUp(): Promise<void> {
-    while (!this.isClosing && ![...this.workers.all].every(({ isDone }) => isDone)) {
-      await new Promise<void>((resolve) => {
-        this.#onDeliveryDone = resolve;
-      });
-    }
+  #onReadToEnd(): void {
+    this.#catchUpOffsets = new Map(Array.from(this.workers.all, (each) => [each, each.position]));
+    this.#checkCaughtUp();
+  }
 
-    this.#onDeliveryDone = undefined;
+  /** Marks the consumer as started if all records that existed at its start are processed. */
+  #checkCaughtUp(): void {
+    if (this.#hasStarted || this.#catchUpOffsets === undefined) return;
+
+    for (const [worker, offset] of this.#catchUpOffsets) {
+      const [first] = worker.unprocessed();
+      if (!worker.isClosed && first !== undefined && first.record.offset < offset) return;
+      this.#catchUpOffsets.delete(worker);
+    }
     this.#markStarted();
   }
 

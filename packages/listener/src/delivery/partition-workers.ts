@@ -1,5 +1,11 @@
 import type { TopicPartition } from "@naru/client";
-import { OutageLog, type AssignedPartition, type AssignmentReader } from "@naru/client/parts";
+import {
+  isCommittable,
+  OutageLog,
+  type Cluster,
+  type AssignedPartition,
+  type AssignmentReader,
+} from "@naru/client/parts";
 import { waitAtMost, type Clock, type Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
@@ -11,6 +17,7 @@ export interface PartitionWorkersOptions {
   readonly clock: Clock;
   readonly closeClock: Pick<Clock, "schedule">;
   readonly logger: Logger;
+  readonly metadata: Cluster["metadata"];
   readonly reader: AssignmentReader;
   readonly queue: WorkQueue;
   readonly events: Emitter<ListenerEvents>;
@@ -78,7 +85,9 @@ export class PartitionWorkers {
   /** Returns the consumer's position. Undefined if the worker's offsets must not be committed. */
   positionOf(worker: PartitionWorker): number | undefined {
     const assigned = this.#assigned.get(worker);
-    return assigned === undefined || assigned.isRecreated ? undefined : assigned.position;
+    return assigned !== undefined && isCommittable(this.#options.metadata, assigned)
+      ? assigned.position
+      : undefined;
   }
 
   /** Resolves when the partitions have no records in progress and their progress is committed. */
