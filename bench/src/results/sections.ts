@@ -242,6 +242,7 @@ export const clients: Section = {
   run: LOADS,
   description:
     "Each client runs in a new process against Apache Kafka, with `acks=all`, keyed 100 B values and 6 partitions. " +
+    "The records have no headers, and are not parsed. " +
     "Single sends have 1,000 calls in flight, and KafkaJS and @platformatic/kafka send fewer records in that row because they are slow. " +
     "Java is Kafka's perf tools in a warm JVM. Its producer uses no keys and does not await its sends.",
   columns: [column("Naru"), ...peerClients, column("Java")],
@@ -274,7 +275,8 @@ const dropIn: Section = {
   title: "The KafkaJS drop-in",
   run: "kafkajs --rounds 5",
   description:
-    "The same program runs with both packages against a Naru broker that does not sync, with 100 B values and 6 partitions.",
+    "The same program runs with both packages against a Naru broker that does not sync, with 100 B values and 6 partitions. " +
+    "The records have no headers, and are not parsed.",
   columns: [column("@naru/kafkajs"), column("KafkaJS", "kafkajs")],
   rows: [
     higher("Each send awaited, records/s", "each send awaited: records/s"),

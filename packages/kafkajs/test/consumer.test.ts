@@ -143,6 +143,30 @@ test("a topic that is recreated while a handler runs is read from its beginning"
     assert.deepEqual(values, ["a", "x", "y"]);
   }));
 
+test("a seek that waits for a handler does not apply to a recreated topic", () =>
+  inWorld(async (world) => {
+    const values: string[] = [];
+    await world.send("ab");
+    const consumer = await world.member(
+      {
+        eachMessage: ({ message }) => (
+          values.push(String(message.value)),
+          world.clock.after(5_000)
+        ),
+      },
+      { allowAutoTopicCreation: false, metadataMaxAge: 1_000 },
+    );
+    await world.until(() => values.length);
+
+    consumer.seek({ topic, partition: 0, offset: "2" });
+    await world.kafka.admin().deleteTopics({ topics: [topic] });
+    await world.kafka.admin().createTopics({ topics: [{ topic, numPartitions: 3 }] });
+    await world.send("xyz");
+
+    await world.until(() => values.includes("z"));
+    assert.deepEqual(values, ["a", "x", "y", "z"]);
+  }));
+
 test("subscribe waits for an auto-created topic, even with retries: 0", () =>
   inWorld(async (world) => {
     const subscribe = (allowAutoTopicCreation: boolean) =>

@@ -24,7 +24,7 @@ export interface ConsumerOptions<T extends string | Topic = string> extends Cons
    * Awaited before the partitions are reassigned. None of their records is still being processed.
    */
   readonly onPartitionsRevoked?: RebalanceCallback | undefined;
-  /** Called when the partitions were already reassigned, so their offsets cannot be committed. */
+  /** Called when partitions were reassigned or recreated, so their offsets cannot be committed. */
   readonly onPartitionsLost?: RebalanceCallback | undefined;
 }
 

@@ -328,7 +328,7 @@ export interface ConsumerKeyOptions {
   /**
    * Maximum bytes per partition in one fetch response. A single larger batch is still returned
    * whole. If this is not set, a fast consumer with a backlog in few partitions fetches more, up
-   * to a fifth of fetch.max.bytes in total.
+   * to 10 MiB in total.
    *
    * Kafka: `max.partition.fetch.bytes`. Default: `1048576`.
    */

@@ -192,7 +192,7 @@ export const consumerConfigs = {
     doc:
       "Maximum bytes per partition in one fetch response. A single larger batch is still " +
       "returned whole. If this is not set, a fast consumer with a backlog in few partitions " +
-      "fetches more, up to a fifth of fetch.max.bytes in total.",
+      "fetches more, up to 10 MiB in total.",
   },
   "check.crcs": {
     type: "boolean",
