@@ -5,7 +5,7 @@ import type { Consumer, Kafka } from "@naru/client";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 
-const [PARTITIONS, RECORDS, VALUE_BYTES] = [30, 20, 4_000];
+const [PARTITIONS, RECORDS, VALUE_BYTES] = [30, 15, 4_000];
 const QUIET = PARTITIONS;
 
 async function catchUp(kafka: Kafka, { concurrency = 1, handlerMs = 0, fetchMaxBytes = 375_000 }) {
@@ -34,8 +34,8 @@ async function catchUp(kafka: Kafka, { concurrency = 1, handlerMs = 0, fetchMaxB
 
 test("a backlog is downloaded once while the handlers are busy", () =>
   besideBroker(PARTITIONS, async (sim, kafka) => {
-    const { started, downloadRatio } = await catchUp(kafka, { handlerMs: 90 });
-    await sim.clock.after(55_000);
+    const { started, downloadRatio } = await catchUp(kafka, { concurrency: 4, handlerMs: 600 });
+    await sim.clock.after(70_000);
 
     assert.equal(started.length, PARTITIONS * RECORDS);
     assert.ok(downloadRatio() < 1.2, `${downloadRatio()}`);

@@ -2,7 +2,7 @@
 // randomized test of the same rules.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Kafka, type ConsumerRecord } from "@naru/client";
+import { Kafka } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { startCluster, type Cluster } from "@naru/testing";
@@ -144,7 +144,7 @@ scenario(
       onPartitionsLost: ({ length }) => void events.push(`lost ${length}`),
       onPartitionsAssigned: ({ length }) => void events.push(`assigned ${length}`),
     });
-    const old = (await consumer.poll({ timeoutMs: 20_000 })).at(-1) as ConsumerRecord;
+    const old = (await consumer.poll({ timeoutMs: 20_000 })).at(-1)!;
     consumer.pause(...consumer.assignment());
     await sleep(600);
 

@@ -16,6 +16,8 @@ export interface BatchLimit {
   readonly recordOverheadBytes: number;
 }
 
+const NO_LIMIT: BatchLimit = { acceptedBytes: () => Infinity, recordOverheadBytes: 0 };
+
 type RevokedState = Pick<AssignedPartition, "topic" | "partition" | "isPaused" | "isRecreated">;
 
 /** The partitions assigned to a consumer. They are read in round-robin order. */
@@ -160,17 +162,16 @@ export class Assignment {
    * Returns up to `countMax` records of one partition. With a listener's `limit`, a batch may span
    * fetches, and the next batch is of another partition.
    */
-  nextBatch(countMax: number, limit?: BatchLimit): PartitionRecords | undefined {
+  nextBatch(countMax: number, limit: BatchLimit = NO_LIMIT): PartitionRecords | undefined {
     const first = this.next();
     const partition = this.#current;
     if (first === undefined || partition === undefined) return undefined;
-    if (limit !== undefined) this.#current = undefined;
+    if (limit !== NO_LIMIT) this.#current = undefined;
 
     const records = [first];
-    const scope = limit === undefined ? "this fetch" : "any fetch";
-    const overheadBytes = limit?.recordOverheadBytes ?? 0;
-    let remainingBytes =
-      (limit?.acceptedBytes(partition) ?? Infinity) - first.sizeBytes - overheadBytes;
+    const scope = limit === NO_LIMIT ? "this fetch" : "any fetch";
+    const overheadBytes = limit.recordOverheadBytes;
+    let remainingBytes = limit.acceptedBytes(partition) - first.sizeBytes - overheadBytes;
 
     try {
       while (records.length < countMax && remainingBytes > 0) {

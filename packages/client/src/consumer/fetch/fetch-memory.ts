@@ -81,7 +81,7 @@ export class FetchMemory {
     return Math.floor(Math.max(1, Math.min(bytes, this.#freeBytes, fetchMaxBytes)));
   }
 
-  /** Returns a partition's fetch size. A loop reads one partition at a time, so it needs no share. */
+  /** Returns a partition's fetch size. Only a listener reads many partitions at the same time. */
   partitionMaxBytes(partition: AssignedPartition, nowMs: number): number {
     const { maxPartitionFetchBytes, flowControl } = this.#settings;
     if (flowControl !== undefined) return this.#fetchBytes;
