@@ -21,3 +21,9 @@ test("the clock keeps running while the process uses fake timers", async () => {
     mock.timers.reset();
   }
 });
+
+test("monotonic time is real if `performance.now` was faked before the import", async (context) => {
+  context.mock.method(performance, "now", () => 0);
+  const { realMonotonicMs } = await import(`${import.meta.resolve("./real-time.ts")}?faked`);
+  assert.ok(realMonotonicMs() > 0);
+});

@@ -34,8 +34,10 @@ export function globalNowMs(): number {
   return Date.now();
 }
 
-/** Monotonic time in milliseconds. */
-export const realMonotonicMs: () => number = performance.now.bind(performance);
+/** Monotonic time in milliseconds. Sinon shadows `now`, so it is taken from the prototype. */
+export const realMonotonicMs: () => number = (
+  (Object.getPrototypeOf(performance) as Partial<typeof performance> | null)?.now ?? performance.now
+).bind(performance);
 
 /** Converts a timestamp to a `Date`, without reading the clock. */
 export function dateAt(ms: number): Date {
