@@ -80,3 +80,4 @@ export { ErrorReporter } from "./error-reporter.ts";
 export { OutageLog } from "./outage-log.ts";
 export { TimeSlice } from "./time-slice.ts";
 export { headerNameAt } from "./records/header-names.ts";
+export { restartOffsets } from "./consumer/recreated-topics.ts";

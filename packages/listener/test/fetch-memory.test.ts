@@ -5,7 +5,7 @@ import type { Consumer, Kafka } from "@naru/client";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 
-const [PARTITIONS, RECORDS, VALUE_BYTES] = [30, 15, 4_000];
+const [PARTITIONS, RECORDS, VALUE_BYTES] = [30, 20, 4_000];
 const QUIET = PARTITIONS;
 
 async function catchUp(kafka: Kafka, { concurrency = 1, handlerMs = 0, fetchMaxBytes = 375_000 }) {
@@ -26,7 +26,7 @@ async function catchUp(kafka: Kafka, { concurrency = 1, handlerMs = 0, fetchMaxB
     })
     .start();
 
-  const metrics = () => (created.mock.calls[0]!.result as Consumer).metrics();
+  const metrics = () => (created.mock.calls.at(-1)!.result as Consumer).metrics();
   const downloadRatio = () =>
     metrics()["bytes-consumed-total"] / (PARTITIONS * RECORDS * VALUE_BYTES);
   return { started, downloadRatio };
@@ -34,11 +34,11 @@ async function catchUp(kafka: Kafka, { concurrency = 1, handlerMs = 0, fetchMaxB
 
 test("a backlog is downloaded once while the handlers are busy", () =>
   besideBroker(PARTITIONS, async (sim, kafka) => {
-    const { started, downloadRatio } = await catchUp(kafka, { concurrency: 4, handlerMs: 600 });
-    await sim.clock.after(70_000);
+    const { started, downloadRatio } = await catchUp(kafka, { concurrency: 4, handlerMs: 300 });
+    await sim.clock.after(50_000);
 
     assert.equal(started.length, PARTITIONS * RECORDS);
-    assert.ok(downloadRatio() < 1.2, `${downloadRatio()}`);
+    assert.ok(downloadRatio() > 1 && downloadRatio() < 1.2, `${downloadRatio()}`);
   }));
 
 test("no handler is idle while a partition waits for memory", () =>
@@ -69,5 +69,5 @@ test("a larger fetchMaxBytes raises a listener's budget", () =>
     await sim.clock.after(3_000);
 
     assert.equal(started.length, PARTITIONS * RECORDS);
-    assert.ok(downloadRatio() < 1.1, `${downloadRatio()}`);
+    assert.ok(downloadRatio() > 1 && downloadRatio() < 1.1, `${downloadRatio()}`);
   }));

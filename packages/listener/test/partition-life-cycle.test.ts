@@ -216,3 +216,40 @@ for (const topics of ["t", /^t$/]) {
     },
   );
 }
+
+for (const groupProtocol of ["classic", "consumer"] as const) {
+  for (const [when, handlerMs, memberCount] of [
+    ["while the group is idle", 0, 1],
+    ["during a slow record", 20_000, 1],
+    ["during a slow record, before another member joins", 20_000, 2],
+  ] as const) {
+    scenario(
+      `"latest" skips nothing of a topic recreated ${when} (${groupProtocol})`,
+      async ({ kafka, admin, sleep, send, create }) => {
+        const seen = new Set<string>();
+        const consume = async () => {
+          for await (const { value } of kafka.consumer({
+            topics: ["t"],
+            groupId: "g",
+            groupProtocol,
+          }))
+            if (seen.add(String(value)).size === 1) await sleep(handlerMs);
+        };
+        void consume();
+        await sleep(10_000);
+        await send(0, "old");
+        await sleep(100);
+
+        await admin.deleteTopic("t");
+        await sleep(6_000);
+        await create(2);
+        await Promise.all([send(0, "a"), send(1, "b")]);
+        await sleep(2_000);
+        if (memberCount === 2) void consume();
+        await sleep(40_000);
+
+        assert.deepEqual([...seen].toSorted(), ["a", "b", "old"]);
+      },
+    );
+  }
+}

@@ -59,6 +59,8 @@ export class AssignedPartition implements TopicPartition {
   isGone = false;
   /** Whether a new topic has taken the name. Nothing more is fetched, delivered or committed. */
   isRecreated = false;
+  /** Whether "latest" does not apply, because the topic was recreated during the subscription. */
+  startsAtEarliest = false;
   /** Orders the partitions of an assignment from the least recently read. */
   readOrder = 0;
   /** The fetch request or fetch session that includes the partition. */

@@ -11,6 +11,7 @@ import type { ConsumerSettings } from "./consumer-settings.ts";
 import { FetchMemory } from "./fetch/fetch-memory.ts";
 import { Fetcher, type FetchWatch } from "./fetch/fetcher.ts";
 import { RecordView } from "./fetch/record-view.ts";
+import { RecreatedTopics } from "./recreated-topics.ts";
 import { topicIdOf } from "./topic-id.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 import { Positions, type PositionsOptions } from "./positions.ts";
@@ -31,6 +32,7 @@ export interface AssignmentReaderOptions {
 /** Reads the assigned partitions: resolves positions, fetches, and returns records on demand. */
 export class AssignmentReader implements MetadataFollower {
   readonly assignment = new Assignment();
+  readonly recreatedTopics = new RecreatedTopics();
   /** Shared by the loops that deliver these records. */
   readonly slice: TimeSlice;
   readonly #options: AssignmentReaderOptions;
@@ -81,7 +83,7 @@ export class AssignmentReader implements MetadataFollower {
     const { cluster, onRecreated = () => this.replaceRecreated() } = this.#options;
     for (const partition of this.assignment.partitions) {
       const topicId = topicIdOf(cluster.metadata, partition.topic);
-      partition.topicId ??= topicId;
+      if (partition.topicId === undefined) this.#bindTopicId(partition);
       if (topicId === undefined || topicId === partition.topicId || partition.isRecreated) continue;
 
       cluster.logger.warn(
@@ -104,13 +106,17 @@ export class AssignmentReader implements MetadataFollower {
 
   /** Starts reading partitions from their committed offsets, or per `auto.offset.reset`. */
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
-    const { metadata } = this.#options.cluster;
     const added = this.assignment.add(partitions);
-    for (const partition of added) partition.topicId = topicIdOf(metadata, partition.topic);
+    for (const partition of added) this.#bindTopicId(partition);
 
     if (added.length > 0) void this.#positions.find(added);
     this.#fetcher.preconnect(added);
     return added;
+  }
+
+  #bindTopicId(partition: AssignedPartition): void {
+    partition.topicId = topicIdOf(this.#options.cluster.metadata, partition.topic);
+    partition.startsAtEarliest = this.recreatedTopics.isUnread(partition);
   }
 
   /**

@@ -116,6 +116,7 @@ export class Membership implements PartitionOwner {
     }
     this.#choose("subscribe");
     this.#topicNames = subscription.kind === "topics" ? subscription.topics : [];
+    this.reader.recreatedTopics.retain((topic) => this.#topicNames.includes(topic));
     if (this.#member.subscribe(subscription)) this.#isAssigned = false;
   }
 
@@ -132,6 +133,7 @@ export class Membership implements PartitionOwner {
     const gone = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));
     await this.commits.beforeLeaving(gone);
     this.reader.assignment.remove(gone);
+    this.reader.recreatedTopics.retain(() => false);
     this.reader.add(partitions);
     this.reader.changed();
   }
@@ -143,6 +145,7 @@ export class Membership implements PartitionOwner {
     if (this.#choice === "assign") await this.commits.beforeLeaving(partitions);
     this.reader.assignment.remove(partitions);
     this.reader.assignment.forgetRevoked();
+    this.reader.recreatedTopics.retain(() => false);
     this.#topicNames = [];
     this.#pollTimer?.cancel();
     this.#isStarted = false;
@@ -212,6 +215,7 @@ export class Membership implements PartitionOwner {
   /** Treats the partitions of a recreated topic as lost, and then as newly assigned. */
   async #replaceRecreated(): Promise<void> {
     const { recreated, unprocessed } = this.reader.assignment;
+    await this.commits.restartRecreated();
     // Until the loop body ends, its commits and seeks refer to the deleted topic.
     await unprocessed.released(recreated);
     const isBusy = this.#stepCount > 0 || this.#replacing !== undefined;
@@ -244,8 +248,14 @@ export class Membership implements PartitionOwner {
     await assignment.unprocessed.released(revoked);
     // The partitions were lost while waiting, because the poll interval expired.
     if (revoked.every((partition) => assignment.find(partition) === undefined)) return;
-    await this.#call("onPartitionsRevoked", partitions);
+
+    const recreated = partitions.filter((each) => assignment.find(each)?.isRecreated);
+    if (recreated.length > 0) await this.#lose(recreated);
+    const current = partitions.filter((each) => !recreated.includes(each));
+    await this.#call("onPartitionsRevoked", current);
+
     await this.commits.beforeLeaving(revoked);
+    await this.commits.restartRecreated();
     assignment.remove(partitions);
   }
 

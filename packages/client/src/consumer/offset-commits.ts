@@ -8,6 +8,7 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 import type { Assignment } from "./assignment.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember, OffsetToCommit } from "./group/group-member.ts";
+import { restartOffsets } from "./recreated-topics.ts";
 import { isOfTopic, lastOffsetOf, type Place } from "./seek-target.ts";
 import { isCommittable, isPartitionMissing, isTopicDeleted } from "./topic-id.ts";
 import type { TopicPartition } from "./topic-partition.ts";
@@ -37,6 +38,8 @@ export class OffsetCommits {
   #timer: Timer | undefined;
   #isStopped = false;
   #last: Promise<void> = Promise.resolve();
+  readonly #restarted = new WeakSet<AssignedPartition>();
+  #lastRestart: Promise<void> = Promise.resolve();
 
   constructor(options: OffsetCommitsOptions) {
     const { logger, runtime } = options.cluster;
@@ -190,6 +193,28 @@ export class OffsetCommits {
           `records will be redelivered. ${toError(error).message}`,
       );
     }
+  }
+
+  /**
+   * Makes any next owner read recreated partitions from their start, unless commits are manual.
+   * Resolves when all such commits have ended.
+   */
+  restartRecreated(): Promise<void> {
+    const { cluster, settings, assignment } = this.#options;
+    const fresh = [...assignment.recreated].filter((each) => !this.#restarted.has(each));
+    for (const partition of fresh) this.#restarted.add(partition);
+
+    const offsets = restartOffsets(cluster.metadata, settings, fresh);
+    const isListener = settings.flowControl !== undefined && settings.groupId !== null;
+    if (offsets.length === 0 || !(this.#isAutoCommit || isListener)) return this.#lastRestart;
+
+    this.#last = this.#last
+      .then(() => this.#commit(offsets, {}))
+      .catch((error: unknown) => {
+        const text = "consumer: offset 0 of a recreated topic was not committed.";
+        cluster.logger.warn(`${text} ${toError(error).message}`);
+      });
+    return (this.#lastRestart = this.#last);
   }
 
   stop(): void {

@@ -189,10 +189,12 @@ export class Positions {
 
   /** Moves each partition to its first record at or after a time, or else to its log end. */
   async #moveToTime(partitions: readonly AssignedPartition[], timestamp: number): Promise<void> {
-    const { earliestTopics } = this.#options.settings;
+    const { earliestTopics, autoOffsetReset } = this.#options.settings;
     const queries = partitions.map((assigned) => {
       const { topic, partition, position } = assigned;
-      const isEarliest = earliestTopics?.has(topic) === true;
+      const isRestarted =
+        assigned.startsAtEarliest && position <= 0 && autoOffsetReset === "latest";
+      const isEarliest = isRestarted || earliestTopics?.has(topic) === true;
       return { topic, partition, timestamp: isEarliest ? EARLIEST : timestamp, assigned, position };
     });
     const findQuery = indexByPartition(queries);

@@ -122,6 +122,11 @@ export class Commits {
     return this.#automatically(() => this.#sendStartingOffsets());
   }
 
+  /** With `autoCommit`, commits offsets for the partitions' next owner. Emits no event. */
+  async handOver(offsets: readonly OffsetToCommit[]): Promise<void> {
+    if (offsets.length > 0) await this.#automatically(() => this.#request(offsets));
+  }
+
   async #automatically(send: () => Promise<void>): Promise<void> {
     if (!this.isAutomatic) return;
     try {

@@ -12,6 +12,7 @@
 import {
   fetchCommitted,
   memberFor,
+  restartOffsets,
   AssignmentReader,
   type AssignedPartition,
   type Cluster,
@@ -169,7 +170,7 @@ export class GroupRun implements PartitionOwner {
   }
 
   async partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {
-    const { link, settings } = this.#options;
+    const { link, cluster, settings } = this.#options;
     const revoked = partitions.flatMap((each) => this.#held.get(nameOf(each)) ?? []);
     for (const { assigned } of revoked) assigned.isRevoked = true;
     await within(link.clock, this.#lease.rebalanceLeftMs, this.dispatcher.released(revoked));
@@ -177,6 +178,14 @@ export class GroupRun implements PartitionOwner {
     if (this.#isRunning || !this.dispatcher.isIdle || this.commits.hasFailed) await this.#commit();
     await this.commits.settled();
     this.#drop(partitions);
+
+    const restarts = restartOffsets(
+      cluster.metadata,
+      settings,
+      revoked.map(({ assigned }) => assigned),
+    );
+    await this.commits.handOver(restarts).catch((error: unknown) => this.membershipFailed(error));
+
     // With the consumer protocol no join follows a revocation, so emit GROUP_JOIN here.
     if (settings.groupProtocol === "consumer" && this.#isRunning)
       this.#events.joined(this.#member.metadata, this.assignment);

@@ -1,0 +1,49 @@
+import type { Metadata } from "../cluster/metadata.ts";
+import type { AssignedPartition } from "./assigned-partition.ts";
+import type { ConsumerSettings } from "./consumer-settings.ts";
+import type { OffsetToCommit } from "./group/group-member.ts";
+
+/**
+ * Remembers topic ids across rebalances, because deleting a topic often causes one. All records of
+ * a recreated topic are newer than the subscription, so "latest" must not skip them.
+ */
+export class RecreatedTopics {
+  readonly #lastIds = new Map<string, string>();
+  /** For each recreated topic, the last state of each partition that was assigned since. */
+  readonly #recreated = new Map<string, Map<number, AssignedPartition>>();
+
+  /** Records a new partition. Returns whether it is of a recreated topic, and still unread. */
+  isUnread(assigned: AssignedPartition): boolean {
+    const { topic, topicId, partition } = assigned;
+    if (topicId === undefined) return false;
+    if (topicId !== (this.#lastIds.get(topic) ?? topicId)) this.#recreated.set(topic, new Map());
+    this.#lastIds.set(topic, topicId);
+
+    const partitions = this.#recreated.get(topic);
+    if (partitions === undefined || (partitions.get(partition)?.done ?? 0) > 0) return false;
+    partitions.set(partition, assigned);
+    return true;
+  }
+
+  /** Forgets the topics that are no longer subscribed to. */
+  retain(isSubscribed: (topic: string) => boolean): void {
+    for (const topic of this.#lastIds.keys()) {
+      if (isSubscribed(topic)) continue;
+      this.#lastIds.delete(topic);
+      this.#recreated.delete(topic);
+    }
+  }
+}
+
+/** Returns offset 0 for each recreated partition that its next owner would start at the end. */
+export function restartOffsets(
+  metadata: Metadata,
+  { autoOffsetReset, earliestTopics }: ConsumerSettings,
+  partitions: readonly AssignedPartition[],
+): OffsetToCommit[] {
+  if (autoOffsetReset !== "latest") return [];
+  return partitions
+    .filter(({ isRecreated, topic }) => isRecreated && earliestTopics?.has(topic) !== true)
+    .filter(({ topic, partition }) => metadata.partition(topic, partition) !== undefined)
+    .map(({ topic, partition }) => ({ topic, partition, offset: 0 }));
+}
