@@ -52,12 +52,6 @@ export const listeners: readonly Program[] = [
     partitionCount: 200,
     recordCount: 8_000,
     backlog: JAVA_BATCHES,
-    allowances: {
-      requests: {
-        max: 145,
-        reason: "Each partition is fetched only up to its share of maxBufferedBytes.",
-      },
-    },
     run: runKeyOrderedListener,
   },
   {
