@@ -34,10 +34,13 @@ export function globalNowMs(): number {
   return Date.now();
 }
 
+const performancePrototype = Object.getPrototypeOf(performance) as Partial<
+  typeof performance
+> | null;
+
 /** Monotonic time in milliseconds. Sinon shadows `now`, so it is taken from the prototype. */
-export const realMonotonicMs: () => number = (
-  (Object.getPrototypeOf(performance) as Partial<typeof performance> | null)?.now ?? performance.now
-).bind(performance);
+export const realMonotonicMs: () => number =
+  performancePrototype?.now?.bind(performance) ?? performance.now.bind(performance);
 
 /** Converts a timestamp to a `Date`, without reading the clock. */
 export function dateAt(ms: number): Date {
