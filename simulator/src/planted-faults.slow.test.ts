@@ -251,7 +251,7 @@ describe("the simulator detects an injected bug", () => {
   test("tombstones expire while a replica is offline", async (context) => {
     context.mock.setter(Log.prototype, "keepsTombstones", () => {});
     // Few seeds expose this bug, and each takes seconds. The search starts at one that does.
-    await assertFound(context, /replicas differ/, /away for days|reset/, { firstSeed: 42 });
+    await assertFound(context, /replicas differ/, /away for days|reset/, { firstSeed: 65 });
   });
 
   test("a broker is removed from the ELR after a power loss", async (context) => {
