@@ -2,6 +2,7 @@
 // Method: scripted leaders on a simulated network.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { apis } from "@naru/protocol";
 import type { ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
 import { startLeaders } from "./scripted-leaders.fixture.ts";
@@ -52,14 +53,24 @@ test("a batch stops growing once it has 500 records", async () => {
   assert.equal(Math.max(...counts), Math.ceil(500 / counts[0]!) * counts[0]!);
 });
 
-test("a short burst grows only if the broker is far away", async () => {
-  const largest = async (networkLatencyMsMax: number): Promise<number> => {
+test("a short burst grows, unless the broker is nearby and share groups are enabled by then", async () => {
+  for (const [networkLatencyMsMax, growsWithShareGroups] of [
+    [2, false],
+    [60, true],
+  ] as const) {
     const [cluster, leaders] = await startLeaders([1], { networkLatencyMsMax });
-    await cluster.run(new Producer(cluster.client()).send(records(500)));
-    return Math.max(...leaders.requests.flat().map((batch) => batch.values.length));
-  };
-  assert.equal(await largest(2), 16);
-  assert.ok((await largest(60)) > 100);
+    cluster.on(apis.ShareFetch, () => assert.fail("only advertised"));
+    const producer = new Producer(cluster.client());
+    const grows = async (): Promise<boolean> => {
+      await cluster.pass(30_000);
+      await cluster.run(producer.send(records(500)));
+      return leaders.requests.splice(0).some(([batch]) => batch!.values.length > 16);
+    };
+
+    assert.equal(await grows(), true);
+    cluster.features.set("share.version", 1);
+    assert.equal(await grows(), growsWithShareGroups);
+  }
 });
 
 test("batches grow if a broker needs 300 ms for each request in turn", async () => {

@@ -1,9 +1,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { apis } from "@naru/protocol";
 import { GrowthBudget } from "./growth-budget.ts";
 
 function startBacklog(fastestResponseMs: number, requestTimeoutMs = 30_000) {
-  const budget = new GrowthBudget({ fastestResponseMs }, requestTimeoutMs);
+  const connection = {
+    fastestResponseMs,
+    versions: new Map([[apis.ShareFetch.key, {}]]),
+    request: async () => ({ finalizedFeatures: [{ name: "share.version", maxVersionLevel: 1 }] }),
+  };
+  const budget = new GrowthBudget(connection as never, requestTimeoutMs);
   assert.equal(budget.forBacklog(0), 0);
   return budget;
 }
@@ -32,8 +38,9 @@ test("each backlog measures the link again", () => {
   );
 });
 
-test("the first MiB of each backlog to a nearby broker does not grow", () => {
+test("with share groups, the first MiB of each backlog to a nearby broker does not grow", async () => {
   const budget = startBacklog(9);
+  await Promise.resolve();
   for (const nowMs of [0, 5_000]) {
     budget.forBacklog(nowMs);
     budget.responded(1_000_000, 100);

@@ -260,7 +260,7 @@ export class Sender {
     nowMs: number,
   ): void {
     const connection = this.#connection(leaderId, queues);
-    const { maxInFlightRequestsPerConnection } = this.#options.settings;
+    const { maxInFlightRequestsPerConnection, grownBatchSize } = this.#options.settings;
     const isAccepting =
       connection !== undefined && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection;
     this.#options.leaders.seen(leaderId, nowMs, isAccepting);
@@ -268,8 +268,8 @@ export class Sender {
 
     let ready = queues.filter((queue) => this.#canSend(queue, identity));
     while (ready.length > 0 && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection) {
-      const hasBacklog = ready.some(({ batches }) => batches.length > 1);
-      const budgetBytes = hasBacklog ? this.#budgetOf(connection).forBacklog(nowMs) : 0;
+      const mayGrow = grownBatchSize > 0 && ready.some(({ batches }) => batches.length > 1);
+      const budgetBytes = mayGrow ? this.#budgetOf(connection).forBacklog(nowMs) : 0;
       void this.#send(leaderId, connection, this.#drain(ready, identity, budgetBytes));
 
       ready = ready.filter(

@@ -9,12 +9,6 @@ export const producers: readonly Program[] = [
     partitionCount: 12,
     recordCount: 5_000,
     hasOutput: true,
-    allowances: {
-      requests: {
-        max: 22,
-        reason: "The first MiB does not grow, so that a short burst is cheap for share consumers.",
-      },
-    },
     run: sendBurst,
   },
   {
