@@ -58,6 +58,7 @@ export type {
   WriteOutcome,
   Written,
 } from "./producer/partition-producer.ts";
+export { sendError } from "./producer/send-error.ts";
 export type { WriteSettings } from "./producer/producer-batch.ts";
 export { isRetriable } from "./retry.ts";
 export type { AcquisitionLock } from "./share/acquisition-lock.ts";

@@ -173,3 +173,39 @@ test("an idempotent send rejects when its topic was recreated without its partit
     const messages = [{ partition: 3, value: "lost" }];
     await assert.rejects(producer.send({ topic, messages }), /does not host this topic/);
   }));
+
+test("the error of a send reports whether any message may have been written", () =>
+  inWorld(async (world) => {
+    const producer = await producerOf(world, { transactionalId: "tx", retry: { retries: 0 } });
+    const [unwritten, inDoubt] = [{ mayHaveBeenWritten: false }, { mayHaveBeenWritten: true }];
+    const transaction = await producer.transaction();
+    await transaction.abort();
+
+    await assert.rejects(transaction.send(one("ended")), unwritten);
+    await assert.rejects(producer.send({ ...one("invalid"), topic: "" }), unwritten);
+
+    world.cluster.failNext({
+      api: "Produce",
+      topic,
+      partition: 0,
+      error: "NOT_ENOUGH_REPLICAS",
+      times: 2,
+    });
+    await assert.rejects(producer.send(one("rejected")), unwritten);
+    const messages = [0, 1].map((partition) => ({ partition, value: "partial" }));
+    await assert.rejects(producer.send({ topic, messages }), inDoubt);
+
+    world.cluster.loseNextResponse({ api: "Produce" });
+    await assert.rejects(producer.send(one("lost")), inDoubt);
+  }));
+
+test("connect requests a producer id again after each failure", () =>
+  inWorld(async ({ cluster, kafka }) => {
+    const producer = kafka.producer({ idempotent: true });
+    cluster.failNext({ api: "InitProducerId", error: "UNKNOWN_SERVER_ERROR", times: 2 });
+
+    await assert.rejects(producer.connect());
+    await assert.rejects(producer.connect());
+    await producer.connect();
+    await producer.send(one("sent"));
+  }));

@@ -11,6 +11,8 @@ export class KafkaJSError extends Error {
   readonly retriable: boolean;
   readonly cause?: Error;
   readonly helpUrl?: string;
+  /** Set by `send` and `sendBatch`. False if no message of the call is or will be in the log. */
+  readonly mayHaveBeenWritten?: boolean;
 }
 /** Details for the constructor of `KafkaJSError`. */
 export interface KafkaJSErrorMetadata {

@@ -1,4 +1,4 @@
-import type { Kafka, ProducerOptions, SendError } from "@naru/client";
+import { serdes, topic, type Kafka, type ProducerOptions, type SendError } from "@naru/client";
 import type { Findings } from "../checkers.ts";
 import { readAll, type Stage, type Workload } from "./workload.ts";
 
@@ -16,8 +16,8 @@ const variants: readonly ProducerOptions[] = [
 
 /**
  * Producers whose sends often fail: they have short timeouts or few retries, send oversized
- * records, and close with sends in flight. A record is in the log only if its error allows for
- * that.
+ * records, abort their signals, and close with sends in flight. Some values have an asynchronous
+ * serde. A record is in the log only if its error allows for that.
  */
 export class FailedSends implements Workload {
   readonly topics = [{ name: TOPIC, configs: { "max.message.bytes": `${MESSAGE_BYTES_MAX}` } }];
@@ -49,13 +49,25 @@ export class FailedSends implements Workload {
   async #runProducer(kafka: Kafka): Promise<void> {
     const { clock, random } = this.#stage.cluster.sim;
     const producer = kafka.producer(variants[random.integer(variants.length)]);
+    const text = serdes.string;
+    const slowText: typeof text = {
+      ...text,
+      serialize: (value) => clock.after(random.integer(20)).then(() => Buffer.from(value)),
+    };
+    const plainTopic = topic(TOPIC, { key: text, value: text });
+    const slowTopic = topic(TOPIC, { key: text, value: slowText });
 
     for (let count = 0; count < SENDS_PER_PRODUCER; count += 1) {
       if (random.integer(2) === 0) await clock.after(random.integer(1_000));
       this.#sentCount += 1;
       const value = `f${this.#sentCount}`;
       const key = random.integer(10) === 0 ? value.padEnd(MESSAGE_BYTES_MAX) : value;
-      producer.send({ topic: TOPIC, key, value }).catch((error: SendError) => {
+      const record = { topic: random.integer(3) === 0 ? slowTopic : plainTopic, key, value };
+
+      const deadline = new AbortController();
+      if (random.integer(2) === 0) clock.schedule(random.integer(30), () => deadline.abort());
+
+      producer.send(record, { signal: deadline.signal }).catch((error: SendError) => {
         // A copy, because the application acts on the error as it is now.
         this.#errors.set(value, { ...error, message: error.message });
       });

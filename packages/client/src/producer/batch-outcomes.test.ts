@@ -120,7 +120,7 @@ test("the batches behind a rejected batch are renumbered, and the epoch is bumpe
 
 test("the epoch is not bumped after a batch runs out of retries, if the next batch is accepted", async () => {
   const { cluster, leaders, send } = await start({ retries: 1 });
-  leaders.errors.push("lost", "REQUEST_TIMED_OUT", "NOT_ENOUGH_REPLICAS");
+  leaders.errors.push("lost", "REQUEST_TIMED_OUT", "REQUEST_TIMED_OUT");
   leaders.delayMs = 10;
   const failed = assert.rejects(send("b"), { code: "REQUEST_TIMED_OUT" });
   await cluster.pass(105);

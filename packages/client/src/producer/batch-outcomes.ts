@@ -63,7 +63,10 @@ export class BatchOutcomes {
     if (this.#renumbered.size > 0) {
       const next = identity.next();
       if (next === undefined) return undefined;
-      for (const queue of this.#renumbered) queue.sequences.renumber(next);
+      for (const queue of this.#renumbered) {
+        queue.sequences.renumber(next);
+        this.#unresolved.delete(queue);
+      }
       this.#renumbered.clear();
     }
 
@@ -189,11 +192,10 @@ export class BatchOutcomes {
     const error = errorByCode(result.errorCode);
     if (REJECTED_BEFORE_APPEND.has(error)) batch.possibleAppends -= 1;
 
-    const mayRetry = this.#mayRetry(batch);
     const outcome = outcomeOf(batch, queue.sequences, {
       error,
       logStartOffset: result.logStartOffset,
-      mayRetry,
+      mayRetry: this.#mayRetry(batch),
       isTransactional: this.#options.identity.isTransactional,
       splitRejectedBatches: this.#options.settings.splitRejectedBatches,
     });
@@ -231,30 +233,14 @@ export class BatchOutcomes {
         this.#retry(batch);
         return;
       case "failed":
-        this.#failRejected(batch, result, mayRetry);
+        this.#failRejected(batch, result);
     }
   }
 
-  /**
-   * Fails a batch after an error response. A definite rejection leaves a sequence gap. If the batch
-   * only ran out of retries, the next batch shows whether there is one.
-   */
-  #failRejected(batch: ProducerBatch, result: PartitionResponse, isDefinite: boolean): void {
-    const error = produceError(this.#placeOf(batch), result);
-    if (!isDefinite) {
-      this.#abandonAndRelease(batch, error);
-      return;
-    }
-
-    batch.queue.sequences.remove(batch);
-    if (batch.identity !== undefined) {
-      this.#renumbered.add(batch.queue);
-      this.#options.identity.batchFailed(error);
-    }
-
-    this.#options.counts.failed(batch);
-    this.#release(batch, () => batch.fail(error, recordErrorOf(this.#placeOf(batch), result)));
-    this.#publishOutcome(batch, -1, error);
+  #failRejected(batch: ProducerBatch, result: PartitionResponse): void {
+    const place = this.#placeOf(batch);
+    this.#abandon(batch, produceError(place, result), recordErrorOf(place, result));
+    this.#release(batch);
   }
 
   #mayRetry(batch: ProducerBatch): boolean {
@@ -292,7 +278,11 @@ export class BatchOutcomes {
     this.#release(batch);
   }
 
-  #abandon(batch: ProducerBatch, error: Error): void {
+  #abandon(
+    batch: ProducerBatch,
+    error: Error,
+    errorOf?: (index: number) => Error | undefined,
+  ): void {
     if (batch.identity !== undefined) {
       batch.queue.sequences.abandon(batch);
       this.#unresolved.add(batch.queue);
@@ -300,7 +290,7 @@ export class BatchOutcomes {
     }
 
     this.#options.counts.failed(batch);
-    batch.fail(error);
+    batch.fail(error, errorOf);
     this.#publishOutcome(batch, -1, error);
   }
 

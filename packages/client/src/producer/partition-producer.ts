@@ -1,5 +1,5 @@
 import { ProtocolError, type RecordToWrite } from "@naru/protocol";
-import { deferred } from "@naru/runtime";
+import { deferred, type Deferred } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { MetadataFollower } from "../cluster/metadata-updates.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
@@ -30,7 +30,7 @@ export interface Written extends TopicPartition {
 /** Receives the result of a write. Exactly one method is called, once. */
 export interface WriteOutcome {
   written(written: Written): void;
-  failed(error: Error): void;
+  failed(error: Error, mayHaveBeenWritten?: boolean): void;
 }
 
 /** Makes lane names unique, so that each producer has dedicated connections. */
@@ -54,13 +54,14 @@ export class PartitionProducer implements MetadataFollower {
   /** The time at which each partition with queued writes disappeared from the metadata. */
   #missingSinceMs = new Map<PartitionQueue, number>();
   readonly #queues = new Map<string, PartitionQueue[]>();
-  readonly #identified = deferred<void>();
+  #identified: Deferred<void> | undefined;
 
   constructor(cluster: Cluster, options: PartitionProducerOptions) {
-    const settings = { ...producerSettings({}), ...options };
+    const settings = { ...producerSettings({}), ...options, grownBatchSize: 0 };
     const { transactionalId, enableIdempotence } = settings;
     const onChange = (): void => {
-      this.#identified.resolve();
+      this.#identified?.resolve();
+      this.#identified = undefined;
       this.#sender.wake();
     };
 
@@ -85,7 +86,7 @@ export class PartitionProducer implements MetadataFollower {
 
     this.#accumulator = new RecordAccumulator({
       batchSize: settings.batchSize,
-      grownBatchSize: 0,
+      grownBatchSize: settings.grownBatchSize,
       bufferMemory: settings.bufferMemory,
       compressionType: settings.compressionType,
       batch: {},
@@ -125,10 +126,12 @@ export class PartitionProducer implements MetadataFollower {
 
   /** Requests the producer id now if idempotence is enabled. Rejects on a non-retriable error. */
   async identify(): Promise<void> {
-    if (!(this.#identity instanceof IdempotentIdentity)) return;
-    this.#identity.acquire();
-    await this.#identified.promise;
-    if (this.#identity.error !== undefined) throw this.#identity.error;
+    const identity = this.#identity;
+    if (!(identity instanceof IdempotentIdentity) || identity.current !== undefined) return;
+
+    identity.acquire();
+    await (this.#identified ??= deferred()).promise;
+    if (identity.error !== undefined) throw identity.error;
   }
 
   /**
@@ -211,7 +214,7 @@ class WriteCall implements SendCall {
     this.#outcome.written({ topic, partition, baseOffset, logAppendTimeMs, logStartOffset });
   }
 
-  failed(index: number, error: Error): void {
-    if (index === 0) this.#outcome.failed(error);
+  failed(index: number, error: Error, mayHaveBeenWritten: boolean): void {
+    if (index === 0) this.#outcome.failed(error, mayHaveBeenWritten);
   }
 }

@@ -6,7 +6,14 @@ const identity = { producerId: 1, producerEpoch: 0 };
 const nextEpoch = { producerId: 1, producerEpoch: 1 };
 
 function batch(count = 1): NumberedBatch {
-  return { count, identity: undefined, baseSequence: -1, isRenumbered: false, ordinal: 0 };
+  return {
+    count,
+    mayHaveBeenWritten: true,
+    identity: undefined,
+    baseSequence: -1,
+    isRenumbered: false,
+    ordinal: 0,
+  };
 }
 
 /** Returns a partition that has sent batches of these sizes. Only the first is acknowledged. */
@@ -63,10 +70,10 @@ test("only the oldest unacknowledged batch is retried", () => {
   const [sequences, a, b] = partitionAfter(1, 1, 1);
   const retriable = (): boolean[] => [a!, b!].map((each) => sequences.canSend(each, identity));
   assert.deepEqual(retriable(), [true, false]);
-  sequences.remove(a!);
-  sequences.remove(a!);
+  sequences.abandon(a!);
+  sequences.abandon(a!);
   assert.deepEqual(retriable(), [false, true]);
-  sequences.remove(b!);
+  sequences.abandon(b!);
   assert.deepEqual(retriable(), [true, true]);
 });
 
@@ -77,7 +84,7 @@ test("after an epoch bump, sequence 0 waits for the old epoch's batches and is t
   assert.deepEqual(fill(sequences, nextEpoch), [0]);
 });
 
-test("isNext is true for the batch after the highest acknowledged one, in any response order", () => {
+test("isNext is true for the oldest unacknowledged batch, in any response order", () => {
   const [sequences, a, b, c] = partitionAfter(2, 3, 1, 4);
   const expected = (): boolean[] => [a!, b!, c!].map((each) => sequences.isNext(each));
   assert.deepEqual(expected(), [true, false, false]);
@@ -91,7 +98,8 @@ test("sequences wrap from 2^31 - 1 to 0", () => {
   assert.deepEqual([b!.baseSequence, c!.baseSequence], [2 ** 31 - 1, 2]);
   sequences.acknowledged(b!);
   sequences.acknowledged(a!);
-  assert.equal(sequences.isNext(c!), true);
+  sequences.acknowledged(c!);
+  assert.equal(sequences.resolve(), "resolved");
 });
 
 test("an abandoned batch blocks new batches until a later acknowledgement proves that it was written", () => {
@@ -126,14 +134,14 @@ test("renumbering restarts the in-flight batches at sequence 0, in order", () =>
     ],
   );
   sequences.acknowledged(abandoned!);
-  assert.equal(sequences.isNext(a!), true, "a response for the old epoch is ignored");
+  assert.deepEqual(fill(sequences, nextEpoch), [], "a response for the old epoch is ignored");
   sequences.acknowledged(a!);
   assert.deepEqual(fill(sequences, nextEpoch), [5, 6, 7, 8]);
 });
 
 test("a batch that failed before a renumbering does not count against the duplicate window", () => {
   const [sequences, a, b, failed] = partitionAfter(1, 1, 1, 1);
-  sequences.remove(failed!);
+  sequences.abandon(failed!);
   sequences.renumber(nextEpoch);
   sequences.acknowledged(a!);
   assert.equal(b!.baseSequence, 1);

@@ -10,6 +10,7 @@
  *   - a batch gets its sequence when it is first sent, and keeps it across retries
  *   - sequences have no gaps, and start at 0 for each producer id and epoch
  *   - in-flight batches are ordered by sequence
+ *   - after a batch fails, the others keep their sequences until they are known to be unwritten
  */
 import type { ProducerId } from "@naru/protocol";
 import { addToSequence } from "@naru/protocol";
@@ -23,6 +24,7 @@ export interface ProducerIdentity {
 /** The fields of a batch that sequence tracking uses. */
 export interface NumberedBatch {
   readonly count: number;
+  readonly mayHaveBeenWritten: boolean;
   /** Undefined until the batch is first sent. */
   identity: ProducerIdentity | undefined;
   baseSequence: number;
@@ -42,8 +44,6 @@ export class PartitionSequences {
   #lastAcked = -1;
   /** Whether a batch was abandoned and it is still unknown whether it was written. */
   #isUnresolved = false;
-  /** The sequence that follows the last abandoned batch. */
-  #afterAbandoned = -1;
   readonly #inFlight: NumberedBatch[] = [];
   #numberedCount = 0;
 
@@ -86,40 +86,29 @@ export class PartitionSequences {
 
   /** Records that the leader has written the batch. */
   acknowledged(batch: NumberedBatch): void {
-    this.remove(batch);
+    this.#remove(batch);
     if (batch.identity !== this.#identity) return;
     const last = addToSequence(batch.baseSequence, batch.count - 1);
     if (this.#isAfter(last, this.#lastAcked)) this.#lastAcked = last;
   }
 
-  /**
-   * Returns whether the batch directly follows the last acknowledged batch, or an unresolved
-   * abandoned one.
-   */
-  isNext({ baseSequence }: NumberedBatch): boolean {
-    if (this.#isUnresolved && baseSequence === this.#afterAbandoned) return true;
-    return baseSequence === this.#afterLastAcked();
+  /** Returns whether all earlier batches are acknowledged or abandoned. */
+  isNext(batch: NumberedBatch): boolean {
+    return this.#inFlight[0] === batch;
   }
 
-  /** Stops tracking a batch as in flight. */
-  remove(batch: NumberedBatch): void {
-    const index = this.#inFlight.indexOf(batch);
-    if (index >= 0) this.#inFlight.splice(index, 1);
-  }
-
-  /** Stops tracking a failed batch that the leader may still have written. */
+  /** Stops tracking a failed batch. The leader may or may not have written it. */
   abandon(batch: NumberedBatch): void {
-    this.remove(batch);
+    this.#remove(batch);
     this.#isUnresolved = true;
-    this.#afterAbandoned = addToSequence(batch.baseSequence, batch.count);
   }
 
   /**
-   * Resolves abandoned batches once no batch is in flight, and returns "open" until then. "gap"
+   * Resolves abandoned batches. Returns "open" while another batch may have been written. "gap"
    * means that the leader may be missing a sequence, so the sequences must restart.
    */
   resolve(): "open" | "resolved" | "gap" {
-    if (this.#inFlight.length > 0) return "open";
+    if (this.#inFlight.some((batch) => batch.mayHaveBeenWritten)) return "open";
     this.#isUnresolved = false;
     return this.#next === this.#afterLastAcked() ? "resolved" : "gap";
   }
@@ -152,6 +141,11 @@ export class PartitionSequences {
     this.#inFlight.splice(index, 1, ...halves);
     for (const half of halves) half.ordinal = batch.ordinal;
     this.#numberedCount += halves.length - 1;
+  }
+
+  #remove(batch: NumberedBatch): void {
+    const index = this.#inFlight.indexOf(batch);
+    if (index >= 0) this.#inFlight.splice(index, 1);
   }
 
   #assignOrdinal(batch: NumberedBatch): void {

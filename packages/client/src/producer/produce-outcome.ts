@@ -80,5 +80,9 @@ function outcomeOfSequenceGap(
   // An earlier batch has failed, so this one arrived too early or with its old sequence.
   if (!sequences.isUnresolved && (batch.isRenumbered || !isNext)) return "retry";
   if (isTransactional) return "failed";
-  return !sequences.isUnresolved || isNext ? "renumber" : "retry";
+  if (!isNext) return "retry";
+
+  // A leader recognizes only a whole batch as a duplicate. It rejects the halves of a batch that it
+  // has written with this error, and would store them again under a new epoch.
+  return batch.isSplitBatch && batch.mayHaveBeenWritten ? "failed" : "renumber";
 }

@@ -9,6 +9,7 @@ import {
 } from "@naru/protocol/messages/produce";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { ProducerBatch } from "./producer-batch.ts";
+import { idempotenceAdvice } from "./send-error.ts";
 
 type ProduceCall = ApiCall<ProduceRequestDraft, ProduceResponse>;
 
@@ -88,7 +89,8 @@ export function produceError(
 ): ProtocolError {
   const error = errorByCode(errorCode);
   const reason = errorMessage ?? `Produce failed with ${error}.`;
-  return new ProtocolError(error, `${place.topic}-${place.partition}: ${reason}`, place);
+  const message = `${place.topic}-${place.partition}: ${reason}${idempotenceAdvice(error)}`;
+  return new ProtocolError(error, message, place);
 }
 
 /** Returns a lookup of each record's error, if the broker identified invalid records (KIP-467). */

@@ -66,15 +66,23 @@ test("InitProducerId is retried after retriable errors, and can be requested aga
   assert.equal(identity.current?.producerId, requestCount());
 });
 
-test("an unexpected error is fatal, and no further id is requested", async () => {
-  const code = "UNKNOWN_SERVER_ERROR";
-  const { cluster, client, identity, call, requestCount } = await start([code, code, code]);
-  await call("acquire");
-  await call("acquire");
-  assert.deepEqual([identity.current, requestCount()], [undefined, 1]);
-  const sent = new Producer(client).send({ topic: "t", value: "a" });
-  await assert.rejects(cluster.run(sent), { code, fatal: true });
-});
+for (const [code, message] of [
+  ["UNKNOWN_SERVER_ERROR", /UNKNOWN_SERVER_ERROR\.$/],
+  ["CLUSTER_AUTHORIZATION_FAILED", /IDEMPOTENT_WRITE.*enableIdempotence: false/],
+] as const) {
+  test(`${code} fails the queued records, and the next send requests an id again`, async () => {
+    const { cluster, leaders, client } = await start([code, code]);
+    const producer = new Producer(client);
+    const send = (value: string) => cluster.run(producer.send({ topic: "t", value }));
+
+    await assert.rejects(send("a"), { code, message, fatal: false, mayHaveBeenWritten: false });
+    await send("b");
+    assert.deepEqual(leaders.values, ["b"]);
+
+    leaders.errors.push(code);
+    await assert.rejects(send("c"), { code, message });
+  });
+}
 
 test("the epoch is bumped locally up to 32,767, and then a new producer id is requested", async () => {
   const { cluster, identity, call } = await start([], 32_766);

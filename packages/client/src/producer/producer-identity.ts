@@ -1,6 +1,6 @@
 import { toError } from "@naru/runtime";
 import { apiCall } from "@naru/connection";
-import { apis, errorByCode, isProtocolError, producerIdOf, ProtocolError } from "@naru/protocol";
+import { apis, errorByCode, producerIdOf, ProtocolError } from "@naru/protocol";
 import {
   decodeInitProducerIdResponse,
   encodeInitProducerIdRequest,
@@ -11,6 +11,7 @@ import { isRetriable } from "../retry.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
+import { idempotenceAdvice } from "./send-error.ts";
 
 export const initProducerIdCall = apiCall(
   apis.InitProducerId,
@@ -27,8 +28,6 @@ export function identityIn(
 
 /** The epoch is an int16. After the maximum, the producer requests a new producer id. */
 const EPOCH_MAX = 32_767;
-/** Not fatal, as in Java, because an operator can add the missing ACL. */
-const UNAUTHORIZED = "CLUSTER_AUTHORIZATION_FAILED";
 
 /** Supplies the producer id and epoch for batches, and the transaction state if there is one. */
 export interface IdentitySource {
@@ -39,7 +38,7 @@ export interface IdentitySource {
    * Whether the client sends AddPartitionsToTxn, instead of relying on Produce to add partitions.
    */
   readonly addsPartitions: boolean;
-  /** The error that prevents sending: a fatal producer error, or a failed transaction. */
+  /** The error that prevents sending: a rejected InitProducerId, or a failed transaction. */
   readonly error: Error | undefined;
   /** Requests a producer id, unless one exists or a request is in flight. */
   acquire(): void;
@@ -55,7 +54,10 @@ export interface IdentitySource {
   batchFailed(error: Error): void;
 }
 
-/** The identity of an idempotent, non-transactional producer. Any broker can assign it. */
+/**
+ * The identity of an idempotent, non-transactional producer. Any broker can assign it, and it
+ * fences no other producer. A failure to get one is therefore never fatal.
+ */
 export class IdempotentIdentity implements IdentitySource {
   readonly isTransactional = false;
   readonly addsPartitions = false;
@@ -82,7 +84,8 @@ export class IdempotentIdentity implements IdentitySource {
   }
 
   acquire(): void {
-    if (this.#current !== undefined || this.#isRequesting || this.#error !== undefined) return;
+    if (this.#current !== undefined || this.#isRequesting) return;
+    this.#error = undefined;
     this.#isRequesting = true;
     void this.#store(this.#cluster.withRetries("producer id", () => this.#request()));
   }
@@ -126,7 +129,7 @@ export class IdempotentIdentity implements IdentitySource {
     this.#onChange();
 
     // The sender fails the queued batches in this iteration. The next send tries again.
-    if (isProtocolError(this.#error) && this.#error.code === UNAUTHORIZED)
+    if (this.#error !== undefined)
       this.#cluster.runtime.clock.atEndOfTurn(() => (this.#error = undefined));
   }
 
@@ -142,7 +145,7 @@ export class IdempotentIdentity implements IdentitySource {
     }
 
     const message = `could not get a producer id, the broker returned ${error}.`;
-    const failure = new ProtocolError(error, message, { fatal: error !== UNAUTHORIZED });
+    const failure = new ProtocolError(error, message + idempotenceAdvice(error));
     if (failure.retriable) this.#errorReporter.failed(failure);
     throw failure;
   }

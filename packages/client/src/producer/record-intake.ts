@@ -190,7 +190,7 @@ export class RecordIntake {
         clock,
         logger: this.#options.cluster.logger,
         timeoutMs: waiting.deadlineMs - clock.monotonicMs(),
-        isCancelled: () => waiting.hasFailed,
+        isCancelled: () => !waiting.isWaiting,
       }).after(error, serializeAgain);
     };
 

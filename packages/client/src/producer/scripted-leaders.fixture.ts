@@ -22,9 +22,10 @@ export interface Arrived {
 
 /**
  * The fault to inject into a request: an error code, "hang-up" (disconnect before writing), "lost"
- * (disconnect after writing), or "silent" (no write and no response).
+ * (disconnect after writing), "unreplicated" (an error after writing), or "silent" (no write and
+ * no response).
  */
-export type Fault = ErrorName | "hang-up" | "lost" | "silent";
+export type Fault = ErrorName | "hang-up" | "lost" | "unreplicated" | "silent";
 
 /** Number of recent batches per producer in which a leader detects duplicates. */
 const DUPLICATE_WINDOW = 5;
@@ -74,6 +75,10 @@ export class ScriptedLeaders {
         this.batches.push(...batchesIn(request));
         this.arrivalsMs.push(cluster.nowMs);
         if (fault === "hang-up" || fault === "silent") return fault;
+        if (fault === "unreplicated") {
+          this.#response(request, "NONE");
+          return this.#response(request, "NOT_ENOUGH_REPLICAS_AFTER_APPEND");
+        }
         const response = this.#response(request, fault === "lost" ? "NONE" : fault);
         if (fault === "lost") return "hang-up";
         if (request.acks === 0) return "silent";

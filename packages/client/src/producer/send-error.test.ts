@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { PartialFailureError } from "../partial-failure-error.ts";
 import type { ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
-import { startLeaders, type Fault } from "./scripted-leaders.fixture.ts";
+import { startLeaders, words, type Fault } from "./scripted-leaders.fixture.ts";
 import type { SendError } from "./send-error.ts";
 
 const record = { topic: "t", partition: 0, value: "v" };
@@ -89,4 +89,64 @@ test("an error that several sends share is true if it is for any of them", async
   fence = new Error("fenced");
   await cluster.run(verdictOf(producer.send(record)));
   assert.equal(await first, true);
+});
+
+test("a signal has no effect once its record has left the queue for a batch", async () => {
+  const { cluster, leaders, producer } = await start();
+  const controller = new AbortController();
+  leaders.delayMs = 2_000;
+  const sends = [producer.send(record, controller), producer.send([record, record], controller)];
+
+  await cluster.pass(1_000);
+  controller.abort();
+  assert.deepEqual(await cluster.run(Promise.all(sends.map(verdictOf))), [
+    "delivered",
+    "delivered",
+  ]);
+});
+
+for (const [fault, verdict] of [
+  ["lost", true],
+  ["hang-up", "delivered"],
+] as const) {
+  test(`a batch that is too large after a ${fault} request is stored once`, async () => {
+    const { cluster, leaders, producer } = await start();
+    leaders.errors.push(fault, "MESSAGE_TOO_LARGE");
+    const sent = producer.send(["a", "b"].map((value) => ({ ...record, value })));
+
+    assert.equal(await cluster.run(verdictOf(sent)), verdict);
+    await cluster.run(producer.send(record));
+    assert.deepEqual(leaders.written.get(0), ["a", "b", "v"]);
+  });
+}
+
+const mixedFaults: Fault[] = [
+  "NONE",
+  "NONE",
+  "lost",
+  "hang-up",
+  "unreplicated",
+  "NOT_ENOUGH_REPLICAS",
+  "MESSAGE_TOO_LARGE",
+  "TOPIC_AUTHORIZATION_FAILED",
+];
+
+test("rejections among unanswered requests never duplicate or reorder a record", async () => {
+  for (let seed = 1; seed <= 30; seed += 1) {
+    const [cluster, leaders] = await startLeaders([1], { seed });
+    const producer = new Producer(cluster.client(), { batchSize: 100 });
+    const draw = (): Fault => mixedFaults[cluster.sim.random.integer(mixedFaults.length)]!;
+    leaders.errors.push(...Array.from({ length: 40 }, draw));
+
+    const values = words(60);
+    const sends = values.map((value) => verdictOf(producer.send({ ...record, value })));
+    const verdicts = await cluster.run(Promise.all(sends));
+
+    const log = leaders.written.get(0) ?? [];
+    const expected = values.filter(
+      (value, at) => verdicts[at] === "delivered" || (verdicts[at] && log.includes(value)),
+    );
+    assert.deepEqual(log, expected, `seed ${seed}`);
+    assert.ok(cluster.nowMs < 60_000, `seed ${seed}: a batch was retried until it expired`);
+  }
 });

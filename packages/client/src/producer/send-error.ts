@@ -18,6 +18,15 @@ export function sendError(error: SendError, mayHaveBeenWritten: boolean): SendEr
   return error;
 }
 
+/** Returns advice to append to an error of InitProducerId or Produce, or an empty string. */
+export function idempotenceAdvice(error: ErrorName): string {
+  if (error !== "CLUSTER_AUTHORIZATION_FAILED") return "";
+  return (
+    " An idempotent producer needs the IDEMPOTENT_WRITE ACL on the cluster or, since Kafka 2.8, " +
+    "WRITE on any topic. Add the ACL, or set enableIdempotence: false."
+  );
+}
+
 /**
  * The errors that a leader returns only before it appends a batch. NOT_LEADER_OR_FOLLOWER and
  * UNKNOWN_TOPIC_OR_PARTITION are not among them: they also end a wait for replication.

@@ -7,8 +7,8 @@ export interface WaitingRecord {
   readonly deadlineMs: number;
   /** Whether its serialization, and any metadata refresh for its partition, has finished. */
   isReady: boolean;
-  /** Whether it has failed or was cancelled by its signal. Such a record is skipped. */
-  hasFailed: boolean;
+  /** False once it has failed or is in a batch. The batch then decides its outcome. */
+  isWaiting: boolean;
   /** Called when it leaves its queue, after all earlier records. */
   onDequeue: (() => void) | undefined;
 }
@@ -52,7 +52,7 @@ export class WaitingRecords {
     this.#topics.set(topic, queue);
 
     const deadlineMs = this.#clock.monotonicMs() + this.#maxBlockMs;
-    const waiting = { record, deadlineMs, isReady: true, hasFailed: false, onDequeue: undefined };
+    const waiting = { record, deadlineMs, isReady: true, isWaiting: true, onDequeue: undefined };
     queue.push(waiting);
     this.#timer ??= this.#scheduleExpiry(this.#maxBlockMs);
     return waiting;
@@ -62,7 +62,8 @@ export class WaitingRecords {
   retry(accept: (topic: string, record: OutgoingRecord) => boolean): void {
     for (const [topic, queue] of this.#topics) {
       for (let first = queue.peek(); first !== undefined; first = queue.peek()) {
-        if (!first.hasFailed && !(first.isReady && accept(topic, first.record))) break;
+        if (first.isWaiting && !(first.isReady && accept(topic, first.record))) break;
+        first.isWaiting = false;
         queue.shift();
         first.onDequeue?.();
       }
@@ -139,7 +140,7 @@ export class WaitingRecords {
 
 /** Fails a waiting record. It stays in its queue, and is skipped when it reaches the head. */
 export function failWaitingRecord(waiting: WaitingRecord, error: Error): void {
-  if (waiting.hasFailed) return;
-  waiting.hasFailed = true;
+  if (!waiting.isWaiting) return;
+  waiting.isWaiting = false;
   waiting.record.call.failed(waiting.record.index, error, false);
 }

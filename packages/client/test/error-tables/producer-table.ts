@@ -84,14 +84,13 @@ export const table = {
       rows: [
         { errors: MOVED, java: "refresh", naru: "retry", reason: "Any broker can assign the id." },
         { errors: "other retriable", java: "retry" },
-        { errors: ["CLUSTER_AUTHORIZATION_FAILED"], java: "fail" },
+        { errors: ["CLUSTER_AUTHORIZATION_FAILED", ID_DENIED], java: "fail" },
         {
-          errors: [ID_DENIED],
-          java: "fail",
-          naru: "stop",
-          reason: "The request has no transactional id.",
+          errors: "other",
+          java: "stop",
+          naru: "fail",
+          reason: "The next send can safely request an id again.",
         },
-        { errors: "other", java: "stop" },
       ],
     },
     "Produce (transactional)": {

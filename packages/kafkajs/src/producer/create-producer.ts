@@ -89,6 +89,12 @@ class ProducerLifecycle {
     const { transactionalId } = this.#config;
     check(transactionalId, "Must provide transactional id for transactional producer");
     const cluster = await this.#link.open();
+
+    if (this.#transactions?.hasFailedToStart === true) {
+      void this.#transactions.close();
+      this.#transactions = undefined;
+    }
+
     this.#transactions ??= new Transactions(
       this.#link.context,
       this.#newSender(cluster, transactionalId),

@@ -1,6 +1,7 @@
 import {
   isRetriable,
   PartitionProducer,
+  sendError,
   type Cluster,
   type PartitionProducerOptions,
   type WriteSettings,
@@ -58,11 +59,11 @@ export class MessageSender {
   }
 
   send(topics: readonly TopicMessages[], options: ProducerBatch): Promise<RecordMetadata[]> {
+    const writeSettings = this.#writeSettings.of(options);
     return new Promise((resolve, reject) => {
-      const writeSettings = this.#writeSettings.of(options);
       const outcome = new SendOutcome((error, results) => {
         if (error === undefined) resolve(writeSettings.acks === 0 ? [] : results);
-        else reject(this.#failure(error));
+        else reject(sendError(this.#failure(error), outcome.mayHaveBeenWritten));
         this.#ended();
       });
       // A send that waits for a retry may have no socket to keep the process alive.

@@ -1,4 +1,5 @@
-import { groupBy } from "@naru/runtime";
+import { sendError } from "@naru/client/parts";
+import { groupBy, toError } from "@naru/runtime";
 import type {
   Message,
   ProducerBatch,
@@ -33,7 +34,7 @@ export function sendFunctions({
       for (const each of topics) checkMessages(each);
       return sender().send(topics.length > 1 ? merged(topics) : topics, options);
     } catch (error) {
-      return Promise.reject(error);
+      return Promise.reject(sendError(toError(error), false));
     }
   }
   return {

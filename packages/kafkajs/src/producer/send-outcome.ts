@@ -3,6 +3,8 @@ import type { RecordMetadata } from "../../types/index.js";
 
 /** Collects the per-partition results of one send, and completes when all have arrived. */
 export class SendOutcome implements WriteOutcome {
+  /** Whether any message of the send is, or may later be, in the log. */
+  mayHaveBeenWritten = false;
   readonly #results: RecordMetadata[] = [];
   readonly #onEnd: (error: Error | undefined, results: RecordMetadata[]) => void;
   #error: Error | undefined;
@@ -20,6 +22,7 @@ export class SendOutcome implements WriteOutcome {
   }
 
   written({ topic, partition, baseOffset, logAppendTimeMs, logStartOffset }: Written): void {
+    this.mayHaveBeenWritten = true;
     this.#results.push({
       topicName: topic,
       partition,
@@ -32,7 +35,8 @@ export class SendOutcome implements WriteOutcome {
   }
 
   /** Records a failed write. Also called instead of `done` if no write could be started. */
-  failed(error: Error): void {
+  failed(error: Error, mayHaveBeenWritten = false): void {
+    this.mayHaveBeenWritten ||= mayHaveBeenWritten;
     this.#error ??= error;
     this.done();
   }

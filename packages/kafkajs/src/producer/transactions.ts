@@ -32,6 +32,11 @@ export class Transactions {
     this.#checkConnected = checkConnected;
   }
 
+  /** Whether it failed before it had a producer id. It cannot have been fenced then. */
+  get hasFailedToStart(): boolean {
+    return this.#identity.current === undefined && this.#identity.error !== undefined;
+  }
+
   async begin(): Promise<Transaction> {
     if (this.#last.state === "failed") await this.#settleFailed(this.#last);
     check(
@@ -46,18 +51,13 @@ export class Transactions {
       throw translate(error);
     }
     const sender = (): MessageSender => {
+      check(progress.state === "open", ENDED);
       this.#checkConnected();
       return this.#sender;
     };
-    const sends = sendFunctions({ sender, isIdempotent: true });
-    const whileOpen = async <Result>(call: () => Promise<Result>): Promise<Result> => {
-      check(progress.state === "open", ENDED);
-      return call();
-    };
     return {
-      send: (record) => whileOpen(() => sends.send(record)),
-      sendBatch: (batch) => whileOpen(() => sends.sendBatch(batch)),
-      sendOffsets: (offsets) => whileOpen(() => this.#sendOffsets(progress, offsets)),
+      ...sendFunctions({ sender, isIdempotent: true }),
+      sendOffsets: (offsets) => this.#sendOffsets(progress, offsets),
       commit: () => this.#end(progress, "commit"),
       abort: () => this.#end(progress, "abort"),
       isActive: () => progress.state === "open",
@@ -81,6 +81,7 @@ export class Transactions {
     progress: Progress,
     { consumerGroupId: groupId, topics }: Parameters<Transaction["sendOffsets"]>[0],
   ): Promise<void> {
+    check(progress.state === "open", ENDED);
     check(groupId, "Missing consumerGroupId");
     check(topics, "Missing offset topics");
     const offsets = flatOffsets(topics);
