@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka, Producer } from "@naru/client";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
-import { KafkaListeners } from "@naru/listener";
+import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 
 const EXPIRED = "INVALID_PRODUCER_ID_MAPPING";
@@ -82,3 +82,18 @@ expiryTest("a transactional listener continues", async (kafka, expire) => {
   await kafka.runtime.clock.after(5_000);
   assert.partialDeepStrictEqual(await kafka.admin().listConsumerGroupOffsets("g"), [{ offset: 2 }]);
 });
+
+expiryTest(
+  "a template replaces its idle producers before it runs a callback",
+  async (kafka, expire) => {
+    const template = new KafkaTemplate(kafka);
+    let callCount = 0;
+    const send = () => template.executeInTransaction(() => template.send("t", (callCount += 1)));
+    await Promise.all([send(), send()]);
+    await expire();
+    await kafka.runtime.clock.after(40_000);
+
+    await Promise.all([send(), send()]);
+    assert.equal(callCount, 4);
+  },
+);

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
+import { withShortHours } from "@naru/harness/short-hours";
 import {
   eventually,
   partitionsOf,
@@ -14,6 +16,7 @@ export const clientScenarios: readonly Scenario[] = [
   { feature: "all compression codecs", since: "2.1", run: compression },
   { feature: "idempotence", since: "2.1", run: idempotence },
   { feature: "transactions", since: "2.1", run: transactions },
+  { feature: "renewal of an idle transactional id", since: "2.1", run: idRenewal },
   { feature: "classic consumer groups", since: "2.1", run: classicGroup },
   { feature: "pattern subscriptions", since: "2.1", run: patternSubscription },
   { feature: "seeking by time", since: "2.1", run: seekByTime },
@@ -68,6 +71,31 @@ async function transactions(context: ScenarioContext): Promise<void> {
   await assert.rejects(fenced.commit(), { fatal: true });
 
   assert.deepEqual(await context.read(topic, 2), ["committed", "committed"]);
+}
+
+/** An idle producer learns from a renewal that it was fenced, and its successor is unaffected. */
+async function idRenewal(context: ScenarioContext): Promise<void> {
+  const { bootstrapServers, logger, name: transactionalId } = context;
+  const topic = await context.createTopic();
+  const runtime = withShortHours(context.kafka.runtime, 200);
+  await using kafka = new Kafka({ bootstrapServers, logger, runtime });
+
+  const producer = kafka.producer({ transactionalId });
+  await producer.transaction((tx) => tx.send({ topic, value: "a" }));
+  await runtime.clock.after(500);
+  await producer.transaction((tx) => tx.send({ topic, value: "b" }));
+
+  await context.kafka.producer({ transactionalId }).transaction(async (tx) => {
+    await tx.send({ topic, value: "c" });
+    await eventually(() =>
+      assert.rejects(
+        producer.transaction(() => {}),
+        { code: "PRODUCER_FENCED" },
+      ),
+    );
+  });
+
+  assert.deepEqual(await context.read(topic, 3), ["a", "b", "c"]);
 }
 
 async function classicGroup(context: ScenarioContext): Promise<void> {

@@ -190,6 +190,6 @@ const refusals = new Set<unknown>([
   "ILLEGAL_SASL_STATE",
 ]);
 
-function isRefusal(error: unknown): error is Error {
+export function isRefusal(error: unknown): error is Error {
   return isError(error) && "code" in error && refusals.has(error.code);
 }

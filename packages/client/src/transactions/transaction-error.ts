@@ -4,6 +4,7 @@ import { isRetriable } from "../retry.ts";
 /** The advice to append to an error message, by the phase of the transaction. */
 const situations = {
   beginning: "A transaction cannot be started now.",
+  reconnecting: "A transaction cannot be started now.",
   open: "The transaction must be aborted.",
   ending: "The outcome of the transaction is unknown. Retry the commit or abort.",
   inDoubt: "The transaction may have been committed. Create a new producer.",
@@ -67,3 +68,7 @@ const transientCodes: ReadonlySet<string> = new Set([
   "FENCED_INSTANCE_ID",
   "REBALANCE_IN_PROGRESS",
 ]);
+
+export function hasCode(error: Error, code: string): boolean {
+  return "code" in error && error.code === code;
+}

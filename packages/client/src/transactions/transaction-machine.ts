@@ -6,13 +6,17 @@
  *                              first write. The epoch changes only after a sequence number gap.
  *   transaction.version 2      Brokers add them on the first write, and every EndTxn bumps the
  *                              epoch (KIP-890).
+ *
+ * A renewal (see `id-renewal.ts`) is independent of the states. It starts only while the
+ * coordinator has no open transaction, and writes wait until its outcome is known.
  */
-import { ProtocolError } from "@naru/protocol";
+import { isProtocolError, ProtocolError } from "@naru/protocol";
 import { assert } from "@naru/runtime";
+import { isRefusal } from "../cluster/metadata-updates.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { GroupMetadata, OffsetToCommit } from "../consumer/group/group-member.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
-import { TransactionError } from "./transaction-error.ts";
+import { hasCode, TransactionError } from "./transaction-error.ts";
 import { enteredFrom, type TransactionState } from "./transaction-state.ts";
 
 /** Offsets that a transaction commits for a consumer's group. */
@@ -28,7 +32,14 @@ export type TransactionRequest =
   | { readonly api: "AddPartitionsToTxn"; readonly partitions: readonly TopicPartition[] }
   | { readonly api: "AddOffsetsToTxn"; readonly groupId: string }
   | ({ readonly api: "TxnOffsetCommit" } & GroupOffsets)
-  | { readonly api: "EndTxn"; readonly isCommit: boolean };
+  | { readonly api: "EndTxn"; readonly isCommit: boolean }
+  | RenewalRequest;
+
+/** Aborts an empty transaction. It is retried only if a write is waiting for it. */
+interface RenewalRequest {
+  readonly api: "Renewal";
+  readonly isAwaited: boolean;
+}
 
 export interface TransactionAnswer {
   readonly error?: Error | undefined;
@@ -43,6 +54,8 @@ export interface BeginOptions {
   readonly recoversExpiredId?: boolean;
 }
 
+const EXPIRED = "INVALID_PRODUCER_ID_MAPPING";
+
 export class TransactionMachine {
   readonly #name: string;
   #state: TransactionState = "Uninitialized";
@@ -55,6 +68,8 @@ export class TransactionMachine {
   #recoversExpiredId = false;
   /** Whether a leader has a sequence number gap, which requires a new epoch. */
   #hasGap = false;
+  /** "unresolved" means that the last attempt failed, and the coordinator may have applied it. */
+  #renewal: "none" | "due" | "awaited" | "unresolved" = "none";
   /** Partitions and groups that are part of the transaction. */
   readonly #added = new Set<string>();
   readonly #toAdd = new Map<string, TopicPartition>();
@@ -86,6 +101,23 @@ export class TransactionMachine {
     return REFUSING.has(this.#state) ? this.#error : undefined;
   }
 
+  /** Whether the producer has an epoch, and has not written since its last transaction ended. */
+  get isIdle(): boolean {
+    const hasWrites = this.#isOpen || this.#toAdd.size > 0 || this.#offsets.length > 0;
+    return this.#state === "Ready" || (this.#state === "InTransaction" && !hasWrites);
+  }
+
+  /** Whether a renewal has started, and its outcome is not known yet. */
+  get isRenewing(): boolean {
+    return this.#renewal !== "none";
+  }
+
+  /** Starts a renewal if the producer is idle, or retries one that failed. */
+  renew(): void {
+    if (this.#renewal === "none" ? this.isIdle : this.#renewal === "unresolved")
+      this.#renewal = "due";
+  }
+
   /** Requests a producer id and epoch, unless the producer has them or a request is pending. */
   initialize(): void {
     if (this.#state === "Uninitialized" || this.#state === "Unresolved") this.#initialize();
@@ -105,6 +137,11 @@ export class TransactionMachine {
    * Returns whether the partition is writable. If not, queues it to be added to the transaction.
    */
   mayWrite({ topic, partition }: TopicPartition): boolean {
+    if (this.isRenewing) {
+      this.#renewal = "awaited";
+      return false;
+    }
+
     const name = `${topic}-${partition}`;
     if (this.#isVersion2) this.#isOpen = true;
     else if (!this.#added.has(name)) this.#toAdd.set(name, { topic, partition });
@@ -113,6 +150,7 @@ export class TransactionMachine {
 
   commitOffsets(commit: GroupOffsets): void {
     if (this.#state !== "InTransaction") throw this.#error!;
+    if (this.isRenewing) this.#renewal = "awaited";
     this.#offsets.push(commit);
   }
 
@@ -150,6 +188,9 @@ export class TransactionMachine {
 
   /** Returns the next request to send, if any. */
   next(): TransactionRequest | undefined {
+    if (this.#renewal === "unresolved") return undefined;
+    if (this.isRenewing) return { api: "Renewal", isAwaited: this.#renewal === "awaited" };
+
     switch (this.#state) {
       case "Initializing":
         return { api: "InitProducerId" };
@@ -172,8 +213,24 @@ export class TransactionMachine {
       case "EndTxn":
         this.#finished(request, answer);
         return;
+      case "Renewal":
+        this.#renewed(request, answer);
+        return;
       default:
         this.#addition(request, answer.error);
+    }
+  }
+
+  #renewed({ isAwaited }: RenewalRequest, { error, identity }: TransactionAnswer): void {
+    // The next write reports an expired id, which only some transactions can recover from.
+    if (error === undefined || hasCode(error, EXPIRED)) {
+      this.#identity = identity ?? this.#identity;
+      this.#renewal = "none";
+    } else if (isAwaited || hasCode(error, "PRODUCER_FENCED")) {
+      this.#renewal = "unresolved";
+      this.fail(error);
+    } else if (this.#renewal === "due") {
+      this.#renewal = "unresolved";
     }
   }
 
@@ -191,7 +248,7 @@ export class TransactionMachine {
   }
 
   #addition(
-    request: Exclude<TransactionRequest, { api: "InitProducerId" | "EndTxn" }>,
+    request: Exclude<TransactionRequest, { api: "InitProducerId" | "EndTxn" | "Renewal" }>,
     error: Error | undefined,
   ): void {
     if (error !== undefined) {
@@ -222,8 +279,12 @@ export class TransactionMachine {
       this.#enter("Ready");
       return;
     }
-    const failure = new TransactionError("beginning", error);
-    if (failure.retriable) {
+
+    // A connection that has worked before may work again, for example after a password rotation.
+    const isResponse = isProtocolError(error) && !isRefusal(error);
+    const isReconnecting = this.#identity !== undefined && !isResponse;
+    const failure = new TransactionError(isReconnecting ? "reconnecting" : "beginning", error);
+    if (!failure.fatal) {
       this.#error = failure;
       this.#enter("Uninitialized");
     } else {
@@ -250,7 +311,7 @@ export class TransactionMachine {
     const failure = new TransactionError("ending", this.#fatalIfExpired(error));
     if (failure.fatal) {
       this.#failFatally(failure);
-    } else if (isTimeout(error)) {
+    } else if (hasCode(error, "TIMED_OUT")) {
       this.#error = failure;
       this.#enter("Unresolved");
     } else if (isCommit && failure.retriable) {
@@ -269,11 +330,10 @@ export class TransactionMachine {
    * them could acquire a new producer id and commit again.
    */
   #fatalIfExpired(error: Error): Error {
-    const code = "INVALID_PRODUCER_ID_MAPPING";
-    if (this.#recoversExpiredId || !("code" in error) || error.code !== code) return error;
+    if (this.#recoversExpiredId || !hasCode(error, EXPIRED)) return error;
     return new ProtocolError(
-      code,
-      `${this.#name}: it has expired or belongs to another producer (${code}). If no other ` +
+      EXPIRED,
+      `${this.#name}: it has expired or belongs to another producer (${EXPIRED}). If no other ` +
         "producer ever uses this id, set recoverExpiredTransactionalId.",
       { fatal: true, cause: error },
     );
@@ -304,6 +364,7 @@ export class TransactionMachine {
   #failFatally(error: TransactionError): void {
     if (this.#state === "FatalError") return;
     this.#forget();
+    this.#renewal = "none";
     this.#error = error;
     this.#enter("FatalError");
   }
@@ -324,8 +385,4 @@ const REFUSING: ReadonlySet<TransactionState> = new Set([
 /** Returns a key that cannot collide with a partition name, because it contains a space. */
 function groupName(groupId: string): string {
   return `group ${groupId}`;
-}
-
-function isTimeout(error: Error): boolean {
-  return "code" in error && error.code === "TIMED_OUT";
 }

@@ -1,4 +1,4 @@
-import { toError } from "@naru/runtime";
+import { toError, type Logger } from "@naru/runtime";
 import { apiCall, type ApiCall } from "@naru/connection";
 import { apis, errorByCode, ProtocolError, TimeoutError, type ErrorName } from "@naru/protocol";
 import {
@@ -15,12 +15,14 @@ import {
   encodeTxnOffsetCommitRequest,
 } from "@naru/protocol/messages/txn-offset-commit";
 import { describeFeatures } from "../admin/features.ts";
+import { describeTransactionsCall } from "../admin/transactions/describe-transaction.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { CoordinatorKey } from "../cluster/coordinators.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import { identityIn, initProducerIdCall } from "../producer/producer-identity.ts";
+import { hasCode } from "./transaction-error.ts";
 import type { GroupOffsets, TransactionAnswer, TransactionRequest } from "./transaction-machine.ts";
 
 /** The last request versions with the semantics of transaction.version 0 and 1 (KIP-890). */
@@ -80,11 +82,10 @@ export class TransactionRequests {
   readonly #key: CoordinatorKey;
   readonly #errorReporter: ErrorReporter;
 
-  constructor(options: TransactionRequestsOptions) {
+  constructor(options: TransactionRequestsOptions, logger: Logger = options.cluster.logger) {
     this.#options = options;
     this.#key = { type: "transactional id", id: options.transactionalId };
-    const { logger, runtime } = options.cluster;
-    this.#errorReporter = new ErrorReporter(logger, "producer", runtime.clock);
+    this.#errorReporter = new ErrorReporter(logger, "producer", options.cluster.runtime.clock);
   }
 
   async send(request: TransactionRequest, context: ProducerContext): Promise<TransactionAnswer> {
@@ -105,9 +106,36 @@ export class TransactionRequests {
           return await this.#commitAcrossRebalance(signature, request, context);
         case "EndTxn":
           return await this.#end(signature, request, context);
+        case "Renewal":
+          return await this.#renew(signature, context);
       }
     } catch (error) {
       return { error: toError(error) };
+    }
+  }
+
+  /** Returns the id and epoch that the coordinator has for the transactional id. */
+  async describe(): Promise<ProducerIdentity> {
+    const draft = { transactionalIds: [this.#options.transactionalId] };
+    const response = await this.#ask(this.#key, describeTransactionsCall, draft, (described) =>
+      described.transactionStates.map(({ errorCode }) => errorCode),
+    );
+    return identityIn(response.transactionStates[0]!);
+  }
+
+  async #renew(signature: Signature, context: ProducerContext): Promise<TransactionAnswer> {
+    // Below transaction.version 2, only an open transaction can be aborted. This response has no
+    // error codes without partitions, but a stale epoch also fails the abort.
+    if (!context.isVersion2) await this.#addPartitions(signature, []);
+
+    try {
+      return await this.#end(signature, { isCommit: false }, context);
+    } catch (error) {
+      if (!hasCode(toError(error), "INVALID_TXN_STATE")) throw error;
+      // With version 2, another producer has committed under the next epoch.
+      if (context.isVersion2) throw fencedError(this.#key, "INVALID_TXN_STATE");
+      // The transaction was not opened, so nothing has changed.
+      return {};
     }
   }
 
@@ -256,6 +284,10 @@ function refusalOf({ type, id }: CoordinatorKey, api: string, error: ErrorName):
   const isFenced =
     error === "PRODUCER_FENCED" || (error === "INVALID_PRODUCER_EPOCH" && type !== "group");
   if (!isFenced) return new ProtocolError(error, `${type} ${id}: ${api} failed with ${error}.`);
+  return fencedError({ type, id }, error);
+}
+
+export function fencedError({ type, id }: CoordinatorKey, error: ErrorName): ProtocolError {
   return new ProtocolError(
     "PRODUCER_FENCED",
     `${type} ${id}: this producer was fenced. Another producer uses the same id, or a ` +

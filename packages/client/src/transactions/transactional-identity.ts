@@ -4,6 +4,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import type { IdentitySource } from "../producer/producer-identity.ts";
+import { IdRenewal } from "./id-renewal.ts";
 import { TransactionMachine, type BeginOptions, type GroupOffsets } from "./transaction-machine.ts";
 import { TransactionRequests } from "./transaction-requests.ts";
 import type { TransactionState } from "./transaction-state.ts";
@@ -26,6 +27,7 @@ export class TransactionalIdentity implements IdentitySource {
   readonly #options: TransactionalIdentityOptions;
   readonly #machine: TransactionMachine;
   readonly #requests: TransactionRequests;
+  readonly #renewal: IdRenewal;
   readonly #closing = new AbortController();
   #waiting: (() => void)[] = [];
   #isRunning = false;
@@ -33,7 +35,10 @@ export class TransactionalIdentity implements IdentitySource {
   constructor(options: TransactionalIdentityOptions) {
     this.#options = options;
     this.#machine = new TransactionMachine(options.transactionalId);
-    this.#requests = new TransactionRequests({ ...options, signal: this.#closing.signal });
+
+    const requestOptions = { ...options, signal: this.#closing.signal };
+    this.#requests = new TransactionRequests(requestOptions);
+    this.#renewal = new IdRenewal(requestOptions, this.#machine, () => void this.#run());
   }
 
   get current(): ProducerIdentity | undefined {
@@ -127,8 +132,12 @@ export class TransactionalIdentity implements IdentitySource {
     await Promise.resolve();
     for (let due = this.#machine.next(); due !== undefined; due = this.#machine.next()) {
       const { identity, isVersion2 } = this.#machine;
-      const answer = await this.#requests.send(due, { identity, isVersion2 });
+      const isBackground = due.api === "Renewal" && !due.isAwaited;
+      const requests = isBackground ? this.#renewal.requests : this.#requests;
+      const answer = await requests.send(due, { identity, isVersion2 });
+
       this.#machine.answered(due, answer);
+      this.#renewal.answered(due, answer);
       this.#changed();
     }
     this.#isRunning = false;

@@ -1,6 +1,6 @@
 import type { GroupMetadata, Kafka, OffsetToCommit, Producer } from "@naru/client";
 import { clusterBehind, type CopyCompression } from "@naru/client/parts";
-import { apis, ProtocolError } from "@naru/protocol";
+import { apis, ClosedError, ProtocolError } from "@naru/protocol";
 import { forwardingProducerOptions } from "../delivery/forwarding-producer.ts";
 import { HandlerTransaction } from "./handler-transaction.ts";
 
@@ -17,6 +17,15 @@ const COMMIT_TIMEOUT_MS = 5_000;
 const CLOSE_TIMEOUT_MS = 1_000;
 /** The first TxnOffsetCommit version that fences a former owner (KIP-447, Kafka 2.5). */
 const FENCED_COMMIT_VERSION = 3;
+/** A producer that was idle for this long is replaced, unless its id is known to still exist. */
+const IDLE_MS_MAX = 60_000;
+const DESCRIBE_TIMEOUT_MS = 5_000;
+
+interface PooledProducer {
+  readonly producer: Producer;
+  readonly transactionalId: string;
+  idleSinceMs: number;
+}
 
 /**
  * The pool of transactional producers of a listener, one per delivery in progress. Transactional
@@ -27,7 +36,7 @@ export class ListenerTransactions {
   readonly #options: ListenerTransactionsOptions;
   readonly #idPrefix: string;
   /** Idle producers by compression type. Only large forwarded records request compression. */
-  readonly #idle = new Map<CopyCompression | undefined, Producer[]>();
+  readonly #idle = new Map<CopyCompression | undefined, PooledProducer[]>();
   readonly #producers = new Set<Producer>();
   #idCount = 0;
   #offsetsOnlyCommit: Promise<void> = Promise.resolve();
@@ -50,18 +59,17 @@ export class ListenerTransactions {
 
   /** Begins a transaction on an idle or new producer. Rejects if that fails. */
   async begin(compression?: CopyCompression): Promise<HandlerTransaction> {
-    const { kafka } = this.#options;
     const idle = this.#idle.get(compression) ?? [];
     this.#idle.set(compression, idle);
-    const producer = idle.pop() ?? this.#newProducer(compression);
-    const onEnd = (error: Error | undefined): void => this.#release(producer, idle, error);
-    try {
-      const transaction = await producer.beginTransaction();
-      return new HandlerTransaction({ kafka, producer, transaction, onEnd });
-    } catch (error) {
-      onEnd(error as Error);
-      throw error;
+
+    const reused = idle.pop();
+    if (reused !== undefined) {
+      const transaction = await this.#beginOnIdle(reused, idle);
+      if (transaction !== undefined) return transaction;
+      if (this.#idle.get(compression) !== idle) throw new ClosedError("the producer is closed.");
     }
+
+    return this.#beginOn(this.#newProducer(compression), idle);
   }
 
   /**
@@ -98,6 +106,52 @@ export class ListenerTransactions {
     return `${this.#idPrefix}-${this.#idCount}`;
   }
 
+  get #nowMs(): number {
+    // Wall-clock time, because an id also expires while this machine is suspended.
+    return this.#options.kafka.runtime.clock.nowMs();
+  }
+
+  async #beginOn(pooled: PooledProducer, idle: PooledProducer[]): Promise<HandlerTransaction> {
+    const { producer } = pooled;
+    const onEnd = (error: unknown): void => this.#release(pooled, idle, error);
+    try {
+      const transaction = await producer.beginTransaction();
+      return new HandlerTransaction({ kafka: this.#options.kafka, producer, transaction, onEnd });
+    } catch (error) {
+      onEnd(error);
+      throw error;
+    }
+  }
+
+  /** Returns undefined, and closes the producer, if it has become unusable while it was idle. */
+  async #beginOnIdle(
+    pooled: PooledProducer,
+    idle: PooledProducer[],
+  ): Promise<HandlerTransaction | undefined> {
+    if (this.#nowMs - pooled.idleSinceMs >= IDLE_MS_MAX && !(await this.#hasId(pooled))) {
+      this.#discard(pooled);
+      return undefined;
+    }
+
+    try {
+      return await this.#beginOn(pooled, idle);
+    } catch (error) {
+      if (isFatal(error)) return undefined;
+      throw error;
+    }
+  }
+
+  /** This check is cheaper than a replacement, whose old id the coordinator stores for a week. */
+  async #hasId({ transactionalId }: PooledProducer): Promise<boolean> {
+    try {
+      const admin = this.#options.kafka.admin();
+      await admin.describeTransactions([transactionalId], { timeoutMs: DESCRIBE_TIMEOUT_MS });
+      return true;
+    } catch {
+      return false;
+    }
+  }
+
   /** On an older broker, every commit would fail, and the handler would be called indefinitely. */
   async #checkBrokerVersion(): Promise<void> {
     const cluster = clusterBehind(this.#options.kafka);
@@ -112,7 +166,7 @@ export class ListenerTransactions {
     );
   }
 
-  #newProducer(compression: CopyCompression | undefined): Producer {
+  #newProducer(compression: CopyCompression | undefined): PooledProducer {
     const { kafka, handlerTimeoutMs } = this.#options;
     const timeoutMs = handlerTimeoutMs + COMMIT_TIMEOUT_MS;
     const { requestTimeoutMs = clusterBehind(kafka).requestTimeoutMs } =
@@ -131,17 +185,21 @@ export class ListenerTransactions {
       requestTimeoutMs: Math.min(requestTimeoutMs, Math.floor(timeoutMs / 2)),
     });
     this.#producers.add(producer);
-    return producer;
+    return { producer, transactionalId: this.#newestId, idleSinceMs: this.#nowMs };
   }
 
   /** Returns a producer to the pool, or closes it if it was fenced or had another fatal error. */
-  #release(producer: Producer, idle: Producer[], error: Error | undefined): void {
-    if (!this.#producers.has(producer)) return;
-    if ((error as { readonly fatal?: boolean } | undefined)?.fatal !== true) {
-      idle.push(producer);
-      return;
-    }
-    this.#producers.delete(producer);
-    void producer.close({ timeoutMs: 0 });
+  #release(pooled: PooledProducer, idle: PooledProducer[], error: unknown): void {
+    pooled.idleSinceMs = this.#nowMs;
+    if (isFatal(error)) this.#discard(pooled);
+    else if (this.#producers.has(pooled.producer)) idle.push(pooled);
   }
+
+  #discard({ producer }: PooledProducer): void {
+    if (this.#producers.delete(producer)) void producer.close({ timeoutMs: 0 });
+  }
+}
+
+function isFatal(error: unknown): boolean {
+  return (error as { readonly fatal?: boolean } | undefined)?.fatal === true;
 }

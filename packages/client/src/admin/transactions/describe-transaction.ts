@@ -11,7 +11,7 @@ import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { transactionCoordinator } from "../calls/routing.ts";
 
-const describeTransactionsCall = apiCall(
+export const describeTransactionsCall = apiCall(
   apis.DescribeTransactions,
   encodeDescribeTransactionsRequest,
   decodeDescribeTransactionsResponse,
