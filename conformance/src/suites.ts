@@ -30,6 +30,7 @@ import { shareClients } from "./clients/third-party/share-clients.suite.ts";
 import { kafkaPythonSuite } from "./clients/third-party/kafka-python.suite.ts";
 import { kafkaTs } from "./clients/third-party/kafka-ts.suite.ts";
 import { kafkajs } from "./clients/third-party/kafkajs.suite.ts";
+import { dev } from "./consumer-groups/dev.suite.ts";
 import { kcat } from "./clients/third-party/kcat.suite.ts";
 import { platformatic } from "./clients/third-party/platformatic.suite.ts";
 import { anyQuorum } from "./cluster/any-quorum.suite.ts";
@@ -140,6 +141,7 @@ export const suites: readonly Suite[] = [
   brokerAlerts,
   brokerJmx,
   consoleSuite,
+  dev,
   kcat,
   kafkajs,
   fromKafkajs,

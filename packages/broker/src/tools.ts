@@ -49,6 +49,8 @@ export { decidingAcl } from "./security/acl-decision.ts";
 export { javaAddress } from "./security/addresses.ts";
 export { cidrProblem, hostMatches, isCidr } from "./security/cidr.ts";
 export type { ScramUpsertion } from "./controller/alter-scram-credentials.ts";
+export { DOCKER_HOST_NAME } from "./server/container-listener.ts";
+export { memoryConfigs } from "./server/start-broker.ts";
 export { resolvePlaceholders } from "./server/broker-options.ts";
 export { parseBrokerConfig } from "./config/parse-broker-config.ts";
 export {

@@ -14,6 +14,7 @@ import { produceDeclaration } from "./produce/produce-options.ts";
 import * as quorum from "./quorum/quorum-options.ts";
 import { rebuildDeclaration } from "./quorum/rebuild-options.ts";
 import * as schema from "./schema-registry/schema-options.ts";
+import { devDeclaration } from "./start/dev-options.ts";
 import { startDeclaration } from "./start/start-options.ts";
 import * as streams from "./streams/streams-options.ts";
 import * as transaction from "./transaction/transaction-options.ts";
@@ -30,6 +31,7 @@ import {
 /** All `naru` commands. Implementations are imported lazily to keep startup fast. */
 export const commands: readonly Command[] = [
   command(startDeclaration, async () => (await import("./start/start.ts")).start),
+  command(devDeclaration, async () => (await import("./start/dev.ts")).dev),
   command(healthDeclaration, async () => (await import("./health/health.ts")).health),
   command(freeSpaceDeclaration, async () => (await import("./free-space/free-space.ts")).freeSpace),
   command(createDeclaration, async () => (await import("./topic/create-topics.ts")).createTopics),

@@ -2,6 +2,7 @@ import { startBroker, type Broker, type BrokerOptions } from "@naru/broker";
 import type { HookedBrokerOptions } from "@naru/broker/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { checkOptionNames } from "./check-options.ts";
+import { containerConfig, hostListeners, warnAboutContainers } from "./container-access.ts";
 import { LinkedClients } from "./linked-clients.ts";
 import { Observer } from "./observer.ts";
 import { FETCH_MAX_WAIT_MS, RequestInterceptor } from "./request-interceptor.ts";
@@ -10,7 +11,13 @@ import { checkKitOptions, TestSession, TIMEOUT_MS } from "./test-session.ts";
 
 /** Options for `startTestBroker`. */
 export interface TestBrokerOptions
-  extends TestKitOptions, Omit<BrokerOptions, "runtime" | "firstUser" | "configEntries"> {}
+  extends TestKitOptions, Omit<BrokerOptions, "runtime" | "firstUser" | "configEntries"> {
+  /**
+   * Adds a listener at `containerBootstrapServers` that all containers on this machine can reach.
+   * It advertises `host.docker.internal`, or the given name.
+   */
+  readonly containers?: boolean | string | undefined;
+}
 
 /** A broker for one test. `await using` closes it at the end of its scope. */
 export interface TestBroker extends Broker, TestKit {}
@@ -20,6 +27,7 @@ const optionNames = Object.keys({
   schemaRegistry: true,
   timeoutMs: true,
   fetchMaxWaitMs: true,
+  containers: true,
   config: true,
   dataDir: true,
   memory: true,
@@ -32,6 +40,7 @@ const optionNames = Object.keys({
 
 const testConfig = {
   "group.initial.rebalance.delay.ms": 0,
+  "naru.auto.create.topics.wait.ms": 5_000,
   // Creating Kafka's 50 partitions for each internal topic would take much of a short test.
   "offsets.topic.num.partitions": 1,
   "transaction.state.log.num.partitions": 1,
@@ -59,6 +68,7 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
     schemaRegistry,
     timeoutMs = TIMEOUT_MS.real,
     fetchMaxWaitMs = FETCH_MAX_WAIT_MS,
+    containers = false,
     ...own
   } = options;
   const interceptor = new RequestInterceptor({
@@ -67,15 +77,18 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
   });
   const hooked: HookedBrokerOptions = {
     ...own,
-    config: { ...testConfig, ...own.config },
+    config: { ...testConfig, ...containerConfig(containers), ...own.config },
     testHooks: interceptor,
   };
   const broker = await startBroker(hooked);
+  if (own.logger === undefined) warnAboutContainers(broker);
+
+  const listeners = hostListeners(broker);
+  const servers = listeners.map(({ bound }) => bound);
+  Object.defineProperty(broker, "bootstrapServers", { value: servers.join(",") });
+
   const runtime = nodeRuntime();
-  const addresses = [
-    ...broker.bootstrapServers.split(","),
-    ...broker.advertisedListeners.map(({ host, port }) => `${host}:${port}`),
-  ];
+  const addresses = [...servers, ...listeners.flatMap(({ advertised }) => advertised ?? [])];
   const session = new TestSession({
     clock: runtime.clock,
     observer: new Observer(runtime, broker.clientOptions().sasl, () => addresses),

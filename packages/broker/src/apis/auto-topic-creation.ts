@@ -1,5 +1,6 @@
 import { errorByCode } from "@naru/protocol";
 import type { CreateTopicsRequestCreatableTopicDraft } from "@naru/protocol/messages/create-topics";
+import { deferred } from "@naru/runtime";
 
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { RequestContext } from "./api.ts";
@@ -9,7 +10,7 @@ import { isInternalTopic } from "./find-leader.ts";
 import { transactionTopic } from "./transaction-topic-creation.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
-type Broker = Pick<ApiBroker, "logger" | "controller" | "config" | "configLayers">;
+type Broker = Pick<ApiBroker, "clock" | "logger" | "controller" | "config" | "configLayers">;
 
 /** Maximum number of topic creations in flight. Further topics wait for the client's retry. */
 const IN_FLIGHT_MAX = 1_000;
@@ -23,13 +24,13 @@ const coordinatorTopics: ReadonlyMap<string, CoordinatorTopic> = new Map(
 /**
  * Creates unknown topics that are named in a Metadata request (`auto.create.topics.enable`).
  *
- * As in Apache Kafka, the response does not wait for the creation. It reports the topic as unknown,
- * and the client retries. Concurrent requests for one topic cause a single controller request.
+ * By default, as in Apache Kafka, the response does not wait for the creation. It reports the topic
+ * as unknown, and the client retries. Concurrent requests for one topic share a controller request.
  */
 export class AutoTopicCreation {
   readonly #broker: Broker;
   readonly #warned = new Map<string, string>();
-  readonly #inFlight = new Set<string>();
+  readonly #inFlight = new Map<string, Promise<void>>();
 
   constructor(broker: Broker) {
     this.#broker = broker;
@@ -40,14 +41,27 @@ export class AutoTopicCreation {
     // Only share groups create `__share_group_state`, because it marks the feature as in use.
     if (isInternalTopic(name) && !coordinatorTopics.has(name)) return;
     if (this.#inFlight.has(name) || this.#inFlight.size >= IN_FLIGHT_MAX) return;
-    this.#inFlight.add(name);
-    this.#requestCreation(name, context).then(
-      () => this.#inFlight.delete(name),
-      (error: unknown) => {
-        this.#inFlight.delete(name);
-        this.#warn(name, String(error));
-      },
-    );
+
+    const created = this.#requestCreation(name, context)
+      .catch((error: unknown) => this.#warn(name, String(error)))
+      .finally(() => this.#inFlight.delete(name));
+    this.#inFlight.set(name, created);
+  }
+
+  /**
+   * Waits up to `naru.auto.create.topics.wait.ms` for the topics that are being created. Returns
+   * undefined if there is nothing to wait for.
+   */
+  wait(topics: readonly { readonly name: string | null }[]): Promise<unknown> | undefined {
+    const waitMs = this.#broker.config().naruAutoCreateTopicsWaitMs;
+    if (waitMs === 0) return undefined;
+
+    const pending = topics.flatMap(({ name }) => this.#inFlight.get(name ?? "") ?? []);
+    if (pending.length === 0) return undefined;
+
+    const timedOut = deferred<void>();
+    const timer = this.#broker.clock.schedule(waitMs, () => timedOut.resolve());
+    return Promise.race([Promise.all(pending), timedOut.promise]).finally(() => timer.cancel());
   }
 
   async #requestCreation(

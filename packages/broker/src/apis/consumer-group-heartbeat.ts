@@ -9,6 +9,7 @@ import {
   type ConsumerGroupHeartbeatResponseDraft,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { checkHeartbeat } from "../coordinator/group/consumer/check-heartbeat.ts";
+import { JOIN_EPOCH } from "../coordinator/group/consumer/consumer-member.ts";
 import { isMemberAhead } from "../coordinator/group/member-ahead.ts";
 import {
   consumerGroupHeartbeat,
@@ -20,7 +21,7 @@ import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { isConsumerProtocolServed } from "./consumer-protocol.ts";
 import { isAboutMembers } from "../coordinator/group/group-step.ts";
-import { sendGroupRequest } from "./group-request.ts";
+import { sendMemberRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "image" | "config">;
@@ -61,7 +62,10 @@ function handleHeartbeat(
   const { groupConsumerAssignors: assignors } = broker.config();
   const wrong = checkHeartbeat(request, { apiVersion, assignors });
   if (wrong !== undefined) return failedHeartbeat(wrong);
-  return sendGroupRequest<Response>(broker, request.groupId, {
+
+  const { groupId, memberId, memberEpoch } = request;
+  const member = { groupId, memberId, isJoin: memberEpoch === JOIN_EPOCH, connection: caller };
+  return sendMemberRequest<Response>(broker, member, {
     run: (context, to) =>
       consumerGroupHeartbeat(
         context,

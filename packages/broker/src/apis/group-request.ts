@@ -1,4 +1,4 @@
-import type { GroupRequest } from "../coordinator/group/group-coordinator.ts";
+import type { GroupRequest, RequestingMember } from "../coordinator/group/group-coordinator.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -25,4 +25,18 @@ export function runGroupRequest<Response>(
   return new Promise((resolve) => {
     groups.shards.run(groupId, { ...request, done: resolve });
   });
+}
+
+/** Like `sendGroupRequest`, for a join or a heartbeat. */
+export function sendMemberRequest<Response>(
+  broker: Pick<ApiBroker, "groups" | "config">,
+  member: RequestingMember,
+  request: Omit<GroupRequest<Response>, "done">,
+): DeferredResponse<Response> {
+  if (!broker.config().naruGroupRemoveDisconnectedMembers)
+    return sendGroupRequest(broker, member.groupId, request);
+
+  const later = new DeferredResponse<Response>();
+  broker.groups.runTracked(member, { ...request, done: (response) => later.resolve(response) });
+  return later;
 }

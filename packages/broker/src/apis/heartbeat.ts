@@ -12,12 +12,12 @@ import { isAboutMembers } from "../coordinator/group/group-step.ts";
 import { heartbeat } from "../coordinator/group/requests/heartbeat.ts";
 import { onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
-import { sendGroupRequest } from "./group-request.ts";
+import { sendMemberRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 /** Keeps a classic group member's session alive, and signals when the member must rejoin. */
 export function heartbeatApi(
-  broker: Pick<ApiBroker, "groups">,
+  broker: Pick<ApiBroker, "groups" | "config">,
 ): Api<HeartbeatRequest, HeartbeatResponseDraft> {
   return {
     key: 12,
@@ -26,16 +26,19 @@ export function heartbeatApi(
     maxVersion: 4,
     needs: [onGroup("READ")],
     decode: decodeHeartbeatRequest,
-    handle: (request) =>
-      request.groupId === ""
-        ? failed("INVALID_GROUP_ID")
-        : sendGroupRequest<HeartbeatResponseDraft>(broker, request.groupId, {
-            run: (context, to) => heartbeat(context, { request, to }),
-            dependsOn: (record) => isAboutMembers(record, request.groupId),
-            // Heartbeats succeed while the coordinator is loading, because session timers start
-            // only after the load.
-            failed: (error) => failed(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "NONE" : error),
-          }),
+    handle: (request, connection) => {
+      const { groupId, memberId } = request;
+      if (groupId === "") return failed("INVALID_GROUP_ID");
+
+      const member = { groupId, memberId, isJoin: false, connection };
+      return sendMemberRequest<HeartbeatResponseDraft>(broker, member, {
+        run: (context, to) => heartbeat(context, { request, to }),
+        dependsOn: (record) => isAboutMembers(record, request.groupId),
+        // Heartbeats succeed while the coordinator is loading, because session timers start
+        // only after the load.
+        failed: (error) => failed(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "NONE" : error),
+      });
+    },
     encode: encodeHeartbeatResponse,
     failed: (_request, error) => failed(error),
   };

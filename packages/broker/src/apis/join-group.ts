@@ -18,7 +18,7 @@ import { joinGroup } from "../coordinator/group/requests/join-group.ts";
 import type { DeferredResponse } from "../network/deferred-response.ts";
 import { onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { sendGroupRequest } from "./group-request.ts";
+import { sendMemberRequest } from "./group-request.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "groups" | "config">;
@@ -44,11 +44,14 @@ export function joinGroupApi(broker: Broker): Api<JoinGroupRequest, JoinGroupRes
 function handleJoinGroup(
   broker: Broker,
   request: JoinGroupRequest,
-  { apiVersion, clientId, clientHost, access }: RequestContext,
+  connection: RequestContext,
 ): JoinGroupResponseDraft | DeferredResponse<JoinGroupResponseDraft> {
   const error = requestError(broker, request);
   if (error !== undefined) return failedJoin(request.memberId, error);
-  return sendGroupRequest<JoinGroupResponseDraft>(broker, request.groupId, {
+
+  const { apiVersion, clientId, clientHost, access } = connection;
+  const member = { ...request, isJoin: true, connection };
+  return sendMemberRequest<JoinGroupResponseDraft>(broker, member, {
     run: (context, to) => {
       const who = { clientId: clientId ?? "", clientHost: `/${clientHost}` };
       const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);

@@ -37,7 +37,14 @@ import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<
   ApiBroker,
-  "nodeId" | "clusterId" | "logger" | "controller" | "advertisedImage" | "config" | "configLayers"
+  | "nodeId"
+  | "clusterId"
+  | "clock"
+  | "logger"
+  | "controller"
+  | "advertisedImage"
+  | "config"
+  | "configLayers"
 >;
 
 const TOPIC_IDS_SINCE_VERSION = 12;
@@ -58,7 +65,12 @@ export function metadataApi(broker: Broker): Api<MetadataRequest, MetadataRespon
       inHandler("CREATE", "TOPIC", "or on the cluster, for automatic topic creation"),
     ],
     decode: decodeMetadataRequest,
-    handle: (request, context) => handleMetadata(request, context, { broker, autoCreation }),
+    handle: (request, context) => {
+      const respond = (): MetadataResponseDraft =>
+        handleMetadata(request, context, { broker, autoCreation });
+      const response = respond();
+      return autoCreation.wait(request.topics ?? [])?.then(respond) ?? response;
+    },
     encode: encodeMetadataResponse,
     failed,
   };

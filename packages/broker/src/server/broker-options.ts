@@ -5,6 +5,7 @@ import { resolveConfigProviders } from "../config/config-providers.ts";
 import { clientAuthOf } from "../config/listener-config.ts";
 import { isLoopbackHost, type Endpoint } from "../config/listeners.ts";
 import { parseBrokerConfig, type ParsedBrokerConfig } from "../config/parse-broker-config.ts";
+import { withContainerListener } from "./container-listener.ts";
 import type { FirstUser } from "./security/first-users.ts";
 import { testSecurityEntries, type TestSecurity } from "./security/test-security.ts";
 
@@ -73,7 +74,8 @@ export function reportUnknownSettings(
 
 /** Merges and validates the settings. Throws a ConfigError that lists every problem. */
 export function readBrokerOptions(options: BrokerOptions): ParsedBrokerConfig {
-  return readOptions(options, { name: "PLAINTEXT", port: 0 });
+  const parsed = readOptions(options, { name: "PLAINTEXT", port: 0 });
+  return withContainerListener(parsed, options.insecureListen);
 }
 
 /** Like `readBrokerOptions`, for a controller-only process. */

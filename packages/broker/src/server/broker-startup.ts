@@ -41,6 +41,7 @@ import { closeReplication } from "./replication.ts";
 import { RunningBroker, type BrokerComponents, type BrokerEnvironment } from "./running-broker.ts";
 import { createFirstUsers } from "./security/first-users.ts";
 import { intercepted, type TestHooks } from "./test-hooks.ts";
+import { createStartupTopics } from "./startup-topics.ts";
 
 interface BrokerStartupOptions extends BrokerEnvironment {
   readonly logger: RootLogger;
@@ -103,6 +104,7 @@ export class BrokerStartup {
       hasRemoteController(configs.broker) ? producerIds.untilAvailable() : undefined,
       createFirstUsers({ runtime, controller, config: configs.broker }, users),
     ]);
+    await createStartupTopics(configs.broker.naruCreateTopics, controller, this.#options.logger);
     await publisher.whenPublished(data.controller.image.offset);
     this.#throwIfFailed();
     publisher.onPublished((delta) => lifecycle.published(delta));

@@ -10,6 +10,8 @@ export interface Broker extends AsyncDisposable {
    * several listeners.
    */
   readonly bootstrapServers: string;
+  /** Bootstrap address for containers on this machine, if the broker has a listener for them. */
+  readonly containerBootstrapServers?: string | undefined;
   /** Addresses that the broker listens on. An empty host means all interfaces. */
   readonly endpoints: readonly ListenerAddress[];
   /** Addresses advertised to clients (`advertised.listeners`). */

@@ -4,6 +4,7 @@ import type { BrokerLifecycle } from "./broker-lifecycle.ts";
 import type { SharePartitions } from "../share-partition/share-partitions.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import type { Broker } from "./broker.ts";
+import { CONTAINER_LISTENER } from "./container-listener.ts";
 import { closeCoordinators, type Coordinators } from "./coordinators.ts";
 import type { Housekeeping } from "./housekeeping.ts";
 import type { LocalState } from "./local-state.ts";
@@ -72,7 +73,15 @@ export class RunningBroker implements Broker {
   }
 
   get bootstrapServers(): string {
-    return this.endpoints.map(({ host, port }) => `${reachableHost(host)}:${port}`).join(",");
+    return this.endpoints
+      .filter(({ name }) => name !== CONTAINER_LISTENER)
+      .map(({ host, port }) => `${reachableHost(host)}:${port}`)
+      .join(",");
+  }
+
+  get containerBootstrapServers(): string | undefined {
+    const listener = this.advertisedListeners.find(({ name }) => name === CONTAINER_LISTENER);
+    return listener && `${listener.host}:${listener.port}`;
   }
 
   get advertisedListeners(): readonly ListenerAddress[] {

@@ -98,7 +98,7 @@ function withFullDiskAdvice(cause: unknown, path: string): unknown {
  * Test-friendly defaults for memory mode, which the user's config overrides. Groups rebalance
  * without delay, and timestamps from a fake clock may be years ahead of the broker's.
  */
-const memoryConfigs = {
+export const memoryConfigs = {
   "log.message.timestamp.after.max.ms": "9223372036854775807",
   "group.initial.rebalance.delay.ms": "0",
   "group.consumer.assignment.interval.ms": "0",

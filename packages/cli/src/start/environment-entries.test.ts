@@ -97,3 +97,8 @@ test("warnings name the environment variables that are not applied, but never sh
     /^--secure .* not applied: KAFKA_OPTS, KAFKA_CLIENT_USERS\.$/,
   );
 });
+
+test("KAFKA_CREATE_TOPICS is read with its separator", async () => {
+  const environment = { KAFKA_CREATE_TOPICS: "a:1:1;b:2:1", KAFKA_CREATE_TOPICS_SEPARATOR: ";" };
+  assert.deepEqual(await settings(environment), { "naru.create.topics": "a:1:1,b:2:1" });
+});

@@ -93,10 +93,19 @@ function mappedEntries(environment: Environment): ConfigEntry[] {
       const value = environment[source] ?? "";
       if (CLUSTER_ID.test(source))
         return value === "" ? [] : { key: "naru.cluster.id", value, source };
+      if (/^KAFKA_CREATE_TOPICS(_SEPARATOR)?$/.test(source))
+        return topicEntries(source, environment);
       if (JVM_VARIABLE.test(source) || SERVICE_VARIABLE.test(`${source}=${value}`)) return [];
       if (isBitnamiVariable(source) || Object.hasOwn(commandResults, source)) return [];
       return { key: keyOf(source), value: unescaped(value), source };
     });
+}
+
+/** Reads the topic list of the wurstmeister/kafka image, which may have its own separator. */
+function topicEntries(source: string, environment: Environment): ConfigEntry[] {
+  const { KAFKA_CREATE_TOPICS: list, KAFKA_CREATE_TOPICS_SEPARATOR: separator } = environment;
+  if (source !== "KAFKA_CREATE_TOPICS" || !list) return [];
+  return [{ key: "naru.create.topics", value: list.replaceAll(separator || ",", ","), source }];
 }
 
 function keyOf(name: string): string {

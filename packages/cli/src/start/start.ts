@@ -50,8 +50,18 @@ const conflictingFlags = [
   ["--role", "--schema-registry"],
 ] as const;
 
+/** Adapts `start` for a command that is built on it, such as `dev`. */
+export interface StartPreset {
+  /** Returns the user's settings combined with those of the preset. */
+  apply(entries: readonly ConfigEntry[]): readonly ConfigEntry[];
+  /** Returns further lines for the startup banner. */
+  describe(entries: readonly ConfigEntry[]): readonly string[];
+}
+
+type PresetOptions = StartOptions & { readonly preset?: StartPreset };
+
 /** Runs `start` until a stop signal arrives or the disk fails. */
-export async function start(options: StartOptions, services: Services, io: Io): Promise<number> {
+export async function start(options: PresetOptions, services: Services, io: Io): Promise<number> {
   const output = startOutput(options, io);
   handleHangup(services.stop, output.logger);
 
@@ -65,7 +75,7 @@ export async function start(options: StartOptions, services: Services, io: Io): 
 }
 
 async function startNodes(
-  options: StartOptions,
+  options: PresetOptions,
   services: Services,
   io: StartOutput,
 ): Promise<number> {
@@ -94,13 +104,14 @@ async function startNodes(
 }
 
 async function plainEntries(
-  options: StartOptions,
+  options: PresetOptions,
   { readText }: Services,
   { logger }: StartOutput,
 ): Promise<readonly ConfigEntry[]> {
   const warn = (message: string): void => logger.warn(message);
   const given = [...(await configEntries(options, readText, { warn })), ...clusterEntries(options)];
-  return withHostListeners(options, [...given, ...voterEntries(options, given)]);
+  const entries = withHostListeners(options, [...given, ...voterEntries(options, given)]);
+  return options.preset?.apply(entries) ?? entries;
 }
 
 /** Returns the launcher of a combined node's controller, and undefined for any other node. */
@@ -120,7 +131,7 @@ async function findControllerLauncher(
 }
 
 async function runBroker(
-  options: StartOptions,
+  options: PresetOptions,
   entries: readonly ConfigEntry[],
   services: Services,
   io: StartOutput,
@@ -156,6 +167,8 @@ async function runBroker(
     secure.printBanner(broker, services, io);
     printMetricsUrl(broker, io);
   }
+  for (const line of options.preset?.describe(entries) ?? []) io.out(line);
+
   // The parent process of `--brokers` waits for this message.
   if (process.connected) process.send?.(broker.advertisedListeners);
 
@@ -231,6 +244,8 @@ function printBanner(
   if (advertised !== listening) {
     io.out(`Advertised to clients as ${advertised} (advertised.listeners).`);
   }
+  if (broker.containerBootstrapServers !== undefined)
+    io.out(`Containers connect to ${broker.containerBootstrapServers}.`);
 
   const location =
     broker.dataDir === undefined

@@ -6,6 +6,7 @@ import {
   type ShareGroupHeartbeatRequest,
   type ShareGroupHeartbeatResponseDraft as Response,
 } from "@naru/protocol/messages/share-group-heartbeat";
+import { JOIN_EPOCH } from "../../coordinator/group/consumer/consumer-member.ts";
 import { isAboutMembers } from "../../coordinator/group/group-step.ts";
 import { isMemberAhead } from "../../coordinator/group/member-ahead.ts";
 import { failedHeartbeat } from "../../coordinator/group/requests/consumer-group-heartbeat.ts";
@@ -15,12 +16,12 @@ import { may } from "../../security/access.ts";
 import { inHandler, onGroup } from "../../security/needs.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api } from "../api.ts";
-import { runGroupRequest } from "../group-request.ts";
+import { sendMemberRequest } from "../group-request.ts";
 import type { ShareFeature } from "./share-feature.ts";
 
 /** Lets a member join, stay in or leave a share group, and returns its assignment. */
 export function shareGroupHeartbeatApi(
-  broker: Pick<ApiBroker, "groups">,
+  broker: Pick<ApiBroker, "groups" | "config">,
   feature: ShareFeature,
 ): Api<ShareGroupHeartbeatRequest, Response> {
   return {
@@ -31,7 +32,7 @@ export function shareGroupHeartbeatApi(
     needs: [onGroup("READ"), inHandler("DESCRIBE", "TOPIC", "for every subscribed topic")],
     decode: decodeShareGroupHeartbeatRequest,
     handle: async (request, caller) => {
-      const { groupId, memberEpoch, subscribedTopicNames } = request;
+      const { groupId, memberId, memberEpoch, subscribedTopicNames } = request;
       if (!(subscribedTopicNames ?? []).every((topic) => may(caller, "DESCRIBE", "TOPIC", topic))) {
         return failed("TOPIC_AUTHORIZATION_FAILED");
       }
@@ -44,7 +45,8 @@ export function shareGroupHeartbeatApi(
         clientId: caller.clientId ?? "",
         clientHost: `/${caller.clientHost}`,
       };
-      return runGroupRequest<Response>(broker, groupId, {
+      const member = { groupId, memberId, isJoin: memberEpoch === JOIN_EPOCH, connection: caller };
+      return sendMemberRequest<Response>(broker, member, {
         run: (context, to) => shareGroupHeartbeat(context, call, to),
         dependsOn: (record) => isAboutMembers(record, groupId),
         isAhead: (state) => isMemberAhead(state, groupId, memberEpoch),

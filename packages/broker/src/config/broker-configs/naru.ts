@@ -189,4 +189,59 @@ export const naruConfigs = {
       "Whether the broker upgrades the `share.version` feature to 1 when the cluster's first share " +
       "group is created. With `process.roles=broker`, the default is false.",
   },
+  "naru.auto.create.topics.wait.ms": {
+    type: "int",
+    default: "0",
+    valid: { kind: "range", min: 0 },
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Maximum time that a Metadata response waits for the automatic creation of its topics. With " +
+      "0, the response reports them as unknown, as in Apache Kafka.",
+  },
+  "naru.create.topics": {
+    type: "string",
+    default: "",
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Topics to create at startup, as `name[:partitions[:replicas[:policy]]]` separated by " +
+      "commas. An existing topic is not changed, and a failure is logged as a warning.",
+  },
+  "naru.group.remove.disconnected.members": {
+    type: "boolean",
+    default: "false",
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Whether a join removes the group's dynamic members whose connections have closed. For " +
+      "development only, because such a member may still be processing records.",
+  },
+  "naru.containers.host": {
+    type: "string",
+    default: null,
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "Adds a listener for the containers on this machine, which advertises this name, such as " +
+      "`host.docker.internal`. It has the security protocol of the first listener, " +
+      "which must not use TLS.",
+  },
+  "naru.containers.bind": {
+    type: "string",
+    default: null,
+    importance: "low",
+    state: "has-effect",
+    doc:
+      "IPv4 address that the listener for containers binds. Default: `naru.containers.host` if " +
+      "that is an address, or the address of `docker0`, or 127.0.0.1.",
+  },
+  "naru.containers.port": {
+    type: "int",
+    default: "0",
+    valid: { kind: "range", min: 0, max: 65_535 },
+    importance: "low",
+    state: "has-effect",
+    doc: "Port of the listener for containers. 0 selects a free port.",
+  },
 } as const satisfies Record<string, ConfigDefinition>;

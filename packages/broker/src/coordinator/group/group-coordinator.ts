@@ -9,7 +9,9 @@ import { GroupMachine } from "./group-machine.ts";
 import type { GroupShardOptions, GroupShardState } from "./group-shard-state.ts";
 import type { GroupRecord } from "./group-step.ts";
 import type { GroupTimer } from "./group-timer.ts";
+import { MemberConnections, memberIdsOf, type MemberConnection } from "./member-connections.ts";
 import { deleteOffsetsOfTopics } from "./offsets/delete-offsets.ts";
+import { removeDynamicMembers } from "./remove-dynamic-members.ts";
 import { completeOperation } from "./share/complete-operation.ts";
 import type { StateOperation } from "./share/operation-effect.ts";
 import { sendOperation, type OperationServices } from "./share/send-operation.ts";
@@ -24,6 +26,15 @@ export type GroupRequest<Response> = ShardRequest<
   StateOperation
 >;
 
+/** The sender of a join or a heartbeat. */
+export interface RequestingMember {
+  readonly groupId: string;
+  /** Empty if the coordinator has not assigned one yet. */
+  readonly memberId: string;
+  readonly isJoin: boolean;
+  readonly connection: MemberConnection;
+}
+
 export interface GroupCoordinatorOptions extends GroupShardOptions, OperationServices {
   readonly clock: Clock;
   readonly logger: Logger;
@@ -34,6 +45,7 @@ export interface GroupCoordinatorOptions extends GroupShardOptions, OperationSer
 /** The group coordinator of this broker. */
 export class GroupCoordinator {
   readonly shards: Shards<GroupShardState, GroupRecord, GroupTimer, StateOperation>;
+  readonly #connections: MemberConnections;
 
   constructor(options: GroupCoordinatorOptions) {
     const { clock, logger } = options;
@@ -44,6 +56,45 @@ export class GroupCoordinator {
       partitionCount: () => options.partitionCount(),
       newMachine: () => new GroupMachine(options),
       perform: (operation, shard) => void perform(options, operation, shard),
+    });
+
+    // A restarted process can join before the connection of its predecessor has closed.
+    this.#connections = new MemberConnections((groupId) =>
+      clock.atEndOfTurn(() => this.#removeDisconnected(groupId)),
+    );
+  }
+
+  /** Runs a member's request, and records its connection. A join removes disconnected members. */
+  runTracked<Response>(member: RequestingMember, request: GroupRequest<Response>): void {
+    const { groupId, memberId, isJoin, connection } = member;
+    if (isJoin) this.#removeDisconnected(groupId, memberId);
+
+    this.shards.run<Response>(groupId, {
+      ...request,
+      run: (context, to) => {
+        const before = new Set(memberIdsOf(context.state.groups.get(groupId)));
+        request.run(context, to);
+
+        for (const id of memberIdsOf(context.state.groups.get(groupId)))
+          if (id === memberId || !before.has(id)) this.#connections.add(connection, groupId, id);
+      },
+    });
+  }
+
+  /** Removes the members without a connection, if a member joins or the group is rebalancing. */
+  #removeDisconnected(groupId: string, joiningId?: string): void {
+    const isDisconnected = (id: string): boolean =>
+      id !== joiningId && !this.#connections.has(groupId, id);
+
+    this.shards.run<void>(groupId, {
+      run: (context, to) => {
+        const group = context.state.groups.get(groupId);
+        if (group !== undefined && (joiningId !== undefined || group.state !== "Stable"))
+          removeDynamicMembers(context, group, memberIdsOf(group).filter(isDisconnected));
+        context.step.reply(to, undefined);
+      },
+      failed: () => {},
+      done: () => {},
     });
   }
 

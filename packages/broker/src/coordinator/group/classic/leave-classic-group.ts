@@ -24,7 +24,15 @@ export function leaveClassicGroup(
   const { step } = context;
   const errors = leavers.map((leaver) => leaveOne(step, group, leaver));
   step.reply(to, leaveResponse(leavers, errors));
-  const leftCount = errors.filter((error) => error === "NONE").length;
+  rebalanceAfterLeave(context, group, errors.filter((error) => error === "NONE").length);
+}
+
+export function rebalanceAfterLeave(
+  context: GroupContext,
+  group: ClassicGroup,
+  leftCount: number,
+): void {
+  const { step } = context;
   if (leftCount === 0) return;
   if (group.state === "PreparingRebalance") completeIfAllJoined(step, group);
   else if (group.state !== "Empty") {

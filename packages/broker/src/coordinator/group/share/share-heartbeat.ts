@@ -48,7 +48,7 @@ export function shareGroupHeartbeat(
   if (error !== undefined) return step.reply(to, failedHeartbeat(error));
   const group = state.shareGroupOf(groupId);
   if (memberEpoch === LEAVE_EPOCH) {
-    removeMember(context, group, memberId, "left");
+    removeShareMember(context, group, memberId, "left");
     return step.reply(to, {
       throttleTimeMs: 0,
       errorCode: 0,
@@ -101,7 +101,7 @@ export function shareTimerExpired(
   timer: GroupTimer,
 ): void {
   if (timer.kind === "session") {
-    removeMember(context, group, timer.memberId, "timed out");
+    removeShareMember(context, group, timer.memberId, "timed out");
   } else if (timer.kind === "join") {
     completeJoins(context, group);
   } else if (timer.kind === "initialize") {
@@ -181,7 +181,7 @@ function nextAssignmentMs(context: GroupContext, group: ShareGroup): number {
   return Math.ceil(assignmentDelayMs(context, group));
 }
 
-function removeMember(
+export function removeShareMember(
   context: GroupContext,
   group: ShareGroup,
   memberId: string,

@@ -1,0 +1,38 @@
+import type { Broker, BrokerOptions } from "@naru/broker";
+import { DOCKER_HOST_NAME, isLoopbackHost } from "@naru/broker/tools";
+import { emitWarning } from "@naru/runtime/node";
+
+/** Returns the broker settings for the `containers` option. */
+export function containerConfig(containers: boolean | string): BrokerOptions["config"] {
+  if (containers === false) return {};
+  return { "naru.containers.host": containers === true ? DOCKER_HOST_NAME : containers };
+}
+
+let hasWarnedAboutContainers = false;
+
+/** Reports once per process who can connect. With a logger, the broker logs that instead. */
+export function warnAboutContainers({ containerBootstrapServers, endpoints }: Broker): void {
+  if (containerBootstrapServers === undefined || hasWarnedAboutContainers) return;
+
+  hasWarnedAboutContainers = true;
+  emitWarning(
+    `The test broker accepts any container or machine that can reach ${endpoints.at(-1)!.host}.`,
+    "NARU_CONTAINER_LISTENER",
+  );
+}
+
+/**
+ * Returns the listeners that advertise their own address, or all if none does. A client continues
+ * with the advertised address, and one that is meant for containers is unreachable from the host.
+ */
+export function hostListeners(broker: Broker): { bound: string; advertised: string | undefined }[] {
+  const all = broker.bootstrapServers.split(",").map((bound, index) => {
+    const { name, host, port } = broker.endpoints[index]!;
+    const target = broker.advertisedListeners.find((each) => each.name === name);
+    const isOwn = target?.port === port && (target.host === host || isLoopbackHost(target.host));
+    return { bound, advertised: target && `${target.host}:${target.port}`, isOwn };
+  });
+
+  const own = all.filter(({ isOwn }) => isOwn);
+  return own.length > 0 ? own : all;
+}
