@@ -75,7 +75,8 @@ test("the arrival rate is taken from the busiest hour of the last day", async ()
 
 for (const [flags, expected] of [
   ["--json", [8, 2]],
-  ["--json --threads 100", [8, 100]],
+  ["--json --threads 100", [8, 100, 400]],
+  ["--json --threads 2", [8, 2]],
   ["--json --concurrency 5", [8, 10]],
   ["--json --concurrency 1 --threads 4", [16, 4]],
 ] as const) {
@@ -87,10 +88,24 @@ for (const [flags, expected] of [
     const { out } = await rig.line(
       `lab size --topic emails --group g --rate 100/s --time 40s ${flags}`,
     );
-    const { perServer, threadsPerServer } = JSON.parse(out);
-    assert.deepEqual([Math.round(perServer), threadsPerServer], expected);
+    const { perServer, threadsPerServer, ifSingleThreaded } = JSON.parse(out);
+    const second = ifSingleThreaded ? [Math.round(ifSingleThreaded.perServer / 50) * 50] : [];
+    assert.deepEqual([Math.round(perServer), threadsPerServer, ...second], expected);
   });
 }
+
+test("lab size prints both readings if the members' concurrency is unknown", async () => {
+  const { rig, send, work } = await withTopic();
+  await rig.sim.run(send(600));
+  for (const _ of indexes(2)) void work(250);
+  await rig.sim.clock.advance(1_000);
+
+  const { out } = await rig.line(
+    "lab size --topic emails --group g --rate 90/s --time 40s --threads 10",
+  );
+
+  assert.match(out, /already runs 10 threads:[^]*on 14 servers[^]*--concurrency 1[^]*on 3 servers/);
+});
 
 test("lab size warns about a skewed partition only if it exceeds the rate of one thread", async () => {
   const { rig, send } = await withTopic();

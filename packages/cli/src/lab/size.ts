@@ -30,15 +30,43 @@ export const size = interruptible<SizeOptions>(async (options, services, io) => 
   countOf("threads", options.threads, 1);
   if (countOf("concurrency", options.concurrency, 1) !== undefined && group === undefined)
     throw new Error("--concurrency describes the members of a group, and requires --group.");
-  const terms = await withKafka(services, options, (kafka) =>
+
+  const { singleThreaded, ...terms } = await withKafka(services, options, (kafka) =>
     new SizingInputs({ options, kafka, services, io }).gather(),
   );
-  for (const line of options.json
-    ? [JSON.stringify({ ...terms, ...lab.sizeTopic(terms) })]
-    : [...lab.sizeLines(terms), ...lab.busiestPartitionLines(terms, terms.busiestPartition)])
-    io.out(line);
+
+  if (options.json) {
+    const ifSingleThreaded = singleThreaded && {
+      ...singleThreaded,
+      ...lab.sizeTopic(singleThreaded),
+    };
+    io.out(JSON.stringify({ ...terms, ...lab.sizeTopic(terms), ifSingleThreaded }));
+    return 0;
+  }
+
+  const linesOf = (reading: lab.SizeTerms): string[] => [
+    ...lab.sizeLines(reading),
+    ...lab.busiestPartitionLines(reading, terms.busiestPartition),
+  ];
+  const lines =
+    singleThreaded === undefined
+      ? linesOf(terms)
+      : [
+          `If each server already runs ${terms.threadsPerServer} threads:`,
+          ...linesOf(terms),
+          "",
+          `If each member is one thread, and a server will run ${terms.threadsPerServer} (--concurrency 1):`,
+          ...linesOf(singleThreaded),
+        ];
+  for (const line of lines) io.out(line);
   return 0;
 });
+
+interface Inputs extends lab.SizeTerms {
+  readonly busiestPartition: lab.BusiestPartition | undefined;
+  /** The second reading of a group whose concurrency is unknown. */
+  readonly singleThreaded: lab.SizeTerms | undefined;
+}
 
 interface Parts {
   readonly options: SizeOptions;
@@ -51,6 +79,8 @@ interface Parts {
 interface Server {
   readonly rate: lab.Rate;
   readonly threads: number;
+  /** The rate if each measured member is one thread. Set only if that is unknown. */
+  readonly singleThreadedRate?: lab.Rate | undefined;
 }
 
 class SizingInputs {
@@ -64,7 +94,7 @@ class SizingInputs {
     this.#timeMs = durationOf("time", parts.options.time);
   }
 
-  async gather(): Promise<lab.SizeTerms & { busiestPartition: lab.BusiestPartition | undefined }> {
+  async gather(): Promise<Inputs> {
     const { options } = this.#parts;
     const typedIn = rateOf("per-partition", options.perPartition);
     const { perSecond: arriving, unit } =
@@ -85,15 +115,20 @@ class SizingInputs {
       environment === undefined
         ? typedIn && (await this.#convert(typedIn, unit))
         : await this.#partitionWriteRate(environment);
-    return {
+
+    const terms: lab.SizeTerms = {
       unit,
       arriving,
       headroomPercent: Number.parseFloat(options.headroom),
       perServer,
       threadsPerServer: server.threads,
       perPartition,
-      busiestPartition: await this.#busiestPartition(),
     };
+    const singleThreaded = server.singleThreadedRate && {
+      ...terms,
+      perServer: await this.#convert(server.singleThreadedRate, unit),
+    };
+    return { ...terms, singleThreaded, busiestPartition: await this.#busiestPartition() };
   }
 
   #busiestHour(): Promise<lab.BusiestHour | undefined> {
@@ -185,16 +220,25 @@ class SizingInputs {
       signal: services.stop,
     });
 
-    // Brokers do not know a member's concurrency. Unless it is given, the measured members are
-    // assumed to run all of --threads already, which never overstates a server's rate.
+    // Brokers do not know a member's concurrency. Unless it is given, the first reading assumes
+    // that the members run all of --threads already, which never overstates a server's rate.
     const given = options.handler === undefined ? options.threads : undefined;
     const concurrency = options.concurrency ?? Math.max(1, (given ?? 1) / membersPerServer);
     const threads = given ?? membersPerServer * concurrency;
+    const isAmbiguous = options.concurrency === undefined && concurrency > 1;
+    const assumed = `${lab.figureText(concurrency)}${isAmbiguous ? " or 1" : ""}`;
     io.err(
       `${lab.countText(laggingCount, "member")} lagged, at ${lab.figureText(perMember)} records/s each. ` +
-        `Assuming a concurrency of ${lab.figureText(concurrency)} per member (--concurrency).`,
+        `Assuming a concurrency of ${assumed} per member (--concurrency).`,
     );
-    return { rate: { perSecond: (perMember / concurrency) * threads, unit: "records" }, threads };
+
+    return {
+      rate: { perSecond: (perMember / concurrency) * threads, unit: "records" },
+      threads,
+      singleThreadedRate: isAmbiguous
+        ? { perSecond: perMember * threads, unit: "records" }
+        : undefined,
+    };
   }
 
   async #call(file: string): Promise<Server> {
