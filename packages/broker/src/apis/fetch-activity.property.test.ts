@@ -1,6 +1,6 @@
 // Runs each random history twice: with idle partitions, and with sessions that read every partition
-// for every request. The responses, their times and the leader's view of its follower must be
-// equal.
+// for every request. The responses, their times, the fetch metric and the leader's view of its
+// follower must be equal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedRandom } from "@naru/runtime/simulated";
@@ -111,6 +111,7 @@ async function historyOf(seed: number, Cache: typeof FetchSessionCache) {
   // Each history omits some changes, so that the others also occur without errors.
   const names = Object.keys(changes).filter((name) => name === "append" || random.integer(2) === 0);
   const history: string[] = [];
+  const counters = rig.partition("orders").counters!;
 
   const fetch = async (reader: SessionReader) => {
     const line = history.push("no response") - 1;
@@ -141,8 +142,9 @@ async function historyOf(seed: number, Cache: typeof FetchSessionCache) {
     await rig.clock.advance(50);
 
     const { isr, inSync, isLeader } = step.partition;
+    const fetchCount = counters.totalFetchRequests + counters.idleFetchCount();
     const hasFetched = isLeader && inSync.allFetchedAfter(rig.clock.monotonicMs() - 200);
-    history.push(JSON.stringify([name, step.partition.index, isr, hasFetched]));
+    history.push(JSON.stringify([name, step.partition.index, isr, hasFetched, fetchCount]));
   }
   return history;
 }

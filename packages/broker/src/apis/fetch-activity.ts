@@ -1,5 +1,6 @@
 import type { FetchTimes } from "../partition/in-sync-replicas.ts";
 import type { PartitionWaiter } from "../partition/partition.ts";
+import type { IdleFetches } from "../partition/topic-counters.ts";
 import type { FetchedPartition, ReadPartition } from "./fetched-partition.ts";
 
 /** A request of the session that waits for records. */
@@ -8,7 +9,7 @@ export interface DelayedFetch {
   watch(read: ReadPartition): void;
 }
 
-interface IdlePartition extends PartitionWaiter {
+interface IdlePartition extends PartitionWaiter, IdleFetches {
   readonly lastRead: ReadPartition;
 }
 
@@ -21,6 +22,8 @@ interface IdlePartition extends PartitionWaiter {
  */
 export class FetchActivity {
   delayedFetch: DelayedFetch | undefined;
+  /** The number of responses, from which the topic metrics count the idle partitions. */
+  fetchCount = 0;
   readonly #active = new Set<FetchedPartition>();
   readonly #idle = new Map<FetchedPartition, IdlePartition>();
   /** Shared with the idle partitions of a follower, which count as fetched at these times. */
@@ -52,8 +55,14 @@ export class FetchActivity {
     if (this.#isClosed) return;
     if (followerId !== undefined && !partition.inSync.startIdling(followerId, this.#times)) return;
 
-    const idle = { lastRead, onPartitionChange: () => this.activate(requested) };
+    const idle: IdlePartition = {
+      lastRead,
+      session: this,
+      sinceFetchCount: this.fetchCount,
+      onPartitionChange: () => this.activate(requested),
+    };
     partition.addWaiter(idle);
+    partition.counters?.startIdling(idle);
     this.#idle.set(requested, idle);
     this.#active.delete(requested);
   }
@@ -66,6 +75,7 @@ export class FetchActivity {
     const { partition, followerId } = idle.lastRead;
     this.#idle.delete(requested);
     partition.removeWaiter(idle);
+    partition.counters?.stopIdling(idle);
     if (followerId !== undefined) partition.inSync.stopIdling(followerId);
     this.delayedFetch?.watch(idle.lastRead);
   }

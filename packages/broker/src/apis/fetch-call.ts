@@ -267,8 +267,14 @@ export class FetchCall implements PartitionWaiter, DelayedFetch {
     return context.throttleMs;
   }
 
-  #topicResponses(read: FetchRead): TopicResponse[] {
+  #updateTopicMetrics(read: FetchRead): void {
+    const { session } = this.#plan;
     read.updateTopicMetrics();
+    if (session !== undefined) session.activity.fetchCount += 1;
+  }
+
+  #topicResponses(read: FetchRead): TopicResponse[] {
+    this.#updateTopicMetrics(read);
 
     const { kind, session } = this.#plan;
     const responses: TopicResponse[] = [];

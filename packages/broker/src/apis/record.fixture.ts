@@ -11,6 +11,7 @@ import { emptyImage, type MetadataImage } from "../metadata/metadata-image.ts";
 import { image as partitionImage } from "../partition/partition.fixture.ts";
 import { Partition } from "../partition/partition.ts";
 import { Replicas } from "../partition/replicas.ts";
+import { TopicCounters } from "../partition/topic-counters.ts";
 import {
   call,
   testContext,
@@ -91,11 +92,12 @@ export async function recordRig(
       topic,
       Array.from({ length: count }, () => ({})),
     );
+    const counters = new TopicCounters();
     for (let index = 0; index < count; index += 1) {
       const folder = `/data/${topic}-${index}`;
       const { config = {}, tailBytes = 1_048_576 } = options;
       const { log } = await clock.run(LogRig.open({ disk, clock, folder, config, tailBytes }));
-      const identity = { topic, index, topicId: topicId(topic[0]!), log, nodeId: 1 };
+      const identity = { topic, index, topicId: topicId(topic[0]!), log, nodeId: 1, counters };
       const onDiskFailure = (error: unknown): void => void failures.push(error);
       const partition = new Partition({ ...identity, clock, acksAllFlush: "disk", onDiskFailure });
       partition.applyMetadata(partitionImage({ leaderEpoch: LEADER_EPOCH, partitionEpoch: 5 }), 1);

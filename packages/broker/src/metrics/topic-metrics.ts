@@ -2,7 +2,10 @@ import type { TopicImage } from "../metadata/topics-image.ts";
 import { TopicCounters } from "../partition/topic-counters.ts";
 import { labels, type Family, type Sample } from "./prometheus-text.ts";
 
-type CounterName = Exclude<keyof TopicCounters, "appended">;
+type CounterName = Exclude<
+  keyof TopicCounters,
+  "appended" | "idleFetchCount" | "startIdling" | "stopIdling"
+>;
 type Topic = Pick<TopicImage, "name" | "id">;
 
 const helps: Readonly<Record<CounterName, string>> = {
@@ -13,7 +16,7 @@ const helps: Readonly<Record<CounterName, string>> = {
   replicationBytesOut: "Bytes of record batches sent to followers.",
   totalProduceRequests: "Appends, counted per partition.",
   failedProduceRequests: "Rejected appends, except for size, checksum and storage errors.",
-  totalFetchRequests: "Fetches, counted per partition that is not idle in its fetch session.",
+  totalFetchRequests: "Fetches, counted per partition.",
   failedFetchRequests: "Fetches that could not read the log.",
   totalShareFetchRequests: "Share fetches, counted per partition.",
   failedShareFetchRequests: "Share fetches that failed on the leader.",
@@ -46,7 +49,7 @@ export class TopicMetrics {
   remove({ name, id }: Topic): void {
     const known = this.#byName.get(name);
     if (known?.id !== id) return;
-    for (const counter of counterNames) this.#deleted[counter] += known.counters[counter];
+    for (const counter of counterNames) this.#deleted[counter] += countOf(known.counters, counter);
     this.#byName.delete(name);
   }
 
@@ -61,13 +64,20 @@ export class TopicMetrics {
 
   *#samples(counter: CounterName): Iterable<Sample> {
     const topics = [...this.#byName.values()];
-    yield ["", topics.reduce((sum, each) => sum + each.counters[counter], this.#deleted[counter])];
+    yield [
+      "",
+      topics.reduce((sum, each) => sum + countOf(each.counters, counter), this.#deleted[counter]),
+    ];
     // Kafka reports replication only for the whole broker.
     if (counter.startsWith("replication")) return;
     for (const topic of topics) {
       // Most topics have no share group, and would add four idle series each.
       if (counter.includes("Share") && topic.counters.totalShareFetchRequests === 0) continue;
-      yield [topic.labels, topic.counters[counter]];
+      yield [topic.labels, countOf(topic.counters, counter)];
     }
   }
+}
+
+function countOf(counters: TopicCounters, name: CounterName): number {
+  return counters[name] + (name === "totalFetchRequests" ? counters.idleFetchCount() : 0);
 }
