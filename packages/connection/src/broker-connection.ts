@@ -1,6 +1,14 @@
 import { diagnosticsChannel } from "@naru/runtime/node";
 import { messageOf, scheduleExpiry, toError } from "@naru/runtime";
-import type { Connection, NetworkError, Receiver, Runtime, Timer, TlsOptions } from "@naru/runtime";
+import type {
+  Connection,
+  Logger,
+  NetworkError,
+  Receiver,
+  Runtime,
+  Timer,
+  TlsOptions,
+} from "@naru/runtime";
 import {
   apis,
   ClosedError,
@@ -33,6 +41,8 @@ export interface BrokerAddress {
 export interface ConnectionOptions {
   readonly runtime: Runtime;
   readonly clientId: string;
+  /** Receives warnings about credentials that could not be refreshed. */
+  readonly logger?: Logger | undefined;
   /** Maximum time to establish the connection, including the TLS handshake. */
   readonly connectTimeoutMs: number;
   readonly requestTimeoutMs: number;
@@ -249,7 +259,7 @@ export class BrokerConnection implements Receiver {
    * near the end of a session starts a re-authentication.
    */
   async logIn(): Promise<void> {
-    const { sasl, runtime, connectTimeoutMs, requestTimeoutMs } = this.#options;
+    const { sasl, runtime, logger, connectTimeoutMs, requestTimeoutMs } = this.#options;
     const { loginTimeoutMs = connectTimeoutMs + requestTimeoutMs } = this.#options;
     const { renewLoginBeforeMs = Infinity } = this.#options;
     if (sasl === undefined) return;
@@ -268,7 +278,7 @@ export class BrokerConnection implements Receiver {
       const sessionMs = await new Promise<number>((resolve, reject) => {
         this.#abortLogin = reject;
         const ask: SendRequest = (call, request) => this.request(call, request, { isLogin: true });
-        authenticate(sasl, runtime, ask, this.address).then(resolve, reject);
+        authenticate(sasl, runtime, ask, this.address, logger).then(resolve, reject);
       });
       const life = RENEWAL.earliest + runtime.random.next() * RENEWAL.spread;
       const usedMs =

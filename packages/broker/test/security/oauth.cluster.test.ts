@@ -13,6 +13,8 @@ import { startCluster } from "@naru/testing";
 import { RawSession } from "@naru/harness/security/raw-session";
 import { TestKeys } from "@naru/harness/security/test-keys";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { parseBrokerConfig } from "../../src/config/parse-broker-config.ts";
+import { nodeSaslOptions } from "../../src/server/security/node-sasl-options.ts";
 import { loggerInto } from "./simulated-secure-broker.ts";
 
 const { network } = nodeRuntime();
@@ -133,6 +135,21 @@ test("a broker authenticates to its controller with a token, and forwards the cl
   await assert.rejects(kafka.admin().createTopic({ name: "there" }), {
     code: "TOPIC_AUTHORIZATION_FAILED",
   });
+});
+
+test("a broker uses its valid token without waiting for the token endpoint", async () => {
+  const entries = Object.entries({
+    "token.endpoint.url": `${address}/token`,
+    "client.credentials.client.id": "node",
+    "client.credentials.client.secret": "hunter2",
+  }).map(([key, value]) => ({ key: `sasl.oauthbearer.${key}`, value, source: "test" }));
+  const sasl = nodeSaslOptions("OAUTHBEARER", parseBrokerConfig(entries).config, loggerInto([]));
+  assert.ok(sasl?.mechanism === "OAUTHBEARER");
+  await sasl.token(nodeRuntime());
+
+  const requestCount = asked.length;
+  await sasl.token(nodeRuntime());
+  assert.equal(asked.length, requestCount);
 });
 
 test("a client that exceeds its request_percentage is throttled for at most one second", async () => {

@@ -7,7 +7,7 @@ import {
   decodeSaslHandshakeResponse,
   encodeSaslHandshakeRequest,
 } from "@naru/protocol/messages/sasl-handshake";
-import type { Runtime } from "@naru/runtime";
+import type { Logger, Runtime } from "@naru/runtime";
 import { apiCall, type ApiCall } from "../api-call.ts";
 import { loginError, type Exchange } from "./exchange.ts";
 import { oauthBearerLogin } from "./oauth-bearer.ts";
@@ -46,6 +46,7 @@ export async function authenticate(
   runtime: Runtime,
   ask: SendRequest,
   broker: { readonly host: string; readonly port: number },
+  logger?: Logger,
 ): Promise<number> {
   const problem = "converse" in sasl ? undefined : problemOf(sasl);
   if (problem !== undefined) throw loginError(problem);
@@ -63,7 +64,7 @@ export async function authenticate(
   };
   await ("converse" in sasl
     ? sasl.converse(exchange, broker)
-    : converse(sasl, runtime, exchange, broker));
+    : converse(sasl, runtime, exchange, broker, logger));
   return sessionMs;
 }
 
@@ -92,6 +93,7 @@ function converse(
   runtime: Runtime,
   exchange: Exchange,
   broker: { readonly host: string; readonly port: number },
+  logger: Logger | undefined,
 ): Promise<void> {
   switch (sasl.mechanism) {
     case "PLAIN":
@@ -100,7 +102,7 @@ function converse(
     case "SCRAM-SHA-512":
       return scramLogin(sasl, runtime, exchange);
     case "OAUTHBEARER":
-      return oauthBearerLogin(sasl, runtime, exchange, broker);
+      return oauthBearerLogin(sasl, runtime, exchange, broker, logger);
   }
 }
 

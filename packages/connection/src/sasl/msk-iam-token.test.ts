@@ -34,3 +34,13 @@ test("the signature covers the session token of temporary credentials", async ()
     "c8447f7cf04ba70e3057c09127cf80bdd7f0f15a4583a91e3e56876628d9a537",
   );
 });
+
+test("a token does not outlive its credentials", async () => {
+  const secondsOf = async (leftMs: number) => {
+    const expiration = { getTime: () => sim.clock.nowMs() + leftMs };
+    return (await urlOf({ ...credentials, expiration })).searchParams.get("X-Amz-Expires");
+  };
+
+  assert.deepEqual([await secondsOf(360_900), await secondsOf(3_600_000)], ["360", "900"]);
+  await assert.rejects(secondsOf(999), /credentials have expired/);
+});

@@ -14,12 +14,20 @@ export interface AwsCredentials {
   readonly sessionToken?: string | undefined;
 }
 
+/** AWS credentials that may be temporary. */
+interface ExpiringCredentials extends AwsCredentials {
+  /** If this is a `Date`, a token expires no later than that time. Other values are ignored. */
+  readonly expiration?: unknown;
+}
+
 /** Options of IAM authentication with Amazon MSK. */
 export interface MskIamOptions {
   /** The cluster's AWS region, such as `eu-west-1`. */
   readonly region: string;
   /** A function is called for each authentication, so that temporary credentials can be renewed. */
-  readonly credentials: AwsCredentials | (() => AwsCredentials | Promise<AwsCredentials>);
+  readonly credentials:
+    | ExpiringCredentials
+    | (() => ExpiringCredentials | Promise<ExpiringCredentials>);
 }
 
 const LIFE_SECONDS = 900;
@@ -56,7 +64,7 @@ function presignedUrl(
     "X-Amz-Algorithm": ALGORITHM,
     "X-Amz-Credential": `${accessKeyId}/${scope}`,
     "X-Amz-Date": time,
-    "X-Amz-Expires": `${LIFE_SECONDS}`,
+    "X-Amz-Expires": `${lifeSecondsOf(credentials, nowMs)}`,
     ...(sessionToken === undefined ? {} : { "X-Amz-Security-Token": sessionToken }),
     "X-Amz-SignedHeaders": "host",
   });
@@ -70,6 +78,17 @@ function presignedUrl(
   // Amazon expects a User-Agent, which is not signed.
   const unsigned = queryOf({ "X-Amz-Signature": toHex(signature), "User-Agent": USER_AGENT });
   return `https://${host}/?${query}&${unsigned}`;
+}
+
+function lifeSecondsOf(credentials: ExpiringCredentials, nowMs: number): number {
+  const expiration = credentials.expiration as { getTime?(): number } | undefined;
+  const expiresAtMs = expiration?.getTime?.() ?? Number.NaN;
+  if (Number.isNaN(expiresAtMs)) return LIFE_SECONDS;
+
+  const leftSeconds = Math.floor((expiresAtMs - nowMs) / 1_000);
+  if (leftSeconds < 1)
+    throw new Error("the AWS credentials have expired. Use a provider that renews them.");
+  return Math.min(leftSeconds, LIFE_SECONDS);
 }
 
 /** Builds a query string. Signing requires the caller to pass the names in byte order. */

@@ -1,5 +1,5 @@
 import { ConnectionError, isProtocolError } from "@naru/protocol";
-import { messageOf, type Runtime } from "@naru/runtime";
+import { messageOf, type Logger, type Runtime } from "@naru/runtime";
 import { bytesOf, loginError, textOf, type Exchange } from "./exchange.ts";
 import type { OAuthToken, TokenLogin } from "./sasl-options.ts";
 
@@ -19,8 +19,9 @@ export async function oauthBearerLogin(
   runtime: Runtime,
   exchange: Exchange,
   broker?: Broker,
+  logger?: Logger,
 ): Promise<void> {
-  const token = await tokenOf(login, runtime, broker);
+  const token = await tokenOf(login, runtime, broker, logger);
   try {
     await present(token, exchange);
     acceptedTokens.set(login.token, token.value);
@@ -46,9 +47,14 @@ async function present(token: OAuthToken, exchange: Exchange): Promise<void> {
 }
 
 /** Calls the token provider. Its failures are retriable. */
-async function tokenOf(login: TokenLogin, runtime: Runtime, broker: Broker): Promise<OAuthToken> {
+async function tokenOf(
+  login: TokenLogin,
+  runtime: Runtime,
+  broker: Broker,
+  logger: Logger | undefined,
+): Promise<OAuthToken> {
   try {
-    const token: Partial<OAuthToken> | undefined = await login.token(runtime, broker);
+    const token: Partial<OAuthToken> | undefined = await login.token(runtime, broker, logger);
     if (typeof token?.value === "string") return { ...token, value: token.value };
     throw new TypeError("its result has no `value`, expected { value: string }");
   } catch (cause) {

@@ -1,4 +1,4 @@
-import type { Runtime } from "@naru/runtime";
+import type { Logger, Runtime } from "@naru/runtime";
 import type { Exchange } from "./exchange.ts";
 
 /** The credentials of a client, by Kafka's `sasl.mechanism`. */
@@ -19,6 +19,7 @@ export interface TokenLogin {
   readonly token: (
     runtime: Runtime,
     broker?: { readonly host: string; readonly port: number },
+    logger?: Logger,
   ) => Promise<OAuthToken>;
 }
 

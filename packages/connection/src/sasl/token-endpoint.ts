@@ -1,9 +1,11 @@
 import { decodeText } from "@naru/config";
-import { messageOf, type Clock } from "@naru/runtime";
+import { messageOf, type Clock, type Logger } from "@naru/runtime";
 import { download, readWholeFile } from "@naru/runtime/node";
 import { cachedValue, type Expiring } from "./cached-value.ts";
 
 const RESPONSE_BYTES_MAX = 1_048_576;
+/** Time for a token to reach the server that verifies it. */
+const EXPIRY_MARGIN_MS = 5_000;
 
 /** An OAuth 2.0 token endpoint, and the client that authenticates to it. */
 export interface TokenEndpoint {
@@ -17,36 +19,52 @@ export interface TokenEndpoint {
 }
 
 /** Returns a cached provider of access tokens by the client credentials grant (KIP-768). */
-export function endpointTokens(endpoint: TokenEndpoint): (clock: Clock) => Promise<string> {
-  return cachedValue(async (clock) => {
-    try {
-      return await requestToken(endpoint, clock.nowMs());
-    } catch (cause) {
-      const { origin, pathname } = endpoint.url;
-      const advice = /status 40[013]/.test(messageOf(cause))
-        ? ". Check the client ID, secret and scope."
-        : "";
-      throw new Error(`the request to ${origin}${pathname} failed: ${messageOf(cause)}${advice}`, {
-        cause,
-      });
-    }
+export function endpointTokens(
+  endpoint: TokenEndpoint,
+): (clock: Clock, logger?: Logger) => Promise<string> {
+  return cachedValue({
+    name: "the OAuth token",
+    expiryMarginMs: EXPIRY_MARGIN_MS,
+    async fetch(clock, { isBackground }) {
+      try {
+        return await requestToken(endpoint, { nowMs: clock.nowMs(), isBackground });
+      } catch (cause) {
+        const { origin, pathname } = endpoint.url;
+        const advice = /status 40[013]/.test(messageOf(cause))
+          ? ". Check the client ID, secret and scope."
+          : "";
+        throw new Error(
+          `the request to ${origin}${pathname} failed: ${messageOf(cause)}${advice}`,
+          {
+            cause,
+          },
+        );
+      }
+    },
   });
 }
 
 /** Reads a token from a `file:` URL. Another process may replace the file at any time. */
 export function fileToken(url: URL): string {
   const path = decodeURIComponent(url.pathname).replace(/^\/(?=[a-z]:)/i, "");
-  return decodeText(readWholeFile(path), path).trim();
+  const token = decodeText(readWholeFile(path), path).trim();
+
+  // A file is empty while it is rewritten. Unlike an empty token, this error is retried.
+  if (token === "") throw new Error(`${path} is empty`);
+  return token;
 }
 
-async function requestToken(endpoint: TokenEndpoint, nowMs: number): Promise<Expiring<string>> {
+async function requestToken(
+  endpoint: TokenEndpoint,
+  { nowMs, isBackground }: { nowMs: number; isBackground: boolean },
+): Promise<Expiring<string>> {
   const { url, clientId, clientSecret, scope, timeoutMs, refreshFactor } = endpoint;
   const form = {
     fields: { grant_type: "client_credentials", ...(scope === undefined ? {} : { scope }) },
     authorization: `Basic ${Buffer.from(`${clientId}:${clientSecret}`).toString("base64")}`,
   };
   const response = fieldsOf(
-    await download(url.href, { maxBytes: RESPONSE_BYTES_MAX, timeoutMs, form }),
+    await download(url.href, { maxBytes: RESPONSE_BYTES_MAX, timeoutMs, form, isBackground }),
   );
   const value = response["access_token"];
   if (typeof value !== "string") throw new Error("the response is not JSON with an access_token");

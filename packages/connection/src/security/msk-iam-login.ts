@@ -1,5 +1,4 @@
 import { suggestKey } from "@naru/config";
-import type { Clock } from "@naru/runtime";
 import { environmentVariable, optionalModule } from "@naru/runtime/node";
 import { cachedValue } from "../sasl/cached-value.ts";
 import { mskIamToken, type AwsCredentials } from "../sasl/msk-iam-token.ts";
@@ -8,6 +7,8 @@ import { invalidSetting } from "./security-configs.ts";
 
 const SDK = "@aws-sdk/credential-providers";
 const REFRESH_BEFORE_EXPIRY_MS = 300_000;
+/** The expiration is a time on Amazon's clock, which may be ahead of the local one. */
+const EXPIRY_MARGIN_MS = 60_000;
 /**
  * Captures the region of `b-1.x.c2.kafka.eu-west-1.amazonaws.com`, also for Serverless and China.
  */
@@ -61,16 +62,22 @@ export function mskIamLogin(
 ): TokenLogin {
   checkOptions(options, warn);
   const provider = providerOf(options, setup);
-  const credentialsAt: (clock: Clock) => Promise<AwsCredentials> = cachedValue(async () => {
-    const value = await provider();
-    const expiresAtMs = value.expiration?.getTime() ?? 0;
-    return { value, expiresAtMs, refreshAtMs: expiresAtMs - REFRESH_BEFORE_EXPIRY_MS };
+  const credentialsAt = cachedValue<AwsCredentials>({
+    name: "the AWS credentials",
+    expiryMarginMs: EXPIRY_MARGIN_MS,
+    async fetch() {
+      const value = await provider();
+      const expiresAtMs = value.expiration?.getTime() ?? 0;
+      return { value, expiresAtMs, refreshAtMs: expiresAtMs - REFRESH_BEFORE_EXPIRY_MS };
+    },
   });
+
   return {
     mechanism: "OAUTHBEARER",
-    token: async (runtime, broker) => {
+    token: async (runtime, broker, logger) => {
       const region = regionOf(broker?.host ?? "", setup);
-      return mskIamToken({ region, credentials: await credentialsAt(runtime.clock) })(runtime);
+      const credentials = await credentialsAt(runtime.clock, logger);
+      return mskIamToken({ region, credentials })(runtime);
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { Clock } from "@naru/runtime";
+import type { Clock, Logger } from "@naru/runtime";
 import type { TokenLogin } from "../sasl/sasl-options.ts";
 import { endpointTokens, fileToken } from "../sasl/token-endpoint.ts";
 import { invalidSetting, type SecurityValues } from "./security-configs.ts";
@@ -46,7 +46,10 @@ export function oauthLogin(
     url.protocol === "file:" ? () => fileToken(url) : clientCredentials(url, values, options);
   return {
     mechanism: "OAUTHBEARER",
-    token: async ({ clock }) => ({ value: await tokenAt(clock), extensions }),
+    token: async ({ clock }, _broker, logger) => ({
+      value: await tokenAt(clock, logger),
+      extensions,
+    }),
   };
 }
 
@@ -54,7 +57,7 @@ function clientCredentials(
   url: URL,
   values: SecurityValues,
   options: JaasOptions,
-): (clock: Clock) => Promise<string> {
+): (clock: Clock, logger?: Logger) => Promise<string> {
   const clientId = values.saslOauthbearerClientCredentialsClientId ?? options.get("clientId");
   const secret = values.saslOauthbearerClientCredentialsClientSecret ?? options.get("clientSecret");
   if (!clientId || !secret) {

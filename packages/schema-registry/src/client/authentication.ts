@@ -53,7 +53,7 @@ function bearerToken(settings: RegistrySettings): (() => Promise<string>) | unde
     timeoutMs: settings.httpConnectTimeoutMs + settings.httpReadTimeoutMs,
     refreshFactor: TOKEN_REFRESH_FACTOR,
   });
-  return () => tokens(settings.runtime.clock);
+  return () => tokens(settings.runtime.clock, settings.logger);
 }
 
 function required(settings: RegistrySettings, key: keyof RegistrySettings): string {

@@ -1,16 +1,21 @@
-import type { OAuthToken, SaslOptions } from "@naru/connection";
+import { endpointTokens, type SaslOptions } from "@naru/connection";
+import type { Logger } from "@naru/runtime";
 import { download } from "@naru/runtime/node";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import { jaasOptions } from "./sasl-mechanisms.ts";
-import { issuerAddress, issuerLimits, jsonOf } from "./token-verifier.ts";
+import { issuerAddress, issuerLimits } from "./token-verifier.ts";
 
 /**
  * Returns the SASL options with which this node authenticates to other nodes, or undefined if no
  * credentials are configured for the mechanism.
  */
-export function nodeSaslOptions(mechanism: string, config: BrokerConfig): SaslOptions | undefined {
+export function nodeSaslOptions(
+  mechanism: string,
+  config: BrokerConfig,
+  logger: Logger,
+): SaslOptions | undefined {
   const options = jaasOptions(config);
-  if (mechanism === "OAUTHBEARER") return tokenLogin(config, options);
+  if (mechanism === "OAUTHBEARER") return tokenLogin(config, options, logger);
   const known = (["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"] as const).find(
     (name) => name === mechanism,
   );
@@ -19,12 +24,11 @@ export function nodeSaslOptions(mechanism: string, config: BrokerConfig): SaslOp
   return { mechanism: known, username, password };
 }
 
-/**
- * Gets a fresh token per authentication, from a file or with OAuth client credentials (KIP-768).
- */
+/** Gets tokens from a file or with OAuth client credentials (KIP-768). */
 function tokenLogin(
   config: BrokerConfig,
   options: ReadonlyMap<string, string>,
+  logger: Logger,
 ): SaslOptions | undefined {
   if (config.saslOauthbearerTokenEndpointUrl === null) return undefined;
   const url = issuerAddress(
@@ -41,17 +45,15 @@ function tokenLogin(
   const id = config.saslOauthbearerClientCredentialsClientId ?? options.get("clientId");
   const secret = config.saslOauthbearerClientCredentialsClientSecret ?? options.get("clientSecret");
   if (id === undefined || secret === undefined) return undefined;
-  const scope = config.saslOauthbearerScope ?? options.get("scope");
-  const form = {
-    fields: { grant_type: "client_credentials", ...(scope === undefined ? {} : { scope }) },
-    authorization: `Basic ${Buffer.from(`${id}:${secret}`).toString("base64")}`,
-  };
-  const token = async (): Promise<OAuthToken> => {
-    const response = jsonOf(await download(url, { ...issuerLimits, form })) as {
-      access_token?: unknown;
-    };
-    if (typeof response.access_token !== "string") throw new Error("found no access_token");
-    return { value: response.access_token };
-  };
-  return { mechanism, token };
+
+  const tokenAt = endpointTokens({
+    url: new URL(url),
+    clientId: id,
+    clientSecret: secret,
+    scope: config.saslOauthbearerScope ?? options.get("scope"),
+    timeoutMs: issuerLimits.timeoutMs,
+    // Each authentication starts a refresh, so a revoked token does not lock the node out.
+    refreshFactor: 0,
+  });
+  return { mechanism, token: async ({ clock }) => ({ value: await tokenAt(clock, logger) }) };
 }

@@ -161,7 +161,7 @@ export class SecuredListeners {
       throw new Error("it is missing from listener.security.protocol.map.");
     if (protocol === "PLAINTEXT") return () => unsecured;
     const config = this.#configOf(settings.layers, name, mechanism);
-    const sasl = protocol === "SSL" ? undefined : nodeSaslOptions(mechanism, config);
+    const sasl = protocol === "SSL" ? undefined : nodeSaslOptions(mechanism, config, parts.logger);
     if (protocol !== "SSL" && sasl === undefined) {
       const problem =
         `this node has no credentials to authenticate to other nodes with ${mechanism}. Check ` +

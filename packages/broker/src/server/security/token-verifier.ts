@@ -93,7 +93,7 @@ export function issuerAddress(key: string, text: string | null): string {
 }
 
 /** Parses JSON. Hides the error of JSON.parse, which quotes text that may be secret. */
-export function jsonOf(text: string): unknown {
+function jsonOf(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
