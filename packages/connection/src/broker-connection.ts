@@ -29,6 +29,7 @@ import { FrameCollector } from "./frame-collector.ts";
 import { RequestQueue, type RequestWatch, type SentRequest } from "./request-queue.ts";
 import { authenticate, type SendRequest } from "./sasl/authenticate.ts";
 import type { CustomLogin, SaslOptions } from "./sasl/sasl-options.ts";
+import { withCurrentStores } from "./security/store-reload.ts";
 import { encodingError, unsupportedApiError } from "./unsupported-version.ts";
 
 /** The host and port of a broker's listener. */
@@ -161,7 +162,8 @@ export class BrokerConnection implements Receiver {
     signal?: AbortSignal,
   ): Promise<BrokerConnection> {
     const connection = new BrokerConnection(address, options);
-    const { runtime, connectTimeoutMs, tls } = options;
+    const { runtime, connectTimeoutMs, logger } = options;
+    const tls = options.tls && withCurrentStores(options.tls, logger);
     try {
       connection.#connection = await runtime.network.connect(
         { ...address, timeoutMs: connectTimeoutMs, signal, ...(tls === undefined ? {} : { tls }) },

@@ -18,6 +18,7 @@ export type {
 export { securityConfigs } from "./security/security-configs.ts";
 export { securityOptions } from "./security/security-options.ts";
 export type { SecurityOptions } from "./security/security-options.ts";
+export { withCurrentStores } from "./security/store-reload.ts";
 export { StoreReader } from "./security/stores.ts";
 export type { ReadFile } from "./security/stores.ts";
 export { mskIamToken } from "./sasl/msk-iam-token.ts";

@@ -2,12 +2,14 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
+import * as fs from "node:fs";
 import { after, test } from "node:test";
 import tls from "node:tls";
 import { startBroker, type Broker, type BrokerOptions } from "@naru/broker";
 import { Kafka } from "@naru/client";
+import { fromProperties } from "@naru/client/config";
 import { openConnection } from "@naru/connection";
-import { deferred } from "@naru/runtime";
+import { deferred, type TlsOptions } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { makeCertificate, TestKeys } from "@naru/harness/security/test-keys";
 import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
@@ -16,6 +18,8 @@ import { adminCalls } from "@naru/harness/wire/admin-calls";
 import { calls } from "@naru/harness/wire/calls";
 import { requestFrame, WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, textRecord } from "@naru/harness/wire/topic";
+import { parseBrokerConfig } from "../../src/config/parse-broker-config.ts";
+import { reloadingTlsSettings } from "../../src/server/security/tls-settings.ts";
 import { loggerInto } from "./simulated-secure-broker.ts";
 
 after(removeAllFolders);
@@ -45,13 +49,14 @@ function start(config: BrokerOptions["config"], options: BrokerOptions = {}): Pr
  * Returns the client's principal name, or "refused" if the connection fails. The error response to
  * CreateDelegationToken contains the principal.
  */
-async function userOf(broker: Broker, identity?: string): Promise<string> {
+async function userOf(broker: Broker, identity?: string | TlsOptions): Promise<string> {
   const options = {
     runtime,
     clientId: "test",
     connectTimeoutMs: 30_000,
     requestTimeoutMs: 30_000,
-    tls: { ca, key: identity, cert: identity },
+    logger: loggerInto(lines),
+    tls: typeof identity === "object" ? identity : { ca, key: identity, cert: identity },
   };
   const connection = await openConnection(broker.endpoints[0]!, options).catch(() => undefined);
   const response = await connection?.request(adminCalls.createDelegationToken, {
@@ -279,6 +284,70 @@ test("a renewed certificate is reloaded by the timer or by a config change, and 
     assert.ok(serials.has(await serialOf(broker)));
   }
   await keys.renewServer();
+});
+
+test("a client's new connections use the last valid content of its store files", async () => {
+  await using broker = await start(required);
+  const bob = await keys.identity("CN=Bob");
+  const [link, trust] = [keys.fileOf("link.pem"), keys.write("trust.pem", ca)];
+  fs.symlinkSync(keys.write("alice.pem", alice), link);
+  const ssl = fromProperties(`security.protocol=SSL
+    ssl.keystore.location=${link}
+    ssl.truststore.location=${trust}`).ssl as TlsOptions;
+  assert.match(await userOf(broker, ssl), /Alice/);
+
+  fs.rmSync(link);
+  for (const _ of [1, 2]) assert.match(await userOf(broker, ssl), /Alice/);
+  assert.equal(lines.filter((line) => line.includes("Could not reload")).length, 1);
+
+  fs.symlinkSync(keys.write("bob.pem", bob), link);
+  assert.equal(await userOf(broker, { ...ssl }), "CN=Bob");
+  assert.match(await userOf(broker, { ...ssl, key: alice, cert: alice }), /Alice/);
+
+  const [key = "", certificate = ""] = alice.split(/(?=-----BEGIN CERT)/);
+  keys.write("trust.pem", certificate + ca.slice(0, 100));
+  for (const broken of ["", key, certificate, key + ca, alice.slice(0, -40), `${alice}---`]) {
+    fs.writeFileSync(link, broken);
+    assert.equal(await userOf(broker, ssl), "CN=Bob");
+  }
+
+  keys.write("trust.pem", certificate);
+  assert.equal(await userOf(broker, ssl), "refused");
+});
+
+test("a broker connects to its controllers with its last valid key store", () => {
+  const entry = {
+    key: "ssl.keystore.location",
+    value: keys.write("node.pem", alice),
+    source: "test",
+  };
+  const current = reloadingTlsSettings(
+    parseBrokerConfig([entry]).config,
+    runtime.disk,
+    loggerInto([]),
+  );
+  const first = current();
+
+  for (const broken of ["", alice.slice(0, -40)]) {
+    keys.write("node.pem", broken);
+    assert.equal(current(), first);
+  }
+
+  keys.write("node.pem", alice + ca);
+  assert.notEqual(current().cert, first.cert);
+});
+
+test("a half-written trust store does not replace a listener's", async () => {
+  await using broker = await start({});
+  await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, ssl: { ca } });
+  const set = {
+    "listener.name.ssl.ssl.truststore.location": keys.write("half.pem", ca + ca.slice(0, 100)),
+  };
+
+  await assert.rejects(
+    kafka.admin().incrementalAlterConfigs([{ type: "broker", name: "1", set }]),
+    /PEM block is incomplete/,
+  );
 });
 
 test("a dynamically configured trust store survives a restart", async () => {

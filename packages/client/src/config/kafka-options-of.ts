@@ -7,7 +7,7 @@ import {
   type ConfigTable,
 } from "@naru/config";
 import { securityOptions } from "@naru/connection";
-import { readWholeFile, stderrLogger } from "@naru/runtime/node";
+import { stderrLogger, storeFileReader } from "@naru/runtime/node";
 import type { KafkaOptions } from "../kafka-options.ts";
 import { clientConfigs } from "../options/client-configs.ts";
 import { commonConfigs } from "../options/common-configs.ts";
@@ -168,7 +168,7 @@ function securityOf(
   // An invalid setting is missing from `options`, and its default would cause a misleading error.
   if (problems.some(({ key }) => /(?:^|\.)(?:sasl\.|security\.protocol)/.test(key))) return {};
   try {
-    return securityOptions(options, readWholeFile, (note) => notes.add(note));
+    return securityOptions(options, storeFileReader(), (note) => notes.add(note));
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     problems.push(...error.problems);

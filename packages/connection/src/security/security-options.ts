@@ -9,6 +9,7 @@ import type { TlsOptions } from "@naru/runtime";
 import type { SaslOptions } from "../sasl/sasl-options.ts";
 import { saslLogin } from "./sasl-login.ts";
 import { securityConfigs, type SecurityValues } from "./security-configs.ts";
+import { loadStore } from "./store-reload.ts";
 import { pemBytes, StoreReader, withPemBytes, type ReadFile } from "./stores.ts";
 
 const names = new Set(Object.keys(securityConfigs).map(camelCase));
@@ -23,7 +24,8 @@ export interface SecurityOptions {
 
 /**
  * Converts the security settings of a Java client to connection options, and ignores other
- * settings. Throws a ConfigError that lists all errors, including unreadable files.
+ * settings. Throws a ConfigError that lists all errors, including unreadable files. Each new
+ * connection calls `readFile` again, to detect a replaced store.
  */
 export function securityOptions(
   options: SecurityConfigOptions,
@@ -36,8 +38,7 @@ export function securityOptions(
   });
   const protocol = values.securityProtocol.toUpperCase();
   const problems: ConfigProblem[] = [];
-  const stores = new StoreReader(readFile, problems);
-  const tls = protocol.endsWith("SSL") ? tlsOptions(values, stores) : undefined;
+  const tls = protocol.endsWith("SSL") ? tlsOptions(values, readFile, problems) : undefined;
   let sasl: SaslOptions | undefined;
   try {
     if (protocol.startsWith("SASL")) sasl = saslLogin(values, warn);
@@ -52,29 +53,40 @@ export function securityOptions(
   return { tls, sasl };
 }
 
-function tlsOptions(values: SecurityValues, stores: StoreReader): TlsOptions {
+function tlsOptions(
+  values: SecurityValues,
+  readFile: ReadFile,
+  problems: ConfigProblem[],
+): TlsOptions {
+  const types = { keystore: values.sslKeystoreType, truststore: values.sslTruststoreType };
+  new StoreReader(readFile, problems).checkTypes(types);
+
   const versions = values.sslEnabledProtocols;
-  const read = stores.read(
-    {
-      type: values.sslKeystoreType,
-      location: values.sslKeystoreLocation,
-      password: values.sslKeystorePassword,
-      key: values.sslKeystoreKey,
-      keyPassword: values.sslKeyPassword,
-      chain: values.sslKeystoreCertificateChain,
-    },
-    {
-      type: values.sslTruststoreType,
-      location: values.sslTruststoreLocation,
-      password: values.sslTruststorePassword,
-      certificates: values.sslTruststoreCertificates,
-    },
-  );
   return {
-    ...(values.sslKeystoreKey === null ? withPemBytes(read) : read),
-    ca: values.sslTruststoreCertificates === null ? pemBytes(read.ca) : read.ca,
+    ...loadStore({ readFile, parse: (reader) => trustStoreOf(values, reader) }, problems),
+    ...loadStore({ readFile, parse: (reader) => keyStoreOf(values, reader) }, problems),
     checksServerName: values.sslEndpointIdentificationAlgorithm !== "",
     minVersion: versions.includes("TLSv1.2") ? "TLSv1.2" : "TLSv1.3",
     maxVersion: versions.includes("TLSv1.3") ? "TLSv1.3" : "TLSv1.2",
   };
+}
+
+function trustStoreOf(values: SecurityValues, reader: StoreReader): TlsOptions {
+  const ca = reader.authorities({
+    location: values.sslTruststoreLocation,
+    password: values.sslTruststorePassword,
+    certificates: values.sslTruststoreCertificates,
+  });
+  return { ca: values.sslTruststoreCertificates === null ? pemBytes(ca) : ca };
+}
+
+function keyStoreOf(values: SecurityValues, reader: StoreReader): TlsOptions {
+  const identity = reader.identity({
+    location: values.sslKeystoreLocation,
+    password: values.sslKeystorePassword,
+    key: values.sslKeystoreKey,
+    keyPassword: values.sslKeyPassword,
+    chain: values.sslKeystoreCertificateChain,
+  });
+  return values.sslKeystoreKey === null ? withPemBytes(identity) : identity;
 }

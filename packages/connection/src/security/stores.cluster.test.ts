@@ -9,6 +9,7 @@ import { after, before, describe, test } from "node:test";
 import type { TlsOptions } from "@naru/runtime";
 import fc from "fast-check";
 import { securityOptions } from "./security-options.ts";
+import { withCurrentStores } from "./store-reload.ts";
 
 const PASSWORD = "store-secret";
 const KEY_PASSWORD = "key-secret";
@@ -86,6 +87,33 @@ describe(
     test("the issuers of a key in a trust store are not trusted", () => {
       for (const store of ["keys.jks", "keys.p12"])
         assert.deepEqual(trusted(store, PASSWORD), ["CN=leaf"]);
+    });
+
+    test("a JKS or PKCS#12 store replaces the other format once it is complete", () => {
+      for (const formats of [
+        ["jks", "p12"],
+        ["p12", "jks"],
+      ]) {
+        let format = formats[0]!;
+        let end: number | undefined;
+        const readFile = (name: string) => fileOf(`${name}.${format}`).subarray(0, end);
+        const options = {
+          ...keyStore,
+          sslKeystoreLocation: "keys",
+          sslTruststoreLocation: "trust",
+          sslTruststorePassword: PASSWORD,
+        };
+        const tls = read(options, readFile);
+
+        format = formats[1]!;
+        for (end of [0, 1, 300, -1]) assert.equal(withCurrentStores(tls), tls);
+
+        end = undefined;
+        const [actual, expected] = [withCurrentStores(tls), read(options, readFile)];
+        assert.notEqual(actual.ca, tls.ca);
+        for (const name of ["ca", "cert", "key", "pfx"] as const)
+          assert.deepEqual(actual[name], expected[name]);
+      }
     });
 
     test("an error names the wrong or missing password", () => {

@@ -44,13 +44,20 @@ export class StoreReader {
   /** Returns the trusted CAs and the local certificate and key, from inline values or files. */
   read(keys: KeyStore, trust: TrustStore): Identity & { readonly ca: string | undefined } {
     this.checkTypes({ keystore: keys.type, truststore: trust.type });
-    const ca =
-      trust.certificates === null
-        ? this.#trustStore(trust)
-        : this.#pem("ssl.truststore.certificates", trust.certificates);
-    if (keys.key === null) return { ca, ...this.#keyStore(keys) };
+    return { ca: this.authorities(trust), ...this.identity(keys) };
+  }
+
+  /** Returns the trusted CAs, from the inline value or the file. */
+  authorities(trust: Omit<TrustStore, "type">): string | undefined {
+    return trust.certificates === null
+      ? this.#trustStore(trust)
+      : this.#pem("ssl.truststore.certificates", trust.certificates);
+  }
+
+  /** Returns the local certificate and key, from the inline values or the file. */
+  identity(keys: Omit<KeyStore, "type">): Identity {
+    if (keys.key === null) return this.#keyStore(keys);
     return {
-      ca,
       key: this.#pem("ssl.keystore.key", keys.key),
       cert: this.#pem("ssl.keystore.certificate.chain", keys.chain ?? ""),
       passphrase: keys.keyPassword ?? undefined,

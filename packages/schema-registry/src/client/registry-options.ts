@@ -8,7 +8,7 @@ import {
 } from "@naru/config";
 import { securityConfigs, securityOptions } from "@naru/connection";
 import type { Logger, Runtime, TlsOptions } from "@naru/runtime";
-import { nodeRuntime, readWholeFile, stderrLogger } from "@naru/runtime/node";
+import { nodeRuntime, stderrLogger, storeFileReader } from "@naru/runtime/node";
 import { registryConfigs } from "./registry-configs.ts";
 
 const PLACE = "schema registry options";
@@ -94,7 +94,7 @@ function entriesOf(properties: Readonly<Record<string, string>>): ConfigEntry[] 
 function tlsOf(entries: readonly ConfigEntry[], logger: Logger): TlsOptions {
   const { options, notes } = readProperties(securityConfigs, entries);
   for (const note of notes) logger.warn(note);
-  return securityOptions({ ...options, securityProtocol: "SSL" }, readWholeFile).tls!;
+  return securityOptions({ ...options, securityProtocol: "SSL" }, storeFileReader()).tls!;
 }
 
 /** The error does not quote the URL, which may contain a password. */

@@ -1,3 +1,4 @@
+import { withCurrentStores } from "@naru/connection";
 import { escapeControls, exponentialBackoffMs, isMarkedRetriable, messageOf } from "@naru/runtime";
 import { sendHttp } from "../node/send-http.ts";
 import { authentication, type Authenticate } from "./authentication.ts";
@@ -106,7 +107,7 @@ export class RestClient {
           ...(await this.#authenticate(url)),
           ...headers,
         },
-        ssl,
+        ssl: withCurrentStores(ssl, this.settings.logger),
         proxy: host === null ? undefined : { host, port },
         signal: timeout.signal,
       });

@@ -55,4 +55,10 @@ test("Java properties configure OAuth and a client certificate, with and without
     `http://127.0.0.1:${port}/a`,
   );
   await assert.rejects(get({ ssl: {} }), /certificate/);
+
+  keys.write("ca.crt", await keys.identity("CN=other"));
+  const client = new SchemaRegistryClient({ properties });
+  await assert.rejects(client.request("GET", "/a"), /certificate/);
+  keys.write("ca.crt", keys.authority.certificate);
+  assert.equal(await client.request("GET", "/a"), "Bearer token");
 });

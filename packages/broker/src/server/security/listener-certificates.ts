@@ -6,7 +6,7 @@ import {
   type TlsServer,
   type TlsServerOptions,
 } from "@naru/runtime";
-import { dateAt } from "@naru/runtime/node";
+import { dateAt, verifyStores } from "@naru/runtime/node";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import type { ListenerTls } from "../../network/listener-security.ts";
 import { subjectOf } from "../../security/distinguished-name.ts";
@@ -97,6 +97,8 @@ export class ListenerCertificates implements ListenerTls {
     const next = this.#load(config);
     const [before, after] = [this.server, next.server];
     if (after === before) return next;
+
+    if (next.settings.ca !== this.settings.ca) verifyStores({ ca: next.settings.ca });
     const invalid = this.#invalidity(after);
     if (invalid !== undefined) throw new Error(invalid);
     if (!config.sslAllowDnChanges && after.subject !== before.subject) {

@@ -16,7 +16,7 @@ import type {
 import { ListenerCertificates } from "./listener-certificates.ts";
 import { nodeSaslOptions } from "./node-sasl-options.ts";
 import { saslMechanism, type MechanismParts } from "./sasl-mechanisms.ts";
-import { readTlsSettings, type TlsSettings } from "./tls-settings.ts";
+import { reloadingTlsSettings, type TlsSettings } from "./tls-settings.ts";
 
 export interface SecuredListenersOptions {
   /** Its disk must hold the key and trust stores, even if the data is kept in memory. */
@@ -172,10 +172,11 @@ export class SecuredListeners {
     }
     if (protocol === "SASL_PLAINTEXT") return () => ({ tls: undefined, sasl });
     const checksServerName = config.sslEndpointIdentificationAlgorithm !== "";
-    const stores = (): TlsSettings =>
-      this.#certificates.get(name)?.settings ?? readTlsSettings(config, runtime.disk);
-    // Read the stores now, so that a wrong path fails the startup.
-    stores();
+    const own = this.#certificates.get(name);
+    const stores: () => TlsSettings =
+      own === undefined
+        ? reloadingTlsSettings(config, runtime.disk, parts.logger)
+        : () => own.settings;
     return () => ({ tls: { ...stores(), checksServerName }, sasl });
   }
 }

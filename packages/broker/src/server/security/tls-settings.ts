@@ -1,6 +1,7 @@
 import type { ConfigProblem } from "@naru/config";
 import { StoreReader } from "@naru/connection";
-import type { Disk, TlsServerOptions } from "@naru/runtime";
+import { messageOf, type Disk, type Logger, type TlsServerOptions } from "@naru/runtime";
+import { isDeepEqual, verifyStores } from "@naru/runtime/node";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 
 /** Stores are usually a few kilobytes. A bundle of all public CAs is about 200 KB. */
@@ -34,6 +35,36 @@ export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
   );
   if (problems.length > 0) throw new Error(problems.map(({ problem }) => problem).join(" "));
   return { ...stores, ...protocolOf(config) };
+}
+
+/**
+ * Reads the settings now, and throws if they are invalid. The returned function reads them again,
+ * and returns the last valid ones.
+ */
+export function reloadingTlsSettings(
+  config: BrokerConfig,
+  disk: Disk,
+  logger: Logger,
+): () => TlsSettings {
+  let current = readTlsSettings(config, disk);
+  let lastError: string | undefined;
+
+  return () => {
+    try {
+      const next = readTlsSettings(config, disk);
+      if (!isDeepEqual(next, current)) {
+        verifyStores(next);
+        current = next;
+      }
+      lastError = undefined;
+    } catch (error) {
+      const message = messageOf(error);
+      if (message !== lastError)
+        logger.error(`Connections to other nodes keep their current certificates: ${message}`);
+      lastError = message;
+    }
+    return current;
+  };
 }
 
 /**
