@@ -50,7 +50,7 @@ function* decisionSteps(): Generator<{ host: string; words: readonly unknown[]; 
     yield { host, words: ["begin", false], ours: "" };
     yield { host, words: ["add", 1, ...Object.values(namedAcl(acl))], ours: "" };
     for (const address of addresses) {
-      const access = authorizer.accessOf(principal, address);
+      const access = authorizer.accessOf(principal, { clientHost: address });
       const ours = verdict(access.allows("WRITE", "TOPIC", "orders"));
       yield { host, words: ["ask", principal, address, "WRITE", "TOPIC", "orders"], ours };
       yield {

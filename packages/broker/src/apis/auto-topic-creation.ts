@@ -66,7 +66,7 @@ export class AutoTopicCreation {
 
   async #requestCreation(
     name: string,
-    { principal, clientHost, clientId }: RequestContext,
+    { principal, clientHost, isOnAddedLoopback, clientId }: RequestContext,
   ): Promise<void> {
     const request = {
       topics: [this.#topic(name)],
@@ -76,6 +76,7 @@ export class AutoTopicCreation {
     const response = await this.#broker.controller.request(controllerCalls.createTopics, request, {
       principal,
       clientHost,
+      isOnAddedLoopback,
       clientId,
     });
     const { errorCode = 0, errorMessage = null } = response.topics[0] ?? {};

@@ -23,8 +23,7 @@ export class ControllerCaller implements Caller {
 
   /** A request without an origin comes from this node and has full access. */
   constructor(guard: Guard, apiName = "", origin?: RequestOrigin) {
-    this.access =
-      origin === undefined ? fullAccess : guard.accessOf(origin.principal, origin.clientHost);
+    this.access = origin === undefined ? fullAccess : guard.accessOf(origin.principal, origin);
     this.apiName = apiName;
     this.hasAuthorizer = guard.hasAuthorizer;
     this.#quotas = guard.quotas;

@@ -1,11 +1,11 @@
 import type { ApiCall } from "@naru/connection";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
+import type { ClientAddress } from "../security/added-loopback.ts";
 
 /** The client whose request a broker forwards. */
-export interface RequestOrigin {
+export interface RequestOrigin extends ClientAddress {
   readonly principal: string;
-  readonly clientHost: string;
   readonly clientId: string | null;
   /** The API version that the client used. Undefined if the broker generated the request. */
   readonly apiVersion?: number;

@@ -1,5 +1,6 @@
 import type { ErrorName, Reader, Writer } from "@naru/protocol";
 import type { Caller } from "../security/access.ts";
+import type { ClientAddress } from "../security/added-loopback.ts";
 import type { Guard } from "../security/guard.ts";
 import type { Need } from "../security/needs.ts";
 import type { DeferredResponse } from "./deferred-response.ts";
@@ -63,12 +64,11 @@ export type EventualResponse<Response> =
 export type AnyApi = Api<any, any>;
 
 /** A request's header and connection. It is created per request, so handlers may retain it. */
-export interface RequestContext extends Caller {
+export interface RequestContext extends Caller, ClientAddress {
   readonly apiVersion: number;
   readonly correlationId: number;
   /** The client id from the request header. Apache Kafka treats null and "" as the same client. */
   readonly clientId: string | null;
-  readonly clientHost: string;
   readonly listenerName: string;
   /** `localHost:localPort-remoteHost:remotePort-index`, as Apache Kafka logs it. */
   readonly connectionId: string;

@@ -35,6 +35,7 @@ const rawTokenHead: RequestHead = {
 };
 
 export interface ConnectionName {
+  readonly isOnAddedLoopback: boolean;
   readonly listenerName: string;
   readonly connectionId: string;
   /** Undefined on a PLAINTEXT listener. */
@@ -77,6 +78,7 @@ export class ClientConnection
   implements Receiver, FrameSink, Requester, MemoryOwner, AuthenticatorOwner, BudgetWaiter
 {
   readonly clientHost: string;
+  readonly isOnAddedLoopback: boolean;
   readonly listenerName: string;
   readonly connectionId: string;
   readonly guard: Guard;
@@ -108,6 +110,7 @@ export class ClientConnection
     this.#shared = shared;
     this.#connection = connection;
     this.clientHost = connection.remoteHost;
+    this.isOnAddedLoopback = name.isOnAddedLoopback;
     this.listenerName = name.listenerName;
     this.connectionId = name.connectionId;
 
@@ -118,7 +121,7 @@ export class ClientConnection
     this.guard = shared.guard;
     this.authenticator = name.security && new SaslAuthenticator(this, name.security, shared.clock);
     this.#anonymousAccess =
-      this.authenticator === undefined ? this.guard.accessOf(ANONYMOUS, this.clientHost) : noAccess;
+      this.authenticator === undefined ? this.guard.accessOf(ANONYMOUS, this) : noAccess;
   }
 
   get principal(): string {

@@ -1,9 +1,9 @@
+import { IPV4_LOOPBACK, IPV6_LOOPBACK, type ClientAddress } from "../security/added-loopback.ts";
 import type { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
 
 /** The client address and listener of a connection. */
-export interface ConnectionSource {
-  readonly clientHost: string;
+export interface ConnectionSource extends ClientAddress {
   readonly listenerName: string;
 }
 
@@ -13,6 +13,7 @@ export class ConnectionCounts {
   readonly #perListener = new Map<string, number>();
   readonly #perHost = new Map<string, number>();
   readonly #hosts: HostNames;
+  #addedLoopbackCount = 0;
 
   constructor(hosts: HostNames) {
     this.#hosts = hosts;
@@ -23,10 +24,8 @@ export class ConnectionCounts {
   }
 
   /** Counts a new connection, or returns a message that names the limit it would exceed. */
-  admit(
-    { clientHost: host, listenerName }: ConnectionSource,
-    limits: NetworkLimits,
-  ): string | undefined {
+  admit(source: ConnectionSource, limits: NetworkLimits): string | undefined {
+    const { clientHost: host, listenerName } = source;
     const { connectionsMax = Number.POSITIVE_INFINITY, isProtected } =
       limits.byListener.get(listenerName) ?? {};
     const ofListener = this.ofListener(listenerName);
@@ -36,26 +35,43 @@ export class ConnectionCounts {
     if (this.total >= limits.connectionsMax && isProtected !== true) {
       return `${this.total} connections are open, the limit is ${limits.connectionsMax} (max.connections)`;
     }
-    const ofHost = this.#perHost.get(host) ?? 0;
-    const override = this.#hosts.limitOf(host, limits.connectionsPerHostOverrides);
-    const max = override ?? limits.connectionsPerHostMax;
-    if (ofHost >= max) {
+
+    const overrides = limits.connectionsPerHostOverrides;
+    for (const address of this.#hosts.limitedAddresses(source, overrides)) {
+      const count = this.#ofAddress(address, overrides);
+      const override = this.#hosts.limitOf(address, overrides);
+      const max = override ?? limits.connectionsPerHostMax;
+      if (count < max) continue;
+
       const key =
         override === undefined ? "max.connections.per.ip" : "max.connections.per.ip.overrides";
-      return `${ofHost} connections are open from its address, the limit is ${max} (${key})`;
+      return `${count} connections are open from its address, the limit is ${max} (${key})`;
     }
+
     this.total += 1;
     this.#perListener.set(listenerName, ofListener + 1);
-    this.#perHost.set(host, ofHost + 1);
+    this.#perHost.set(host, (this.#perHost.get(host) ?? 0) + 1);
+    if (source.isOnAddedLoopback === true) this.#addedLoopbackCount += 1;
     return undefined;
   }
 
   /** Removes a closed connection from the counts. */
-  release({ clientHost: host, listenerName }: ConnectionSource): void {
+  release({ clientHost: host, listenerName, isOnAddedLoopback }: ConnectionSource): void {
     this.total -= 1;
     this.#perListener.set(listenerName, (this.#perListener.get(listenerName) ?? 1) - 1);
     const ofHost = (this.#perHost.get(host) ?? 1) - 1;
     if (ofHost === 0) this.#perHost.delete(host);
     else this.#perHost.set(host, ofHost);
+    if (isOnAddedLoopback === true) this.#addedLoopbackCount -= 1;
+  }
+
+  /** Returns the number of connections that count towards the limit of an address. */
+  #ofAddress(address: string, overrides: ReadonlyMap<string, number>): number {
+    const count = this.#perHost.get(address) ?? 0;
+    if (address !== IPV4_LOOPBACK) return count;
+
+    const added = { clientHost: IPV6_LOOPBACK, isOnAddedLoopback: true };
+    const isShared = this.#hosts.limitedAddresses(added, overrides).includes(address);
+    return isShared ? count + this.#addedLoopbackCount : count;
   }
 }

@@ -32,13 +32,11 @@ export class ConnectionRates {
   }
 
   /** Records a new connection, and decides whether to delay or reject it. */
-  admit(
-    { clientHost, listenerName }: ConnectionSource,
-    limits: NetworkLimits,
-    nowMs: number,
-  ): Admission {
-    const refused = this.#ofAddress(clientHost, nowMs);
+  admit(source: ConnectionSource, limits: NetworkLimits, nowMs: number): Admission {
+    const refused = this.#ofClient(source, nowMs);
     if (refused !== undefined) return refused;
+
+    const { listenerName } = source;
     const own = limits.byListener.get(listenerName);
     const delayMs = Math.max(
       this.#waitMs(listenerName, own?.creationRateMax ?? UNLIMITED, nowMs),
@@ -49,6 +47,20 @@ export class ConnectionRates {
       delayMs: 0,
       refusal: "arrived while too many connections were queued (max.connection.creation.rate)",
     };
+  }
+
+  #ofClient(source: ConnectionSource, nowMs: number): Admission | undefined {
+    const addresses = this.#hosts.limitedAddresses(source, this.#quotas.connectionRates);
+    for (const [index, address] of addresses.entries()) {
+      const refused = this.#ofAddress(address, nowMs);
+      if (refused === undefined) continue;
+
+      // A refused connection counts towards no quota.
+      for (const charged of addresses.slice(0, index))
+        this.#byAddress.get(charged)?.record(-1, nowMs);
+      return refused;
+    }
+    return undefined;
   }
 
   #ofAddress(address: string, nowMs: number): Admission | undefined {

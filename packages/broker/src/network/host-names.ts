@@ -1,4 +1,5 @@
 import type { Logger, Network } from "@naru/runtime";
+import { IPV4_LOOPBACK, IPV6_LOOPBACK, type ClientAddress } from "../security/added-loopback.ts";
 import { javaAddress } from "../security/addresses.ts";
 
 const IP_ADDRESS = /^[\d.]+$|:/;
@@ -31,6 +32,19 @@ export class HostNames {
           `Host ${name} could not be resolved, so its connection limit has no effect.`,
         );
     }
+  }
+
+  /**
+   * Returns the addresses whose limits apply to a client. On the added ::1 socket, these are the
+   * loopback addresses that have an entry. Without one, the client shares 127.0.0.1's default.
+   */
+  limitedAddresses(client: ClientAddress, limits: ReadonlyMap<string, number>): string[] {
+    if (client.isOnAddedLoopback !== true) return [client.clientHost];
+
+    const listed = [IPV4_LOOPBACK, IPV6_LOOPBACK].filter(
+      (address) => this.limitOf(address, limits) !== undefined,
+    );
+    return listed.length > 0 ? listed : [IPV4_LOOPBACK];
   }
 
   /** Returns the limit of the first host that resolves to this address. */

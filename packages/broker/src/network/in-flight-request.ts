@@ -1,11 +1,11 @@
 import type { Access } from "../security/access.ts";
+import type { ClientAddress } from "../security/added-loopback.ts";
 import type { Guard } from "../security/guard.ts";
 import type { ClientSoftware, RequestContext } from "./api.ts";
 import type { SaslAuthenticator } from "./sasl-authenticator.ts";
 
 /** The part of a connection that its requests can access. */
-export interface RequestOrigin {
-  readonly clientHost: string;
+export interface RequestOrigin extends ClientAddress {
   readonly listenerName: string;
   readonly connectionId: string;
   readonly principal: string;
@@ -61,6 +61,10 @@ export class InFlightRequest implements RequestContext {
 
   get clientHost(): string {
     return this.#origin.clientHost;
+  }
+
+  get isOnAddedLoopback(): boolean | undefined {
+    return this.#origin.isOnAddedLoopback;
   }
 
   get listenerName(): string {

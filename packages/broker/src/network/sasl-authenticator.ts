@@ -13,6 +13,7 @@
 import { apiByKey, apis, type ApiError, type ErrorName } from "@naru/protocol";
 import { messageOf, TextDecoder, type Clock, type Connection, type Timer } from "@naru/runtime";
 import { noAccess } from "../security/access.ts";
+import type { ClientAddress } from "../security/added-loopback.ts";
 import { ANONYMOUS, type Guard } from "../security/guard.ts";
 import {
   utf8,
@@ -25,8 +26,7 @@ import type { ListenerSecurity, LoginReport } from "./listener-security.ts";
 import type { RequestStart } from "./request-header.ts";
 
 /** The operations that the authenticator needs from its connection. */
-export interface AuthenticatorOwner {
-  readonly clientHost: string;
+export interface AuthenticatorOwner extends ClientAddress {
   readonly listenerName: string;
   readonly guard: Guard;
   /** Closes the connection after the pending response is sent. */
@@ -195,7 +195,7 @@ export class SaslAuthenticator {
     this.#identity = identity;
     this.expectsRawToken = false;
     this.principal = `User:${identity.user}`;
-    this.access = guard.accessOf(this.principal, clientHost);
+    this.access = guard.accessOf(this.principal, this.#owner);
     this.#owner.authenticated();
     this.#security.report({
       clientHost,

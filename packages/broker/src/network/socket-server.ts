@@ -9,13 +9,14 @@ import {
   type Timer,
 } from "@naru/runtime";
 
+import { IPV6_LOOPBACK } from "../security/added-loopback.ts";
 import { openGuard, type Guard } from "../security/guard.ts";
 import { ConnectionRates } from "./connection-rates.ts";
 import type { ListenerSecurity } from "./listener-security.ts";
 import { UnauthenticatedMemory } from "./unauthenticated-memory.ts";
 import { ResponseWriter } from "./response-writer.ts";
 import { ClientConnection, type SharedByConnections } from "./client-connection.ts";
-import { ConnectionCounts } from "./connection-counts.ts";
+import { ConnectionCounts, type ConnectionSource } from "./connection-counts.ts";
 import { DescriptorBudget } from "./descriptor-budget.ts";
 import { HostNames } from "./host-names.ts";
 import type { NetworkLimits } from "./network-limits.ts";
@@ -213,16 +214,23 @@ export class SocketServer {
     this.#endpoints.push({ name: address.name, host: address.host, port: listener.port });
   }
 
-  #accept(connection: Connection, address: ListenerAddress): Receiver {
-    if (this.#isClosing || !this.#admit(connection, address.name)) {
+  #accept(connection: Connection, address: BindAddress): Receiver {
+    const { name: listenerName, bindHost = address.host } = address;
+    const clientHost = connection.remoteHost;
+    const isOnAddedLoopback =
+      clientHost === IPV6_LOOPBACK && bindHost.toLowerCase() === "localhost";
+    const source = { clientHost, isOnAddedLoopback, listenerName };
+    if (this.#isClosing || !this.#admit(connection, source)) {
       connection.destroy();
       return refusedReceiver;
     }
+
     const local = `${connection.localHost}:${connection.localPort}`;
     const remote = `${connection.remoteHost}:${connection.remotePort}`;
     const client = new ClientConnection(this.#shared, connection, {
-      listenerName: address.name,
-      security: this.#security?.ofListener(address.name),
+      listenerName,
+      isOnAddedLoopback,
+      security: this.#security?.ofListener(listenerName),
       connectionId: `${local}-${remote}-${this.#connectionIndex++}`,
     });
     this.#connections.add(client);
@@ -249,13 +257,12 @@ export class SocketServer {
   }
 
   /** Counts an accepted connection, or logs why it is refused. */
-  #admit(connection: Connection, listenerName: string): boolean {
+  #admit(connection: Connection, source: ConnectionSource): boolean {
     const { remoteHost, remotePort, descriptor } = connection;
     const connectionCount = this.#connections.size;
     const shortage = this.#descriptors.refusal({ descriptor, connectionCount });
     if (shortage !== undefined) this.#closeIdlest();
-    const refusal =
-      shortage ?? this.#counts.admit({ clientHost: remoteHost, listenerName }, this.#shared.limits);
+    const refusal = shortage ?? this.#counts.admit(source, this.#shared.limits);
     if (refusal === undefined) return true;
     this.#refusals.warn(`Connection from ${remoteHost}:${remotePort} is refused: ${refusal}.`);
     return false;

@@ -16,12 +16,15 @@ import {
   type AclOperation,
   type ResourceType,
 } from "./acl-codes.ts";
+import { IPV4_LOOPBACK, IPV6_LOOPBACK } from "./added-loopback.ts";
 import { hostMatches } from "./cidr.ts";
 
 /** A principal, such as `User:alice`, and the address that it connects from. */
 export interface Requestor {
   readonly principal: string;
   readonly host: string;
+  /** Whether ACLs for 127.0.0.1 also apply, because the client uses the added ::1 socket. */
+  readonly isOnAddedLoopback?: boolean;
 }
 
 /** An operation on one resource. */
@@ -114,8 +117,13 @@ function isWildcard({ patternType, resourceName }: Acl): boolean {
   return patternType === LITERAL && resourceName === "*";
 }
 
-function isFor({ principal, host }: AclEntry, who: Requestor): boolean {
-  return (principal === who.principal || principal === "User:*") && hostMatches(host, who.host);
+function isFor(acl: AclEntry, who: Requestor): boolean {
+  if (acl.principal !== who.principal && acl.principal !== "User:*") return false;
+  if (hostMatches(acl.host, who.host)) return true;
+  if (who.isOnAddedLoopback !== true) return false;
+
+  // Kafka matches only the spelling 0:0:0:0:0:0:0:1, so an ALLOW for ::1 grants nothing.
+  return hostMatches(acl.host, IPV4_LOOPBACK) || (isDeny(acl) && acl.host === IPV6_LOOPBACK);
 }
 
 function hasOperation(acl: AclEntry, operation: AclOperation): boolean {

@@ -10,6 +10,7 @@ import {
   type Action,
   type Requestor,
 } from "./acl-decision.ts";
+import type { ClientAddress } from "./added-loopback.ts";
 import { javaAddress } from "./addresses.ts";
 
 export interface AuthorizerOptions {
@@ -48,13 +49,16 @@ export class Authorizer {
     this.#shared.clearCaches();
   }
 
-  accessOf(principal: string, address: string): Access {
+  accessOf(principal: string, address: ClientAddress): Access {
     if (this.#shared.options.superUsers.has(principal)) return fullAccess;
-    const key = `${address} ${principal}`;
+
+    const { clientHost, isOnAddedLoopback = false } = address;
+    const key = `${clientHost} ${isOnAddedLoopback} ${principal}`;
     let access = this.#accesses.get(key);
     if (access === undefined) {
       if (this.#accesses.size >= ACCESSES_MAX) this.#accesses.clear();
-      access = new AclAccess(this.#shared, { principal, host: javaAddress(address) });
+      const host = javaAddress(clientHost);
+      access = new AclAccess(this.#shared, { principal, host, isOnAddedLoopback });
       this.#accesses.set(key, access);
     }
     return access;

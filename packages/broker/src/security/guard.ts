@@ -1,4 +1,5 @@
 import { fullAccess, type Access } from "./access.ts";
+import type { ClientAddress } from "./added-loopback.ts";
 import { ClientQuotas } from "./client-quotas.ts";
 import type { QuotaWindow } from "./rates.ts";
 
@@ -25,7 +26,7 @@ export interface Guard {
   readonly hasAuthorizer: boolean;
   readonly hasAuditFile: boolean;
   readonly quotas: ClientQuotas;
-  accessOf(principal: string, address: string): Access;
+  accessOf(principal: string, address: ClientAddress): Access;
   /** Writes changes to the audit log. If there is no audit log, `changes` is not iterated. */
   changed(author: ChangeAuthor, changes: Iterable<AuditedChange>): void;
 }

@@ -54,7 +54,7 @@ export function* aclSteps(dice: SeededRandom): Generator<Step> {
     authorizer.follow(image);
     for (let asked = 0; asked < 20; asked += 1) {
       const [principal, host] = [dice.pick(users), dice.pick(addresses)];
-      const access = authorizer.accessOf(principal, host);
+      const access = authorizer.accessOf(principal, { clientHost: host });
       const [operation, resourceType, resourceName] = [
         randomOperation(dice),
         dice.pick(["TOPIC", "GROUP"] as const),

@@ -1,6 +1,9 @@
 // Envelope, api key 58, version 0: a request that a broker forwards for its client (KIP-590).
 import { codeOf, Reader, Writer, type ErrorName } from "@naru/protocol";
-import { decodeDefaultPrincipalData } from "@naru/protocol/messages/default-principal-data";
+import {
+  decodeDefaultPrincipalData,
+  type DefaultPrincipalData,
+} from "@naru/protocol/messages/default-principal-data";
 import {
   decodeEnvelopeRequest,
   encodeEnvelopeResponse,
@@ -9,7 +12,12 @@ import {
 } from "@naru/protocol/messages/envelope";
 import { DeferredResponse } from "../../network/deferred-response.ts";
 import { RequestDispatch, type RequestTable } from "../../network/request-dispatch.ts";
-import { addressText } from "../../security/addresses.ts";
+import {
+  ADDED_LOOPBACK_TAG,
+  IPV6_LOOPBACK,
+  type ClientAddress,
+} from "../../security/added-loopback.ts";
+import { addressText, javaAddress } from "../../security/addresses.ts";
 import { onCluster } from "../../security/needs.ts";
 import type { Api, EventualResponse, RequestContext } from "../api.ts";
 import type { ApiController } from "./api-controller.ts";
@@ -47,16 +55,18 @@ function handleEnvelope(
   context: RequestContext,
   dispatch: RequestDispatch,
 ): EventualResponse<EnvelopeResponseDraft> {
-  const principal = principalOf(request.requestPrincipal);
-  if (principal === undefined) return refused("PRINCIPAL_DESERIALIZATION_FAILURE");
+  const sender = principalOf(request.requestPrincipal);
+  if (sender === undefined) return refused("PRINCIPAL_DESERIALIZATION_FAILURE");
+
+  const principal = `${sender.type}:${sender.name}`;
   const later = new DeferredResponse<EnvelopeResponseDraft>();
   const { listenerName, connectionId, clientSoftware, guard } = context;
-  const clientHost = addressText(request.clientHostAddress);
+  const address = clientAddressOf(request, sender);
   // Copied, because the envelope's frame buffer is reused after this function returns.
   dispatch.handleFrame(new Uint8Array(request.requestData), {
-    clientHost,
+    ...address,
     guard,
-    access: guard.accessOf(principal, clientHost),
+    access: guard.accessOf(principal, address),
     listenerName,
     connectionId,
     clientSoftware,
@@ -73,13 +83,18 @@ function handleEnvelope(
   return later;
 }
 
+function clientAddressOf(request: EnvelopeRequest, sender: DefaultPrincipalData): ClientAddress {
+  return sender.unknownTaggedFields.some(({ tag }) => tag === ADDED_LOOPBACK_TAG)
+    ? { clientHost: javaAddress(IPV6_LOOPBACK), isOnAddedLoopback: true }
+    : { clientHost: addressText(request.clientHostAddress) };
+}
+
 /** Decodes `int16 version | DefaultPrincipalData`, Kafka's default principal format. */
-function principalOf(bytes: Uint8Array | null): string | undefined {
+function principalOf(bytes: Uint8Array | null): DefaultPrincipalData | undefined {
   if (bytes === null) return undefined;
   try {
     const reader = new Reader(bytes);
-    const { type, name } = decodeDefaultPrincipalData(reader, reader.int16("version"));
-    return `${type}:${name}`;
+    return decodeDefaultPrincipalData(reader, reader.int16("version"));
   } catch {
     return undefined;
   }

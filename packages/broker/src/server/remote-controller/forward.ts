@@ -13,6 +13,7 @@ import { decodeEnvelopeResponse, encodeEnvelopeRequest } from "@naru/protocol/me
 import { encodeRequestHeader } from "@naru/protocol/messages/request-header";
 import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
 import type { RequestOrigin } from "../../controller/controller-channel.ts";
+import { ADDED_LOOPBACK_TAG, IPV4_LOOPBACK } from "../../security/added-loopback.ts";
 import { addressBytes } from "../../security/addresses.ts";
 
 const envelopeCall = apiCall(apis.Envelope, encodeEnvelopeRequest, decodeEnvelopeResponse);
@@ -41,10 +42,13 @@ export async function forward<RequestDraft, Response>(
   };
   encodeRequestHeader(writer, header, requestHeaderVersion(call.api, version));
   call.encode(writer, draft, version);
+
+  // A controller that ignores the principal's ADDED_LOOPBACK_TAG applies the ACLs for 127.0.0.1.
+  const { clientHost, isOnAddedLoopback = false } = origin;
   const envelope = {
     requestData: Buffer.concat(writer.finish()),
-    requestPrincipal: principalBytes(origin.principal),
-    clientHostAddress: addressBytes(origin.clientHost),
+    requestPrincipal: principalBytes(origin),
+    clientHostAddress: addressBytes(isOnAddedLoopback ? IPV4_LOOPBACK : clientHost),
   };
   const { responseData, errorCode } = await connection.request(envelopeCall, envelope, {
     timeoutMs,
@@ -58,7 +62,7 @@ export async function forward<RequestDraft, Response>(
   return call.decode(reader, version);
 }
 
-function principalBytes(principal: string): Uint8Array {
+function principalBytes({ principal, isOnAddedLoopback = false }: RequestOrigin): Uint8Array {
   const colon = principal.indexOf(":");
   const writer = new Writer();
   writer.int16(PRINCIPAL_VERSION);
@@ -66,6 +70,9 @@ function principalBytes(principal: string): Uint8Array {
     type: principal.slice(0, colon),
     name: principal.slice(colon + 1),
     tokenAuthenticated: false,
+    unknownTaggedFields: isOnAddedLoopback
+      ? [{ tag: ADDED_LOOPBACK_TAG, data: new Uint8Array() }]
+      : [],
   };
   encodeDefaultPrincipalData(writer, data, PRINCIPAL_VERSION);
   return Buffer.concat(writer.finish());

@@ -17,6 +17,7 @@ import { emptyImage } from "../../metadata/metadata-image.ts";
 import type { ListenerSecurity } from "../../network/listener-security.ts";
 import type { ServerSecurity } from "../../network/socket-server.ts";
 import { fullAccess, type Access } from "../../security/access.ts";
+import type { ClientAddress } from "../../security/added-loopback.ts";
 import { Authorizer } from "../../security/authorizer.ts";
 import { ClientQuotas } from "../../security/client-quotas.ts";
 import type { AuditedChange, ChangeAuthor } from "../../security/guard.ts";
@@ -128,7 +129,7 @@ export class NodeSecurity implements ServerSecurity {
     this.audit.close();
   }
 
-  accessOf(principal: string, address: string): Access {
+  accessOf(principal: string, address: ClientAddress): Access {
     return this.#authorizer?.accessOf(principal, address) ?? fullAccess;
   }
 

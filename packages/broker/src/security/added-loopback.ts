@@ -1,0 +1,20 @@
+/**
+ * Naru binds the default listener and `localhost` to ::1 in addition to 127.0.0.1. The resolver
+ * decides which of them a local client uses, so rules for 127.0.0.1 also apply on the added socket.
+ * A listener that names ::1, or binds all interfaces, has no added socket.
+ */
+export const IPV4_LOOPBACK = "127.0.0.1";
+export const IPV6_LOOPBACK = "::1";
+
+/**
+ * The empty tagged field of a forwarded principal that marks a client of the added socket. Kafka
+ * numbers its tags from 0, and ignores unknown ones.
+ */
+export const ADDED_LOOPBACK_TAG = 10_000;
+
+/** The address of a client, for ACLs and connection limits. */
+export interface ClientAddress {
+  readonly clientHost: string;
+  /** Whether the client connected from ::1 to the socket that Naru added. */
+  readonly isOnAddedLoopback?: boolean | undefined;
+}
