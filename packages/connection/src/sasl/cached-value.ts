@@ -15,7 +15,7 @@ export interface ValueSource<Value> {
   readonly name: string;
   /** A value this close to its expiry may be rejected, so callers wait for a new one. */
   readonly expiryMarginMs: number;
-  fetch(clock: Clock, options: { readonly isBackground: boolean }): Promise<Expiring<Value>>;
+  fetch(clock: Clock): Promise<Expiring<Value>>;
 }
 
 /**
@@ -32,12 +32,9 @@ export function cachedValue<Value>(
   let refreshing: Expiring<Value> | undefined;
   let retryAtMs = Number.NEGATIVE_INFINITY;
 
-  const refresh = async (
-    clock: Clock,
-    { logger, isBackground }: { logger: Logger | undefined; isBackground: boolean },
-  ): Promise<Value> => {
+  const refresh = async (clock: Clock, logger?: Logger): Promise<Value> => {
     try {
-      current = await source.fetch(clock, { isBackground });
+      current = await source.fetch(clock);
     } catch (error) {
       retryAtMs = clock.nowMs() + RETRY_BACKOFF_MS;
       if (current === undefined || clock.nowMs() >= current.expiresAtMs) throw error;
@@ -55,15 +52,13 @@ export function cachedValue<Value>(
     if (current !== undefined && nowMs < current.refreshAtMs) return current.value;
 
     if (current === undefined || nowMs >= current.expiresAtMs - source.expiryMarginMs) {
-      pending ??= refresh(clock, { logger, isBackground: false }).finally(
-        () => (pending = undefined),
-      );
+      pending ??= refresh(clock, logger).finally(() => (pending = undefined));
       return pending;
     }
 
     if (refreshing !== current && nowMs >= retryAtMs) {
       refreshing = current;
-      refresh(clock, { logger, isBackground: true })
+      refresh(clock, logger)
         .finally(() => (refreshing = undefined))
         // The value has expired meanwhile, so the next caller gets the error of its own request.
         .catch(() => {});

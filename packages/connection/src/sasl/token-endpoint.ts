@@ -25,9 +25,9 @@ export function endpointTokens(
   return cachedValue({
     name: "the OAuth token",
     expiryMarginMs: EXPIRY_MARGIN_MS,
-    async fetch(clock, { isBackground }) {
+    async fetch(clock) {
       try {
-        return await requestToken(endpoint, { nowMs: clock.nowMs(), isBackground });
+        return await requestToken(endpoint, clock.nowMs());
       } catch (cause) {
         const { origin, pathname } = endpoint.url;
         const advice = /status 40[013]/.test(messageOf(cause))
@@ -54,17 +54,14 @@ export function fileToken(url: URL): string {
   return token;
 }
 
-async function requestToken(
-  endpoint: TokenEndpoint,
-  { nowMs, isBackground }: { nowMs: number; isBackground: boolean },
-): Promise<Expiring<string>> {
+async function requestToken(endpoint: TokenEndpoint, nowMs: number): Promise<Expiring<string>> {
   const { url, clientId, clientSecret, scope, timeoutMs, refreshFactor } = endpoint;
   const form = {
     fields: { grant_type: "client_credentials", ...(scope === undefined ? {} : { scope }) },
     authorization: `Basic ${Buffer.from(`${clientId}:${clientSecret}`).toString("base64")}`,
   };
   const response = fieldsOf(
-    await download(url.href, { maxBytes: RESPONSE_BYTES_MAX, timeoutMs, form, isBackground }),
+    await download(url.href, { maxBytes: RESPONSE_BYTES_MAX, timeoutMs, form }),
   );
   const value = response["access_token"];
   if (typeof value !== "string") throw new Error("the response is not JSON with an access_token");

@@ -8,8 +8,6 @@ export interface DownloadOptions {
   readonly timeoutMs: number;
   /** Sends this form in a POST request instead of a GET. */
   readonly form?: { readonly fields: Record<string, string>; readonly authorization: string };
-  /** Lets the process exit while an HTTP response is pending. */
-  readonly isBackground?: boolean;
 }
 
 /** Reads a small text from a `file:`, `http:` or `https:` URL. Does not follow redirects. */
@@ -20,8 +18,6 @@ export async function download(url: string, options: DownloadOptions): Promise<s
   timer.unref();
   try {
     return await read(url, options, late.signal);
-  } catch (error) {
-    throw late.signal.aborted ? reason : error;
   } finally {
     clearTimeout(timer);
   }
@@ -30,7 +26,7 @@ export async function download(url: string, options: DownloadOptions): Promise<s
 async function read(url: string, options: DownloadOptions, signal: AbortSignal): Promise<string> {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
-  for await (const chunk of await open(new URL(url), options, signal)) {
+  for await (const chunk of await open(new URL(url), options.form, signal)) {
     bytes += chunk.length;
     if (bytes > options.maxBytes) throw new Error(`found more than ${options.maxBytes} bytes`);
     chunks.push(chunk);
@@ -40,12 +36,10 @@ async function read(url: string, options: DownloadOptions, signal: AbortSignal):
 
 async function open(
   url: URL,
-  { form, isBackground = false }: DownloadOptions,
+  form: DownloadOptions["form"],
   signal: AbortSignal,
 ): Promise<AsyncIterable<Uint8Array>> {
   if (url.protocol === "file:") return createReadStream(url, { signal });
-  if (isBackground) return openInBackground(url, form, signal);
-
   const post = form && {
     method: "POST",
     headers: { authorization: form.authorization },
@@ -59,39 +53,5 @@ async function open(
   );
   if (status === 200 && body !== null) return body;
   await body?.cancel();
-  throw statusError(status);
-}
-
-/** Uses `node:http`, because `fetch` has no way to unreference its socket. */
-function openInBackground(
-  url: URL,
-  form: DownloadOptions["form"],
-  signal: AbortSignal,
-): Promise<AsyncIterable<Uint8Array>> {
-  const http = process.getBuiltinModule(url.protocol === "https:" ? "node:https" : "node:http");
-  const headers = {
-    // `fetch` sends these two headers, and some firewalls require them.
-    accept: "*/*",
-    "user-agent": "node",
-    ...(form && {
-      authorization: form.authorization,
-      "content-type": "application/x-www-form-urlencoded",
-    }),
-  };
-
-  return new Promise((resolve, reject) => {
-    const request = http.request(url, { method: form ? "POST" : "GET", headers, signal });
-    request.on("error", reject).on("socket", (socket) => socket.unref());
-    request.on("response", (response) => {
-      if (response.statusCode === 200) return resolve(response);
-
-      response.destroy();
-      reject(statusError(response.statusCode!));
-    });
-    request.end(form && new URLSearchParams(form.fields).toString());
-  });
-}
-
-function statusError(status: number): Error {
-  return new Error(`found HTTP status ${status}, expected 200`);
+  throw new Error(`found HTTP status ${status}, expected 200`);
 }
