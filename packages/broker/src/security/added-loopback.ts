@@ -1,3 +1,6 @@
+import type { AclsImage } from "../metadata/acls-image.ts";
+import { hostMatches } from "./cidr.ts";
+
 /**
  * Naru binds the default listener and `localhost` to ::1 in addition to 127.0.0.1. The resolver
  * decides which of them a local client uses, so rules for 127.0.0.1 also apply on the added socket.
@@ -17,4 +20,17 @@ export interface ClientAddress {
   readonly clientHost: string;
   /** Whether the client connected from ::1 to the socket that Naru added. */
   readonly isOnAddedLoopback?: boolean | undefined;
+}
+
+/**
+ * Returns the address under which a client's request is forwarded. A controller that ignores
+ * ADDED_LOOPBACK_TAG checks only one address, which is 127.0.0.1 if any ACL is specific to it.
+ */
+export function forwardedHost(client: ClientAddress, acls: Pick<AclsImage, "records">): string {
+  if (client.isOnAddedLoopback !== true) return client.clientHost;
+
+  const hasIpv4Rule = [...acls.records()].some(
+    ({ record: { host } }) => host !== "*" && hostMatches(host, IPV4_LOOPBACK),
+  );
+  return hasIpv4Rule ? IPV4_LOOPBACK : client.clientHost;
 }

@@ -13,7 +13,7 @@ import { decodeEnvelopeResponse, encodeEnvelopeRequest } from "@naru/protocol/me
 import { encodeRequestHeader } from "@naru/protocol/messages/request-header";
 import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
 import type { RequestOrigin } from "../../controller/controller-channel.ts";
-import { ADDED_LOOPBACK_TAG, IPV4_LOOPBACK } from "../../security/added-loopback.ts";
+import { ADDED_LOOPBACK_TAG } from "../../security/added-loopback.ts";
 import { addressBytes } from "../../security/addresses.ts";
 
 const envelopeCall = apiCall(apis.Envelope, encodeEnvelopeRequest, decodeEnvelopeResponse);
@@ -24,7 +24,11 @@ export async function forward<RequestDraft, Response>(
   connection: BrokerConnection,
   call: ApiCall<RequestDraft, Response>,
   draft: RequestDraft,
-  { origin, timeoutMs }: { readonly origin: RequestOrigin; readonly timeoutMs: number },
+  {
+    origin,
+    host,
+    timeoutMs,
+  }: { readonly host: string; readonly origin: RequestOrigin; readonly timeoutMs: number },
 ): Promise<Response> {
   const newest = chooseVersion(call.api, connection.versions);
   if (newest === undefined) {
@@ -43,12 +47,10 @@ export async function forward<RequestDraft, Response>(
   encodeRequestHeader(writer, header, requestHeaderVersion(call.api, version));
   call.encode(writer, draft, version);
 
-  // A controller that ignores the principal's ADDED_LOOPBACK_TAG applies the ACLs for 127.0.0.1.
-  const { clientHost, isOnAddedLoopback = false } = origin;
   const envelope = {
     requestData: Buffer.concat(writer.finish()),
     requestPrincipal: principalBytes(origin),
-    clientHostAddress: addressBytes(isOnAddedLoopback ? IPV4_LOOPBACK : clientHost),
+    clientHostAddress: addressBytes(host),
   };
   const { responseData, errorCode } = await connection.request(envelopeCall, envelope, {
     timeoutMs,

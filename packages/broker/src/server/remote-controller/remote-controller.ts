@@ -6,6 +6,7 @@ import { controllerApiOf } from "../../controller/controller-apis.ts";
 import type { ControllerChannel, RequestOrigin } from "../../controller/controller-channel.ts";
 import type { MetadataDelta } from "../../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
+import { forwardedHost } from "../../security/added-loopback.ts";
 import { SharedConnection } from "../shared-connection.ts";
 import type { ControllerAddress } from "./controller-address.ts";
 import { describeQuorum } from "./find-quorum.ts";
@@ -68,7 +69,11 @@ export class RemoteController implements ControllerChannel {
     const response = await (origin === undefined
       ? this.#sendOnce(this.#own, (connection) => connection.request(call, draft, { timeoutMs }))
       : this.#sendToLeader((connection) =>
-          forward(connection, call, draft, { origin, timeoutMs }),
+          forward(connection, call, draft, {
+            origin,
+            host: forwardedHost(origin, this.image.acls),
+            timeoutMs,
+          }),
         ));
     // The change is committed, so it succeeds even if this broker cannot fetch it now.
     if (controllerApiOf(call).isPublished) await this.catchUp();
