@@ -13,7 +13,11 @@ import {
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
 import { silentLogger } from "@naru/runtime";
-import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
+import {
+  simulatedRuntime,
+  type SimulatedNode,
+  type SimulatedRuntime,
+} from "@naru/runtime/simulated";
 import { startCluster } from "@naru/testing";
 
 const usual = {
@@ -25,11 +29,19 @@ const config = { ...usual, "naru.group.remove.disconnected.members": true };
 
 type Protocol = "classic" | "consumer" | "share";
 
-function groupOn(sim: SimulatedRuntime, kafka: Kafka, groupProtocol: Protocol) {
+function groupOn(
+  sim: SimulatedRuntime,
+  kafka: Kafka,
+  groupProtocol: Protocol,
+  logger = silentLogger,
+) {
   const options = { groupId: "g", topics: ["t"] };
+  const machines = new Map<string, SimulatedNode>();
   return {
+    kill: (name: string) => machines.get(name)!.kill(),
     async start(name: string, own = {}, waitMs = 4_000) {
-      const client = clientOn(sim.node(name));
+      machines.set(name, sim.node(name));
+      const client = clientOn(machines.get(name)!, logger);
       const consumer =
         groupProtocol === "share"
           ? client.shareConsumer(options)
@@ -59,7 +71,7 @@ for (const protocol of ["classic", "consumer", "share"] as const) {
           const [survivor] = await group.memberIds();
           await group.start("killed");
 
-          sim.node("killed").kill();
+          group.kill("killed");
           await sim.clock.after(1_000);
           assert.equal((await group.memberIds()).length, 2);
 
@@ -78,7 +90,7 @@ for (const protocol of ["classic", "consumer", "share"] as const) {
       async (sim, kafka) => {
         const group = groupOn(sim, kafka, protocol);
         await group.start("killed", { groupInstanceId: "a" });
-        sim.node("killed").kill();
+        group.kill("killed");
 
         await group.start("other");
         assert.equal((await group.memberIds()).length, 2);
@@ -96,26 +108,48 @@ test("a join that is already waiting completes when the old member is killed", (
       const restarted = await group.start("restarted", {}, 1_000);
       assert.equal(restarted.assignment().length, 0);
 
-      sim.node("killed").kill();
+      group.kill("killed");
       await sim.clock.after(500);
       assert.equal(restarted.assignment().length, 2);
     },
     { config },
   ));
 
-test("a join removes the members from before a restart of the broker", () =>
-  besideBroker(
-    2,
-    async (sim, kafka) => {
-      const group = groupOn(sim, kafka, "classic");
-      await group.start("killed");
-      sim.node("killed").kill();
-      await startBrokerOn(sim.node(BROKER).kill(), config);
+test("a join removes the members from before a restart of the broker", () => {
+  const sim = simulatedRuntime({ seed: 1 });
+  const [machine, kafka] = [sim.node(BROKER), clientOn(sim.node("admin"))];
+  return sim.run(async () => {
+    await startBrokerOn(machine, { ...config, "naru.create.topics": "t:2" });
+    const group = groupOn(sim, kafka, "classic");
+    await group.start("killed");
+    group.kill("killed");
+    await startBrokerOn(machine.kill(), config);
 
-      assert.equal((await group.start("restarted", {}, 1_000)).assignment().length, 2);
-    },
-    { config },
-  ));
+    assert.equal((await group.start("restarted", {}, 1_000)).assignment().length, 2);
+  });
+});
+
+for (const protocol of ["classic", "consumer"] as const) {
+  test(`a ${protocol} member logs once that it may be waiting for another's session`, () =>
+    besideBroker(
+      1,
+      async (sim, kafka) => {
+        const warnings: string[] = [];
+        const group = groupOn(sim, kafka, protocol, {
+          ...silentLogger,
+          warn: (line) => warnings.push(line),
+        });
+        await group.start("killed", {}, 11_000);
+        group.kill("killed");
+        assert.equal(warnings.length, 0);
+
+        await group.start("restarted", {}, 25_000);
+        assert.equal(warnings.length, 1);
+        assert.match(warnings[0]!, /group g: .*10 s.*session/);
+      },
+      { config: { "offsets.topic.num.partitions": 1 } },
+    ));
+}
 
 for (const [waitMs, error] of [
   [0, "UNKNOWN_TOPIC_OR_PARTITION"],
@@ -137,7 +171,8 @@ for (const [waitMs, error] of [
 
 test("startup topics are created once, and are not altered later", () => {
   const sim = simulatedRuntime({ seed: 1 });
-  const start = (list: string) => startBrokerOn(sim.node(BROKER), { "naru.create.topics": list });
+  const machine = sim.node(BROKER);
+  const start = (list: string) => startBrokerOn(machine, { "naru.create.topics": list });
   return sim.run(async () => {
     await (await start("a:2:1:compact,delete, b:3")).close();
     await start("a:5:1:delete\nc:1:1:compact,deleted");

@@ -3,6 +3,7 @@ import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { ErrorReporter } from "../../error-reporter.ts";
 import { actionFor, asRetriable, errorRules, type ErrorRules } from "../error-rules.ts";
+import { watchSlowJoin } from "./slow-join.ts";
 
 interface AskOptions {
   /** Default: `errorRules.coordinator`. */
@@ -67,7 +68,9 @@ export class GroupCoordinator {
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
       // The heartbeats and offset fetches that follow a join use the other connection.
       if (waitsMs !== undefined) this.#cluster.preconnect(nodeId, this.#lane);
-      const response = await this.#cluster.requestNode(nodeId, call, request, how);
+
+      const sent = this.#cluster.requestNode(nodeId, call, request, how);
+      const response = await (waitsMs === undefined ? sent : this.#warnIfSlow(sent));
       const error = errorsOf(response)
         .map(errorByCode)
         .find((each) => each !== "NONE" && actionFor(rules, each) !== "fail");
@@ -94,6 +97,11 @@ export class GroupCoordinator {
   /** Cancels the requests that wait for other members. */
   stopWaiting(): void {
     this.#cluster.closeLane(`${this.#lane} joining`);
+  }
+
+  #warnIfSlow<Response>(response: Promise<Response>): Promise<Response> {
+    const timer = watchSlowJoin(this.#cluster, { groupId: this.#groupId, protocol: "classic" });
+    return response.finally(() => timer.cancel());
   }
 }
 

@@ -4,7 +4,7 @@ import {
   decodeConsumerGroupHeartbeatResponse,
   encodeConsumerGroupHeartbeatRequest,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
-import { toError } from "@naru/runtime";
+import { toError, type Timer } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import { isRetriable } from "../../../retry.ts";
 import { ErrorReporter } from "../../../error-reporter.ts";
@@ -22,6 +22,7 @@ import type {
 } from "../group-member.ts";
 import { HeartbeatTimer } from "../heartbeat-timer.ts";
 import { MemberLoop } from "../member-loop.ts";
+import { watchSlowJoin } from "../slow-join.ts";
 import { TopicWatch } from "../topic-watch.ts";
 import {
   ConsumerProtocolRules,
@@ -54,6 +55,7 @@ export class ConsumerProtocolMember implements GroupMember {
   readonly #loop: MemberLoop<ConsumerProtocolStep>;
   readonly #errorReporter: ErrorReporter;
   #pattern: string | null = null;
+  #slowJoin: Timer | undefined;
 
   constructor(options: ConsumerProtocolMemberOptions) {
     const { cluster, settings, owner } = options;
@@ -160,6 +162,7 @@ export class ConsumerProtocolMember implements GroupMember {
     }
     if (!("partitions" in step)) return;
     const { kind, partitions } = step;
+    if (kind === "assign" && partitions.length > 0) this.#slowJoin?.cancel();
     const plain = partitions.map(({ topic, partition }) => ({ topic, partition }));
     if (kind === "revoke") await owner.partitionsRevoked(plain);
     else if (kind === "lose") await owner.partitionsLost(plain);
@@ -195,6 +198,7 @@ export class ConsumerProtocolMember implements GroupMember {
       owner.heartbeatAnswered?.(error, sentMs);
       if (error === "NONE") {
         this.#errorReporter.recovered();
+        if (request.memberEpoch === 0) this.#watchSlowJoin();
         this.#rules.answered(response, snapshot, cluster.runtime.clock.monotonicMs());
         const { isAwaitingAssignment } = this.#rules;
         const intervalMs = response.heartbeatIntervalMs;
@@ -210,6 +214,18 @@ export class ConsumerProtocolMember implements GroupMember {
       owner.heartbeatFailed?.(toError(error));
     }
     this.#changed();
+  }
+
+  #watchSlowJoin(): void {
+    const { cluster, settings } = this.#options;
+    const hasTopics = (): boolean => this.#watch.names.some((name) => cluster.metadata.topic(name));
+
+    this.#slowJoin?.cancel();
+    this.#slowJoin = watchSlowJoin(
+      cluster,
+      { groupId: settings.groupId, protocol: "consumer" },
+      hasTopics,
+    );
   }
 
   async #refused(error: ErrorName, memberEpoch: number): Promise<void> {
@@ -246,6 +262,7 @@ export class ConsumerProtocolMember implements GroupMember {
     // The coordinator may have added the member already, with the response still in flight.
     const isMember = epoch > 0 || (needsHeartbeats && this.#heartbeats.isBeating);
     this.#heartbeats.stop();
+    this.#slowJoin?.cancel();
     this.#rules.ended();
     if (!isMember) return;
     const staysOn = instanceId !== null && !isPermanent;

@@ -1,0 +1,30 @@
+import type { Timer } from "@naru/runtime";
+import type { Cluster } from "../../cluster/cluster.ts";
+
+/** Longer than the initial rebalance delay, and than the heartbeat intervals of other members. */
+const SLOW_JOIN_SECONDS = 10;
+
+const KILLED_MEMBER =
+  "A member that exited without closing its consumer remains in the group until its session " +
+  "expires, after 45 s by default.";
+
+const symptoms = {
+  classic:
+    `the join has not completed after ${SLOW_JOIN_SECONDS} s. The coordinator is probably waiting ` +
+    "for another member, which may still be processing records.",
+  consumer:
+    `no partition is assigned after ${SLOW_JOIN_SECONDS} s. Other members probably hold all ` +
+    "of them.",
+};
+
+/** Schedules a warning about the likely cause of a slow join. It is logged if `isWaiting`. */
+export function watchSlowJoin(
+  { logger, runtime }: Cluster,
+  { groupId, protocol }: { readonly groupId: string; readonly protocol: keyof typeof symptoms },
+  isWaiting: () => boolean = () => true,
+): Timer {
+  return runtime.clock.schedule(SLOW_JOIN_SECONDS * 1_000, () => {
+    if (isWaiting())
+      logger.warn(`consumer: group ${groupId}: ${symptoms[protocol]} ${KILLED_MEMBER}`);
+  });
+}
