@@ -9,6 +9,7 @@ const runners: Readonly<Record<string, TestRunner>> = {
   "jest.test.js": jestCommonJs,
   "vitest.test.mjs": vitest,
   "node.test.mjs": nodeTest,
+  "blocking.test.mjs": nodeTest,
   "folder.test.mjs": vitest,
   "fake-timers.test.js": jestCommonJs,
   "cluster.test.js": jestCommonJs,
@@ -39,6 +40,16 @@ export function writeServices(directory: string): void {
     path.join(directory, "billing-drop-in.cjs"),
     text.replace('"kafkajs"', '"@naru/kafkajs"'),
   );
+}
+
+/** Writes the files of the Testcontainers guide, with its diffs applied. */
+export function writeMigratedProject(directory: string): void {
+  fs.mkdirSync(directory, { recursive: true });
+  writeServices(directory);
+
+  const page = fs.readFileSync(path.join(root, "docs/guides/from-testcontainers.md"), "utf8");
+  for (const [, name, diff] of page.matchAll(/^```diff\n \/\/ (\S+)\n(.*?)^```$/gms))
+    fs.writeFileSync(path.join(directory, name!), diff!.replaceAll(/^(-.*\n|[+ ])/gm, ""));
 }
 
 /** Returns the guide's tests. */

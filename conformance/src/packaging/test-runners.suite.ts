@@ -5,11 +5,12 @@ import {
   guideTests,
   ownTest,
   readmeTest,
+  writeMigratedProject,
   writeServices,
   type TestFile,
 } from "./documented-tests.ts";
 import { packedProject, testRunners as need } from "./project.ts";
-import { testRunnerKinds } from "./test-runner.ts";
+import { testRunnerKinds, vitest } from "./test-runner.ts";
 import type { Suite } from "../runner/suite.ts";
 
 const RUN_LIMIT_MS = 120_000;
@@ -49,5 +50,14 @@ export const testRunners: Suite = {
     for (const test of guideTests()) {
       await check(`the guide's ${test.name} passes`, () => runTest(test));
     }
+    await check("the tests that moved from Testcontainers pass", async () => {
+      const cwd = path.join(folder, "migrated");
+      writeMigratedProject(cwd);
+      await output(process.execPath, vitest.words(vitest.ending), {
+        cwd,
+        env,
+        limitMs: RUN_LIMIT_MS,
+      });
+    });
   },
 };

@@ -53,7 +53,7 @@ function wrongValue({ brokers = 1, time = "real" }: ClusterOptions): string | un
 
 function withoutEffect(options: ClusterOptions): string | undefined {
   const { time, seed, dataDir, writeBackMs, schemaRegistry } = options;
-  if (time === "virtual" && schemaRegistry) {
+  if (time === "virtual" && (schemaRegistry ?? options.schemaRegistryPort !== undefined)) {
     return "schemaRegistry: an HTTP server cannot run in virtual time. Omit schemaRegistry or time.";
   }
   if (time !== "virtual" && seed !== undefined) {

@@ -25,6 +25,7 @@ export interface TestBroker extends Broker, TestKit {}
 const optionNames = Object.keys({
   topics: true,
   schemaRegistry: true,
+  schemaRegistryPort: true,
   timeoutMs: true,
   fetchMaxWaitMs: true,
   containers: true,
@@ -66,6 +67,7 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
   const {
     topics,
     schemaRegistry,
+    schemaRegistryPort,
     timeoutMs = TIMEOUT_MS.real,
     fetchMaxWaitMs = FETCH_MAX_WAIT_MS,
     containers = false,
@@ -107,7 +109,7 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
     }));
   try {
     const kit = await session.open(
-      { topics, schemaRegistry, dataDir: options.dataDir },
+      { topics, schemaRegistry, schemaRegistryPort, dataDir: options.dataDir },
       broker.clientOptions(),
     );
     return Object.assign(broker, kit, { close });

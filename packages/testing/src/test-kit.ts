@@ -8,6 +8,8 @@ export interface TestKitOptions {
   readonly topics?: readonly (string | Topic | NewTopic)[] | undefined;
   /** Starts a schema registry at `schemaRegistryUrl`. */
   readonly schemaRegistry?: boolean | undefined;
+  /** Like `schemaRegistry`, but on this port instead of a free one. */
+  readonly schemaRegistryPort?: number | undefined;
   /** Default timeout of the wait methods. Default: 4,000, or 60,000 in virtual time. */
   readonly timeoutMs?: number | undefined;
   /**

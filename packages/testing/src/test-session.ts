@@ -56,16 +56,22 @@ export class TestSession {
 
   /** Creates the topics and starts the schema registry. */
   async open(
-    { topics = [], schemaRegistry, dataDir }: TestKitOptions & { dataDir?: string | undefined },
+    {
+      topics = [],
+      schemaRegistry,
+      schemaRegistryPort: port,
+      dataDir,
+    }: TestKitOptions & { dataDir?: string | undefined },
     client: ClientOptions,
   ): Promise<TestKit> {
     const { observer, interceptor } = this.#parts;
     this.#hasDataDir = dataDir !== undefined;
     if (topics.length > 0) await this.#createMissingTopics(topics.map(newTopicOf));
-    if (schemaRegistry) {
+    if (schemaRegistry ?? port !== undefined) {
       const { startSchemaRegistry } = await import("@naru/schema-registry");
       this.#registry = await startSchemaRegistry({
         ...client,
+        port,
         clientId: OWN_CLIENT_ID,
         logger: silentLogger,
       });

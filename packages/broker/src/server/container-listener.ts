@@ -17,11 +17,9 @@ export function withContainerListener(
   parsed: ParsedBrokerConfig,
   insecureListen = false,
 ): ParsedBrokerConfig {
-  const {
-    naruContainersHost: name,
-    naruContainersBind: bind,
-    naruContainersPort: port,
-  } = parsed.config;
+  const name = parsed.config.naruContainersHost;
+  const bind = parsed.config.naruContainersBind;
+  const port = parsed.config.naruContainersPort;
   const { listeners, advertised, protocols } = parsed.listeners;
   if (name === null) {
     if (bind === null && port === 0) return parsed;

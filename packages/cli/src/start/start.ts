@@ -162,12 +162,11 @@ async function runBroker(
   services.stop.removeEventListener("abort", onStopDuringStartup);
 
   if (controllerLauncher !== undefined) io.out(controllerLauncher.description);
-  if (secure === undefined) printBanner(broker, options, services, io);
+  if (secure === undefined) printBanner(broker, options, entries, services, io);
   else {
     secure.printBanner(broker, services, io);
     printMetricsUrl(broker, io);
   }
-  for (const line of options.preset?.describe(entries) ?? []) io.out(line);
 
   // The parent process of `--brokers` waits for this message.
   if (process.connected) process.send?.(broker.advertisedListeners);
@@ -234,8 +233,9 @@ function portOption(
 
 function printBanner(
   broker: Broker,
-  options: StartOptions,
-  { commandName }: Services,
+  options: PresetOptions,
+  entries: readonly ConfigEntry[],
+  services: Services,
   io: StartOutput,
 ): void {
   const listening = broker.endpoints.map(addressText).join(", ");
@@ -269,7 +269,16 @@ function printBanner(
   }
 
   printMetricsUrl(broker, io);
-  if (options.logFormat === "json") return;
+  options.preset?.describe(entries).forEach((line) => io.out(line));
+  if (options.logFormat !== "json") printHints(broker, options, services, io);
+}
+
+function printHints(
+  broker: Broker,
+  options: StartOptions,
+  { commandName }: Services,
+  io: StartOutput,
+): void {
   printConsoleHint(options, io);
 
   const port = broker.endpoints[0]?.port ?? DEFAULT_PORT;
