@@ -46,7 +46,7 @@ function groupOn(
         groupProtocol === "share"
           ? client.shareConsumer(options)
           : client.consumer({ ...options, groupProtocol, ...own });
-      void Array.fromAsync<unknown>(consumer);
+      void consumer[Symbol.asyncIterator]().next();
       await sim.clock.after(waitMs);
       return consumer;
     },

@@ -46,9 +46,9 @@ async function start(sim: SimulatedRuntime, version: number) {
       autoOffsetReset: "earliest",
       isolationLevel: "read_committed",
     });
-    return (await Array.fromAsync(reader.records({ until: "end" }), ({ value }) => value)).join(
-      " ",
-    );
+    const values: string[] = [];
+    for await (const { value } of reader.records({ until: "end" })) values.push(String(value));
+    return values.join(" ");
   };
   const idle = (intervals: number) => sim.clock.after(intervals * INTERVAL_MS);
   return { sim, broker, kafka, producer, warnings, committed, idle };

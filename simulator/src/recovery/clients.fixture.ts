@@ -173,7 +173,11 @@ function copying(app: Application, processingGuarantee: "at_least_once" | "exact
 }
 
 function kafkaJs({ options: { bootstrapServers, runtime } }: Application): KafkaJS {
-  const config = { brokers: [String(bootstrapServers)], runtime, logLevel: logLevel.NOTHING };
+  const config = {
+    brokers: [String(bootstrapServers)],
+    runtime: runtime!,
+    logLevel: logLevel.NOTHING,
+  };
   return new KafkaJS({
     ...config,
     clientId: CLIENT_ID,

@@ -1,7 +1,8 @@
 // Fixtures for the API tests: a broker stub with configurable metadata, and a function that calls
 // an API through the codecs of a given version.
 import { Reader, Writer } from "@naru/protocol";
-import { silentLogger } from "@naru/runtime";
+import { silentLogger, type Clock } from "@naru/runtime";
+import { SimulatedClock } from "@naru/runtime/simulated";
 
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import {
@@ -37,6 +38,7 @@ type ClusterBroker = Pick<
 >;
 
 export interface TestBroker extends ClusterBroker {
+  readonly clock: Clock;
   metadata: MetadataImage;
   settings: Map<string, string>;
   readonly asked: string[];
@@ -59,6 +61,7 @@ export function testBroker(responses: ScriptedResponses = {}): TestBroker {
   const broker: TestBroker = {
     nodeId: 1,
     clusterId: "test-cluster",
+    clock: new SimulatedClock(),
     logger: new RootLogger(silentLogger),
     controller,
     metadata: withBroker(emptyImage, { id: 1 }),
