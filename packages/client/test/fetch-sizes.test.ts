@@ -24,7 +24,7 @@ test("fetches grow for a fast loop, within the configured sizes", () =>
     };
 
     assert.equal(await largestMib({}), 8);
-    assert.equal(await largestMib({ fetchMaxBytes: 7 * MIB }), 3);
+    assert.equal(await largestMib({ fetchMaxBytes: 15 * MIB }), 3);
     assert.equal(await largestMib({ maxPartitionFetchBytes: MIB }), 1);
   }));
 

@@ -142,11 +142,13 @@ export class FetchMemory {
    * measured rate, so a slow link does not time out and a slow loop starves no other partition.
    */
   #grownBytes({ lastRead, isCatchingUp }: AssignedPartition, nowMs: number): number {
-    const { growsFetches, maxPartitionFetchBytes } = this.#settings;
+    const { growsFetches, fetchMaxBytes, maxPartitionFetchBytes } = this.#settings;
     if (growsFetches !== true || !isCatchingUp) return 0;
 
     const bytesPerMs = lastRead!.sizeBytes / (nowMs - lastRead!.sentMs);
-    const limitBytes = Math.min(this.#share(), GROWN_FETCH_BYTES_MAX / this.#backlogged.size);
+    // With two fetches each, the partitions use less than half of the memory.
+    const totalBytes = Math.min(GROWN_FETCH_BYTES_MAX, fetchMaxBytes / 5);
+    const limitBytes = Math.min(this.#share(), totalBytes / this.#backlogged.size);
     const bytes = Math.min(limitBytes, bytesPerMs * GROWN_FETCH_MS);
     return bytes - (bytes % maxPartitionFetchBytes);
   }
