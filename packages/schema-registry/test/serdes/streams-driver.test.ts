@@ -113,3 +113,42 @@ test("a validator transforms input once, and not again for a store", () => {
   driver.inputTopic(input).pipeInput("k", { n: 1 });
   assert.deepEqual(driver.getKeyValueStore(table).get("k"), { n: 2 });
 });
+
+test("skipRegistrySerdes passes values unchanged through topics, repartitioning and stores", () => {
+  const [input, output] = [rows("in", v2), rows("out", v2)];
+  const builder = new StreamsBuilder();
+  const table = builder.stream(input).repartition().toTable({ store: "rows" });
+  table.toStream().to(output);
+
+  using skipping = new TopologyTestDriver(builder, { skipRegistrySerdes: true });
+  const values = [{ n: 1 }, { undeclared: 2n }];
+  for (const value of values) skipping.inputTopic(input).pipeInput("k", value);
+  assert.deepEqual(skipping.outputTopic(output).readValuesToList(), values);
+  assert.deepEqual(skipping.getKeyValueStore(table).get("k"), { undeclared: 2n });
+
+  using running = new TopologyTestDriver(builder);
+  running.inputTopic(input).pipeInput("k", { n: 1 });
+  assert.deepEqual(running.outputTopic(output).readValue(), { n: 1n, unit: "kg" });
+});
+
+test("skipRegistrySerdes applies to the keys of a foreign-key join", () => {
+  const stock = topic("stock", { key: v1, value: v1 });
+  const orders = topic("orders", { key: serdes.string, value: v1 });
+  const output = rows("out", v1);
+  const builder = new StreamsBuilder();
+  builder
+    .table(orders)
+    .join(
+      builder.table(stock),
+      (order) => order,
+      (_order, row) => row,
+    )
+    .toStream()
+    .to(output);
+
+  using driver = new TopologyTestDriver(builder, { skipRegistrySerdes: true });
+  driver.inputTopic(stock).pipeInput({ item: "tea" }, { count: 7 });
+  driver.inputTopic(stock).pipeInput({ item: "rice" }, { count: 8 });
+  driver.inputTopic(orders).pipeInput("k", { item: "tea" });
+  assert.deepEqual(driver.outputTopic(output).readValuesToList(), [{ count: 7 }]);
+});

@@ -10,8 +10,13 @@ type MaybeOffline = AnySerde & {
   readonly [OFFLINE_SERDE]?: (use: "topic" | "state") => OfflineForm;
 };
 
+export interface OfflineOptions {
+  /** Writes without the offline forms, so that values are neither validated nor converted. */
+  readonly skipRegistrySerdes?: boolean | undefined;
+}
+
 /** `isOffline` marks the calls of a test driver, which can share its topology with an instance. */
-export interface OfflineContext extends SerdeContext {
+export interface OfflineContext extends SerdeContext, OfflineOptions {
   readonly isOffline?: true;
 }
 
@@ -21,8 +26,16 @@ export function offlineForm(serde: MaybeOffline, use: "topic" | "state"): Offlin
 }
 
 /** Wraps a serde so that the prepared serdes within it use their offline forms. */
-export function withOfflineContext(serde: AnySerde): AnySerde {
-  const offline = (context: SerdeContext): OfflineContext => ({ ...context, isOffline: true });
+export function withOfflineContext(
+  serde: AnySerde,
+  { skipRegistrySerdes }: OfflineOptions = {},
+): AnySerde {
+  const offline = (context: SerdeContext): OfflineContext => ({
+    ...context,
+    isOffline: true,
+    skipRegistrySerdes,
+  });
+
   return {
     serialize: (value, to) => serde.serialize(value, offline(to)),
     deserialize: (bytes, from) => serde.deserialize(bytes, offline(from)),

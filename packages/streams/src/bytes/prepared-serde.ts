@@ -20,7 +20,8 @@ const preparations = new WeakMap<AnySerde, Prepare>();
 export function preparedSerde(serde: AnySerde): AnySerde {
   const keys = new Map<string, AnySerde>();
   const values = new Map<string, AnySerde>();
-  const serdeFor = ({ topic, isKey, isOffline }: OfflineContext): AnySerde => {
+  const serdeFor = ({ topic, isKey, isOffline, skipRegistrySerdes }: OfflineContext): AnySerde => {
+    if (skipRegistrySerdes) return jsonFallback;
     if (isOffline) return { ...jsonFallback, ...offlineForm(serde, "state") };
 
     const found = (isKey ? keys : values).get(topic);

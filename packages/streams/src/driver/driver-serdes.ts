@@ -1,7 +1,7 @@
 import type { SerdeContext } from "@naru/client";
 import { asBuffer } from "../bytes/bytes.ts";
 import { isPromise, type AnySerde } from "../bytes/codec.ts";
-import { offlineForm, withOfflineContext } from "../bytes/offline-serde.ts";
+import { offlineForm, withOfflineContext, type OfflineOptions } from "../bytes/offline-serde.ts";
 import type { OutputRecord } from "../stream-record.ts";
 import { rejectingJsonLoss } from "./json-check.ts";
 
@@ -9,15 +9,19 @@ import { rejectingJsonLoss } from "./json-check.ts";
 const originals = new WeakMap<Buffer, unknown>();
 
 /** Returns the serde that the test driver writes with, which cannot await or use a registry. */
-export function driverSerde(serde: AnySerde, use?: "output" | "embedded"): AnySerde {
+export function driverSerde(
+  serde: AnySerde,
+  use: "output" | "embedded" | undefined,
+  options: OfflineOptions,
+): AnySerde {
   if (!serde.async)
-    return withOfflineContext(use === "embedded" ? serde : rejectingJsonLoss(serde));
+    return withOfflineContext(use === "embedded" ? serde : rejectingJsonLoss(serde), options);
 
-  const form = offlineForm(serde, "topic");
+  const form = options.skipRegistrySerdes ? undefined : offlineForm(serde, "topic");
   return {
     serialize: (value, to) =>
       standingFor(value, form?.serialize?.(value, to) as Buffer | undefined),
-    deserialize: (bytes, from) => deserialized(serde, bytes, from),
+    deserialize: (bytes, from) => deserialized(serde, bytes, from, options),
   };
 }
 
@@ -28,10 +32,15 @@ export function bytesOrPlaceholder(payload: OutputRecord["key"], value: unknown)
 }
 
 /** Reads a key or value. It passes through unchanged if its writer or reader cannot run offline. */
-export function deserialized(serde: AnySerde, bytes: Buffer | null, from: SerdeContext): unknown {
+export function deserialized(
+  serde: AnySerde,
+  bytes: Buffer | null,
+  from: SerdeContext,
+  options: OfflineOptions,
+): unknown {
   if (bytes === null) return null;
 
-  const reader = serde.async ? offlineForm(serde, "topic") : withOfflineContext(serde);
+  const reader = serde.async ? offlineForm(serde, "topic") : withOfflineContext(serde, options);
   const passesThrough = originals.has(bytes) && (bytes.length === 0 || reader === undefined);
   return passesThrough ? originals.get(bytes) : (reader ?? serde).deserialize(bytes, from);
 }

@@ -1,6 +1,7 @@
 import type { RecordHeaders, Topic } from "@naru/client";
 import { silentLogger, toError } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
+import type { OfflineOptions } from "../bytes/offline-serde.ts";
 import type { WaitingSteps } from "../state/steps.ts";
 import { MemoryStorage } from "../state/storage.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
@@ -36,13 +37,19 @@ export class Loopback {
   readonly stores = new Map<string, Store>();
   /** Unread output records, by topic. */
   readonly written = new Map<string, LoopedRecord[]>();
+  readonly #offline: OfflineOptions;
   readonly #sent: OutputRecord[] = [];
   readonly #inputs = new Map<string, { readonly serdes: Topic; nextOffset: number }>();
   /** The work that waits for a `mapValuesAsync` call, oldest first. */
   readonly #unsettled: WaitingSteps[] = [];
   #awaitedCall: Promise<void> | undefined;
 
-  constructor(options: Pick<TaskHost, "plan" | "settings" | "nowMs" | "wrapSerde">) {
+  constructor(
+    options: Pick<TaskHost, "plan" | "settings" | "nowMs" | "wrapSerde">,
+    offline: OfflineOptions = {},
+  ) {
+    this.#offline = offline;
+
     const { plan, settings } = options;
     const send = (record: OutputRecord): void => void this.#sent.push(record);
     this.host = {
@@ -126,6 +133,16 @@ export class Loopback {
     return this.written.get(topic) ?? [];
   }
 
+  /** Deserializes the key and value of a record with a topic's serdes. */
+  decode(topic: Topic, record: LoopedRecord): { key: unknown; value: unknown } {
+    const read = (part: "key" | "value"): unknown => {
+      const from = { topic: topic.name, headers: record.headers, isKey: part === "key" };
+      return deserialized(topic[part], record[part], from, this.#offline) ?? null;
+    };
+
+    return { key: read("key"), value: read("value") };
+  }
+
   #resume(): void {
     this.#awaitedCall = undefined;
     try {
@@ -179,7 +196,8 @@ export class Loopback {
     const target = this.#inputs.get(topic);
     if (target === undefined) return;
 
-    const decoded = record.decoded ?? decodedOrError({ ...target.serdes, name: topic }, record);
+    const decoded =
+      record.decoded ?? this.#decodeOrError({ ...target.serdes, name: topic }, record);
     const input = { ...record, topic, partition: 0, offset: target.nextOffset++, decoded };
     if (this.task.queues.has(topic)) return this.task.add(topic, [input]);
     const [name, source] = [...this.host.plan.restoredFrom].find(
@@ -191,21 +209,12 @@ export class Loopback {
       input,
     );
   }
-}
 
-/** Deserializes the key and value of a record with a topic's serdes. */
-export function decodedBy(topic: Topic, record: LoopedRecord): { key: unknown; value: unknown } {
-  const from = { topic: topic.name, headers: record.headers };
-  return {
-    key: deserialized(topic.key, record.key, { ...from, isKey: true }) ?? null,
-    value: deserialized(topic.value, record.value, { ...from, isKey: false }) ?? null,
-  };
-}
-
-function decodedOrError(topic: Topic, record: LoopedRecord): NonNullable<InputRecord["decoded"]> {
-  try {
-    return decodedBy(topic, record);
-  } catch (error) {
-    return { error: toError(error) };
+  #decodeOrError(topic: Topic, record: LoopedRecord): NonNullable<InputRecord["decoded"]> {
+    try {
+      return this.decode(topic, record);
+    } catch (error) {
+      return { error: toError(error) };
+    }
   }
 }

@@ -44,7 +44,12 @@ export async function repartitionBytes(
     processingExceptionHandler: "continue",
     productionExceptionHandler: "continue",
   });
-  const loopback = new Loopback({ plan, settings, nowMs: () => 0, wrapSerde: withOfflineContext });
+  const loopback = new Loopback({
+    plan,
+    settings,
+    nowMs: () => 0,
+    wrapSerde: (serde) => withOfflineContext(serde),
+  });
   const readers = new Map(
     sources.flatMap((source) =>
       source.topics.map((topic) => [topic.name, new SourceReader({ source, topic })]),

@@ -2,7 +2,7 @@ import type { HeadersInit, Topic } from "@naru/client";
 import { headersOf } from "../bytes/bytes.ts";
 import type { ProcessorRecord } from "../processors/user-processor.ts";
 import { bytesOrPlaceholder, identityOf } from "./driver-serdes.ts";
-import { decodedBy, type Loopback, type LoopedRecord } from "./loopback.ts";
+import type { Loopback, LoopedRecord } from "./loopback.ts";
 
 /** A record for an input topic. `timestamp` defaults to the input topic's current time. */
 export interface TestRecord<K, V> {
@@ -166,7 +166,7 @@ export class TestOutputTopic<K, V> {
 
   #deserialize(record: LoopedRecord): ProcessorRecord<K | null, V | null> {
     const { timestamp, headers } = record;
-    const { key, value } = decodedBy(this.#topic, record);
+    const { key, value } = this.#loopback.decode(this.#topic, record);
     return { key: key as K | null, value: value as V | null, timestamp, headers };
   }
 }

@@ -26,6 +26,11 @@ import { forward, TestInputTopic, TestOutputTopic, type TestTimes } from "./test
 export interface TestDriverOptions extends Partial<StreamsOptions> {
   /** The driver's initial wall-clock time, in ms since the epoch. Default: 0. */
   readonly initialWallClockMs?: number;
+  /**
+   * Passes values through schema registry serdes unchanged, without validation, conversion or
+   * defaults. Default: false.
+   */
+  readonly skipRegistrySerdes?: boolean;
 }
 
 /** Typed structurally, because under `require` this entry point has separate declarations. */
@@ -65,15 +70,18 @@ export class TopologyTestDriver implements Disposable {
 
   constructor(
     topology: BuilderOrTopology,
-    { initialWallClockMs = 0, ...options }: TestDriverOptions = {},
+    { initialWallClockMs = 0, skipRegistrySerdes, ...options }: TestDriverOptions = {},
   ) {
     this.#nowMs = initialWallClockMs;
-    this.#loopback = new Loopback({
-      settings: streamsSettings({ applicationId: "test", ...options }),
-      plan: topologyOf(topology as StreamsBuilder | Topology, options).plan,
-      nowMs: () => this.#nowMs,
-      wrapSerde: driverSerde,
-    });
+    this.#loopback = new Loopback(
+      {
+        settings: streamsSettings({ applicationId: "test", ...options }),
+        plan: topologyOf(topology as StreamsBuilder | Topology, options).plan,
+        nowMs: () => this.#nowMs,
+        wrapSerde: (serde, use) => driverSerde(serde, use, { skipRegistrySerdes }),
+      },
+      { skipRegistrySerdes },
+    );
   }
 
   /** Like Java's `createInputTopic`. Timestamps start at the wall clock unless `times` is set. */
