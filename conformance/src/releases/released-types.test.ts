@@ -9,17 +9,21 @@ import type {
   Kafka,
   NewTopic,
   ProducerOptions,
+  ProducerRecord,
   SchemaSerde,
+  SendRecords,
+  Serde,
   StandardSchema,
 } from "@naru/client";
 import { fromProperties, fromSpring } from "@naru/client/config";
 import type { FileOptions, SpringOptions } from "@naru/client/config";
 import { KafkaTemplate } from "@naru/listener";
+import type { Cause } from "@naru/monitor";
 import type { LagWords, Notice } from "@naru/monitor/words";
 import type { Clock, DiskFile, Runtime } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import type { StreamsBuilder } from "@naru/streams";
+import type { KStream, StreamsBuilder } from "@naru/streams";
 
 type Assignable<From extends To, To> = [From, To];
 type Side = "producer" | "consumer" | undefined;
@@ -137,6 +141,50 @@ export async function fifthReleaseProgram(kafka: Kafka, builder: StreamsBuilder)
       { concurrency: 4 },
     )
     .to(topic("lengths", { key, value: serdes.long }));
+}
+
+/** The types that `typedAvro` gives a record with a `long` field. */
+type Input = { n: bigint | number };
+type Output = { n: bigint };
+
+/** Release d4fc61a5 inferred a serde's input type. Uses the annotation from the upgrade notes. */
+export function fourthReleaseStream(
+  events: KStream<string, Output>,
+  value: Serde<Input, Output>,
+  audit: (stream: KStream<string, Input>) => void,
+): void {
+  const copied: KStream<string, Input> = events.mapValues((event) => ({ ...event }), { value });
+
+  audit(copied);
+  copied.merge(events.mapValues(() => ({ n: 1 }), { value }));
+  copied.groupByKey().reduce((a, b) => ({ n: Number(a.n) + Number(b.n) }));
+}
+
+/** Release 68c72ddd infers the output type for the same expression. */
+export function fifthReleaseStream(
+  events: KStream<string, Output>,
+  value: Serde<Input, Output>,
+  audit: (stream: KStream<string, Output>) => void,
+): void {
+  const copied = events.mapValues((event) => ({ ...event }), { value });
+
+  audit(copied);
+  copied.merge(events).mapValues(({ n }) => n + 1n);
+  copied.groupByKey().reduce((a, b) => ({ n: a.n + b.n }));
+}
+
+/** Release 68c72ddd added two causes. The upgrade notes recommend `Partial` for older tables. */
+export type CauseKinds = [
+  Assignable<Record<"recordsLost" | "keepsUp", string>, Partial<Record<Cause["kind"], string>>>,
+  Assignable<"unassigned" | "uncommitted", Cause["kind"]>,
+];
+
+/** Release 68c72ddd accepts an argument that is either a record or an array. */
+export async function fifthReleaseSend(
+  send: SendRecords,
+  records: ProducerRecord | ProducerRecord[],
+): Promise<void> {
+  await send(records);
 }
 
 test("fromSpring and fromProperties accept the released option types", () => {

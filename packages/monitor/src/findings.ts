@@ -140,12 +140,18 @@ export interface CauseFacts {
   keepsUp: object;
 }
 
-/** The reason for a group's health state, as structured data that can be localized. */
+/**
+ * The reason for a group's health state, as structured data that can be localized.
+ * Later releases may add members. Use `Partial<Record<Cause["kind"], T>>` for a lookup table.
+ */
 export type Cause = {
   [Kind in keyof CauseFacts]: Readonly<{ kind: Kind } & CauseFacts[Kind]>;
 }[keyof CauseFacts];
 
-/** A problem inside the consumers, which the monitor can only infer. See docs/guides/lag.md. */
+/**
+ * A problem inside the consumers, which the monitor can only infer. See docs/guides/lag.md.
+ * Later releases may add members.
+ */
 export type Suspect =
   | "failingHandler"
   | "paused"

@@ -14,7 +14,7 @@ export const errors = {
   ...transactionErrors,
 } as const satisfies Record<string, ErrorDefinition>;
 
-/** The name of a protocol error, as in Kafka. */
+/** The name of a protocol error, as in Kafka. Later releases may add members. */
 export type ErrorName = keyof typeof errors;
 
 /** A protocol error with its message, which is null if Kafka sends none. */

@@ -121,7 +121,7 @@ export interface DiskLock {
   release(): void;
 }
 
-/** The reason that a disk operation failed. */
+/** The reason that a disk operation failed. Later releases may add members. */
 export type DiskErrorCode =
   | "ENOSPC"
   | "EIO"

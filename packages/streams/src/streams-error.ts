@@ -1,7 +1,7 @@
 import { NaruError } from "@naru/protocol";
 import { isErrorNamed, isMarkedRetriable, messageOf } from "@naru/runtime";
 
-/** The `code` of a StreamsError. */
+/** The `code` of a StreamsError. Later releases may add members. */
 export type StreamsErrorCode =
   | "INVALID_TOPOLOGY"
   | "NOT_YET"

@@ -1,6 +1,6 @@
 import type { ErrorName } from "@naru/protocol";
 
-/** The Kafka APIs into which a fault can be injected. */
+/** The Kafka APIs into which a fault can be injected. Later releases may add members. */
 export type FaultApi =
   | "Produce"
   | "Fetch"

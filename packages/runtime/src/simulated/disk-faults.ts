@@ -8,7 +8,7 @@ export interface DiskCall {
   readonly path: string;
 }
 
-/** The disk operations in which a fault can be injected. */
+/** The disk operations in which a fault can be injected. Later releases may add members. */
 export type DiskCallKind =
   | "open"
   | "stat"
