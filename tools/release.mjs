@@ -24,6 +24,7 @@ const steps = [
   "npm run bundle",
   "npm run check",
   "npm test",
+  "npm run test:released",
   `node --conditions=@naru/source conformance/src/main.ts --suite ${packageSuites.join(" --suite ")}`,
   "npm run pack",
 ];
