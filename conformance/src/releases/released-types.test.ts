@@ -10,10 +10,13 @@ import type {
   NewTopic,
   ProducerOptions,
   ProducerRecord,
+  RecordMetadata,
   SchemaSerde,
   SendRecords,
+  SentRecords,
   Serde,
   StandardSchema,
+  Topic,
 } from "@naru/client";
 import { fromProperties, fromSpring } from "@naru/client/config";
 import type { FileOptions, SpringOptions } from "@naru/client/config";
@@ -178,6 +181,16 @@ export type CauseKinds = [
   Assignable<Record<"recordsLost" | "keepsUp", string>, Partial<Record<Cause["kind"], string>>>,
   Assignable<"unassigned" | "uncommitted", Cause["kind"]>,
 ];
+
+/** A wrapper of `send` with the two overloads of release d4fc61a5. */
+export function fourthReleaseSend(logged: {
+  <T extends string | Topic>(record: ProducerRecord<T>): Promise<RecordMetadata>;
+  <const T extends readonly (string | Topic)[]>(records: {
+    readonly [Index in keyof T]: ProducerRecord<T[Index]>;
+  }): Promise<SentRecords>;
+}): SendRecords {
+  return logged;
+}
 
 /** Release 68c72ddd accepts an argument that is either a record or an array. */
 export async function fifthReleaseSend(

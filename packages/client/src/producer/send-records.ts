@@ -14,9 +14,20 @@ export type AnyRecords = ProducerRecord<string | Topic> | readonly ProducerRecor
 // TypeScript 7 reports only the error of the last overload that it tries, so that overload accepts
 // both forms. As an earlier declaration, it is tried last without changing `Parameters` or
 // `ReturnType`, which use the last overload that is declared.
+//
+// `None` accepts no further argument. TypeScript ignores type parameters when it compares
+// overloads, so a function that has only the two overloads below is assignable to this type.
 export interface SendRecords {
-  <T extends string | Topic, const Each extends readonly (string | Topic)[]>(
-    records: ProducerRecord<T> | { readonly [Index in keyof Each]: ProducerRecord<Each[Index]> },
+  <
+    T extends string | Topic,
+    const Each extends readonly (string | Topic)[],
+    // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- see above
+    None extends never = never,
+  >(
+    records:
+      | ProducerRecord<T>
+      | { readonly [Index in keyof Each]: ProducerRecord<Each[Index]> }
+      | None,
     options?: SendOptions,
   ): Promise<RecordMetadata | SentRecords>;
 }
