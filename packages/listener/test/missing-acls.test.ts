@@ -3,7 +3,7 @@
 // Kafka, Redpanda and librdkafka.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { AclBinding, Kafka } from "@naru/client";
+import { serdes, topic, type AclBinding, type Kafka } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
@@ -72,6 +72,61 @@ for (const [groupProtocol, protocolOptions] of Object.entries(protocols)) {
       }));
   }
 }
+
+/** Runs `during` while all resources of a type are denied. */
+async function whileDenied(
+  kafka: Kafka,
+  resourceType: "topic" | "group",
+  during: () => Promise<unknown>,
+) {
+  const denial = {
+    ...everybody,
+    resourceType,
+    resourceName: "*",
+    operation: "all",
+    permissionType: "deny",
+  } as const;
+  await kafka.admin().createAcls([denial]);
+  await during();
+  await kafka.runtime.clock.after(4_000);
+  await kafka.admin().deleteAcls([denial]);
+}
+
+test("listeners that were denied their topics start at the next attempt", () =>
+  withAcls(async ({ kafka, listeners }) => {
+    for (const name of ["a", "b", "c"]) listeners.listen(name, { groupId: name }, () => {});
+    await whileDenied(kafka, "topic", () => assert.rejects(listeners.start()));
+    await listeners.start();
+  }));
+
+test("sends that were denied their topics succeed at the next attempt, with any serde", () =>
+  withAcls(async ({ kafka }) => {
+    const value = { ...serdes.string, serialize: async (text: string) => Buffer.from(text) };
+    const producer = kafka.producer();
+    const send = () => [
+      ...["a", "b"].map((name) => producer.send({ topic: name, value: "v" })),
+      producer.send({ topic: topic("c", { value }), value: "v" }),
+    ];
+
+    const denied = { code: "TOPIC_AUTHORIZATION_FAILED" };
+    await whileDenied(kafka, "topic", () =>
+      Promise.all(send().map((sent) => assert.rejects(sent, denied))),
+    );
+    await Promise.all(send());
+  }));
+
+test("a member that was denied its group does not wait for its own session to expire", () =>
+  withAcls(async ({ kafka, listeners }) => {
+    const values: string[] = [];
+    const consumer = { groupProtocol: "classic" } as const;
+    listeners.listen("t", { groupId: "g", consumer }, (value) => void values.push(value));
+    await listeners.start();
+    await whileDenied(kafka, "group", async () => {});
+
+    await kafka.producer().send({ topic: "t", value: "after" });
+    await kafka.runtime.clock.after(10_000);
+    assert.deepEqual(values, ["after"]);
+  }));
 
 interface World {
   readonly kafka: Kafka;

@@ -52,6 +52,8 @@ export class MetadataUpdates {
   /** The TLS or SASL error of a failed update, such as a wrong password. Cleared on success. */
   refusal: Error | undefined;
   #next: Round | undefined;
+  /** The topics that the last update covered. */
+  #refreshed: ReadonlySet<string> = new Set();
   #isInFlight = false;
   #hasFailed = false;
   #lastRequestMs = Number.NEGATIVE_INFINITY;
@@ -87,6 +89,11 @@ export class MetadataUpdates {
     }
     this.#begin();
     return round.done;
+  }
+
+  /** Returns whether the last update covered a topic. Otherwise its cached error may be outdated. */
+  hasRefreshed(topic: string): boolean {
+    return this.#refreshed.has(topic);
   }
 
   close(): void {
@@ -130,6 +137,7 @@ export class MetadataUpdates {
     } catch (error) {
       if (isRefusal(error)) this.refusal = error;
       this.#hasFailed = true;
+      this.#refreshed = new Set();
       // An error code here is not routine, because it comes from the connection setup.
       if (!this.#isClosed) this.#errorReporter.failed(messageOf(error));
     }
@@ -152,11 +160,12 @@ export class MetadataUpdates {
     const { metadata } = this.#options;
     const followed = Array.from(this.#followers, ({ followedTopics }) => followedTopics);
     const isAll = followed.includes("all");
+    const used = followed.flatMap((each) => (each === "all" ? [] : [...each]));
     // A known topic may have been deleted since, and must not be recreated by a refresh.
     const creatable = [...round.creatable].filter((name) => metadata.topic(name) === undefined);
     // A request for all topics does not report a missing one, so the named topics come first.
     const others = new Set(round.names);
-    if (!isAll) for (const names of followed) for (const name of names) others.add(name);
+    if (!isAll) for (const name of used) others.add(name);
     for (const name of creatable) others.delete(name);
     const requests: Promise<ClusterView>[] = [];
     if (creatable.length > 0)
@@ -164,8 +173,9 @@ export class MetadataUpdates {
     if (others.size > 0 || (creatable.length === 0 && !isAll))
       requests.push(this.#options.requestMetadata([...others], { allowAutoTopicCreation: false }));
     for (const view of await Promise.all(requests)) metadata.merge(view);
-    if (isAll)
-      await this.#requestAll(followed.flatMap((each) => (each === "all" ? [] : [...each])));
+    if (isAll) await this.#requestAll(used);
+
+    this.#refreshed = new Set([...round.names, ...used]);
   }
 
   /** The response omits deleted and forbidden topics alike, so used ones are requested by name. */

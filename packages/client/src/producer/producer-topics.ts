@@ -83,7 +83,7 @@ export class ProducerTopics {
   fatalErrorOf(name: string): Error | undefined {
     const { metadata, updates } = this.#options.cluster;
     if (updates.refusal !== undefined) return updates.refusal;
-    const error = metadata.errorOf(name);
+    const error = updates.hasRefreshed(name) ? metadata.errorOf(name) : undefined;
     return error === undefined || isRetriable(error) ? undefined : this.blockedError(name);
   }
 

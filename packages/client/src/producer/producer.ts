@@ -107,7 +107,7 @@ export class Producer implements MetadataFollower {
 
   metadataChanged(): void {
     this.#topics.refresh();
-    this.#intake.retryWaiting();
+    this.#intake.retryWaiting({ isMetadataUpdate: true });
     this.#sender.wake();
   }
 

@@ -289,15 +289,15 @@ export class RecordIntake {
     sent.then(removeListener, removeListener);
   }
 
-  /** Retries the waiting records after memory was freed or the metadata changed. */
-  retryWaiting(): void {
+  /** Retries the waiting records. Only an update's own errors fail them, never cached ones. */
+  retryWaiting({ isMetadataUpdate = false } = {}): void {
     this.#options.accumulator.isBufferExhausted = false;
     if (this.waiting.isEmpty) return;
 
     this.waiting.retry((topic, record) => this.#tryAppend(topic, record));
 
     for (const topic of this.waiting.topics) {
-      const fatalError = this.#options.topics.fatalErrorOf(topic);
+      const fatalError = isMetadataUpdate ? this.#options.topics.fatalErrorOf(topic) : undefined;
       if (fatalError === undefined) this.#requestMetadata(topic);
       else this.waiting.fail(fatalError, topic);
     }

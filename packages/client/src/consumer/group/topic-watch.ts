@@ -133,11 +133,11 @@ export class TopicWatch implements MetadataFollower {
   metadataChanged(): void {
     if (!this.#isWatching) return;
     this.#options.onUpdate();
-    const { runtime, metadata } = this.#options.cluster;
+    const { runtime, metadata, updates } = this.#options.cluster;
     this.#missing?.cancel();
     const named = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
     const missing = named.filter((name) => !this.#exists(name));
-    for (const name of named) this.#reportError(name);
+    for (const name of named) if (updates.hasRefreshed(name)) this.#reportError(name);
     this.#warnOfMissing(
       new Set(missing.filter((name) => metadata.errorOf(name) === "UNKNOWN_TOPIC_OR_PARTITION")),
     );

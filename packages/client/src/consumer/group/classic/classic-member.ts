@@ -63,6 +63,8 @@ export class ClassicMember implements GroupMember {
   /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
   #owedSync: AbortController | undefined;
   #leaveCount = 0;
+  /** A former member id that could not leave. The next rebalance would wait for its session. */
+  #staleMemberId: string | undefined;
 
   constructor(options: ClassicMemberOptions) {
     const { cluster, settings, owner } = options;
@@ -191,6 +193,7 @@ export class ClassicMember implements GroupMember {
     const { memberId, joinReason, lastAssignment, owned, topics } = this.#rules;
     const leaveCount = this.#leaveCount;
     this.#heartbeats.stop();
+    if (this.#staleMemberId !== undefined) void this.#leaveAs(this.#staleMemberId, "it rejoins");
     this.#rules.joining();
     this.#options.owner.joining?.();
     const subscription = {
@@ -324,10 +327,15 @@ export class ClassicMember implements GroupMember {
     this.#heartbeats.stop();
     this.#rules.ended();
     if (memberId === "" || (settings.groupInstanceId !== null && !isPermanent)) return;
-    await leaveGroup(this.#coordinator, settings, {
+    await this.#leaveAs(memberId, reason.slice(0, REASON_LENGTH_MAX));
+  }
+
+  async #leaveAs(memberId: string, reason: string): Promise<void> {
+    const hasLeft = await leaveGroup(this.#coordinator, this.#options.settings, {
       memberId,
-      reason: reason.slice(0, REASON_LENGTH_MAX),
+      reason,
     });
+    this.#staleMemberId = hasLeft ? undefined : memberId;
   }
 }
 

@@ -1,5 +1,5 @@
 import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { apis, codeOf } from "@naru/protocol";
 import {
   decodeLeaveGroupResponse,
   encodeLeaveGroupRequest,
@@ -20,18 +20,23 @@ export const leaveCall = apiCall(
   decodeLeaveGroupResponse,
 );
 
-/** Sends LeaveGroup, so that the group can rebalance without waiting for the session timeout. */
+/**
+ * Sends LeaveGroup, so that the group can rebalance without waiting for the session timeout.
+ * Returns false if the request was denied or got no response.
+ */
 export async function leaveGroup(
   coordinator: GroupCoordinator,
   group: { readonly groupId: string; readonly groupInstanceId: string | null },
   member: { readonly memberId: string; readonly reason: string },
-): Promise<void> {
+): Promise<boolean> {
   const { groupId, groupInstanceId } = group;
   const request = { groupId, members: [{ ...member, groupInstanceId }] };
   try {
-    await coordinator.ask(leaveCall, request, { timeoutMs: LEAVE_MS });
+    const { errorCode } = await coordinator.ask(leaveCall, request, { timeoutMs: LEAVE_MS });
+    return errorCode !== codeOf("GROUP_AUTHORIZATION_FAILED");
   } catch {
     // The coordinator removes the member when its session expires.
+    return false;
   }
 }
 
