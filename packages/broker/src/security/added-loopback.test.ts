@@ -1,17 +1,24 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { permissionTypes } from "./acl-codes.ts";
 import { forwardedHost } from "./added-loopback.ts";
 
-test("a client of the added socket is forwarded as 127.0.0.1 only if an ACL names that host", () => {
-  const hostWith = (host: string, isOnAddedLoopback = true): string =>
-    forwardedHost(
-      { clientHost: "::1", isOnAddedLoopback },
-      { records: () => [{ record: { host } } as never] },
-    );
+const [V4, V6] = ["127.0.0.1", "0:0:0:0:0:0:0:1"];
 
-  assert.deepEqual([hostWith("127.0.0.1"), hostWith("127.0.0.0/8")], ["127.0.0.1", "127.0.0.1"]);
-  assert.deepEqual(
-    [hostWith("*"), hostWith("0:0:0:0:0:0:0:1"), hostWith("127.0.0.1", false)],
-    ["::1", "::1", "::1"],
-  );
+test("a client of the added socket is forwarded under the address of its strictest ACL", () => {
+  for (const [allow, deny, expected, principal = "User:a"] of [
+    ["*", V4, V4],
+    [V6, V4, V4],
+    [V4, V6, "::1"],
+    [V4, "10.0.0.1", V4],
+    [V6, "*", "::1"],
+    [V4, V4, "::1", "User:b"],
+  ]) {
+    const records = [
+      { record: { principal, host: allow, permissionType: permissionTypes.ALLOW } },
+      { record: { principal, host: deny, permissionType: permissionTypes.DENY } },
+    ];
+    const client = { principal: "User:a", clientHost: "::1", isOnAddedLoopback: true };
+    assert.equal(forwardedHost(client, { records: () => records as never }), expected);
+  }
 });

@@ -1,4 +1,6 @@
 import type { AclsImage } from "../metadata/acls-image.ts";
+import { permissionTypes } from "./acl-codes.ts";
+import { javaAddress } from "./addresses.ts";
 import { hostMatches } from "./cidr.ts";
 
 /**
@@ -24,13 +26,24 @@ export interface ClientAddress {
 
 /**
  * Returns the address under which a client's request is forwarded. A controller that ignores
- * ADDED_LOOPBACK_TAG checks only one address, which is 127.0.0.1 if any ACL is specific to it.
+ * ADDED_LOOPBACK_TAG checks only one address, so this prefers one that a DENY for the principal
+ * names, and then one that an ALLOW names.
  */
-export function forwardedHost(client: ClientAddress, acls: Pick<AclsImage, "records">): string {
+export function forwardedHost(
+  client: ClientAddress & { readonly principal: string },
+  acls: Pick<AclsImage, "records">,
+): string {
   if (client.isOnAddedLoopback !== true) return client.clientHost;
 
-  const hasIpv4Rule = [...acls.records()].some(
-    ({ record: { host } }) => host !== "*" && hostMatches(host, IPV4_LOOPBACK),
+  const rules = Array.from(acls.records(), ({ record }) => record).filter(
+    ({ principal, host }) => host !== "*" && [client.principal, "User:*"].includes(principal),
   );
-  return hasIpv4Rule ? IPV4_LOOPBACK : client.clientHost;
+  const namedBy = (type: number): string | undefined =>
+    [IPV4_LOOPBACK, IPV6_LOOPBACK].find((address) =>
+      rules.some(
+        (rule) => rule.permissionType === type && hostMatches(rule.host, javaAddress(address)),
+      ),
+    );
+
+  return namedBy(permissionTypes.DENY) ?? namedBy(permissionTypes.ALLOW) ?? client.clientHost;
 }
