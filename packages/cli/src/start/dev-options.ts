@@ -14,7 +14,7 @@ function shared<Name extends StartOption["name"]>(
 
 export const devDeclaration = {
   words: "dev",
-  summary: "Start a broker, the web console and a schema registry for local development.",
+  summary: "Start a development broker, console and registry.",
   details:
     "A preset of naru start. Topics exist on first use, and a restarted consumer rejoins its " +
     "group immediately. Each difference from production is a broker property, which is printed " +

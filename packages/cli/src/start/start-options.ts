@@ -4,7 +4,7 @@ import { secureOptions } from "../secure/secure-options.ts";
 
 export const startDeclaration = {
   words: "start",
-  summary: "Start a broker, a local cluster, or one node of a cluster on several machines.",
+  summary: "Start a broker, a cluster, or one of its nodes.",
   details:
     "Stores data in Apache Kafka's on-disk format. SIGINT or SIGTERM starts a graceful " +
     "shutdown, and a second signal exits immediately. By default the broker listens on " +
