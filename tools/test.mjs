@@ -28,6 +28,11 @@ const defaultFolders = [
 const timeoutsMs = { quick: 180_000, cluster: 180_000, slow: 900_000 };
 // Every process loads and compiles the same sources, so additional processes gain little.
 const QUICK_PROCESSES_MAX = 4;
+// Simulations free and allocate many buffers. As in bin/naru, glibc keeps the memory for reuse.
+const mallocSettings = {
+  MALLOC_MMAP_THRESHOLD_: "1073741824",
+  MALLOC_TRIM_THRESHOLD_: "1073741824",
+};
 
 const { positionals: kinds, values } = parseArgs({
   allowPositionals: true,
@@ -59,11 +64,21 @@ async function runShard(kind, files, report) {
   // By default, Node.js leaves one core free, and so runs one file at a time on two cores.
   else words.push(`--test-concurrency=${os.availableParallelism()}`);
   if (kind !== "quick") words.push(`--import=${new URL("exit-after-tests.mjs", import.meta.url)}`);
+  // This import must follow exit-after-tests.mjs, which starts the runner in a file's process.
+  if (kind !== "cluster" && process.env.NARU_TRACK_PROMISES !== "1") {
+    const untracked = new URL("untracked-promises.mjs", import.meta.url);
+    words.push("--expose-internals", `--import=${untracked}`);
+  }
   words.push("--test-reporter=spec", "--test-reporter-destination=stdout");
+
   const cache = path.join(root, "node_modules", ".cache", "naru", "compiled");
   const runner = spawn(process.execPath, [...words, ...files], {
     stdio: ["inherit", report, "inherit"],
-    env: { ...process.env, NODE_COMPILE_CACHE: cache },
+    env: {
+      ...(kind === "cluster" ? {} : mallocSettings),
+      ...process.env,
+      NODE_COMPILE_CACHE: cache,
+    },
   });
   const [code] = await once(runner, "exit");
   return code === 0;
