@@ -8,6 +8,7 @@ import { readTree } from "../../../tools/tidy/tree.ts";
 import { cacheFolder } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
 import type { Need } from "@naru/harness/prerequisites";
+import { newFolder } from "@naru/harness/temp-directories";
 import { npmProject, npmInstallFlags } from "./npm-project.ts";
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
@@ -63,6 +64,16 @@ export async function pack(folder: string, names: readonly string[] = []): Promi
   const words = [path.join(root, "tools/pack.mjs"), "--to", folder, ...names];
   const files = await output(process.execPath, words, { cwd: root, limitMs: PACK_LIMIT_MS });
   return files.trim().split("\n");
+}
+
+let naruOnly: Promise<string[]> | undefined;
+
+/** Returns the tarball of `naru`, which callers must not modify. Reuses this process's build. */
+export async function naruTarball(): Promise<string> {
+  if (made !== undefined) return (await made).tarballOf("naru");
+
+  naruOnly ??= pack(newFolder("tarball"), ["naru"]);
+  return (await naruOnly)[0]!;
 }
 
 /** Creates a project and installs packages into it, each given as a tarball or `name@version`. */

@@ -5,16 +5,13 @@ import { repository } from "@naru/harness/brokers/naru";
 import { freePorts } from "@naru/harness/ports";
 import { output } from "@naru/harness/processes";
 import { makeCertificate, TestKeys } from "@naru/harness/security/test-keys";
-import { newFolder } from "@naru/harness/temp-directories";
 import { runNpm } from "../../../tools/run-npm.ts";
 import { npmInstallFlags } from "../packaging/npm-project.ts";
-import { pack } from "../packaging/project.ts";
+import { naruTarball } from "../packaging/project.ts";
 
 /** Time limit of an installation or of a test run on an emulator. */
 export const STEP_LIMIT_MS = 1_800_000;
 const PORT_COUNT = 4;
-
-let tarballs: string[] | undefined;
 
 /** Runs a slow command that must succeed, and returns its standard output. */
 export function execute([command = "", ...args]: readonly string[], cwd = "."): Promise<string> {
@@ -28,8 +25,7 @@ export async function installNaru(directory: string, npmFlags: string[] = []): P
   fs.mkdirSync(project);
   fs.writeFileSync(path.join(project, "package.json"), `{ "private": true }\n`);
 
-  tarballs ??= await pack(newFolder("tarball"), ["naru"]);
-  runNpm(["install", ...npmInstallFlags, ...npmFlags, ...tarballs], project);
+  runNpm(["install", ...npmInstallFlags, ...npmFlags, await naruTarball()], project);
   return project;
 }
 
