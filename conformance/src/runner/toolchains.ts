@@ -12,7 +12,8 @@ import type { Need } from "@naru/harness/prerequisites";
 import { hasCommand, lastLines, run } from "@naru/harness/processes";
 
 const here = path.join(import.meta.dirname, "../../programs/group-members");
-const BUILD_LIMIT_MS = 240_000;
+/** On a fresh machine, all builds and installations compete for the CPU. */
+const BUILD_LIMIT_MS = 600_000;
 
 /** Path of the binary built from `programs/group-members/franz-go`. */
 export const franzGoProgram = path.join(cacheFolder, "franz-go-member");
@@ -42,11 +43,19 @@ export function once(work: () => Promise<string | undefined>): Need {
   return { missing: () => (response ??= work()) };
 }
 
+let lastGoBuild: Promise<string | undefined> = Promise.resolve(undefined);
+
+/** Builds Go programs one at a time. Concurrent builds would each compile the standard library. */
+export function buildGoProgram(program: string, directory: string): Promise<string | undefined> {
+  lastGoBuild = lastGoBuild.then(() => step("go", ["build", "-o", program, "."], directory));
+  return lastGoBuild;
+}
+
 /** Builds the franz-go group member. Go downloads its modules. */
 export const franzGo: Need = once(async () => {
   if (!(await hasCommand("go"))) return "there is no go to build the member of franz-go";
   // Go's build cache makes this fast if nothing has changed.
-  return step("go", ["build", "-o", franzGoProgram, "."], path.join(here, "franz-go"));
+  return buildGoProgram(franzGoProgram, path.join(here, "franz-go"));
 });
 
 /** Installs space-separated requirements into a virtual environment in `folder`. */

@@ -2,14 +2,14 @@ import * as path from "node:path";
 import { cacheFolder } from "@naru/harness/apache-kafka/installation";
 import { hasCommand, output } from "@naru/harness/processes";
 import { bothTargets, type Suite } from "../runner/suite.ts";
-import { once, pythonWithSchemaRegistry as python, step } from "../runner/toolchains.ts";
+import { buildGoProgram, once, pythonWithSchemaRegistry as python } from "../runner/toolchains.ts";
 import { javaScriptClients, registryPrograms, startRegistryProcess } from "./registry-process.ts";
 
 const LIMIT_MS = 120_000;
 const goClient = path.join(cacheFolder, "franz-go-sr");
 const goBuild = once(async () =>
   (await hasCommand("go"))
-    ? step("go", ["build", "-o", goClient, "."], path.join(registryPrograms, "franz-go"))
+    ? buildGoProgram(goClient, path.join(registryPrograms, "franz-go"))
     : "Go is not installed",
 );
 

@@ -3,6 +3,8 @@ import * as path from "node:path";
 import { hasCommand, lastLines, run } from "../processes.ts";
 
 const INSTALL_LIMIT_MS = 420_000;
+/** Maven exits before the optimizing compiler pays off. */
+const MAVEN_OPTS = `-XX:TieredStopAtLevel=1 ${process.env["MAVEN_OPTS"] ?? ""}`;
 
 /** A set of Java libraries that Maven downloads. */
 interface Jars {
@@ -32,7 +34,10 @@ export async function downloadJars({
   fs.rmSync(libraries, { recursive: true, force: true });
   fs.mkdirSync(libraries, { recursive: true });
   const words = ["-q", "-B", "-f", pom, "dependency:copy-dependencies", `-Dlibraries=${libraries}`];
-  const brought = await run("mvn", [...words, ...options], { limitMs: INSTALL_LIMIT_MS });
+  const brought = await run("mvn", [...words, ...options], {
+    env: { MAVEN_OPTS },
+    limitMs: INSTALL_LIMIT_MS,
+  });
   if (brought.code !== 0) {
     return `Maven could not bring ${name}: ${lastLines(brought.stdout, 3).trim()}`;
   }
