@@ -14,6 +14,7 @@ import { endAllProcesses } from "@naru/harness/processes";
 import { removeAllFolders } from "@naru/harness/temp-directories";
 import { makeFolders } from "./storage/write-golden-directories.ts";
 import { clients } from "./consumer-groups/members/clients.ts";
+import { selectCompileCache } from "./runner/compile-cache.ts";
 import { runInJobs, serveAsJob } from "./runner/jobs.ts";
 import { runSuite, type Tally } from "./runner/runner.ts";
 import type { Suite } from "./runner/suite.ts";
@@ -85,10 +86,10 @@ async function main(): Promise<number> {
   }
   if (!values.job) return runSuites(target, values);
   await serveAsJob((name) =>
-    runSuite(
+    runWithCache(
       suites.find((suite) => suite.name === name)!,
       target,
-      { isLong: values.all },
+      values.all,
     ),
   );
   return 0;
@@ -104,6 +105,11 @@ async function prepare(chosen: readonly Suite[]): Promise<number> {
     if (reason !== undefined) console.log(`conformance: ${reason}: what needs it will be skipped.`);
   }
   return 0;
+}
+
+function runWithCache(suite: Suite, target: Target, isLong: boolean): Promise<Tally> {
+  selectCompileCache(suite);
+  return runSuite(suite, target, { isLong });
 }
 
 async function runSuites(target: Target, values: ReturnType<typeof parsed>): Promise<number> {
@@ -122,7 +128,7 @@ async function runSuites(target: Target, values: ReturnType<typeof parsed>): Pro
   }
   const tallies: Tally[] = [];
   if (jobCount === 1) {
-    for (const suite of chosen) tallies.push(await runSuite(suite, target, { isLong: values.all }));
+    for (const suite of chosen) tallies.push(await runWithCache(suite, target, values.all));
   } else {
     tallies.push(...(await runBeside(chosen, jobCount)));
   }
