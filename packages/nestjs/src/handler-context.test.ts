@@ -4,13 +4,13 @@ import { test } from "node:test";
 import { Module } from "@nestjs/common";
 import { APP_FILTER, ExternalContextCreator, NestFactory } from "@nestjs/core";
 import { of, throwError } from "rxjs";
-import { HandlerContext, type FilterOptions } from "./handler-context.ts";
+import { HandlerContext, type HandlerOptions } from "./handler-context.ts";
 
 /** Calls a handler that throws, with a global exception filter installed. */
 async function filtered(
   thrown: unknown,
   filter: (error: unknown) => unknown,
-  options: FilterOptions = {},
+  options: HandlerOptions = {},
 ): Promise<unknown> {
   class Orders {
     save(): never {

@@ -1,6 +1,11 @@
 import "reflect-metadata";
 import type { ExternalContextCreator } from "@nestjs/core";
 import { isObservable, lastValueFrom } from "rxjs";
+import {
+  listenerContextCreators,
+  type ContextCreators,
+  type GlobalEnhancerOptions,
+} from "./global-enhancers.ts";
 
 export type Called = (...words: unknown[]) => unknown;
 
@@ -27,7 +32,7 @@ const parameters = {
 };
 
 /** The members of ExternalContextCreator that are overridden. `externalErrorProxy` is private. */
-interface Creator {
+interface Creator extends ContextCreators {
   getParamValue(value: unknown, metadata: { type: unknown }, pipes: unknown[]): Promise<unknown>;
   transformToResult(result: unknown): Promise<unknown>;
   readonly externalErrorProxy: ErrorProxy;
@@ -43,7 +48,7 @@ interface Filters {
   invokeCustomFilters(error: unknown, host: unknown): unknown;
 }
 
-export interface FilterOptions {
+export interface HandlerOptions extends GlobalEnhancerOptions {
   readonly commitOnReturnedError?: boolean | undefined;
 }
 
@@ -59,9 +64,10 @@ export interface HandlerPlace {
 export class HandlerContext {
   readonly #creator: ExternalContextCreator;
 
-  constructor(creator: ExternalContextCreator, options: FilterOptions) {
+  constructor(creator: ExternalContextCreator, options: HandlerOptions) {
     const nest = creator as unknown as Creator;
     this.#creator = Object.assign(Object.create(creator) as ExternalContextCreator, {
+      ...listenerContextCreators(nest, options),
       // Pipes apply only to the message, because they cannot handle the record argument.
       getParamValue: async (value: unknown, metadata: { type: unknown }, pipes: unknown[]) =>
         metadata.type === CONTEXT ? value : nest.getParamValue(value, metadata, pipes),
@@ -99,7 +105,7 @@ async function resultOf(result: unknown): Promise<unknown> {
  * Nest's own proxy mistakes the promise of an async filter for such a value. It also logs uncaught
  * errors, which the listener already does.
  */
-function rethrowingErrorProxy(nest: ErrorProxy, options: FilterOptions): ErrorProxy {
+function rethrowingErrorProxy(nest: ErrorProxy, options: HandlerOptions): ErrorProxy {
   return {
     createProxy(target, filters, type) {
       const next = async (error: unknown, host: unknown): Promise<unknown> => {

@@ -15,6 +15,8 @@ export interface KafkaModuleExtras {
   readonly closeTimeoutMs: number;
   /** Whether to commit a record when an exception filter returns an Error. Default: false. */
   readonly commitOnReturnedError?: boolean | undefined;
+  /** Whether global guards, interceptors, pipes and filters apply to listeners. Default: true. */
+  readonly inheritAppConfig?: boolean | undefined;
   /** Whether the `KafkaTemplate` writes values that JSON changes, such as `NaN`. Default: false. */
   readonly lossyJson?: boolean | undefined;
 }
@@ -26,7 +28,12 @@ const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaOptions>(
 })
   .setClassMethodName("forRoot")
   .setExtras<KafkaModuleExtras>(
-    { closeTimeoutMs: 30_000, commitOnReturnedError: false, lossyJson: false },
+    {
+      closeTimeoutMs: 30_000,
+      commitOnReturnedError: false,
+      inheritAppConfig: true,
+      lossyJson: false,
+    },
     withProviders,
   )
   .build();

@@ -1,3 +1,4 @@
+import { Kafka } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import {
   Inject,
@@ -6,12 +7,12 @@ import {
   type OnModuleDestroy,
 } from "@nestjs/common";
 import { DiscoveryModule, ModuleRef, ModulesContainer } from "@nestjs/core";
-import type { FilterOptions } from "./handler-context.ts";
+import type { HandlerOptions } from "./handler-context.ts";
 import { registerProviders } from "./register-providers.ts";
 
 const OPTIONS = Symbol("ListenersOptions");
 
-interface ListenersOptions extends FilterOptions {
+interface ListenersOptions extends HandlerOptions {
   readonly closeTimeoutMs: number;
 }
 
@@ -36,12 +37,17 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   async onApplicationBootstrap(): Promise<void> {
-    registerProviders(this.#listeners, this.#moduleRef, this.#options);
+    const warn = (message: string): void => this.#kafka.logger.warn(message);
+    registerProviders(this.#listeners, this.#moduleRef, { ...this.#options, warn });
     await this.#listeners.start();
   }
 
   async onModuleDestroy(): Promise<void> {
     await this.#listeners.close({ timeoutMs: this.#options.closeTimeoutMs });
+  }
+
+  get #kafka(): Kafka {
+    return this.#moduleRef.get(Kafka, { strict: false });
   }
 
   get #listeners(): KafkaListeners {
@@ -56,10 +62,13 @@ for (const [index, token] of [ModuleRef, ModulesContainer, OPTIONS].entries()) {
 export function listenersModule({
   closeTimeoutMs,
   commitOnReturnedError,
+  inheritAppConfig,
 }: ListenersOptions): DynamicModule {
   return {
     module: ListenersModule,
     imports: [DiscoveryModule],
-    providers: [{ provide: OPTIONS, useValue: { closeTimeoutMs, commitOnReturnedError } }],
+    providers: [
+      { provide: OPTIONS, useValue: { closeTimeoutMs, commitOnReturnedError, inheritAppConfig } },
+    ],
   };
 }

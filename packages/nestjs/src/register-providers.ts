@@ -6,7 +6,7 @@ import {
   type ContextId,
   type ModuleRef,
 } from "@nestjs/core";
-import { HandlerContext, type Called, type FilterOptions } from "./handler-context.ts";
+import { HandlerContext, type Called, type HandlerOptions } from "./handler-context.ts";
 
 type Provider = ReturnType<DiscoveryService["getProviders"]>[number];
 
@@ -14,7 +14,7 @@ type Provider = ReturnType<DiscoveryService["getProviders"]>[number];
 export function registerProviders(
   listeners: KafkaListeners,
   moduleRef: ModuleRef,
-  options: FilterOptions,
+  options: HandlerOptions,
 ): void {
   const discovery = moduleRef.get(DiscoveryService, { strict: false });
   const context = new HandlerContext(
