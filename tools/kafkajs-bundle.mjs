@@ -35,7 +35,12 @@ const names = Object.keys(createRequire(import.meta.url)(bundle)).filter(
 );
 
 // Datadog replaces the export of src/index.js. Sentry and New Relic instrument these files.
-fs.cpSync(path.join(folder, "tracer-hooks"), path.join(folder, "src"), { recursive: true });
+const hooks = path.join(folder, "tracer-hooks");
+fs.cpSync(hooks, path.join(folder, "src"), { recursive: true });
+fs.appendFileSync(
+  path.join(folder, "src/index.js"),
+  `\nmodule.exports = require("./nested.js")() ?? module.exports;\n`,
+);
 
 // Plain assignments let Node.js detect named exports, and let Jest mock them. `__esModule` is not
 // set, because transpiled code would then find no default export.
@@ -45,3 +50,16 @@ const lines = [
   ...names.map((name) => `exports.${name} = bundle.${name};`),
 ];
 fs.writeFileSync(path.join(folder, "index.js"), `${lines.join("\n")}\n`);
+
+// Writes the copy that tracer-hooks/nested.js loads. Tracers read the version from its manifest.
+const nested = path.join(folder, "dist/node_modules/kafkajs");
+const { name, version, license } = JSON.parse(fs.readFileSync(path.join(folder, "package.json")));
+const filter = (file) => path.basename(file) !== "nested.js";
+fs.cpSync(hooks, path.join(nested, "src"), { recursive: true, filter });
+fs.copyFileSync(path.join(folder, "index.js"), path.join(nested, "index.js"));
+fs.writeFileSync(path.join(nested, "package.json"), JSON.stringify({ name, version, license }));
+fs.mkdirSync(path.join(nested, "dist"), { recursive: true });
+fs.writeFileSync(
+  path.join(nested, "dist/bundle.js"),
+  `module.exports = require("../../../bundle.js");\n`,
+);

@@ -78,6 +78,7 @@ import { transactionsToolParity } from "./kafka-tools/transactions-tool-parity.s
 import { container } from "./packaging/container.suite.ts";
 import { install } from "./packaging/install.suite.ts";
 import { runtimes } from "./platforms/runtimes.suite.ts";
+import { kafkajsLayouts } from "./packaging/kafkajs-layouts.suite.ts";
 import { packedClient } from "./packaging/packed-client.suite.ts";
 import { packedKafkajs } from "./packaging/packed-kafkajs.suite.ts";
 import { packedPackages } from "./packaging/packed-packages.suite.ts";
@@ -157,6 +158,7 @@ export const suites: readonly Suite[] = [
   packedClient,
   types,
   packedKafkajs,
+  kafkajsLayouts,
   testRunners,
   toolchains,
   publishing,

@@ -1,12 +1,14 @@
 // Uses libraries that depend on KafkaJS as their READMEs describe. Each runs in its own process,
 // because tracers must be loaded first. The process must exit without being killed.
 //
-//   node company.cjs NAME BOOTSTRAP
+//   node company.cjs NAME BOOTSTRAP [NODE_MODULES_OF_THE_TRACERS]
 const assert = require("node:assert/strict");
 const events = require("node:events");
 const http = require("node:http");
+const { createRequire } = require("node:module");
 
-const [name, bootstrap] = process.argv.slice(2);
+const [name, bootstrap, tracers = __filename] = process.argv.slice(2);
+const requireTracer = createRequire(tracers);
 
 function newKafka(config) {
   const { Kafka, logLevel } = require("kafkajs");
@@ -79,15 +81,13 @@ const programs = {
   },
 
   async opentelemetry() {
-    const { context, propagation, trace } = require("@opentelemetry/api");
-    const { AsyncLocalStorageContextManager } = require("@opentelemetry/context-async-hooks");
-    const { W3CTraceContextPropagator } = require("@opentelemetry/core");
-    const { KafkaJsInstrumentation } = require("@opentelemetry/instrumentation-kafkajs");
-    const {
-      InMemorySpanExporter,
-      SimpleSpanProcessor,
-      TracerProvider,
-    } = require("@opentelemetry/sdk-trace");
+    const { context, propagation, trace } = requireTracer("@opentelemetry/api");
+    const { AsyncLocalStorageContextManager } = requireTracer("@opentelemetry/context-async-hooks");
+    const { W3CTraceContextPropagator } = requireTracer("@opentelemetry/core");
+    const { KafkaJsInstrumentation } = requireTracer("@opentelemetry/instrumentation-kafkajs");
+    const { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } = requireTracer(
+      "@opentelemetry/sdk-trace",
+    );
     const exporter = new InMemorySpanExporter();
     context.setGlobalContextManager(new AsyncLocalStorageContextManager());
     propagation.setGlobalPropagator(new W3CTraceContextPropagator());
@@ -113,7 +113,7 @@ const programs = {
       DD_REMOTE_CONFIGURATION_ENABLED: "false",
       DD_CRASHTRACKING_ENABLED: "false",
     });
-    const tracer = require("dd-trace")
+    const tracer = requireTracer("dd-trace")
       .init({ url, flushInterval: 0, plugins: false })
       .use("kafkajs");
     const [sent, handled] = await roundTrip({
@@ -124,7 +124,10 @@ const programs = {
     });
     assert.equal(handled, sent);
     await events.once(process, "beforeExit");
-    assert.match(reported, /kafka\.produce[^]*kafka\.consume/);
+    assert.deepEqual(reported.match(/kafka\.(produce|consume)/g), [
+      "kafka.produce",
+      "kafka.consume",
+    ]);
   },
 
   async "kafkajs-snappy"() {
