@@ -6,6 +6,7 @@ import { renderPages } from "../generated-pages.ts";
 import { checkDependencies, checkNodeImports } from "./dependencies.ts";
 import { type Finding, formatFinding } from "./finding.ts";
 import { checkFreshDocs } from "./fresh-docs.ts";
+import { checkOptionalPeers, checkReadmeImports } from "./installing.ts";
 import { checkLayers } from "./layers.ts";
 import { checkLinks } from "./links.ts";
 import { checkLock } from "./lock.ts";
@@ -25,6 +26,8 @@ const checks: readonly ((tree: Tree) => Finding[])[] = [
   checkLock,
   checkLinks,
   checkShipping,
+  checkOptionalPeers,
+  checkReadmeImports,
 ];
 
 const { values } = parseArgs({ options: { untested: { type: "boolean", default: false } } });

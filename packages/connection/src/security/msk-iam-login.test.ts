@@ -65,3 +65,7 @@ test("an assumed role's credentials are cached until shortly before they expire"
   assert.equal(await signer(iam, "h"), "K2 x");
   assert.equal(await signer(iam, "h"), "K2 x");
 });
+
+test("an AWS SDK without the default provider chain fails with an upgrade hint", () => {
+  assert.throws(() => login({}, {}, {} as AwsSdk), /too old.*credential-providers@3/);
+});

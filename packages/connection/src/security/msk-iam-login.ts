@@ -132,7 +132,15 @@ function providerOf(options: JaasOptions, { loadSdk, variable }: AwsSetup): Prov
     });
   }
   // Unlike Java, do not fall back to other credentials (another identity) if the profile fails.
-  return profile === undefined ? sdk.fromNodeProviderChain({}) : sdk.fromIni({ profile });
+  if (profile !== undefined) return sdk.fromIni({ profile });
+
+  if (typeof sdk.fromNodeProviderChain !== "function") {
+    throw invalidSetting(
+      "sasl.mechanism",
+      `the installed AWS SDK is too old for IAM authentication. Run 'npm install ${SDK}@3'.`,
+    );
+  }
+  return sdk.fromNodeProviderChain({});
 }
 
 function keysOf([accessKeyId, secretAccessKey, sessionToken]: readonly (string | undefined)[]):

@@ -1,5 +1,5 @@
 import type { Attributes, Meter, Tracer } from "@opentelemetry/api";
-import { optionalModule } from "@naru/runtime/node";
+import { openTelemetryApi } from "@naru/runtime/node";
 
 type Api = typeof import("@opentelemetry/api");
 
@@ -21,7 +21,7 @@ export const durationOptions = {
 
 /** Returns undefined if the API is not installed or no SDK is set up, so tracing costs nothing. */
 export function openTelemetry(): OpenTelemetry | undefined {
-  const api = optionalModule("@opentelemetry/api", import.meta.url) as Api | undefined;
+  const api = openTelemetryApi(import.meta.url) as Api | undefined;
   if (api === undefined) return undefined;
   const tracer = api.trace.getTracer(SCOPE);
   const meter = api.metrics.getMeter(SCOPE);

@@ -1,6 +1,6 @@
 import type { Attributes, BatchObservableCallback } from "@opentelemetry/api";
 import type { TopicPartition } from "@naru/client";
-import { optionalModule } from "@naru/runtime/node";
+import { openTelemetryApi } from "@naru/runtime/node";
 import type { StreamsMetrics, TaskHost } from "../task/task-host.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { Restoration } from "./instance-parts.ts";
@@ -33,9 +33,7 @@ let instanceCount = 0;
  * the SDK collects them, so processing does no extra work. Returns a function that stops reporting.
  */
 export function observeInstance(instance: ObservedInstance): () => void {
-  const api = optionalModule("@opentelemetry/api", import.meta.url) as
-    | typeof import("@opentelemetry/api")
-    | undefined;
+  const api = openTelemetryApi(import.meta.url) as typeof import("@opentelemetry/api") | undefined;
   if (api === undefined) return () => {};
   const meter = api.metrics.getMeter("@naru/streams");
   const unit = "{record}";
