@@ -7,7 +7,8 @@ import {
   type OnApplicationShutdown,
   Logger as NestLogger,
 } from "@nestjs/common";
-import { listenersModule } from "./listeners-module.ts";
+import { isClosedLater, listenersModule } from "./listeners-module.ts";
+import { checkNestVersion } from "./nest-version.ts";
 
 /** Options that `forRoot` and `forRootAsync` accept in addition to the `Kafka` options. */
 export interface KafkaModuleExtras {
@@ -22,6 +23,8 @@ export interface KafkaModuleExtras {
 }
 
 const KAFKA_OPTIONS = Symbol("KafkaOptions");
+
+checkNestVersion();
 
 const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaOptions>({
   optionsInjectionToken: KAFKA_OPTIONS,
@@ -54,7 +57,7 @@ export class KafkaModule extends ConfigurableModuleClass implements OnApplicatio
 
   /** Runs after the other modules' hooks, so that they can still send. */
   onApplicationShutdown(): Promise<void> {
-    return this.#kafka.close();
+    return isClosedLater(this.#kafka) ? Promise.resolve() : this.#kafka.close();
   }
 }
 Inject(Kafka)(KafkaModule, undefined, 0);

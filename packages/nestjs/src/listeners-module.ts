@@ -4,6 +4,7 @@ import {
   Inject,
   type DynamicModule,
   type OnApplicationBootstrap,
+  type OnApplicationShutdown,
   type OnModuleDestroy,
 } from "@nestjs/common";
 import { DiscoveryModule, ModuleRef, ModulesContainer } from "@nestjs/core";
@@ -11,15 +12,18 @@ import type { HandlerOptions } from "./handler-context.ts";
 import { registerProviders } from "./register-providers.ts";
 
 const OPTIONS = Symbol("ListenersOptions");
+const closedLater = new WeakSet<Kafka>();
+let moduleCount = 0;
 
 interface ListenersOptions extends HandlerOptions {
   readonly closeTimeoutMs: number;
 }
 
 /** Starts the listeners after the application is ready, and closes them before other providers. */
-class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
+class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   readonly #moduleRef: ModuleRef;
   readonly #options: ListenersOptions;
+  #isClosing = false;
 
   constructor(moduleRef: ModuleRef, modules: ModulesContainer, options: ListenersOptions) {
     this.#moduleRef = moduleRef;
@@ -43,7 +47,20 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   async onModuleDestroy(): Promise<void> {
+    if (this.#isClosing) return;
+
+    this.#isClosing = true;
     await this.#listeners.close({ timeoutMs: this.#options.closeTimeoutMs });
+  }
+
+  /** If this is the first shutdown hook, this module's hooks run last and must close the client. */
+  async onFarthestModuleDestroy(): Promise<void> {
+    if (!this.#isClosing) closedLater.add(this.#kafka);
+    await this.onModuleDestroy();
+  }
+
+  async onApplicationShutdown(): Promise<void> {
+    if (isClosedLater(this.#kafka)) await this.#kafka.close();
   }
 
   get #kafka(): Kafka {
@@ -59,16 +76,48 @@ for (const [index, token] of [ModuleRef, ModulesContainer, OPTIONS].entries()) {
   Inject(token)(ListenersModule, undefined, index);
 }
 
+/**
+ * NestJS 10 stops modules in startup order, and later versions in reverse. With a module at each
+ * end of the order, the listeners close first in both cases.
+ */
+class FarthestModule implements OnModuleDestroy {
+  readonly #moduleRef: ModuleRef;
+
+  constructor(moduleRef: ModuleRef, modules: ModulesContainer) {
+    this.#moduleRef = moduleRef;
+    const own = [...modules.values()].find((each) => each.metatype === FarthestModule);
+    if (own !== undefined) own.distance = Number.MAX_VALUE;
+  }
+
+  onModuleDestroy(): Promise<void> {
+    return this.#moduleRef.get(ListenersModule, { strict: false }).onFarthestModuleDestroy();
+  }
+}
+for (const [index, token] of [ModuleRef, ModulesContainer].entries()) {
+  Inject(token)(FarthestModule, undefined, index);
+}
+
+/** Returns whether a shutdown hook after `KafkaModule`'s closes the client, as in NestJS 10. */
+export function isClosedLater(kafka: Kafka): boolean {
+  return closedLater.has(kafka);
+}
+
 export function listenersModule({
   closeTimeoutMs,
   commitOnReturnedError,
   inheritAppConfig,
 }: ListenersOptions): DynamicModule {
+  // NestJS 10 merges modules with equal metadata, which would hide a second `forRoot`.
+  moduleCount += 1;
+
   return {
     module: ListenersModule,
-    imports: [DiscoveryModule],
+    imports: [DiscoveryModule, FarthestModule],
     providers: [
-      { provide: OPTIONS, useValue: { closeTimeoutMs, commitOnReturnedError, inheritAppConfig } },
+      {
+        provide: OPTIONS,
+        useValue: { closeTimeoutMs, commitOnReturnedError, inheritAppConfig, moduleCount },
+      },
     ],
   };
 }

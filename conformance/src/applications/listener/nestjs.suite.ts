@@ -16,6 +16,8 @@ import { jestCommonJs } from "../../packaging/test-runner.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const source = path.join(import.meta.dirname, "../../../../packages/nestjs/test/apps");
+const programs = path.join(import.meta.dirname, "../../../programs/nestjs");
+const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.partitions": "1" };
 const LIMIT_MS = 60_000;
 const EMAILS = 200;
 
@@ -23,32 +25,46 @@ interface Project {
   readonly version: string;
   readonly type: "commonjs" | "module";
   readonly make: () => Promise<string>;
+  /** Whether the application is compiled and run only with `--all`. */
+  readonly isBrief?: boolean;
 }
 
 const projects: readonly Project[] = [
   { version: ownNestVersion, type: "module", make: async () => (await packedProject()).folder },
-  {
-    version: "11.2.14",
-    type: "commonjs",
-    make: async () => {
-      const { files } = await packedProject();
-      return install("nestjs-11", [...files, ...nestPackages("11.2.14")]);
-    },
-  },
+  commonJsProject("11.2.14"),
+  { ...commonJsProject("10.4.22"), isBrief: true },
 ];
+
+function commonJsProject(version: string): Project {
+  const make = async (): Promise<string> => {
+    const { files } = await packedProject();
+    return install(`nestjs-${version}`, [...files, ...nestPackages(version)]);
+  };
+  return { version, type: "commonjs", make };
+}
 
 /** Tests `@naru/nestjs` in compiled applications that install the packed packages, as users do. */
 export const nestjs: Suite = {
   name: "nestjs",
-  about: "an application of NestJS 11 (CommonJS, Jest) and 12 (ECMAScript modules)",
+  about: "an application of NestJS 10, 11 (CommonJS, Jest) and 12 (ECMAScript modules)",
   targets: bothTargets,
   buildsPackages: true,
   needs: [testRunners],
   limitMs: 900_000,
   checkLimitMs: 600_000,
-  async run({ target, check }) {
-    for (const { version, type, make } of projects) {
+  async run({ target, check, isLong }) {
+    if (isLong) await check("naru installs beside unsupported peers", installsBesideOldPeers);
+
+    for (const { version, type, make, isBrief = false } of projects) {
       const installed = await make();
+      await check(`NestJS ${version}: shutdown order and global guards`, async () => {
+        await using broker = await target.start({ settings });
+        fs.cpSync(programs, installed, { recursive: true });
+        const options = { cwd: installed, limitMs: LIMIT_MS };
+        await output(process.execPath, ["internals.cjs", broker.bootstrap], options);
+      });
+      if (isBrief && !isLong) continue;
+
       for (const prefix of ["naru/", "@naru/"]) {
         const folder = path.join(
           installed,
@@ -69,6 +85,15 @@ export const nestjs: Suite = {
     }
   },
 };
+
+async function installsBesideOldPeers(): Promise<void> {
+  const { tarballOf } = await packedProject();
+  const peers = ["@nestjs/common@8.4.7", "@nestjs/core@8.4.7", "@opentelemetry/api@1.0.4"];
+  const cwd = await install("old-peers", [tarballOf("naru"), ...peers]);
+  fs.cpSync(programs, cwd, { recursive: true });
+
+  await output(process.execPath, ["old-peers.cjs"], { cwd, limitMs: LIMIT_MS });
+}
 
 function copyApplication(folder: string, prefix: string): void {
   fs.mkdirSync(folder, { recursive: true });

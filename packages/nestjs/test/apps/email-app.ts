@@ -1,5 +1,5 @@
 // A NestJS application with the guide's consumer, and with pipes, guards, interceptors and filters.
-// It is compiled as an ECMAScript module for NestJS 12, and as CommonJS for NestJS 11.
+// It is compiled as an ECMAScript module for NestJS 12, and as CommonJS for NestJS 10 and 11.
 import {
   Catch,
   ForbiddenException,

@@ -1,0 +1,89 @@
+// Checks the behavior that depends on NestJS's internals, which differ between major versions.
+//
+//   node internals.cjs BOOTSTRAP
+const assert = require("node:assert/strict");
+const { EventEmitter, once } = require("node:events");
+const { test } = require("node:test");
+const { setTimeout } = require("node:timers/promises");
+const { APP_GUARD, NestFactory } = require("@nestjs/core");
+const { KafkaListener, KafkaModule, KafkaTemplate } = require("naru/nestjs");
+
+const [bootstrapServers] = process.argv.slice(2);
+
+class HttpGuard {
+  canActivate() {
+    return false;
+  }
+}
+
+function moduleOf(metadata) {
+  // oxlint-disable-next-line typescript/no-extraneous-class -- a Nest module has only metadata
+  return { module: class App {}, ...metadata };
+}
+
+function create(metadata, logger = false) {
+  return NestFactory.createApplicationContext(moduleOf(metadata), { logger, abortOnError: false });
+}
+
+/** Returns the providers of a listener, and of a global guard that rejects every record. */
+function guardedListener(topic, handler) {
+  class Orders {
+    save() {
+      return handler();
+    }
+  }
+  const options = { topics: topic, groupId: topic, consumer: { autoOffsetReset: "earliest" } };
+  const method = Object.getOwnPropertyDescriptor(Orders.prototype, "save");
+  KafkaListener(options)(Orders.prototype, "save", method);
+  return [Orders, { provide: APP_GUARD, useClass: HttpGuard }];
+}
+
+void test("handlers finish before the first shutdown hook, and the last hook can send", async () => {
+  const [steps, handler] = [[], new EventEmitter()];
+  const started = once(handler, "start");
+  const listener = guardedListener("shutdown", async () => {
+    handler.emit("start");
+    await setTimeout(200);
+    steps.push("handled");
+  });
+  const hooks = {
+    provide: "hooks",
+    inject: [KafkaTemplate],
+    useFactory: (template) => ({
+      onModuleDestroy: () => steps.push("destroyed"),
+      onApplicationShutdown: () => template.send("shutdown", "bye").then(() => steps.push("sent")),
+    }),
+  };
+  const app = await create({
+    imports: [
+      KafkaModule.forRoot({ bootstrapServers, inheritAppConfig: false }),
+      moduleOf({ imports: [moduleOf({ providers: [hooks] })] }),
+    ],
+    providers: [...listener, hooks],
+  });
+
+  const template = app.get(KafkaTemplate);
+  await template.send("shutdown", "book");
+  await started;
+  await app.close();
+
+  assert.deepEqual(steps, ["handled", "destroyed", "destroyed", "sent", "sent"]);
+  await assert.rejects(template.send("shutdown", "late"), /closed/);
+});
+
+void test("a global guard that rejects a record is named", async () => {
+  const { promise: named, resolve } = Promise.withResolvers();
+  const warn = (line) => line.includes("global guard HttpGuard") && resolve();
+  const imports = [KafkaModule.forRoot({ bootstrapServers })];
+  const providers = guardedListener("guarded", assert.fail);
+  const app = await create({ imports, providers }, { log() {}, error() {}, warn });
+
+  await app.get(KafkaTemplate).send("guarded", "book");
+  await named;
+  await app.close();
+});
+
+void test("a second forRoot is rejected", async () => {
+  const imports = ["a", "b"].map((clientId) => KafkaModule.forRoot({ bootstrapServers, clientId }));
+  await assert.rejects(create({ imports }), /twice/);
+});
