@@ -2,7 +2,7 @@
 //
 //   node internals.cjs BOOTSTRAP
 const assert = require("node:assert/strict");
-const { EventEmitter, once } = require("node:events");
+const events = require("node:events");
 const { test } = require("node:test");
 const { setTimeout } = require("node:timers/promises");
 const { APP_GUARD, NestFactory } = require("@nestjs/core");
@@ -38,9 +38,9 @@ function guardedListener(topic, handler) {
   return [Orders, { provide: APP_GUARD, useClass: HttpGuard }];
 }
 
-void test("handlers finish before the first shutdown hook, and the last hook can send", async () => {
-  const [steps, handler] = [[], new EventEmitter()];
-  const started = once(handler, "start");
+void test("handlers finish before the shutdown hooks, and the last hook can send", async () => {
+  const [steps, handler] = [[], new events.EventEmitter()];
+  const started = events.once(handler, "start");
   const listener = guardedListener("shutdown", async () => {
     handler.emit("start");
     await setTimeout(200);

@@ -127,7 +127,7 @@ test("a global enhancer is not named for a handler's error", async () => {
   for (const enhancer of [
     httpOnly(APP_GUARD, () => of(false, true)),
     httpOnly(APP_INTERCEPTOR, (next) => next.handle().pipe(catchError(fail))),
-    { provide: APP_FILTER, useValue: { catch: (error: Error) => Promise.reject(error) } },
+    { provide: APP_FILTER, useValue: { catch: (caught: Error) => Promise.reject(caught) } },
     { provide: APP_FILTER, useClass: RangeFilter },
   ]) {
     const { isCommitted, hints } = await run(enhancer, { handler });
