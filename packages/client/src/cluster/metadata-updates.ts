@@ -91,7 +91,7 @@ export class MetadataUpdates {
     return round.done;
   }
 
-  /** Returns whether the last update covered a topic. Otherwise its cached error may be outdated. */
+  /** Returns whether the last update covered a topic. If not, its cached error may be outdated. */
   hasRefreshed(topic: string): boolean {
     return this.#refreshed.has(topic);
   }
