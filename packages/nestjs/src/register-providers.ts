@@ -1,5 +1,6 @@
 import { isDecorated, type KafkaListeners } from "@naru/listener";
 import {
+  ApplicationConfig,
   ContextIdFactory,
   DiscoveryService,
   ExternalContextCreator,
@@ -29,12 +30,40 @@ export function registerProviders(
     if (typeof instance !== "object" || instance === null || seen.has(instance)) continue;
     seen.add(instance);
     if (!isDecorated(instance)) continue;
+
+    if (options.inheritAppConfig !== false) addScopedGlobals(provider, moduleRef, options);
     listeners.register(instance, (name) => {
       const method = String(name);
       return isStatic
         ? context.wrap({ instance, method })
         : perRecord(provider, moduleRef, (place) => context.wrap({ ...place, method }));
     });
+  }
+}
+
+/** Nest creates request-scoped global enhancers only for controllers. */
+function addScopedGlobals(
+  provider: Provider,
+  moduleRef: ModuleRef,
+  { warn }: HandlerOptions,
+): void {
+  const config = moduleRef.get(ApplicationConfig, { strict: false });
+  const missing = [
+    ...config.getGlobalRequestGuards(),
+    ...config.getGlobalRequestInterceptors(),
+    ...config.getGlobalRequestPipes(),
+    ...config.getGlobalRequestFilters(),
+  ].filter((enhancer) => !provider.getEnhancersMetadata()?.includes(enhancer));
+
+  for (const enhancer of missing) {
+    if (!provider.isDependencyTreeStatic() || provider.isTransient) {
+      provider.addEnhancerMetadata(enhancer);
+    } else {
+      warn?.(
+        `The request-scoped global ${enhancer.metatype?.name} does not apply to the listeners of ` +
+          `${String(provider.name)}. To apply it, make that provider request-scoped.`,
+      );
+    }
   }
 }
 

@@ -141,3 +141,25 @@ test("a listener's own guard still applies with inheritAppConfig: false", async 
   assert.match(logs[0]!, /Forbidden resource/);
   assert.deepEqual(hints, []);
 });
+
+test("a request-scoped global guard is created for each record, or reported as skipped", async () => {
+  class TenantGuard {
+    readonly #isAllowed = true;
+
+    canActivate(): boolean {
+      return this.#isAllowed;
+    }
+  }
+  const guard = { provide: APP_GUARD, useClass: TenantGuard, scope: Scope.REQUEST };
+
+  assert.deepEqual(await run(guard, { scope: Scope.REQUEST }), {
+    isCommitted: true,
+    logs: [],
+    hints: [],
+  });
+  assert.match(
+    (await run(guard)).logs.join(),
+    /TenantGuard does not apply to the listeners of Orders/,
+  );
+  assert.deepEqual((await run(guard, { inheritAppConfig: false })).logs, []);
+});

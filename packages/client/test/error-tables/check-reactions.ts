@@ -99,8 +99,9 @@ async function observe(rig: ErrorRig, operation: Operation, injected: Case): Pro
   assert.equal(rig.injectedCount, 1, `the operation sent no ${api} request`);
 
   if (failure === undefined) {
+    // After an injected error, the coordinator still has the old member id, and waits for it.
     assert.equal(
-      rig.warnings.length > 0,
+      rig.warnings.some((line) => !line.includes("the join has not completed")),
       scenario.loggedAtOnce?.includes(error) ?? false,
       `logged: ${rig.warnings.join("\n")}`,
     );

@@ -5,7 +5,11 @@ export class DeadLettersError extends Error {
   /** Whether the same call may succeed later. */
   readonly retriable: boolean;
 
-  constructor(code: DeadLettersError["code"], message: string, options?: ErrorOptions) {
+  constructor(
+    code: DeadLettersError["code"],
+    message: string,
+    options?: { readonly cause?: unknown },
+  ) {
     super(message, options);
     this.code = code;
     this.retriable = code === "IN_USE" || code === "INTERRUPTED";
