@@ -6,6 +6,10 @@ const HARD_LINKS =
 const EARLY_ISOLATION =
   "The release isolated a job's third delivery, so two graceful restarts disabled concurrency. " +
   "Without a dead-letter topic, only the last two deliveries now run alone.";
+const SILENT_JOIN = "The release logged nothing while a join waited 45 s for an old session.";
+const STOPPED_PRODUCER =
+  "One failed InitProducerId stopped a producer permanently, even a template's private one. " +
+  "The send still fails, but the next one requests an id again.";
 
 /** Never list a failure that breaks a correct program. Empty the list after each release. */
 export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
@@ -33,4 +37,23 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     error: /'a,b'/,
     corrected: EARLY_ISOLATION,
   },
+  ...[
+    "JoinGroup: one UNKNOWN_MEMBER_ID means retry",
+    "JoinGroup: one MEMBER_ID_REQUIRED means retry",
+    "SyncGroup: one UNKNOWN_MEMBER_ID means rejoin",
+    "Heartbeat: one UNKNOWN_MEMBER_ID means rejoin",
+  ].map((reaction) => ({
+    file: "packages/client/test/error-tables/consumer.test.ts",
+    name: `Consumer, ${reaction}`,
+    error: /logged: consumer: group g: the join has not completed/,
+    corrected: SILENT_JOIN,
+  })),
+  ...["TRANSACTIONAL_ID_AUTHORIZATION_FAILED", "UNKNOWN_SERVER_ERROR", "BROKER_NOT_AVAILABLE"].map(
+    (code) => ({
+      file: "packages/client/test/error-tables/producer.test.ts",
+      name: `Producer, InitProducerId (idempotent): one ${code} means stop`,
+      error: /'fail' !== 'stop'/,
+      corrected: STOPPED_PRODUCER,
+    }),
+  ),
 ];
