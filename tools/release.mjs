@@ -19,6 +19,10 @@ const packageSuites = [
   "test-runners",
   "nestjs",
   "publishing",
+  "kafkajs-layouts",
+  "site",
+  "runtimes",
+  "container",
 ];
 const steps = [
   "npm run bundle",

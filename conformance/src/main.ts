@@ -27,6 +27,7 @@ const USAGE = `Usage: npm run conformance -- [options]
 
   --target naru|apache-kafka  the broker that is tested (naru)
   --suite NAME                only this suite; may be given again
+  --except NAME               omits this suite; may be given again
   --all                       the long form of the suites that have one
   --jobs N                    suites at once (cores + 1, up to ${JOB_COUNT_MAX}; with --suite 1)
   --list                      names the suites
@@ -45,6 +46,7 @@ function parsed() {
       help: { type: "boolean", short: "h", default: false },
       target: { type: "string", default: "naru" },
       suite: { type: "string", multiple: true, default: [] },
+      except: { type: "string", multiple: true, default: [] },
       all: { type: "boolean", default: false },
       jobs: { type: "string" },
       job: { type: "boolean", default: false },
@@ -77,7 +79,9 @@ async function main(): Promise<number> {
     return 0;
   }
   const target = targets[values.target];
-  const unknown = values.suite.filter((name) => !suites.some((suite) => suite.name === name));
+  const unknown = [...values.suite, ...values.except].filter(
+    (name) => !suites.some((suite) => suite.name === name),
+  );
   if (target === undefined || unknown.length > 0) {
     const found = target === undefined ? values.target : unknown.join(", ");
     const known = `a target of ${Object.keys(targets).join(", ")} and suites that --list names`;
@@ -117,7 +121,9 @@ async function runSuites(target: Target, values: ReturnType<typeof parsed>): Pro
   const isAll = values.suite.length === 0;
   const chosen = suites.filter(
     ({ name, targets: known }) =>
-      (isAll || values.suite.includes(name)) && known.includes(target.name),
+      (isAll || values.suite.includes(name)) &&
+      !values.except.includes(name) &&
+      known.includes(target.name),
   );
   const jobCount = Number(
     values.jobs ?? (isAll ? Math.min(availableParallelism() + 1, JOB_COUNT_MAX) : 1),
