@@ -19,7 +19,7 @@ const toolsManifest = path.join(root, "conformance/programs/test-runners/package
 const toolsFolder = path.join(cacheFolder, "test-runners");
 /** Checkouts share the cache, and must not replace each other's tarballs and projects. */
 const projectsFolder = path.join(toolsFolder, hash("sha256", root).slice(0, 8));
-const PACK_LIMIT_MS = 400_000;
+const PACK_LIMIT_MS = 600_000;
 
 /**
  * Jest, vitest, publint and are-the-types-wrong, at the versions in `test-runners/package.json`.

@@ -37,6 +37,16 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     error: /'a,b'/,
     corrected: EARLY_ISOLATION,
   },
+  {
+    file: "packages/connection/src/security/oauth-login.cluster.test.ts",
+    name:
+      "tokens from the endpoint are shared, refreshed, " +
+      "and used until expiry if a refresh fails",
+    error: /\+ +'t1'\n- +'t2'/,
+    corrected:
+      "Authentication waited for a refresh although its token was valid, for 20 s if the " +
+      "endpoint hung. It now uses that token, and refreshes in the background.",
+  },
   ...[
     "JoinGroup: one UNKNOWN_MEMBER_ID means retry",
     "JoinGroup: one MEMBER_ID_REQUIRED means retry",
