@@ -152,3 +152,29 @@ test("the availability profile works on one broker, and keeps the replicas of a 
   assert.equal(profile("availability").topic.replicationFactor, undefined);
   assert.equal(profile("availability", "durability").topic.replicationFactor, 3);
 });
+
+test("a stray Spring key does not hide a client's keys, and a Spring file lists stray Kafka keys", async () => {
+  const rig = await CommandRig.start();
+  for (const name of ["client.properties", "application.properties"])
+    rig.files.set(name, "acks=0\nspring.kafka.consumer.auto-commit-interval=1000\n");
+
+  assert.match(
+    (await rig.line("lab profile client.properties")).out,
+    /Risks to durability:\s+acks=0.*not reviewed:\s+spring.kafka/s,
+  );
+  assert.match(
+    (await rig.line("lab profile application.properties")).out,
+    /not reviewed:.* acks\n.*does not pass acks to Kafka/s,
+  );
+});
+
+test("a key that resembles a tuning key gets a suggestion, and is not an error", async () => {
+  const rig = await CommandRig.start();
+  for (const prefix of ["", "spring.kafka.properties."]) {
+    const lines = ["ack=0", "compression=lz4", "auto.commit.enable=false"];
+    rig.files.set("a.properties", lines.map((line) => prefix + line).join("\n"));
+    const { code, out } = await rig.line("lab profile a.properties");
+    assert.match(out, /mean\s+acks\?.*mean\s+compression.type\?.*mean\s+enable.auto.commit\?/s);
+    assert.equal(code, 0);
+  }
+});

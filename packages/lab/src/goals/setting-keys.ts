@@ -3,12 +3,13 @@ import {
   ConfigError,
   nearestKey,
   parseConfigValue,
+  suggestKey,
   type ConfigDefinition,
   type ConfigEntry,
   type ConfigTable,
 } from "@naru/config";
 import type { Scope } from "./goal-settings.ts";
-import { isStreamsKey, type Setting } from "./settings.ts";
+import { everyGoalSetting, isStreamsKey, type Setting } from "./settings.ts";
 
 /**
  * Server-side configuration tables. The caller passes them, as the lab cannot import the broker.
@@ -67,6 +68,18 @@ export class SettingKeys {
   /** Returns whether any component has this key. */
   has(key: string): boolean {
     return isStreamsKey(key) || this.#tables.some(([, table]) => Object.hasOwn(table, key));
+  }
+
+  /** Returns the client tuning key that an unknown key resembles, such as `acks` for `ack`. */
+  suggest(key: string): string | undefined {
+    if (this.has(key)) return undefined;
+    const tuning = everyGoalSetting.filter(
+      ({ scope }) => scope === "producer" || scope === "consumer",
+    );
+    return suggestKey(
+      key,
+      tuning.map((setting) => setting.key),
+    );
   }
 
   /** Returns the topic key whose default a broker key sets, if there is one. */

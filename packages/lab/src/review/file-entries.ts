@@ -34,9 +34,19 @@ export const CLIENTS = ["producer", "consumer"] as const;
 const CLIENT_PREFIX = /^(?:main\.)?(producer|consumer)\.(?:override\.)?(.+)$/;
 
 /** Parses a properties file, and assigns each key to the components that receive it. */
-export function propertiesEntries({ name, text, scope }: SettingsFile): FileEntries {
+export function propertiesEntries(
+  { name, text, scope }: SettingsFile,
+  isKafkaKey: (key: string) => boolean,
+): FileEntries {
   const properties = parseProperties(text);
-  const values = Object.fromEntries(properties.map(({ key, value }) => [key, value]));
+  const others = properties.filter(({ key }) => !/^spring\./i.test(key));
+  // A few stray Spring keys do not turn a client's file into a Spring Boot file.
+  const isPlain =
+    !/application[^/\\]*$/.test(name) &&
+    others.filter(({ key }) => isKafkaKey(key)).length >= properties.length - others.length;
+  const values = Object.fromEntries(
+    (isPlain ? others : properties).map(({ key, value }) => [key, value]),
+  );
   const kind = scope === undefined ? fileKindOf(name, values) : "client";
 
   const entries = properties

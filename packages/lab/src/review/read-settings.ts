@@ -60,7 +60,7 @@ export function readSettings(file: SettingsFile, keys: SettingKeys): FileSetting
 
 /** Reads a file, and returns invalid values as problems. Throws if it cannot be parsed. */
 export function readConfiguration(file: SettingsFile, keys: SettingKeys): Configuration {
-  const found = entriesOf({ ...file, text: file.text.replace(/^\uFEFF/, "") });
+  const found = entriesOf({ ...file, text: file.text.replace(/^\uFEFF/, "") }, keys);
   const caveat = found.kind === "zookeeper" ? " (validated against Kafka 4)" : "";
   const rejected: ConfigProblem[] = [];
   const entries = found.entries.map((entry) => {
@@ -80,19 +80,33 @@ export function readConfiguration(file: SettingsFile, keys: SettingKeys): Config
   });
 
   const problems = [...found.problems, ...rejected];
+  const accepted = entries.filter(({ key }) => !problems.some((each) => each.key === key));
+  const isJavaClient = ["client", "spring", "streams"].includes(found.kind);
   return {
     ...found,
     entries,
+    notes: [...(isJavaClient ? suggestionsFor(accepted, keys) : []), ...found.notes],
     // librdkafka accepts values that the Java client rejects, such as linger.ms=0.5.
     problems: found.kind === "librdkafka" ? [] : problems,
     unreadableKeys: problems.map(({ key }) => key),
   };
 }
 
-function entriesOf(file: SettingsFile): FileEntries {
-  if (isYaml(file.name)) return springEntries(file);
-  const found = propertiesEntries(file);
-  return found.kind === "spring" ? springEntries(file) : found;
+function entriesOf(file: SettingsFile, keys: SettingKeys): FileEntries {
+  const isKafkaKey = (key: string): boolean => keys.has(key) || keys.suggest(key) !== undefined;
+  if (isYaml(file.name)) return springEntries(file, isKafkaKey);
+
+  const found = propertiesEntries(file, isKafkaKey);
+  return found.kind === "spring" ? springEntries(file, isKafkaKey) : found;
+}
+
+/** Suggests a key for each unknown one. It is no error, because a plugin may read that key. */
+function suggestionsFor(entries: readonly FileEntry[], keys: SettingKeys): string[] {
+  return entries.flatMap(({ name, key, scopes }) => {
+    const suggestion = scopes?.length === 0 ? undefined : keys.suggest(key);
+    if (suggestion === undefined) return [];
+    return `${name} is not a configuration of Apache Kafka 4. Did you mean ${suggestion}?`;
+  });
 }
 
 function settingsOf(entry: FileEntry, kind: FileKind, keys: SettingKeys): Setting[] {

@@ -19,7 +19,10 @@ export function isYaml(name: string): boolean {
 }
 
 /** Reads `spring.kafka` from a file, its imports and the files of its active profiles. */
-export function springEntries(file: SettingsFile): FileEntries {
+export function springEntries(
+  file: SettingsFile,
+  isKafkaKey: (key: string) => boolean,
+): FileEntries {
   const { read, notes } = readWithImports(file);
   const entries = [
     ...(["common", ...CLIENTS] as const).flatMap((part) =>
@@ -39,7 +42,9 @@ export function springEntries(file: SettingsFile): FileEntries {
     ...read.notes,
     ...[...read.streams, ...read.problems].map(({ source }) => source),
   ];
+  const misplaced = namesOf(file).filter(isKafkaKey);
   const unread = [
+    ...misplaced,
     ...ignored.flatMap((source) => nameIn(source ?? "") ?? []),
     ...namesOf(file).filter(
       (name) => KAFKA_NAME.test(name) && !/^(spring\.kafka|logging)\b/i.test(name),
@@ -55,6 +60,9 @@ export function springEntries(file: SettingsFile): FileEntries {
       ...read.notes
         .filter((note) => /\(spring\.kafka\.(producer|consumer)\..*no such key/.test(note))
         .map((note) => `Spring Boot does not pass ${nameIn(note)} to Kafka.`),
+      ...misplaced.map(
+        (name) => `Spring Boot does not pass ${name} to Kafka. It is outside spring.kafka.`,
+      ),
       "Only the active profiles were read. Set SPRING_PROFILES_ACTIVE to select others.",
       ...(/application-[^/\\]+$/.test(file.name)
         ? ["The main application file was not read. Pass that file to include it."]
