@@ -77,6 +77,11 @@ test("an ISO timestamp is written exactly, or rejected", () => {
     ["millis", "1970-01-01T00:00:01.123456Z", undefined],
     ["micros", "1970-01-01T00:00:01.1234567Z", undefined],
     ["micros", "1970-01-01T00:00:01.123456", undefined],
+    ["micros", "1970-01-01 00:00:01.123456+00", 1_123_456],
+    ["millis", "1970-01-01 05:30:01 +0530", 1_000],
+    ["millis", "1970-01-01 00:00:01 UTC", 1_000],
+    ["millis", "1970-01-01 00:00:01", undefined],
+    ["millis", "1970-02-30 00:00:01Z", undefined],
   ] as const;
   for (const [unit, text, stored] of cases) {
     const schema = { type: "long", logicalType: `timestamp-${unit}` };

@@ -2,6 +2,7 @@
 import type { AvroType } from "../../formats/avro/avro-type.ts";
 import { printJson } from "../../formats/exact-json.ts";
 import { tagOf } from "../codec.ts";
+import { fromSqlTimestamp } from "../sql-timestamp.ts";
 import { DECIMAL_DIGITS_MAX, decimalBytes, decimalText } from "./decimal.ts";
 
 const NANOS_PER_MS = 1_000_000n;
@@ -151,7 +152,8 @@ function dateMsOf(value: unknown): number | undefined {
 }
 
 /** Returns undefined if the text is invalid, or more precise than the unit. */
-function parseTimestamp(text: string, unitsPerMs: bigint): bigint | number | undefined {
+function parseTimestamp(input: string, unitsPerMs: bigint): bigint | number | undefined {
+  const text = fromSqlTimestamp(input);
   const [, day, digits = ""] = ISO_TIMESTAMP.exec(text) ?? [];
   // Date.parse would turn February 30 into March 2. It ignores the digits after the milliseconds.
   const ms = day === undefined || overflowsMonth(day) ? NaN : Date.parse(text);

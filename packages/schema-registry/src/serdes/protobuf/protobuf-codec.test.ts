@@ -53,6 +53,16 @@ test("imports, built-in types and 64-bit integers survive JSON text", () => {
   );
 });
 
+test("JSON text can have a timestamp as databases export it, and other strings are unchanged", () => {
+  const { writeJson, readJson } = rig("Second.Inner");
+  const at = "1970-01-01 09:00:09+09";
+  assert.deepEqual(JSON.parse(readJson(writeJson(JSON.stringify({ at, extra: { at } })))), {
+    at: "1970-01-01T00:00:09Z",
+    extra: { at },
+  });
+  assert.throws(() => writeJson('{"at":"1970-01-01 09:00:09"}'), /Timestamp/);
+});
+
 test("an invalid or misspelled field is rejected with its path", () => {
   const cases: [unknown, RegExp][] = [
     [{ city_name: "a" }, /city_name is "a", expected only the fields cityName, kind, prices, by/],

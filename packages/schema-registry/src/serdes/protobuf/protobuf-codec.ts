@@ -8,6 +8,7 @@ import type { Decode, Encoder } from "../codec.ts";
 import type { SerdeFormat } from "../registry-serde.ts";
 import { readMessageIndexes } from "../wire-format.ts";
 import { MemoryBudget } from "./input.ts";
+import { withRfcTimestamps } from "./json-timestamps.ts";
 import { MessageReader } from "./message-reader.ts";
 import { MessageWriter } from "./message-writer.ts";
 import { ProtoFile } from "./proto-file.ts";
@@ -57,7 +58,9 @@ function encoder(file: ProtoFile, name: string | undefined, own: DescMessage | u
     messageIndexes: indexes,
     // Large integers are quoted first, because the runtime's parser would round them.
     parseJson: (text) =>
-      fromJsonString(type, jsonOf(parseExact(text)), { registry: file.registry }),
+      fromJsonString(type, jsonOf(withRfcTimestamps(type, parseExact(text))), {
+        registry: file.registry,
+      }),
     encode(value, prefix) {
       try {
         return mapped.encode(value, prefix);
