@@ -19,6 +19,7 @@ export interface ProducerTopicsOptions {
 export class ProducerTopics {
   readonly #options: ProducerTopicsOptions;
   readonly #known = new Map<string, ProducerTopic>();
+  #hasWarnedOfKeys = false;
 
   constructor(options: ProducerTopicsOptions) {
     this.#options = options;
@@ -91,8 +92,22 @@ export class ProducerTopics {
     const { clock, random } = this.#options.cluster.runtime;
     const view = this.#options.cluster.metadata.topic(name);
     if (view === undefined || view.partitions.length === 0) return undefined;
-    const topic = new ProducerTopic(view, { ...this.#options, clock, random });
+
+    const onKeyIgnored = (): void => this.#warnOfIgnoredKeys(name);
+    const topic = new ProducerTopic(view, { ...this.#options, clock, random, onKeyIgnored });
     this.#known.set(name, topic);
     return topic;
+  }
+
+  #warnOfIgnoredKeys(topic: string): void {
+    const { cluster, settings } = this.#options;
+    if (this.#hasWarnedOfKeys || settings.partitionerIgnoreKeys) return;
+
+    this.#hasWarnedOfKeys = true;
+    cluster.logger.warn(
+      `producer: topic ${topic}: the partitioner ${settings.partitionerClass} ignores keys, so ` +
+        "records with the same key can be consumed out of order. Use the default partitioner to " +
+        "keep their order, or set partitioner.ignore.keys=true to disable this warning.",
+    );
   }
 }

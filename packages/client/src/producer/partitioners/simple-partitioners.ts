@@ -4,6 +4,7 @@ import { anyOf, type Partitioner, type PartitionerTopic } from "./partitioner.ts
 
 /** Cycles through the available partitions, one record each. Keys are ignored. */
 export class RoundRobinPartitioner implements Partitioner {
+  readonly ignoresKeys = true;
   #count = 0;
 
   partition(_: unknown, { available }: PartitionerTopic): number {
@@ -15,6 +16,7 @@ export class RoundRobinPartitioner implements Partitioner {
 
 /** Chooses a random partition for each record, and draws once more if it has no leader. */
 export class RandomPartitioner implements Partitioner {
+  readonly ignoresKeys = true;
   readonly #random: Random;
 
   constructor(random: Random) {
