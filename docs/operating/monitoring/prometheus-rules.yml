@@ -11,21 +11,21 @@ groups:
         expr: increase(naru_group_lost_records_total[15m]) > 0
         annotations:
           summary: "Records were deleted before {{ $labels.group }} read them"
+      # The monitor runs the timer, so these rules need no `for`. One fires per group at a time.
+      # Keep the monitor's history file across restarts: it records which groups are long-lived.
       - alert: KafkaGroupDown
-        # Only a group that was ok for most of an hour: a nightly job is down all day.
-        expr: >-
-          naru_group_health{health="down"} == 1 and ignoring (health)
-          max_over_time(avg_over_time(naru_group_health{health="ok"}[1h])[3d:10m]) > 0.8
-        for: 5m
+        expr: naru_group_outage{health="down"} == 1
         annotations:
-          summary: "{{ $labels.group }} has no members, and records wait"
+          summary: "{{ $labels.group }} has unconsumed records in partitions without a member"
       - alert: KafkaGroupStalled
-        expr: naru_group_health{health="stalled"} == 1
-        for: 5m
+        expr: naru_group_outage{health="stalled"} == 1
         annotations:
-          summary: "{{ $labels.group }} has members, but its offsets do not move"
+          summary: "{{ $labels.group }} is active, but its offsets do not advance"
       - alert: KafkaGroupBehind
-        expr: naru_group_health{health=~"behind|losing"} == 1
-        for: 10m
+        expr: naru_group_outage{health=~"behind|losing"} == 1
         annotations:
           summary: "{{ $labels.group }} is {{ $labels.health }}"
+      - alert: KafkaGroupCannotConsume
+        expr: naru_group_outage{health="unknown"} == 1
+        annotations:
+          summary: "{{ $labels.group }} needs an unavailable broker, or restarts without a commit"

@@ -52,6 +52,8 @@ export type { OpenTransaction } from "./admin/transactions/find-hanging.ts";
 export type { TransactionDescription } from "./admin/transactions/describe-transaction.ts";
 export type { ListedTransaction } from "./admin/transactions/list-transactions.ts";
 export type { ResourceConfigs } from "./admin/configs.ts";
+export { describeClientQuotas } from "./admin/security/quotas.ts";
+export { findCoordinatorCall } from "./cluster/find-coordinator-call.ts";
 export { scramMechanisms } from "./admin/security/scram-credentials.ts";
 export { abortable } from "./abortable.ts";
 export { comparePartitions } from "./admin/calls/by-topic.ts";

@@ -14,6 +14,9 @@ export const healths = [
 /** The health state of a consumer group or of one of its partitions. */
 export type Health = (typeof healths)[number];
 
+/** The health states that an alert reports. `unknown` includes too few in-sync replicas. */
+export type OutageHealth = "losing" | "down" | "stalled" | "unknown" | "behind";
+
 /** Lag measurements common to a partition, a topic and a whole group. */
 export interface LagFigures {
   readonly health: Health;
@@ -27,7 +30,7 @@ export interface LagFigures {
    * has not abandoned. Without a committed offset, counts the records since the assignment.
    */
   readonly unread: number | null;
-  /** Age of the oldest unconsumed record. */
+  /** Age of the oldest unconsumed record. In a retry topic, the time since that record was due. */
   readonly waitingMs: number | null;
   /** True while only a lower bound of `waitingMs` is known. */
   readonly isWaitingLonger: boolean;
@@ -83,6 +86,8 @@ export interface GroupSummary extends LagFigures {
   readonly cause: Cause;
   /** The explanations that fit `cause`, most likely first. Absent if it needs none. */
   readonly suspects?: readonly Suspect[];
+  /** Present from the time an alert is due until it resolves, with the worst state that lasted. */
+  readonly outage?: { readonly health: OutageHealth; readonly sinceMs: number };
   /** Number of records that this monitor observed being deleted before they were consumed. */
   readonly lostRecords: number;
   /** Lag at each of the last 30 polls, oldest first. */
@@ -134,7 +139,8 @@ export interface CauseFacts {
   fewInSync: { partition: string; inSync: number; needed: number };
   topicRecreated: { topic: string };
   beyondEnd: { partition: string };
-  noCommit: object;
+  /** `starts` is present if the members keep restarting. */
+  noCommit: { starts?: number };
   uncommitted: { partition: string };
   onlyMarkers: object;
   keepsUp: object;
@@ -168,7 +174,9 @@ export type Suspect =
   | "overloaded"
   | "tooFewMembers"
   | "tooFewPartitions"
-  | "unevenAssignment";
+  | "unevenAssignment"
+  | "newPartitions"
+  | "quota";
 
 /**
  * A problem that limits what the monitor can read or store. `subject` is typically a permission
@@ -253,7 +261,7 @@ export function sparklineOf({
   return recentLags.map((lag) => lag / top);
 }
 
-/** Returns whether a health state triggers an alert if it persists. */
+/** Returns whether a health state means that records are late and the group is not catching up. */
 export function isTrouble(health: Health): health is "losing" | "down" | "stalled" | "behind" {
   return healths.indexOf(health) <= healths.indexOf("behind");
 }

@@ -11,6 +11,7 @@ export type {
   Member,
   MonitorStatus,
   Notice,
+  OutageHealth,
   PartitionLag,
   Suspect,
   TopicLag,

@@ -63,6 +63,7 @@ export class ModelledGroup {
       return { end: 0, done: 0, offset: 0, metadata: "" };
     });
     this.group.isAnswered = true;
+    this.group.hasCommitted = true;
     this.group.followedSinceMs = isFollowed ? START_MS : undefined;
     this.#join(0);
     this.#poll();
@@ -133,7 +134,7 @@ export class ModelledGroup {
     evaluateGroup(group, { ...PACE, nowMs });
     this.healths.add(group.summary!.health);
     const alerts = this.#rules.review(
-      { groups: [{ summary: group.summary!, life: group.life }], isComplete: true },
+      { groups: [{ summary: group.summary!, outage: group.outage }], isComplete: true },
       nowMs,
     );
     this.alerts.push(

@@ -3,7 +3,7 @@ import { isConnectionError } from "@naru/protocol";
 import { deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
 import type { GroupLag, LagHistory, MonitorStatus } from "./findings.ts";
-import { matchingAny } from "./group-patterns.ts";
+import { groupFilter } from "./group-patterns.ts";
 import { historyRows, type History, type HistoryQuery, type HistoryRow } from "./history.ts";
 import { LagView, type Sight } from "./lag-view.ts";
 import type { Poll } from "./collector/poll.ts";
@@ -59,13 +59,14 @@ export class Monitor implements AsyncDisposable {
     this.clock = cluster.runtime.clock;
     this.logger = settings.logger ?? cluster.logger;
     const agesMs = settings.certainAboveMs === undefined ? [] : [settings.certainAboveMs];
-    const { includeGroups = [], excludeGroups = [] } = settings;
-    const isIncluded = matchingAny(includeGroups.length === 0 ? ["*"] : includeGroups);
-    const isExcluded = matchingAny(excludeGroups);
     this.#collector = new Collector({
       ...settings,
       agesMs,
-      isIncluded: (groupId) => isIncluded(groupId) && !isExcluded(groupId),
+      isIncluded: groupFilter(settings),
+      restoreGroups: () => {
+        this.#openHistory();
+        this.#alerting.restoreGroups(this.#watched);
+      },
       heapBytes: parts.heapBytes ?? Infinity,
       cluster,
       watched: this.#watched,
@@ -161,6 +162,7 @@ export class Monitor implements AsyncDisposable {
       this.#pause = undefined;
     }
     this.#polled.resolve();
+    if (this.#status.isUp) this.#alerting.storeGroups(this.#watched);
     await this.#alerting.close();
     this.#history?.close();
     await this.#parts.release();
@@ -168,8 +170,6 @@ export class Monitor implements AsyncDisposable {
 
   async #poll(beganMs: number): Promise<void> {
     const poll = await this.#collector.poll();
-    this.#openHistory();
-    this.#alerting.restoreLives(this.#watched);
     const updatedMs = await this.#evaluate(poll);
     if (this.#status.failure !== null) this.logger.warn("the cluster is reachable again.");
     const notices = [

@@ -1,15 +1,24 @@
 import type { Suspect } from "./findings.ts";
 
+type SuspectTexts = Readonly<
+  Record<Suspect, { readonly explanation: string; readonly step: string }>
+>;
+
 /** The messages for the suspects in one language. */
 export interface SuspectWords {
   /** Returns a sentence that offers these explanations as alternatives. */
   readonly sentence: (explanations: readonly string[]) => string;
-  readonly each: Readonly<Record<Suspect, { readonly explanation: string; readonly step: string }>>;
+  /** The optional suspects default to the English message. */
+  readonly each: Omit<SuspectTexts, "newPartitions" | "quota"> & Partial<SuspectTexts>;
 }
 
-const SPEED_UP = "make the handler faster or process records concurrently";
+const SPEED_UP =
+  'make the handler faster, or process different keys concurrently (ordering: "key" in a listener)';
+const MORE_MEMBERS =
+  "members (up to one per partition). That will not help if each member already processes all " +
+  `its partitions concurrently. Then add partitions and concurrency, ${SPEED_UP}.`;
 
-export const englishSuspects: SuspectWords = {
+export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
   sentence: (explanations) =>
     `${explanations.length > 1 ? "Possible causes" : "Likely cause"}: ${explanations.join("; or ")}.`,
   each: {
@@ -72,11 +81,11 @@ export const englishSuspects: SuspectWords = {
     },
     overloaded: {
       explanation: "the consumers are working, but too slowly for the backlog",
-      step: `If the lag keeps growing, add members (up to one per partition), ${SPEED_UP}.`,
+      step: `If the lag keeps growing, add ${MORE_MEMBERS}`,
     },
     tooFewMembers: {
       explanation: "a member is too slow for its partitions",
-      step: `Add members (up to one per partition), ${SPEED_UP}.`,
+      step: `Add ${MORE_MEMBERS}`,
     },
     tooFewPartitions: {
       explanation: "a member is too slow for its only partition",
@@ -85,6 +94,19 @@ export const englishSuspects: SuspectWords = {
     unevenAssignment: {
       explanation: "one member has partitions of several topics while others are idle",
       step: "Use the round-robin or a sticky assignor, which balance across topics.",
+    },
+    newPartitions: {
+      explanation: "the partition is new, and the consumers have not picked it up",
+      step:
+        "Set auto.offset.reset=earliest, or the waiting records will be skipped. Then restart a " +
+        "member, or add the partition to the manual assignment. In kafka-go, set " +
+        "WatchPartitionChanges.",
+    },
+    quota: {
+      explanation: "a client quota is throttling the consumers",
+      step:
+        "Check the consumers' throttle time (fetch-throttle-time-avg). If it is above 0, raise " +
+        "the quota of their client id or user with kafka-configs.sh. Members share that quota.",
     },
   },
 };

@@ -8,6 +8,7 @@ import type {
   LagFigures,
   MonitorStatus,
   Notice,
+  Suspect,
 } from "./findings.ts";
 import { englishSuspects, type SuspectWords } from "./suspect-words.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from "./time-units.ts";
@@ -80,7 +81,10 @@ export function waitingText(
 const CHECK_BROKERS = "Check that all brokers are running and reachable.";
 
 /** The lag messages in English. */
-export const english: LagWords & { readonly causes: CauseTexts } = {
+export const english: LagWords & {
+  readonly causes: CauseTexts;
+  readonly suspects: typeof englishSuspects;
+} = {
   suspects: englishSuspects,
   causes: {
     recordsLost: ({ partition, records }) =>
@@ -113,16 +117,20 @@ export const english: LagWords & { readonly causes: CauseTexts } = {
     rates: (rates) =>
       `${countText(rates.in)} records/s are produced and ${countText(rates.out)} records/s are committed.`,
     late: ({ waitingMs }) =>
-      `The oldest unconsumed record is ${durationText(waitingMs)} old. The trend is available after the next poll.`,
+      `The oldest unconsumed record is ${durationText(waitingMs)} old. The trend is available after the next poll. ` +
+      "If producers set event timestamps, the record may have arrived later.",
     noLeader: ({ partition }) => `${partition} has no leader.`,
     noAnswer: ({ partition }) =>
       `The ${partition === null ? "group's coordinator" : `leader of ${partition}`} did not return offsets.`,
     fewInSync: ({ partition, inSync, needed }) =>
-      `${partition} has ${inSync} of ${needed} required in-sync replicas, so consumers cannot see new records.`,
+      `${partition} has ${inSync} of ${needed} required in-sync replicas, so consumers cannot ` +
+      (partition.startsWith("__consumer_offsets-") ? "commit." : "see new records."),
     topicRecreated: ({ topic }) => `Topic ${topic} was deleted and recreated.`,
     beyondEnd: ({ partition }) =>
       `The committed offset is past the end of ${partition}. The topic was recreated or truncated.`,
-    noCommit: () => "The group has no committed offsets, so its lag is unknown.",
+    noCommit: ({ starts }) =>
+      "The group has no committed offsets, so its lag is unknown." +
+      (starts === undefined ? "" : ` Its members have started at least ${starts} times in a row.`),
     uncommitted: ({ partition }) =>
       `No recent record is late. ${partition} has older records and no committed offset, so its lag is unknown.`,
     onlyMarkers: () =>
@@ -181,15 +189,13 @@ export const english: LagWords & { readonly causes: CauseTexts } = {
 };
 
 function standstillText(facts: CauseFacts["standsStill"]): string {
-  const { partition, offset, forMs, member, commits, alsoStuck, rebalances } = facts;
+  const { partition, offset, forMs, alsoStuck, rebalances } = facts;
   const state = facts.isUncommitted
     ? `has had records but no commit for at least ${durationText(forMs)}`
     : `has been stuck at offset ${offset} for ${durationText(forMs)}`;
-  const committing = commits ? "keeps committing the same offset" : "is not committing";
-  const does = commits === null || facts.isUncommitted ? "is assigned to it" : committing;
 
   return [
-    `${partition} ${state}; ${member ?? "the group"} ${does}.`,
+    `${partition} ${state}${memberText(facts)}.`,
     facts.isLastRecord && "Only the end of the partition is uncommitted.",
     facts.othersAdvance && "Its other partitions advance.",
     alsoStuck && `In all, ${alsoStuck + 1} partitions are stuck.`,
@@ -197,6 +203,14 @@ function standstillText(facts: CauseFacts["standsStill"]): string {
   ]
     .filter(Boolean)
     .join(" ");
+}
+
+function memberText({ member, commits, isUncommitted }: CauseFacts["standsStill"]): string {
+  if (commits === null || isUncommitted)
+    return member === null ? "" : `; ${member} is assigned to it`;
+
+  const does = commits ? "keeps committing the same offset" : "is not committing";
+  return `; ${member ?? "the group"} ${does}`;
 }
 
 function englishGroupLimit({ limit, isReached }: GroupLimitWarning): string {
@@ -220,9 +234,9 @@ export function nextStepText(
   { health, cause, suspects }: Diagnosis,
   words: LagWords = english,
 ): string | undefined {
-  if (health === "catchingUp") return undefined;
+  if (health === "catchingUp" && cause.kind !== "fewInSync") return undefined;
   if (suspects === undefined || words.suspects === undefined) return words.firstSteps[cause.kind];
-  return suspects.map((suspect) => words.suspects!.each[suspect].step).join(" ");
+  return suspects.map((suspect) => suspectTexts(suspect, words).step).join(" ");
 }
 
 function causeText({ cause, suspects }: Diagnosis, words: LagWords): string {
@@ -230,8 +244,12 @@ function causeText({ cause, suspects }: Diagnosis, words: LagWords): string {
   const evidence = (describe as (facts: Cause) => string)(cause);
   if (suspects === undefined || words.suspects === undefined) return evidence;
 
-  const { sentence, each } = words.suspects;
-  return `${evidence} ${sentence(suspects.map((suspect) => each[suspect].explanation))}`;
+  const explanations = suspects.map((suspect) => suspectTexts(suspect, words).explanation);
+  return `${evidence} ${words.suspects.sentence(explanations)}`;
+}
+
+function suspectTexts(suspect: Suspect, words: LagWords): { explanation: string; step: string } {
+  return words.suspects?.each[suspect] ?? englishSuspects.each[suspect];
 }
 
 /** Returns the cause as a sentence, followed by the suspects and the forecast if there are any. */

@@ -1,5 +1,7 @@
 import * as fs from "node:fs";
 import type { Served } from "@naru/harness/http-process";
+import { output } from "@naru/harness/processes";
+import type { OutageHealth } from "@naru/monitor";
 import { monitoringFolder } from "./dashboard-queries.ts";
 
 export const shippedRules = `${monitoringFolder}/broker-rules.yml`;
@@ -18,4 +20,34 @@ export function writeRules(folder: string, freeDiskThreshold: number): string {
 export async function query({ url }: Served, expression: string): Promise<unknown[]> {
   const response = await fetch(`${url}/api/v1/query?query=${encodeURIComponent(expression)}`);
   return ((await response.json()) as { data: { result: unknown[] } }).data.result;
+}
+
+const outageAlerts: Record<OutageHealth, string> = {
+  losing: "KafkaGroupBehind",
+  down: "KafkaGroupDown",
+  stalled: "KafkaGroupStalled",
+  unknown: "KafkaGroupCannotConsume",
+  behind: "KafkaGroupBehind",
+};
+
+/** Checks with promtool that the lag rules fire exactly while the monitor reports an outage. */
+export async function testOutageRules(folder: string): Promise<void> {
+  const expr = 'count by (alertname) (ALERTS{group="g", alertstate="firing"})';
+  const tests = Object.entries(outageAlerts).map(([health, name]) => ({
+    interval: "1m",
+    input_series: [
+      { series: `naru_group_outage{group="g", health="${health}"}`, values: "_ 1 stale" },
+    ],
+    promql_expr_test: [
+      { expr, eval_time: "1m", exp_samples: [{ labels: `{alertname="${name}"}`, value: 1 }] },
+      { expr, eval_time: "2m", exp_samples: [] },
+    ],
+  }));
+
+  const file = `${folder}/outage-rules-test.yml`;
+  fs.writeFileSync(
+    file,
+    JSON.stringify({ rule_files: [`${monitoringFolder}/prometheus-rules.yml`], tests }),
+  );
+  await output("promtool", ["test", "rules", file]);
 }

@@ -13,6 +13,7 @@ import { command } from "@naru/harness/prerequisites";
 import { output, run } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { openTelemetryProto } from "../../runner/toolchains.ts";
+import { testOutageRules } from "./alert-rules.ts";
 import { dashboardQueries, monitoringFolder } from "./dashboard-queries.ts";
 import {
   readOtlp,
@@ -125,6 +126,9 @@ async function checkPrometheus({ check, folder }: SuiteContext, url: string): Pr
       });
       assert.match(stderr.trim(), /^kafka_consumergroup_poll_time_ms .*abbreviated units$/);
     },
+  );
+  await check("each state of naru_group_outage fires one shipped rule", () =>
+    testOutageRules(folder),
   );
   await check(
     "every query of the three dashboards returns data, with and without a namespace",

@@ -1,6 +1,6 @@
 import { murmur2 } from "@naru/protocol";
 import { escapeControls, TextEncoder } from "@naru/runtime";
-import type { GroupSummary } from "../findings.ts";
+import { isTrouble, type GroupSummary } from "../findings.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { countText, durationText, english, nextStepText, waitingText } from "../words.ts";
 import type { Alert } from "./alert-rules.ts";
@@ -66,16 +66,30 @@ function groupText(
   summary: GroupSummary,
   change: Alert["change"],
 ): Pick<AlertText, "health" | "title" | "why" | "firstStep"> {
-  const { groupId, health, reason, cause, lag } = summary;
+  const { groupId, health, reason, lag } = summary;
   const adverb = { began: "", worse: "now ", reminder: "still ", over: "" }[change];
-  const losing = cause.kind === "recordsLost" ? "losing records" : "close to losing records";
-  const word = health === "losing" ? losing : health === "ok" ? "ok again" : health;
+  const state = change === "over" ? resolvedState(summary) : firingState(summary);
+  const figures = ` Lag: ${countText(lag ?? 0)}, waiting: ${waitingText(summary)}.`;
   return {
     health,
-    title: `${groupId} is ${adverb}${word}`,
-    why: `${reason} Lag: ${countText(lag ?? 0)}, waiting: ${waitingText(summary)}.`,
+    title: `${groupId} is ${adverb}${state}`,
+    why: health === "unknown" ? reason : reason + figures,
     firstStep: change === "over" ? "" : (nextStepText(summary) ?? ""),
   };
+}
+
+function firingState({ health, cause }: GroupSummary): string {
+  if (health === "losing")
+    return cause.kind === "recordsLost" ? "losing records" : "close to losing records";
+  if (isTrouble(health)) return health;
+
+  const isBrokerSide = ["noLeader", "noAnswer", "fewInSync"].includes(cause.kind);
+  return isBrokerSide ? "affected by an unavailable broker" : "restarting without a commit";
+}
+
+function resolvedState({ health }: GroupSummary): string {
+  if (health === "ok") return "ok again";
+  return health === "abandoned" ? health : "no longer alerting";
 }
 
 /** Returns the body for a Slack incoming webhook. */

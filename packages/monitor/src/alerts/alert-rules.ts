@@ -1,25 +1,16 @@
 /**
- * Decides when to send alerts. An alert fires when an unhealthy state persists:
+ * Decides which notifications to send for the outages that `rules/outage-timer.ts` tracks:
  *
- *   (no alert) ── persists ──> began ── a worse state persists ──> worse
- *                                │ ── four hours ──> reminder, once
- *                                └── ok again, abandoned or deleted ──> over
+ *   (no alert) ── due ──> began ── a worse state is due ──> worse
+ *                           │ ── four hours ──> reminder, once
+ *                           └── the outage ends, or the group is deleted ──> over
  *
- * Only the result of the latest poll starts or resolves an alert. Stale data and `unknown` never
- * do.
+ * Only the result of the latest poll starts or resolves an alert. Stale data never does.
  */
-import { healths, isTrouble, type GroupSummary } from "../findings.ts";
+import { healths, type GroupSummary } from "../findings.ts";
+import { outageRanks, type Outage } from "../state/outage.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
-import { isLongLived, type Life } from "../state/group-state.ts";
 
-/** How long a health state, or a worse one, must persist before an alert fires. */
-const pendingMs = {
-  losing: 10 * MINUTE_MS,
-  down: 5 * MINUTE_MS,
-  stalled: 5 * MINUTE_MS,
-  behind: 10 * MINUTE_MS,
-} as const;
-type UnhealthyState = keyof typeof pendingMs;
 const UNREACHABLE_PENDING_MS = 2 * MINUTE_MS;
 const REMINDER_AFTER_MS = 4 * HOUR_MS;
 /** Alerts that are due within this time are batched. Also the minimum time between messages. */
@@ -48,7 +39,7 @@ export interface SentAlert {
 
 export interface AlertedGroup {
   readonly summary: GroupSummary;
-  readonly life: Life | undefined;
+  readonly outage: Outage | undefined;
 }
 
 /** The groups that a poll found, and whether the list is complete. Undefined if the poll failed. */
@@ -68,20 +59,13 @@ interface Candidate extends Alert {
 
 export class AlertRules {
   readonly sent = new Map<string | null, SentAlert>();
-  /**
-   * For each group and health state, since when the group has been in that state or a worse one.
-   */
-  #since = new Map<string, Partial<Record<UnhealthyState, number>>>();
   #unreachableSinceMs: number | undefined;
   #quietUntilMs = 0;
   #lossQuietUntilMs = 0;
 
   /** Returns the alerts to send now, as one message. */
   review(result: PollResult, nowMs: number): Alert[] {
-    const candidates = [
-      ...this.#reviewCluster(result, nowMs),
-      ...this.#reviewGroups(result, nowMs),
-    ];
+    const candidates = [...this.#reviewCluster(result, nowMs), ...this.#reviewGroups(result)];
     const isLoss = candidates.some(
       ({ rank, change }) => rank === LOST_RANK && (change === "began" || change === "worse"),
     );
@@ -114,17 +98,10 @@ export class AlertRules {
     return this.#fire({ ...subject, sinceMs, rank: 0, dueMs: sinceMs + UNREACHABLE_PENDING_MS });
   }
 
-  #reviewGroups(result: PollResult, nowMs: number): Candidate[] {
-    if (result === undefined) {
-      // One failed poll must not reset the timers, or a flaky network would suppress all alerts.
-      if (nowMs - this.#unreachableSinceMs! >= UNREACHABLE_PENDING_MS) this.#since.clear();
-      return [];
-    }
-    const before = this.#since;
-    this.#since = new Map();
-    const candidates = result.groups.flatMap((group) =>
-      this.#reviewGroup(group, before.get(group.summary.groupId) ?? {}, nowMs),
-    );
+  #reviewGroups(result: PollResult): Candidate[] {
+    if (result === undefined) return [];
+
+    const candidates = result.groups.flatMap((group) => this.#reviewGroup(group));
     if (!result.isComplete) return candidates;
     const present = new Set(result.groups.map(({ summary }) => summary.groupId));
     const gone = [...this.sent.keys()].filter(
@@ -136,28 +113,16 @@ export class AlertRules {
     ];
   }
 
-  #reviewGroup(
-    { summary, life }: AlertedGroup,
-    before: Partial<Record<UnhealthyState, number>>,
-    nowMs: number,
-  ): Candidate[] {
-    const { groupId, health } = summary;
-    if (health === "ok" || health === "abandoned") return this.#resolve({ groupId, summary });
-    if (health === "unknown") this.#since.set(groupId, before);
-    if (!isTrouble(health) || !(this.sent.has(groupId) || mayAlert(health, life))) return [];
-    const rank = healths.indexOf(health);
-    const held = healths.slice(rank).filter(isTrouble);
-    const since = Object.fromEntries(held.map((each) => [each, before[each] ?? nowMs]));
-    this.#since.set(groupId, since);
-    const subject = { groupId, summary, sinceMs: since["behind"]! };
-    if (summary.cause.kind === "recordsLost")
-      return this.#fire({ ...subject, rank: LOST_RANK, dueMs: nowMs });
-    // A stalled or down group keeps its shorter delay when it is also at risk of losing records.
-    const waitMs = standsStill(summary, life) ? pendingMs.stalled : pendingMs[health];
-    // Each health state has its own pending period. The due time is capped, so that going from
-    // `behind` to a worse state does not postpone the group's first alert.
-    const latestMs = this.sent.has(groupId) ? Infinity : subject.sinceMs + pendingMs.behind;
-    return this.#fire({ ...subject, rank, dueMs: Math.min(since[health]! + waitMs, latestMs) });
+  #reviewGroup({ summary, outage }: AlertedGroup): Candidate[] {
+    const { groupId } = summary;
+    if (outage === undefined) return this.#resolve({ groupId, summary });
+    if (outage.pending === undefined) return [];
+
+    const { health, hasLostRecords, dueMs } = outage.pending;
+    const rank = hasLostRecords ? LOST_RANK : outageRanks[health];
+    const isOverdue = outage.alertedAs !== undefined && !this.sent.has(groupId);
+    const { sinceMs } = outage;
+    return this.#fire({ groupId, summary, sinceMs, rank, dueMs: isOverdue ? 0 : dueMs });
   }
 
   #fire(candidate: Omit<Candidate, "change">): Candidate[] {
@@ -176,15 +141,4 @@ export class AlertRules {
       ? []
       : [{ ...subject, sinceMs: sent.sinceMs, rank: healths.length, change: "over", dueMs: 0 }];
   }
-}
-
-function mayAlert(health: UnhealthyState, life: Life | undefined): boolean {
-  return life !== undefined && (health !== "down" || isLongLived(life));
-}
-
-/** Whether a group is `losing` because it is stalled or down. */
-function standsStill({ health, cause }: GroupSummary, life: Life | undefined): boolean {
-  if (health !== "losing") return false;
-  const isDown = cause.kind === "noMembers" || cause.kind === "unassigned";
-  return cause.kind === "standsStill" || (isDown && mayAlert("down", life));
 }

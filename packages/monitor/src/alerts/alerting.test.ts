@@ -45,6 +45,7 @@ async function run(
     for (let minute = 0; minute < 10; minute += 1) {
       alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
       await sim.clock.after(60_000);
+      model.simulate(1, { in: 100, out: 0 });
     }
     await alerting.close();
   });
@@ -91,9 +92,9 @@ test("a Slack message has the group, start time, reason, next step and link, and
   const [head, why, first] = (slackBody(message) as { text: string }).text.split("\n");
   assert.match(
     head!,
-    /<https:\/\/lag.example\/#\/groups\/billing\|billing is stalled>\* since .*2027-01-15T08:04:00/,
+    /<https:\/\/lag.example\/#\/groups\/billing\|billing is stalled>\* since .*2027-01-15T08:02:10/,
   );
-  assert.match(why!, /^orders-0 has been stuck at offset 6000 .* Lag: 18,000, waiting: /);
+  assert.match(why!, /^orders-0 has been stuck at offset 6000 .* Lag: 48,000, waiting: /);
   assert.match(first!, /^Next step: Check the consumer's log/);
   const hostile = {
     ...message,
@@ -116,7 +117,7 @@ test("the commit interval of a group that rarely commits is restored after a res
       logger: silentLogger,
     });
     alerting.attachHistory(history);
-    alerting.restoreLives(watched);
+    alerting.restoreGroups(watched);
     model.simulate(50, { ...KEEPING_UP, commitEverySeconds: 900 });
     alerting.review(watched, { isUp: true, failure: null, updatedMs: 0, lookMs: 0, notices: [] });
     return model.alertLog;

@@ -1,11 +1,10 @@
 import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
 import type { MonitorStatus } from "../findings.ts";
-import { matchingAny } from "../group-patterns.ts";
+import { groupFilter, matchingAny } from "../group-patterns.ts";
 import type { History } from "../history.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
 import type { ClusterState } from "../state/cluster-state.ts";
-import type { Life } from "../state/group-state.ts";
 import {
   alertText,
   restoredAlertText,
@@ -13,6 +12,7 @@ import {
   type AlertText,
 } from "./alert-message.ts";
 import { AlertRules, type SentAlert } from "./alert-rules.ts";
+import { StoredGroups } from "./stored-groups.ts";
 
 /** Retries for about an hour, so that a rejected message does not block later ones forever. */
 const RETRY = { initialMs: SECOND_MS, maxMs: 5 * MINUTE_MS, tries: 20 };
@@ -26,9 +26,6 @@ export interface Receiver {
   send(message: AlertMessage, signal: AbortSignal): Promise<void>;
 }
 
-/** A group's last active period, with the longest typical commit interval of its partitions. */
-type StoredLife = Life & { readonly usualGapMs: number };
-
 interface AlertingParts {
   readonly settings: MonitorSettings;
   readonly receivers: readonly Receiver[];
@@ -41,20 +38,21 @@ export class Alerting {
   readonly #parts: AlertingParts;
   readonly #rules = new AlertRules();
   readonly #isMuted: (groupId: string) => boolean;
+  readonly #isIncluded: (groupId: string) => boolean;
   readonly #queues: readonly { readonly receiver: Receiver; tail: Promise<void>; length: number }[];
   readonly #closing = new AbortController();
   #history: History | undefined;
-  /** Active periods from an earlier run, kept until their groups are monitored. */
-  #lives = new Map<string, StoredLife>();
+  #stored = new StoredGroups();
   /** The last text sent for each alert that is not resolved. */
   #firing = new Map<string | null, AlertText>();
-  #livesStoredMs = 0;
+  #storedMs = 0;
   #queuedCount = 0;
   #deliveredCount = 0;
 
   constructor(parts: AlertingParts) {
     this.#parts = parts;
     this.#isMuted = matchingAny(parts.settings.mute);
+    this.#isIncluded = groupFilter(parts.settings);
     this.#queues = parts.receivers.map((receiver) => ({
       receiver,
       tail: Promise.resolve(),
@@ -65,48 +63,39 @@ export class Alerting {
   /** Restores the alert state of an earlier run from a history, and stores future state there. */
   attachHistory(history: History | undefined): void {
     this.#history = history;
-    this.#lives = new Map(JSON.parse(history?.kept("lives") ?? "[]") as [string, StoredLife][]);
+    this.#stored = new StoredGroups(history?.kept("lives"));
     const sent = JSON.parse(history?.kept("alerts") ?? "[]") as [string | null, SentAlert][];
     for (const [groupId, each] of sent) this.#rules.sent.set(groupId, each);
   }
 
-  /**
-   * Restores each group's active period and commit interval from an earlier run, so that a group
-   * that stopped before the restart can still raise a `down` alert.
-   */
-  restoreLives({ groups, skipped, isListed }: ClusterState): void {
-    for (const [groupId, { usualGapMs, ...life }] of this.#lives) {
-      const waiting = skipped.get(groupId);
-      if (waiting !== undefined) waiting.life ??= life;
-      else if (isListed) this.#lives.delete(groupId);
-      const group = groups.get(groupId);
-      if (group === undefined) continue;
-      group.life ??= life;
-      for (const position of group.positions.values()) position.presumeGap(usualGapMs);
-    }
+  /** Restores the groups of an earlier run, so that a restart neither delays nor hides an alert. */
+  restoreGroups(watched: ClusterState): void {
+    this.#stored.restore(watched, this.#isIncluded, this.#parts.clock.nowMs());
+  }
+
+  /** Stores the groups for the next run. */
+  storeGroups(watched: ClusterState): void {
+    this.#storedMs = this.#parts.clock.nowMs();
+    this.#history?.keep("lives", this.#stored.serialize(watched));
   }
 
   /** Evaluates the alert rules after a poll. Does not wait for receivers. */
   review(watched: ClusterState, { isUp, failure }: MonitorStatus): void {
     const { clock, settings } = this.#parts;
     const nowMs = clock.nowMs();
-    const all = [...watched.groups.values()];
-    if (isUp && nowMs - this.#livesStoredMs >= MINUTE_MS) {
-      this.#livesStoredMs = nowMs;
-      const lives = all.flatMap(({ groupId, life, usualGapMs }) =>
-        life === undefined ? [] : [[groupId, { ...life, usualGapMs }]],
-      );
-      this.#history?.keep("lives", JSON.stringify([...this.#lives, ...lives]));
-    }
+    if (isUp && nowMs - this.#storedMs >= MINUTE_MS) this.storeGroups(watched);
     if (this.#queues.length === 0) return;
-    const groups = all.flatMap(({ groupId, summary, life }) =>
-      summary === undefined || this.#isMuted(groupId) ? [] : { summary, life },
+
+    const groups = [...watched.groups.values()].flatMap(({ groupId, summary, outage }) =>
+      summary === undefined || this.#isMuted(groupId) ? [] : { summary, outage },
     );
     const alerts = this.#rules.review(
       isUp ? { groups, isComplete: watched.isListed, skipped: watched.skipped } : undefined,
       nowMs,
     );
     if (alerts.length === 0) return;
+
+    if (isUp) this.storeGroups(watched);
     const { clusterName, publicUrl } = settings;
     const changed = alerts.map((alert) => alertText(alert, failure));
     const unchanged = [...this.#rules.sent]

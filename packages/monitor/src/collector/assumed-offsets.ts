@@ -1,6 +1,6 @@
 import { groupBy } from "@naru/runtime";
 import type { GroupState } from "../state/group-state.ts";
-import type { Position } from "../state/position.ts";
+import type { Position, Uncommitted } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import { listOffsets } from "./log-offsets.ts";
 import type { Poll } from "./poll.ts";
@@ -19,26 +19,22 @@ interface Lookup {
 }
 
 /**
- * Finds the backlog of assigned partitions that have no committed offset. A broker does not know a
+ * Finds the backlog of partitions that have no committed offset. A broker does not know a
  * consumer's `auto.offset.reset`, so only the records that arrived after the assignment count.
+ * In a partition that a running group has omitted, all records count until it is assigned.
  */
-export async function readAssumedOffsets(poll: Poll, isFirstPoll: boolean): Promise<void> {
+export async function readAssumedOffsets(poll: Poll): Promise<void> {
   const { nowMs } = poll.context;
   const lookups: Lookup[] = [];
 
   for (const group of poll.watched.groups.values()) {
     if (group.isShareGroup || !group.isAnswered) continue;
-    if (isFirstPoll) addRebalancingPartitions(group);
 
     for (const position of group.positions.values()) {
       const { startOffset, endOffset } = position.log;
       if (position.offset !== null || endOffset === null) continue;
 
-      const seen = (position.uncommitted ??= {
-        assignedByMs: isFirstPoll ? nowMs : 0,
-        endOffset,
-        offset: endOffset,
-      });
+      const seen = updateUncommitted(position, group, poll.isFirst ? nowMs : 0);
       const timestamp = Math.ceil(assignedMs(group, nowMs) / RESOLUTION_MS) * RESOLUTION_MS;
       const mayBeEarlier = timestamp < seen.assignedByMs;
       if (mayBeEarlier && startOffset < seen.endOffset) lookups.push({ position, timestamp });
@@ -61,12 +57,21 @@ async function lookUp(poll: Poll, lookups: readonly Lookup[]): Promise<void> {
   }
 }
 
-/** A rebalancing group reports no assignment, so assumes that it consumes its topics in full. */
-function addRebalancingPartitions(group: GroupState): void {
-  if (group.state === "Stable" || (!group.hasMembers && group.rejoinedMs === 0)) return;
+function updateUncommitted(
+  position: Position,
+  group: GroupState,
+  assignedByMs: number,
+): Uncommitted {
+  const { member, log, found } = position;
+  if (member !== null && position.uncommitted?.isUnassigned) position.uncommitted = undefined;
 
-  const topics = new Set(Array.from(group.positions.keys(), ({ topic }) => topic));
-  for (const { logs } of topics) for (const log of logs) group.positionIn(log);
+  const isUnassigned = member === null && (group.isAssigned || group.isSimple);
+  const offset = isUnassigned ? log.startOffset : log.endOffset!;
+  position.uncommitted ??= { assignedByMs, endOffset: offset, offset, isUnassigned };
+
+  if (member === null && (found.unread === 0 || !group.hasCommitted))
+    position.uncommitted.isUnassigned = true;
+  return position.uncommitted;
 }
 
 /** Returns the start of the lookback period, or the first rebalance within it. */

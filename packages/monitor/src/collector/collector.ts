@@ -1,6 +1,7 @@
+import type { ClientQuota } from "@naru/client";
 import { worstFirst, type GroupLimitWarning, type Notice } from "../findings.ts";
 import { ABANDONED_AFTER_MS, STANDSTILL_AFTER_MS } from "../rules/health.ts";
-import { oldestUnreadOffset, timeLag } from "../rules/time-lag.ts";
+import { oldestUnreadOffset, recordAge, timeLag } from "../rules/time-lag.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
@@ -8,6 +9,7 @@ import type { PartitionState, TopicState } from "../state/topic-state.ts";
 import { readAssumedOffsets } from "./assumed-offsets.ts";
 import { CommitLog } from "./commit-log.ts";
 import { readCommittedOffsets } from "./committed-offsets.ts";
+import { updateExpectedPartitions } from "./expected-partitions.ts";
 import { selectGroups, type GroupLimits } from "./group-limit.ts";
 import { listGroups } from "./group-listing.ts";
 import { readMembers } from "./group-members.ts";
@@ -15,6 +17,7 @@ import { markAges, readEndOffsets, readStartOffsets } from "./log-offsets.ts";
 import { Poll, type PollParts } from "./poll.ts";
 import { readOpenTransactions } from "./open-transactions.ts";
 import { isUnprobed, probe } from "./probes.ts";
+import { readConsumerQuotas } from "./quotas.ts";
 import { readShareOffsets } from "./share-offsets.ts";
 import { readRecordSizes, readTopicLimits } from "./topic-limits.ts";
 
@@ -27,10 +30,12 @@ const MARKERS_LIKELY = 2;
 const DENIALS_MAX = 20;
 const markedAgesMs = [STANDSTILL_AFTER_MS, 10 * MINUTE_MS, HOUR_MS, ABANDONED_AFTER_MS];
 
-interface CollectorParts extends Omit<PollParts, "onDenied">, GroupLimits {
+interface CollectorParts extends Omit<PollParts, "onDenied" | "isFirst">, GroupLimits {
   readonly isIncluded: (groupId: string) => boolean;
   /** Extra age thresholds, for which the collector determines whether a record is older. */
   readonly agesMs: readonly number[];
+  /** Called once the groups and their offsets are known, to add what an earlier run stored. */
+  readonly restoreGroups: () => void;
 }
 
 /** Collects the data that the rules need. It never joins a group, commits or creates anything. */
@@ -41,6 +46,7 @@ export class Collector {
   readonly #denials = new Set<string>();
   readonly #unreadable = new Set<string>();
   readonly #configured = new Set<TopicState>();
+  #quotas: readonly ClientQuota[] | undefined;
   #groupLimit: GroupLimitWarning | undefined;
   #pollCount = 0;
   #isFullRefreshDue = true;
@@ -73,7 +79,11 @@ export class Collector {
    * in this order lag is never negative, and a record deleted after its commit never appears lost.
    */
   async poll(): Promise<Poll> {
-    const poll = new Poll({ ...this.#parts, onDenied: (right) => this.#deny(right) });
+    const poll = new Poll({
+      ...this.#parts,
+      isFirst: this.#pollCount === 0,
+      onDenied: (right) => this.#deny(right),
+    });
     const { watched } = poll;
     const pollsPerMinute = Math.max(1, Math.floor(MINUTE_MS / this.#parts.intervalMs));
     const isFullRefresh =
@@ -96,7 +106,9 @@ export class Collector {
       poll,
       [...watched.groups.values()].filter(({ hasChanged }) => isFullRefresh || hasChanged),
     );
-    await readAssumedOffsets(poll, this.#pollCount === 0);
+    this.#parts.restoreGroups();
+    await updateExpectedPartitions(poll);
+    await readAssumedOffsets(poll);
     await this.#pollDetails(poll);
     this.#pollCount += 1;
     this.#isFullRefreshDue ||= poll.isMetadataStale;
@@ -105,6 +117,7 @@ export class Collector {
 
   async #fullRefresh(poll: Poll): Promise<void> {
     for (const known of [this.#denials, this.#unreadable, this.#configured]) known.clear();
+    this.#quotas = undefined;
     await readMetadata(poll);
     await listGroups(poll, this.#parts.isIncluded);
     await readStartOffsets(poll, poll.watched.logs);
@@ -131,10 +144,23 @@ export class Collector {
       ...this.#parts.agesMs,
     ]);
     const readable = unprobed.filter(({ log }) => !this.#unreadable.has(log.topic.name));
-    const fetchCount = this.#pollCount === 0 ? FETCHES_AT_FIRST_POLL : FETCHES_PER_POLL;
+    const fetchCount = poll.isFirst ? FETCHES_AT_FIRST_POLL : FETCHES_PER_POLL;
     for (const topic of await probe(poll, readable, fetchCount)) this.#unreadable.add(topic);
     await readOpenTransactions(poll, standing);
     await readRecordSizes(poll, unconfigured);
+    await this.#readQuotas(poll);
+  }
+
+  async #readQuotas(poll: Poll): Promise<void> {
+    // The request can go to any broker, and must not wait for one that is down.
+    if (poll.failures.size > 0) return;
+
+    const { nowMs, lateAfterMs } = poll.context;
+    const isLate = (position: Position): boolean => timeLag(position, nowMs).ms > lateAfterMs;
+    for (const group of poll.watched.groups.values()) {
+      if (group.hasMembers && [...group.positions.values()].some(isLate))
+        group.quotas = this.#quotas ??= await readConsumerQuotas(poll);
+    }
   }
 
   #deny(right: string): void {
@@ -168,8 +194,10 @@ async function neededLookups(poll: Poll): Promise<Lookups> {
   const groups = [...poll.watched.groups.values()].sort((a, b) =>
     worstFirst(a.summary ?? unknownFigures, b.summary ?? unknownFigures),
   );
-  for (const { positions } of groups) {
+  for (const { positions, offsetsLog } of groups) {
     const { context } = poll;
+    if (offsetsLog !== undefined && offsetsLog.view.isr.length < offsetsLog.view.replicas.length)
+      lookups.topics.add(offsetsLog.topic);
     for (const position of positions.values()) {
       lookups.topics.add(position.log.topic);
       if (position.consumedOffset !== null && position.log.endOffset !== null)
@@ -193,14 +221,25 @@ function addLookups(
   const offset = oldestUnreadOffset(position);
   const unread = log.endOffset! - offset;
   if (unread <= 0) return;
-  const { ms, isLonger } = timeLag(position, nowMs);
-  if (isLonger && log.marks.length === 0)
-    lookups.unmarked.set(log, Math.min(offset, lookups.unmarked.get(log) ?? offset));
+  const { ms, isLonger } = recordAge(position, nowMs);
+  if (isLonger) addUnmarked(lookups, log, offset);
+
   const isSuspect =
     isLonger || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STANDSTILL_AFTER_MS));
   const stands = isSuspect && (found.committedOffset ?? position.offset) === position.offset;
   if (stands) lookups.standing.push(position);
-  if ((stands || isLonger) && isUnprobed(position, nowMs)) lookups.unprobed.push(position);
+
+  const needsRecord = stands || isLonger || mayAwaitBackoff(log, ms / lateAfterMs);
+  if (needsRecord && isUnprobed(position, nowMs)) lookups.unprobed.push(position);
+}
+
+function addUnmarked({ unmarked }: Lookups, log: PartitionState, offset: number): void {
+  if (log.marks.length === 0) unmarked.set(log, Math.min(offset, unmarked.get(log) ?? offset));
+}
+
+/** Whether a record that is about to be late may be in a retry topic, and not due yet. */
+function mayAwaitBackoff({ topic }: PartitionState, lateness: number): boolean {
+  return topic.backoffMs !== 0 && lateness > 0.5;
 }
 
 /**

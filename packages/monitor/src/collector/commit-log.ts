@@ -7,19 +7,21 @@ import {
 } from "@naru/protocol/messages/group-records";
 import { messageOf } from "@naru/runtime";
 import { MINUTE_MS } from "../time-units.ts";
-import { OFFSETS_TOPIC } from "../state/cluster-state.ts";
-import { extendLife, type GroupState } from "../state/group-state.ts";
+import { OFFSETS_TOPIC, type ClusterState } from "../state/cluster-state.ts";
+import type { GroupState } from "../state/group-state.ts";
+import { extendLife } from "../state/life.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 import { byLeader, listOffsets } from "./log-offsets.ts";
 import type { Poll } from "./poll.ts";
+import { subscribedTopicsIn } from "./subscriptions.ts";
 
 const LOOKBACK_MS = 10 * MINUTE_MS;
 /** Maximum backlog over all partitions. A reader that is further behind skips to recent commits. */
 const BACKLOG_RECORDS_MAX = 500_000;
 const FETCH_BYTES = 262_144;
 const FETCHES_PER_POLL_MAX = 256;
-/** Record types: 0 and 1 are offset commits, 2 is classic and 3 is consumer group metadata. */
-const LAST_TYPE_READ = 3;
+/** Record types: offset commits (0, 1), classic groups (2), consumer groups (3) and members (5). */
+const typesRead = new Set([0, 1, 2, 3, 5]);
 
 interface Cursor {
   offset: number;
@@ -47,10 +49,11 @@ export class CommitLog {
       (nodeId, own) => this.#read(poll, nodeId, own),
     );
     for (const group of groups.values()) {
-      const cursor =
+      group.offsetsLog =
         logs.length === 0 || group.isShareGroup
           ? undefined
-          : this.#cursors.get(logs[coordinatorPartition(group.groupId, logs.length)]!);
+          : logs[coordinatorPartition(group.groupId, logs.length)];
+      const cursor = group.offsetsLog && this.#cursors.get(group.offsetsLog);
       group.followedSinceMs = cursor?.isCurrent === true ? cursor.sinceMs : undefined;
     }
   }
@@ -123,7 +126,7 @@ function replayBatch(poll: Poll, batch: RecordBatch): void {
     const reader = new RecordReader(batch);
     while (reader.next()) {
       const { key, value } = reader;
-      if (key === null || value === null || groupRecordTypeId(key) > LAST_TYPE_READ) continue;
+      if (key === null || value === null || !typesRead.has(groupRecordTypeId(key))) continue;
       replay(poll, decodeGroupRecord(key, value), {
         timeMs: Math.min(reader.timestamp, nowMs),
         nowMs,
@@ -150,18 +153,33 @@ function replay(
       .get(record.key.group)
       ?.positionIn(log)
       .committed({ offset, metadata, timeMs }, nowMs);
-  } else if (record.type === "GroupMetadata") {
+  } else {
+    replayMembership(watched, record, timeMs);
+  }
+}
+
+function replayMembership(watched: ClusterState, record: GroupRecord, timeMs: number): void {
+  if (record.type === "GroupMetadata") {
     const { generation, members } = record.value!;
     const group = watched.groups.get(record.key.group);
     applyEpoch(group, { epoch: generation, timeMs, memberCount: members.length });
     if (group === undefined || members.length === 0) return;
+    applySubscription(group, subscribedTopicsIn(members[0]!.subscription));
     group.timeoutMs = members.reduce(
       (shortest, member) => Math.min(shortest, member.sessionTimeout, member.rebalanceTimeout),
       Infinity,
     );
   } else if (record.type === "ConsumerGroupMetadata") {
     applyEpoch(watched.groups.get(record.key.groupId), { epoch: record.value!.epoch, timeMs });
+  } else if (record.type === "ConsumerGroupMemberMetadata") {
+    applySubscription(watched.groups.get(record.key.groupId), record.value!.subscribedTopicNames);
   }
+}
+
+/** Finds the topics of a new service whose members exit before any poll can describe them. */
+function applySubscription(group: GroupState | undefined, topics: readonly string[]): void {
+  if (group?.summary === undefined || group.hasCommitted) return;
+  if (group.subscribedTopics.length === 0) group.subscribedTopics = topics;
 }
 
 function applyEpoch(

@@ -31,6 +31,7 @@ test("an offset above 2^53 does not hide other groups or mark the broker as unre
     cluster,
     watched,
     signal: new AbortController().signal,
+    isFirst: true,
     intervalMs: 1,
     lateAfterMs: 1,
     onDenied: assert.fail,

@@ -2,6 +2,7 @@ import { requestGroupOffsets, type FetchedGroup } from "@naru/client/tools";
 import { trendStepMs } from "../rules/evaluation-context.ts";
 import type { Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
+import { clearOtherOffsets } from "./expected-partitions.ts";
 import { byCoordinator } from "./group-listing.ts";
 import type { Poll } from "./poll.ts";
 
@@ -22,7 +23,7 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
       group.isAnswered =
         described !== undefined &&
         poll.isGranted(described.errorCode, "DESCRIBE on group", group.groupId);
-      if (group.isAnswered) dropOthers(poll, group, take(poll, group, described!));
+      if (group.isAnswered) clearOtherOffsets(group, take(poll, group, described!));
     }
   };
   const committing = [...poll.watched.groups.values()].filter((group) => !group.isShareGroup);
@@ -51,22 +52,4 @@ function take(poll: Poll, group: GroupState, described: FetchedGroup): Position[
     }
   }
   return positions;
-}
-
-/** Drops positions whose offsets expired or were deleted, unless a member owns the partition. */
-export function dropOthers(
-  { watched }: Poll,
-  group: GroupState,
-  committed: readonly Position[],
-): void {
-  if (committed.length === group.positions.size) return;
-  const kept = new Set(committed);
-  for (const [log, position] of group.positions) {
-    if (kept.has(position)) continue;
-    position.offset = null;
-    // A member that crashes before its first commit must not take the backlog with it.
-    const awaitsMember = position.uncommitted !== undefined && !group.isAssigned;
-    const isNeeded = position.member !== null || (awaitsMember && (position.found.unread ?? 0) > 0);
-    if (!isNeeded || watched.topics.get(log.topic.name) !== log.topic) group.positions.delete(log);
-  }
 }

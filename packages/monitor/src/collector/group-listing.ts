@@ -1,4 +1,5 @@
-import { requestGroups, type ListedGroup } from "@naru/client/tools";
+import { findCoordinatorCall, requestGroups, type ListedGroup } from "@naru/client/tools";
+import { codeOf } from "@naru/protocol";
 import { OFFSETS_TOPIC, type ClusterState, type SkippedGroup } from "../state/cluster-state.ts";
 import { GroupState } from "../state/group-state.ts";
 import type { Poll } from "./poll.ts";
@@ -9,6 +10,7 @@ import type { Poll } from "./poll.ts";
 const readingProtocols = new Set(["consumer", "streams", "share", ""]);
 /** A group can be missing from one listing while its coordinator moves. */
 const MISSED_COUNT_MAX = 1;
+const COORDINATOR_LOOKUPS_MAX = 100;
 
 /** Splits groups into requests by coordinator. */
 export const byCoordinator = {
@@ -17,8 +19,8 @@ export const byCoordinator = {
 };
 
 /**
- * Lists the groups and their coordinators: each broker returns the groups it coordinates. Never
- * sends FindCoordinator, which would create `__consumer_offsets`. Throws if no broker responds.
+ * Lists the groups and their coordinators: each broker returns the groups it coordinates.
+ * FindCoordinator would create `__consumer_offsets` in a new cluster. Throws if no broker responds.
  * A new group is skipped until `selectGroups` admits it.
  */
 export async function listGroups(
@@ -33,18 +35,49 @@ export async function listGroups(
   if (responses.every((response) => response === undefined)) {
     throw [...poll.failures.values()][0] ?? new Error("the cluster metadata lists no brokers.");
   }
+
+  const restarting = [...watched.groups.values()]
+    .filter((group) => isRestarting(group, poll.context.nowMs))
+    .map((group) => ({ group, coordinatorId: group.coordinatorId }));
   for (const group of [...watched.groups.values(), ...watched.skipped.values()])
     group.coordinatorId = undefined;
   for (const [index, response] of responses.entries()) {
     for (const listed of response?.groups ?? [])
       if (isIncluded(listed.groupId)) take(watched, listed, nodeIds[index]!);
   }
-  const shards = watched.topics.get(OFFSETS_TOPIC)?.logs ?? [];
   watched.isListed =
-    responses.every((response) => response?.errorCode === 0) &&
-    shards.every(({ view }) => view.leaderId >= 0);
+    responses.every((response) => response?.errorCode === 0) && !(await isCoordinatorOffline(poll));
+
+  for (const { group, coordinatorId } of watched.isListed ? restarting : []) {
+    if (group.coordinatorId === undefined)
+      Object.assign(group, { coordinatorId, state: "Dead", hasChanged: true });
+  }
   dropMissing(poll, watched.groups);
   dropMissing(poll, watched.skipped);
+}
+
+async function isCoordinatorOffline(poll: Poll): Promise<boolean> {
+  const { watched, cluster } = poll;
+  const shards = watched.topics.get(OFFSETS_TOPIC)?.logs;
+  if (shards !== undefined) return shards.some(({ view }) => view.leaderId < 0);
+
+  // Without access to `__consumer_offsets`, an offline coordinator's groups look deleted.
+  const missing = [...watched.groups.values(), ...watched.skipped.values()].filter(
+    ({ coordinatorId, life }) => coordinatorId === undefined && life !== undefined,
+  );
+
+  for (const { groupId } of missing.slice(0, COORDINATOR_LOOKUPS_MAX)) {
+    const request = cluster.requestAny(findCoordinatorCall, { keyType: 0, key: groupId });
+    const response = await poll.withTimeout(request).catch(() => undefined);
+    if (response === undefined || response.found?.errorCode === codeOf("COORDINATOR_NOT_AVAILABLE"))
+      return true;
+  }
+  return false;
+}
+
+/** A broker deletes an empty group without offsets, even between two starts of a crash loop. */
+function isRestarting(group: GroupState, nowMs: number): boolean {
+  return !group.hasCommitted && !group.isShareGroup && group.recentStartsMs(nowMs).length > 1;
 }
 
 function take({ groups, skipped }: ClusterState, listed: ListedGroup, nodeId: number): void {

@@ -11,6 +11,7 @@ import { isDecodeError } from "@naru/protocol";
 import type { GroupState } from "../state/group-state.ts";
 import { byCoordinator } from "./group-listing.ts";
 import type { Poll } from "./poll.ts";
+import { subscribedTopicsIn } from "./subscriptions.ts";
 
 type AssignedMember = Pick<GroupMember, "memberId" | "clientId" | "host" | "assignment">;
 
@@ -25,11 +26,17 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
   const take = (
     { groupId, errorCode, groupState }: Described,
     members: readonly AssignedMember[],
+    subscribed: readonly string[] = [],
   ): void => {
     const group = poll.watched.groups.get(groupId);
     if (group === undefined || !poll.isGranted(errorCode, "DESCRIBE on group", groupId)) return;
     group.state = groupState;
     assign(poll, group, members);
+
+    // A pattern subscription shows only in the assignment.
+    const assigned = members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic));
+    if (groupState === "Stable")
+      group.subscribedTopics = [...new Set([...subscribed, ...assigned])];
   };
   for (const group of groups) if (!group.hasMembers) assign(poll, group, []);
   const joined = groups.filter(({ hasMembers }) => hasMembers);
@@ -41,7 +48,10 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
         includeAuthorizedOperations: false,
         groupIds: own.map(({ groupId }) => groupId),
       });
-      for (const group of response?.groups ?? []) take(group, group.members.map(consumerMemberOf));
+      for (const group of response?.groups ?? []) {
+        const subscribed = group.members.flatMap((member) => member.subscribedTopicNames);
+        take(group, group.members.map(consumerMemberOf), subscribed);
+      }
     },
   );
   await poll.byBroker(
@@ -62,7 +72,10 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
       const response = await poll.send(nodeId, describeGroupsCall, {
         groups: own.map(({ groupId }) => groupId),
       });
-      for (const group of response?.groups ?? []) take(group, readableMembersOf(group));
+      for (const group of response?.groups ?? []) {
+        const subscribed = group.members.flatMap((each) => subscribedTopicsIn(each.memberMetadata));
+        take(group, readableMembersOf(group), subscribed);
+      }
     },
   );
 }
@@ -100,4 +113,19 @@ function assign(poll: Poll, group: GroupState, described: readonly AssignedMembe
     }
     return member;
   });
+  detectStart(poll, group, before.size > 0);
+}
+
+/** Detects that all members were replaced, or that members joined and left between two polls. */
+function detectStart(poll: Poll, group: GroupState, hadMembers: boolean): void {
+  const { members, startMembers } = group;
+  const current = new Set(members);
+  const hasStarted =
+    members.length === 0
+      ? !hadMembers && group.newRebalances >= 2
+      : !startMembers.some((member) => current.has(member));
+  if (!hasStarted) return;
+
+  group.startMembers = members;
+  if (!poll.isFirst) group.started(poll.context.nowMs);
 }

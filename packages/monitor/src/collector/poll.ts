@@ -15,6 +15,7 @@ export interface PollParts extends Omit<EvaluationContext, "nowMs"> {
   readonly cluster: Cluster;
   readonly watched: ClusterState;
   readonly signal: AbortSignal;
+  readonly isFirst: boolean;
   /** Called with a missing ACL, such as `READ on topic orders`. */
   readonly onDenied: (right: string) => void;
 }
@@ -37,6 +38,11 @@ export class Poll {
     this.cluster = parts.cluster;
     this.watched = parts.watched;
     this.#parts = parts;
+  }
+
+  /** Whether no earlier poll of this monitor has succeeded. */
+  get isFirst(): boolean {
+    return this.#parts.isFirst;
   }
 
   get context(): EvaluationContext {

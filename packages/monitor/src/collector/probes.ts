@@ -4,11 +4,14 @@ import { groupBy } from "@naru/runtime";
 import { oldestUnreadOffset } from "../rules/time-lag.ts";
 import type { Position, Probe } from "../state/position.ts";
 import type { PartitionState } from "../state/topic-state.ts";
+import { DAY_MS } from "../time-units.ts";
+import { dueMsAt } from "./due-time.ts";
 import type { Poll } from "./poll.ts";
 
 /** Enough for a dozen markers. Only the first partition of a Fetch may return more (KIP-74). */
 const PARTITION_BYTES = 1_024;
 const PARTITIONS_PER_FETCH = 200;
+const BACKOFF_MS_MAX = 7 * DAY_MS;
 const COMPACTED_AGAIN_MS = 300_000;
 /** Polls until a record in an open transaction is probed again, because it may be aborted. */
 const UNSTABLE_RETRY_POLLS = 3;
@@ -140,10 +143,17 @@ function firstRecord(
     return { recordOffset: batches.at(-1)?.nextOffset ?? lastStableOffset, timestampMs: undefined };
   // A fallback, because managed clusters do not report log sizes.
   log.bytesPerRecord ??= batch.lengthBytes / batch.count;
-  return {
-    recordOffset: Math.max(offset, batch.baseOffset),
-    timestampMs: timestampAt(batch, offset),
-  };
+
+  const { topic } = log;
+  const timestampMs = timestampAt(batch, offset);
+  const dueMs = dueMsAt(batch, offset);
+  const backoffMs = (dueMs ?? timestampMs) - timestampMs;
+  // Any producer can write the header, and an implausible value must not hide an outage.
+  const isRetry = backoffMs > 0 && backoffMs < Math.min(topic.limits.retentionMs, BACKOFF_MS_MAX);
+  topic.backoffMs = isRetry ? backoffMs : (topic.backoffMs ?? 0);
+
+  const recordOffset = Math.max(offset, batch.baseOffset);
+  return { recordOffset, timestampMs, dueMs: isRetry ? dueMs : undefined };
 }
 
 /** Estimates a timestamp from the batch header: between the first and the maximum timestamp. */

@@ -7,7 +7,7 @@ import type { DescribeShareGroupOffsetsResponse } from "@naru/protocol/messages/
 import { trendStepMs } from "../rules/evaluation-context.ts";
 import type { GroupState } from "../state/group-state.ts";
 import type { Position } from "../state/position.ts";
-import { dropOthers } from "./committed-offsets.ts";
+import { clearOtherOffsets } from "./expected-partitions.ts";
 import { byCoordinator } from "./group-listing.ts";
 import type { Poll } from "./poll.ts";
 
@@ -32,7 +32,7 @@ export async function readShareOffsets(poll: Poll): Promise<void> {
         described.topics.every(({ partitions }) =>
           partitions.every(({ errorCode }) => errorCode === 0),
         );
-      if (group.isAnswered) dropOthers(poll, group, updatePositions(poll, group, described!));
+      if (group.isAnswered) clearOtherOffsets(group, updatePositions(poll, group, described!));
     }
   });
 }

@@ -204,4 +204,10 @@ export const namedClusterFamilies: readonly Family[] = [
       ],
     },
   ),
+  ...families(eachGroup, ({ groupId, outage }) => ({ group: groupId, health: outage!.health }), {
+    naru_group_outage: [
+      "1 from the time a group's alert is due until it resolves. Absent otherwise.",
+      ({ outage }) => (outage === undefined ? null : 1),
+    ],
+  }),
 ];

@@ -3,7 +3,7 @@
  *
  *   series (id, group_id, topic, last_time)   topic is empty for the whole group
  *   points (tier, time, series, figures ...)  each poll is merged into one point of every tier
- *   notes  (name, text)                       sent alerts, and the active periods of groups
+ *   notes  (name, text)                       sent alerts, and the alert state of groups
  *
  * Points are ordered by time, then by series. A poll therefore appends, and trimming frees whole
  * pages, regardless of the number of groups. Reading one series takes one lookup per point.

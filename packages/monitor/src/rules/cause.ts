@@ -3,12 +3,15 @@ import { isTrouble, type Cause, type CauseFacts, type Member } from "../findings
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import type { Position } from "../state/position.ts";
 import type { PartitionState } from "../state/topic-state.ts";
+import { crashLoopStarts } from "./crash-loop.ts";
 import {
   isLeftOver,
   lostRecordsOf,
   graceMs,
   isRejoining,
+  isOmitted,
   isStuck,
+  isUnsubscribed,
   rebalancesSince,
   standstillMs,
 } from "./health.ts";
@@ -32,7 +35,7 @@ type Rule = (facts: Case, worst: Position) => Cause | undefined;
 export function causeOf(facts: Case): Cause {
   const { group, worst, figures } = facts;
   if (!group.isAnswered) return { kind: "noAnswer", partition: null };
-  if (worst === undefined) return { kind: "noCommit" };
+  if (worst === undefined) return noCommit(facts);
 
   for (const rule of rules[isTrouble(figures.health) ? "trouble" : figures.health]) {
     if (group.isShareGroup && ownershipRules.has(rule)) continue;
@@ -51,6 +54,7 @@ const recordsLost: Rule = ({ positions }) => {
 const noMembers: Rule = (facts, worst) => {
   const { group, nowMs } = facts;
   if (group.hasMembers || isRejoining(worst, group, nowMs)) return undefined;
+  if (isOmitted(worst, group, nowMs)) return undefined;
   return nowMs - worst.committedMs > pauseMsMax(worst) ? emptyGroup(facts, worst) : undefined;
 };
 
@@ -199,16 +203,23 @@ const unanswered: Rule = (_, { log }) => {
   return log.endOffset === null ? { kind: "noAnswer", partition: log.name } : undefined;
 };
 
-const noCommit: Rule = () => ({ kind: "noCommit" });
+function noCommit({ group, nowMs }: Case): Cause {
+  const starts = crashLoopStarts(group, 0, nowMs);
+  return { kind: "noCommit", ...(starts > 0 && { starts }) };
+}
 
-/** Below `min.insync.replicas`, the high watermark stops (KIP-966), so the lag appears to be 0. */
-const fewInSync: Rule = ({ positions }) => {
-  for (const { log } of positions) {
-    const inSync = log.view.isr.length;
-    const needed = Math.min(log.topic.limits.minInSyncReplicas, log.view.replicas.length);
-    if (inSync < needed) return { kind: "fewInSync", partition: log.name, inSync, needed };
-  }
-  return undefined;
+/** A broker's outage can also stop a member's other partitions, so all of them are checked. */
+const unreadable: Rule = (facts) => {
+  const { group, visible, nowMs } = facts;
+  const found = visible.find(
+    (each) => each.log.isUnreadable && !isUnsubscribed(each, group, nowMs),
+  );
+  if (found?.log.endOffset === null) return unanswered(facts, found);
+
+  const log = found?.log ?? group.offsetsLog;
+  if (!log?.hasFewInSync) return undefined;
+  const inSync = log.view.isr.length;
+  return { kind: "fewInSync", partition: log.name, inSync, needed: log.neededInSync };
 };
 
 const topicRecreated: Rule = ({ positions, nowMs }) => {
@@ -245,6 +256,7 @@ const rules = {
     unassigned,
     recordsLost,
     noMembers,
+    unreadable,
     openTransaction,
     topicRecreated,
     standsStill,
@@ -254,10 +266,10 @@ const rules = {
     idleMembers,
     rates,
   ],
-  unknown: [unanswered, topicRecreated, rebalances, noCommit],
-  catchingUp: [rates],
+  unknown: [unreadable, unanswered, topicRecreated, rebalances, noCommit],
+  catchingUp: [unreadable, rates],
   ok: [
-    fewInSync,
+    unreadable,
     topicRecreated,
     beyondEnd,
     justStopped,

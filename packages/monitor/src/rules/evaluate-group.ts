@@ -1,9 +1,12 @@
+import type { GroupSummary } from "../findings.ts";
 import { HOUR_MS } from "../time-units.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
 import { judgePosition, measurePosition, lostRecordsOf, graceMs } from "./health.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
+import { correctEventTimes } from "./event-time.ts";
 import { trackMembers } from "./member-progress.ts";
+import { updateOutage } from "./outage-timer.ts";
 import { summarize } from "./summary.ts";
 
 const RECENT_LAGS = 30;
@@ -16,27 +19,39 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
   const positions = [...group.positions.values()].filter(({ isForgotten }) => !isForgotten);
   const progress: Progress = new Map();
   if (positions.length === 0 && group.positions.size > 0) {
-    group.summary = undefined;
+    group.summary = group.outage = undefined;
     return progress;
   }
   noteLife(group, positions, context);
 
-  // A group without any commit may store its offsets elsewhere.
-  const isKnown = group.isAnswered && positions.some(({ offset }) => offset !== null);
+  const isKnown = group.isAnswered && positions.some((each) => isCommittedTo(each, group));
   for (const position of positions) {
     addProgress(progress, position);
     if (isKnown) measurePosition(position, context);
     else position.store(unknownFigures);
   }
 
+  correctEventTimes(positions, context);
   judgePositions(group, positions, context);
 
   const summary = summarize(group, positions, context.nowMs);
   const before = group.summary?.recentLags ?? [];
   const recentLags =
     summary.lag === null ? before : [...before.slice(1 - RECENT_LAGS), summary.lag];
-  group.summary = { ...summary, recentLags };
+
+  updateOutage({ ...context, group, positions, summary });
+  group.summary = { ...summary, recentLags, ...alertedOutageOf(group) };
   return progress;
+}
+
+/** A group without any commit may store its offsets elsewhere, unless its topic was recreated. */
+function isCommittedTo({ offset, log }: Position, group: GroupState): boolean {
+  return offset !== null || (group.hasCommitted && log.topic.recreatedMs !== undefined);
+}
+
+function alertedOutageOf({ outage }: GroupState): Pick<GroupSummary, "outage"> {
+  if (outage?.alertedAs === undefined) return {};
+  return { outage: { health: outage.alertedAs, sinceMs: outage.sinceMs } };
 }
 
 function judgePositions(
@@ -70,6 +85,7 @@ function noteLife(
 ): void {
   if (group.isAnswered && group.hasMembers) group.wasAlive(nowMs, 3 * intervalMs);
   if (group.rejoinedMs > 0) group.wasAlive(group.rejoinedMs, 0);
+  if (group.startsMs.length > 0) group.wasAlive(group.startsMs.at(-1)!, 0);
   for (const position of positions) {
     // The one-hour cap keeps the runs of a nightly job from merging into one active period.
     if (position.committedMs > 0)

@@ -1,11 +1,10 @@
-import type { Health } from "../findings.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
 import { caughtUpInMs, firstLossInMs, type Rates } from "./forecast.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
 import { ratesOf } from "./trend.ts";
-import { oldestUnreadOffset, timeLag } from "./time-lag.ts";
+import { oldestUnreadOffset, recordAge, timeLag } from "./time-lag.ts";
 
 export const STANDSTILL_AFTER_MS = 2 * MINUTE_MS;
 export const ABANDONED_AFTER_MS = 3 * DAY_MS;
@@ -34,6 +33,25 @@ export function isLeftOver(position: Position, group: GroupState, nowMs: number)
   return (
     group.isAssigned && position.member === null && nowMs - position.committedMs > graceMs(position)
   );
+}
+
+/** Whether the partition is left over from a topic that no member subscribes to. */
+export function isUnsubscribed(position: Position, group: GroupState, nowMs: number): boolean {
+  return isLeftOver(position, group, nowMs) && !group.subscribesTo(position.log);
+}
+
+/** Whether a running group should read the partition, but has not picked it up. */
+export function isOmitted(position: Position, group: GroupState, nowMs: number): boolean {
+  if (group.hasMembers)
+    return isLeftOver(position, group, nowMs) && group.subscribesTo(position.log);
+
+  return group.isManual && position.offset === null && wasActiveAt(group, nowMs);
+}
+
+/** Whether the group had members or was committing at a time, or has been since. */
+export function wasActiveAt(group: GroupState, timeMs: number): boolean {
+  const idleMs = timeMs - (group.life?.untilMs ?? 0);
+  return idleMs <= STANDSTILL_AFTER_MS || idleMs <= Math.min(HOUR_MS, 3 * group.usualGapMs);
 }
 
 /** Whether the group has no members and has been inactive for longer than usual. */
@@ -108,13 +126,15 @@ export function judgePosition(
   found.health = standstillOf(position, group, context.nowMs) ?? (isBehind ? pace : "ok");
 
   if (lostRecordsOf(position) > 0) found.firstLossInMs = 0;
-  else if (isBehind) found.firstLossInMs = lossForecastMs(position, rates);
+  else if (isBehind) found.firstLossInMs = lossForecastMs(position, rates, context.nowMs);
   if ((found.firstLossInMs ?? Infinity) <= LOSING_WITHIN_MS) found.health = "losing";
 }
 
-function lossForecastMs({ found, log }: Position, measured: Rates | null): number | null {
+function lossForecastMs(position: Position, measured: Rates | null, nowMs: number): number | null {
+  const { found, log } = position;
+  const waitingMs = recordAge(position, nowMs).ms;
   const rates = measured ?? (found.health === "behind" ? null : STANDING);
-  return rates && firstLossInMs({ unread: found.unread!, waitingMs: found.waitingMs!, rates }, log);
+  return rates && firstLossInMs({ unread: found.unread!, waitingMs, rates }, log);
 }
 
 /** Returns how old the oldest unconsumed record was at the member's last progress. */
@@ -139,12 +159,18 @@ function isLate(
   const waitingMs = position.found.waitingMs!;
   if (waitingMs > graceMs(position, context.lateAfterMs)) return true;
 
+  const hasSeenCommit = position.advancedMs > 0;
   const isSteady = rates !== null && Math.abs(rates.in - rates.out) <= STEADY_SHARE * rates.in;
-  if (group.isSimple || group.isShareGroup || isSteady) return false;
+  if (group.isSimple || group.isShareGroup || isSteady || !hasSeenCommit) return false;
   return waitingAtCommitMs(position, waitingMs, context) > context.lateAfterMs;
 }
 
-function standstillOf(position: Position, group: GroupState, nowMs: number): Health | undefined {
+/** Returns why a measured position makes no progress, or undefined if it does. */
+export function standstillOf(
+  position: Position,
+  group: GroupState,
+  nowMs: number,
+): "down" | "stalled" | undefined {
   const limitMs = graceMs(position);
   if (position.found.waitingMs! <= limitMs) return undefined;
   if (isSilent(position, group, nowMs) || isLeftOver(position, group, nowMs)) return "down";
@@ -158,7 +184,7 @@ function standstillOf(position: Position, group: GroupState, nowMs: number): Hea
 function isAbandoned(position: Position, group: GroupState, nowMs: number): boolean {
   const { unread, waitingMs } = position.found;
   const firstWaitMs = Math.min(group.firstSeenMs, nowMs - waitingMs!);
-  if (isLeftOver(position, group, nowMs))
+  if (isUnsubscribed(position, group, nowMs))
     return unread === 0 || nowMs - (position.committedMs || firstWaitMs) >= ABANDONED_AFTER_MS;
 
   if (!isSilent(position, group, nowMs)) return false;

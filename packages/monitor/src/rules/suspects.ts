@@ -2,11 +2,24 @@ import { isTrouble, type Cause, type CauseFacts, type Suspect } from "../finding
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import type { Case } from "./evaluation-context.ts";
-import { standstillMs } from "./health.ts";
+import { isOmitted, standstillMs } from "./health.ts";
+import { quotaFitOf, type QuotaFit } from "./quota.ts";
 import { hasCurrentRates } from "./trend.ts";
 
 /** A record, and the transaction marker that may follow it. */
 const LAST_RECORD_OFFSETS = 2;
+/** The default `max.poll.interval.ms`. Few batches take longer. */
+const LONG_BATCH_MS = 5 * MINUTE_MS;
+
+/** The causes that a quota can produce, each with its explanation if there is no quota. */
+const throttlingCauses: Partial<Record<Cause["kind"], Suspect>> = {
+  standsStill: "slowBatch",
+  rates: "overloaded",
+  late: "overloaded",
+  slowMember: "slowHost",
+  hotPartition: "skewedKeys",
+  idleMembers: "tooFewPartitions",
+};
 
 /**
  * Returns every explanation that fits the evidence in `cause`, most likely first. A broker cannot
@@ -15,7 +28,23 @@ const LAST_RECORD_OFFSETS = 2;
 export function suspectsOf(cause: Cause, facts: Case): Suspect[] {
   const { group, worst, figures } = facts;
   if (worst === undefined || group.isShareGroup || !isTrouble(figures.health)) return [];
+  // A caller's view may hide the member, so check the group's own position.
+  const position = group.positions.get(worst.log)!;
+  const hasNoReader = ["unassigned", "standsStill", "rates", "late"].includes(cause.kind);
+  if (hasNoReader && isOmitted(position, group, facts.nowMs)) return ["newPartitions"];
 
+  return withQuota(ofConsumers(cause, facts, worst), cause, quotaFitOf(position, group));
+}
+
+function withQuota(own: Suspect[], cause: Cause, fit: QuotaFit | undefined): Suspect[] {
+  const implied = throttlingCauses[cause.kind];
+  if (implied === undefined || fit === undefined || own.includes("offByOne")) return own;
+
+  const others = own.length > 0 ? own : [implied];
+  return fit === "likely" ? ["quota", ...others] : [...others, "quota"];
+}
+
+function ofConsumers(cause: Cause, facts: Case, worst: Position): Suspect[] {
   switch (cause.kind) {
     case "standsStill":
       return ofStandstill(cause, facts, worst);
@@ -56,13 +85,21 @@ function ofStandstill(cause: CauseFacts["standsStill"], facts: Case, worst: Posi
 
   if (!group.hasMembers && !group.isSimple) return ["stopped", "evicted"];
 
+  return ofSilentMember(cause, facts, worst);
+}
+
+function ofSilentMember(
+  cause: CauseFacts["standsStill"],
+  { positions, nowMs }: Case,
+  worst: Position,
+): Suspect[] {
   if (cause.commits === true && cause.othersAdvance !== true) return ["failingHandler", "paused"];
 
   const wasLate = positions.some(
     ({ member, committedAgeMs }) => member === worst.member && committedAgeMs > MINUTE_MS,
   );
-  if (wasLate) return ["slowBatch", "failingHandler"];
-  return cause.othersAdvance === true
+  if (wasLate && standstillMs(worst, nowMs) < LONG_BATCH_MS) return ["slowBatch", "failingHandler"];
+  return cause.othersAdvance === true && !wasLate
     ? ["failingHandler", "paused"]
     : ["failingHandler", "slowBatch"];
 }

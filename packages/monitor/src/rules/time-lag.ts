@@ -1,5 +1,11 @@
 import type { Position } from "../state/position.ts";
 
+interface Age {
+  readonly ms: number;
+  /** Whether `ms` is only a lower bound. */
+  readonly isLonger: boolean;
+}
+
 /** Returns the offset of the oldest unconsumed record that is still in the log. */
 export function oldestUnreadOffset(position: Position): number {
   const { consumedOffset, shareFinishedOffset, probe, log } = position;
@@ -7,11 +13,24 @@ export function oldestUnreadOffset(position: Position): number {
   return probe !== undefined && probe.offset <= from ? Math.max(from, probe.recordOffset) : from;
 }
 
+/** Returns how long the oldest unconsumed record has waited. A retry waits from its due time. */
+export function timeLag(position: Position, nowMs: number): Age {
+  const { log, probe } = position;
+  const age = recordAge(position, nowMs);
+  const { backoffMs = 0 } = log.topic;
+  if (backoffMs === 0) return age;
+
+  // Until the record is fetched, assume the backoff of the topic's last fetched record.
+  const isFetched = probe?.recordOffset === oldestUnreadOffset(position);
+  const dueMs = isFetched ? (probe.dueMs ?? 0) : nowMs - age.ms + backoffMs;
+  return { ...age, ms: Math.min(age.ms, ageMs(dueMs, nowMs)) };
+}
+
 /**
  * Returns the age of the oldest unconsumed record. Uses the monitor's own observations, then the
  * record's timestamp, then a known lower bound.
  */
-export function timeLag(position: Position, nowMs: number): { ms: number; isLonger: boolean } {
+export function recordAge(position: Position, nowMs: number): Age {
   const { log, probe } = position;
   const offset = oldestUnreadOffset(position);
   if (offset >= (log.endOffset ?? 0)) return { ms: 0, isLonger: false };

@@ -2,10 +2,11 @@ import type { GroupState } from "./group-state.ts";
 
 /** Heap bytes per object of the monitor's state, as measured on 64-bit V8. */
 export const sizeBytes = {
-  group: 1_400,
+  group: 1_500,
   groupTopic: 400,
   position: 640,
   member: 300,
+  outage: 300,
   /** Per listed group, even a skipped one. */
   listing: 400,
 } as const;
@@ -29,6 +30,7 @@ export function monitoredBytes(group: GroupState): number {
     topicCount: group.summary?.topics.length ?? 0,
     partitionCount: group.positions.size,
   };
-  const bytes = groupBytes(counts) + group.members.length * sizeBytes.member;
+  const outageBytes = group.outage === undefined ? 0 : sizeBytes.outage;
+  const bytes = groupBytes(counts) + outageBytes + group.members.length * sizeBytes.member;
   return group.isAnswered ? bytes : Math.max(bytes, group.reservedBytes);
 }

@@ -1,32 +1,22 @@
+import type { ClientQuota } from "@naru/client";
 import type { GroupSummary, Member } from "../findings.ts";
-import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
+import { MINUTE_MS } from "../time-units.ts";
+import { extendLife, type Life } from "./life.ts";
+import type { Outage } from "./outage.ts";
 import { Position } from "./position.ts";
 import type { PartitionState } from "./topic-state.ts";
 
-/** A pause up to this long, such as a deployment, does not end a group's active period. */
-const PAUSE_MS_MAX = 10 * MINUTE_MS;
+/** Starts that are further apart than this are not part of one crash loop. */
+const RESTART_GAP_MS = 15 * MINUTE_MS;
+/** Closer starts count as one, so that the kept ones always cover ten minutes. */
+const START_RESOLUTION_MS = 15_000;
+const STARTS_KEPT = 41;
 const REBALANCES_KEPT = 100;
-
-/** A period in which a group had members or committed offsets. */
-export interface Life {
-  readonly fromMs: number;
-  readonly untilMs: number;
-}
+/** Shared by all groups, to save memory. */
+const NONE: readonly never[] = [];
 
 /** The offsets of a member's partitions at some of its commits, oldest first. */
 export type MemberTrend = { timeMs: number; offsets: ReadonlyMap<Position, number> }[];
-
-/** Returns whether a group was active for at least an hour, which rules out one-off jobs. */
-export function isLongLived({ fromMs, untilMs }: Life): boolean {
-  return untilMs - fromMs >= HOUR_MS;
-}
-
-/** Extends an active period, or starts a new one if the pause was too long. */
-export function extendLife(life: Life | undefined, timeMs: number, pauseMs = 0): Life {
-  if (life !== undefined && timeMs <= life.untilMs) return life;
-  const continues = life !== undefined && timeMs - life.untilMs <= Math.max(pauseMs, PAUSE_MS_MAX);
-  return { fromMs: continues ? life.fromMs : timeMs, untilMs: timeMs };
-}
 
 /** Returns whether a group in this state has members. */
 export function hasMembersIn(state: string): boolean {
@@ -46,6 +36,22 @@ export class GroupState {
   isSimple = false;
   state = "";
   members: readonly Member[] = [];
+  /** The topics that the current members, or else the last ones, subscribed to. */
+  subscribedTopics: readonly string[] = NONE;
+  /** The topics in which the group has had a committed offset for every partition. */
+  coveredTopics: readonly string[] = NONE;
+  /** The partition of `__consumer_offsets` that stores the group, if the monitor can see it. */
+  offsetsLog: PartitionState | undefined;
+  /** The cluster's consumer quotas. They are fetched only while some group is late. */
+  quotas: readonly ClientQuota[] = NONE;
+  /** Whether the monitor has seen a committed offset, even if it was deleted since. */
+  hasCommitted = false;
+  /** When all members were replaced, each time within `RESTART_GAP_MS` of the previous time. */
+  startsMs: readonly number[] = NONE;
+  /** The members at the last start. */
+  startMembers: readonly Member[] = NONE;
+  /** Undefined while no partition is late or unreadable. */
+  outage: Outage | undefined;
   /** Whether the members have changed and must be fetched ahead of schedule. */
   hasChanged = true;
   /** Whether the group is stable and its assignment is known. */
@@ -86,6 +92,11 @@ export class GroupState {
     return this.type === "share";
   }
 
+  /** Whether the consumers assign their own partitions, as far as the monitor has seen. */
+  get isManual(): boolean {
+    return this.subscribedTopics.length === 0;
+  }
+
   get hasMembers(): boolean {
     return hasMembersIn(this.state);
   }
@@ -114,6 +125,23 @@ export class GroupState {
     this.#wasEmpty = memberCount === 0;
     if (this.rebalancesMs.push(timeMs) > REBALANCES_KEPT) this.rebalancesMs.shift();
     if (this.summary !== undefined) this.newRebalances += 1;
+  }
+
+  /** Records that the group got its first members, or that all of them were replaced. */
+  started(timeMs: number): void {
+    const recent = this.recentStartsMs(timeMs);
+    if (timeMs - (recent.at(-1) ?? 0) < START_RESOLUTION_MS) return;
+    this.startsMs = [...recent.slice(1 - STARTS_KEPT), timeMs];
+  }
+
+  /** Returns `startsMs`, unless the last start is too long ago. */
+  recentStartsMs(nowMs: number): readonly number[] {
+    return nowMs - (this.startsMs.at(-1) ?? 0) <= RESTART_GAP_MS ? this.startsMs : NONE;
+  }
+
+  /** Whether a current member subscribes to the partition's topic. */
+  subscribesTo({ topic }: PartitionState): boolean {
+    return this.hasMembers && this.subscribedTopics.includes(topic.name);
   }
 
   /** Records activity. Within `pauseMs` of the previous activity, it extends the same period. */

@@ -38,18 +38,22 @@ export interface Probe {
   readonly recordOffset: number;
   /** The record's timestamp: -1 if it has none, undefined if no record was reached. */
   readonly timestampMs: number | undefined;
+  /** When a record in a retry topic is due. */
+  readonly dueMs?: number | undefined;
   /** When to probe again, because compaction or an abort may remove the record. */
   readonly goodUntilMs?: number;
 }
 
-/** What is known about an assigned partition that has no committed offset. */
-interface Uncommitted {
+/** What is known about a partition that has no committed offset. */
+export interface Uncommitted {
   /** The time of the monitor's first poll if the assignment already existed then, or else 0. */
   readonly assignedByMs: number;
   /** The end offset when the assignment was first seen. */
   readonly endOffset: number;
   /** The first offset that the group is assumed to need. */
   offset: number;
+  /** Whether the backlog arrived without a member, so that the next member may skip it. */
+  isUnassigned: boolean;
 }
 
 export const unknownFigures: LagFigures = {

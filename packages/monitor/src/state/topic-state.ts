@@ -28,6 +28,8 @@ export interface TopicState {
   /** Indexed by partition number. */
   readonly logs: PartitionState[];
   limits: TopicLimits;
+  /** The last retry backoff found in a record's headers. 0 if the fetched records had none. */
+  backoffMs?: number;
 }
 
 /** The monitor's state for one partition, shared by all groups. */
@@ -50,6 +52,21 @@ export class PartitionState {
   constructor(topic: TopicState, view: PartitionView) {
     this.topic = topic;
     this.view = view;
+  }
+
+  /** The effective `min.insync.replicas`. */
+  get neededInSync(): number {
+    return Math.min(this.topic.limits.minInSyncReplicas, this.view.replicas.length);
+  }
+
+  /** Below `min.insync.replicas`, the high watermark stops (KIP-966), and so does the lag. */
+  get hasFewInSync(): boolean {
+    return this.view.isr.length < this.neededInSync;
+  }
+
+  /** Whether consumers cannot receive new records. */
+  get isUnreadable(): boolean {
+    return this.endOffset === null || this.hasFewInSync;
   }
 
   /** The topic and partition, as in `orders-3`. */

@@ -1,0 +1,97 @@
+import { OFFSETS_TOPIC, type ClusterState } from "../state/cluster-state.ts";
+import type { GroupState } from "../state/group-state.ts";
+import type { Life } from "../state/life.ts";
+import { MINUTE_MS } from "../time-units.ts";
+
+/** After a longer time without a monitor, a late group may be in a different outage. */
+const OUTAGE_KEPT_MS = 10 * MINUTE_MS;
+
+type Facts = Pick<
+  GroupState,
+  "state" | "type" | "subscribedTopics" | "coveredTopics" | "startsMs" | "outage"
+>;
+
+/** Releases up to 68c72ddd store only the active period and `usualGapMs`. */
+interface StoredGroup extends Life {
+  /** The longest typical commit interval of the group's partitions. */
+  readonly usualGapMs: number;
+  readonly facts?: Facts;
+}
+
+/** Carries what the alert rule knows about each group across a restart of the monitor. */
+export class StoredGroups {
+  /** The groups of an earlier run, until their offsets are read or they turn out to be deleted. */
+  readonly #waiting: Map<string, StoredGroup>;
+  #isFirstPoll = true;
+
+  constructor(json = "[]") {
+    this.#waiting = new Map(JSON.parse(json) as [string, StoredGroup][]);
+  }
+
+  restore(watched: ClusterState, isIncluded: (groupId: string) => boolean, nowMs: number): void {
+    const mayBeUnlisted = !watched.isListed || (this.#isFirstPoll && mayHideCoordinator(watched));
+    this.#isFirstPoll = false;
+
+    for (const [groupId, stored] of this.#waiting) {
+      const group = watched.groups.get(groupId);
+      const skipped = watched.skipped.get(groupId);
+
+      if (group !== undefined) {
+        restoreGroup(group, stored, nowMs);
+        if (group.isAnswered) this.#waiting.delete(groupId);
+      } else if (skipped !== undefined) {
+        skipped.life ??= lifeOf(stored);
+      } else if (!mayBeUnlisted || !isIncluded(groupId)) {
+        this.#waiting.delete(groupId);
+      } else {
+        addUnlisted(watched, groupId, stored);
+      }
+    }
+  }
+
+  /** Returns the JSON for the next run. It has only the groups that were seen active. */
+  serialize({ groups }: ClusterState): string {
+    const all = new Map(this.#waiting);
+    for (const group of groups.values()) {
+      const { groupId, life, state, type, subscribedTopics, coveredTopics, startsMs, outage } =
+        group;
+      if (life === undefined) continue;
+
+      const usualGapMs = all.get(groupId)?.usualGapMs ?? group.usualGapMs;
+      const facts = { state, type, subscribedTopics, coveredTopics, startsMs, outage };
+      all.set(groupId, { ...life, usualGapMs, facts });
+    }
+    return JSON.stringify([...all]);
+  }
+}
+
+/** Whether a broker is down, and the monitor cannot see if it was a coordinator. */
+function mayHideCoordinator({ topics, logs, brokers }: ClusterState): boolean {
+  const isDown = (nodeId: number): boolean => !brokers.has(nodeId);
+  return !topics.has(OFFSETS_TOPIC) && logs.some(({ view }) => view.replicas.some(isDown));
+}
+
+function lifeOf({ fromMs, untilMs, recoveredMs }: StoredGroup): Life {
+  return { fromMs, untilMs, recoveredMs };
+}
+
+function restoreGroup(group: GroupState, stored: StoredGroup, nowMs: number): void {
+  const { facts, usualGapMs } = stored;
+  group.life ??= lifeOf(stored);
+  for (const position of group.positions.values()) position.presumeGap(usualGapMs);
+  if (facts === undefined || group.summary !== undefined) return;
+
+  group.coveredTopics = facts.coveredTopics;
+  group.startsMs = facts.startsMs;
+  if (group.subscribedTopics.length === 0) group.subscribedTopics = facts.subscribedTopics;
+  if (nowMs - (facts.outage?.updatedMs ?? 0) <= OUTAGE_KEPT_MS) group.outage = facts.outage;
+}
+
+/** No broker lists a group whose coordinator is offline, but the group must still alert. */
+function addUnlisted({ skipped }: ClusterState, groupId: string, stored: StoredGroup): void {
+  if (stored.facts === undefined) return;
+
+  const { state, type } = stored.facts;
+  const unlisted = { coordinatorId: undefined, isSimple: false, missedCount: 1, sizeBytes: 0 };
+  skipped.set(groupId, { groupId, state, type, life: lifeOf(stored), ...unlisted });
+}

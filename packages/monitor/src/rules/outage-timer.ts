@@ -1,0 +1,185 @@
+/**
+ * The rule for alerts: a partition that a group should read has waited, or been unreadable, for too
+ * long. Each group has one timer, which runs across changes of its health state and never depends
+ * on the cause. The timer ends when no partition is late or unreadable.
+ */
+import { isTrouble, type GroupSummary, type OutageHealth } from "../findings.ts";
+import type { GroupState } from "../state/group-state.ts";
+import { isLongLived } from "../state/life.ts";
+import { outageRanks, type Outage, type PendingAlert } from "../state/outage.ts";
+import type { Position } from "../state/position.ts";
+import { MINUTE_MS } from "../time-units.ts";
+import { crashLoopStarts } from "./crash-loop.ts";
+import type { EvaluationContext } from "./evaluation-context.ts";
+import {
+  ABANDONED_AFTER_MS,
+  isOmitted,
+  isUnsubscribed,
+  lostRecordsOf,
+  standstillOf,
+  wasActiveAt,
+} from "./health.ts";
+
+const LATE_MS_MAX = 10 * MINUTE_MS;
+const STOPPED_MS_MAX = 5 * MINUTE_MS;
+/** A longer time without a successful poll does not count. */
+const UNOBSERVED_MS_MAX = 2 * MINUTE_MS;
+
+interface Polled extends EvaluationContext {
+  readonly group: GroupState;
+  readonly positions: readonly Position[];
+  readonly summary: GroupSummary;
+}
+
+type Problem = Pick<PendingAlert, "health" | "isStopped" | "hasLostRecords">;
+
+const UNKNOWN_LAG: Problem = { health: "unknown", isStopped: true, hasLostRecords: false };
+
+/** Starts, advances or ends the group's outage after a poll. */
+export function updateOutage(polled: Polled): void {
+  const { group, summary, nowMs } = polled;
+  const isUnreadable = hasUnreadable(group, polled.positions);
+  const isLate = isTrouble(summary.health) || summary.health === "catchingUp";
+  if (group.life === undefined || !(isLate || isUnreadable || failsBeforeCommit(polled))) {
+    group.outage = undefined;
+    return;
+  }
+
+  const outage = (group.outage ??= newOutage(polled));
+  advance(outage, polled);
+  outage.unreadableSinceMs = isUnreadable ? (outage.unreadableSinceMs ?? nowMs) : undefined;
+
+  const isCrashLoop = keepsRestarting(outage, polled);
+  const problems = problemsOf(outage, polled, isCrashLoop);
+  if (problems.length === 0) pause(outage, polled);
+  else schedule(outage, problems.reduce(combine), { isCrashLoop, nowMs });
+}
+
+function newOutage({ summary, nowMs }: Polled): Outage {
+  const lowestUnread = summary.unread ?? 0;
+  return { sinceMs: nowMs, updatedMs: nowMs, lateMs: 0, stoppedMs: 0, lowestUnread, improvedMs: 0 };
+}
+
+/** Counts the time since the previous poll, and tracks the lowest backlog. */
+function advance(outage: Outage, { summary, nowMs, intervalMs }: Polled): void {
+  const elapsedMs = Math.max(0, nowMs - outage.updatedMs);
+  outage.updatedMs = nowMs;
+  if (elapsedMs > UNOBSERVED_MS_MAX + intervalMs) outage.pending = undefined;
+  if (outage.pending !== undefined) outage.lateMs += elapsedMs;
+  if (outage.pending?.isStopped) outage.stoppedMs += elapsedMs;
+
+  if (summary.unread === null || summary.unread >= outage.lowestUnread) return;
+  outage.lowestUnread = summary.unread;
+  outage.improvedMs = nowMs;
+}
+
+function hasUnreadable(group: GroupState, positions: readonly Position[]): boolean {
+  if (!group.isAnswered || group.offsetsLog?.hasFewInSync) return true;
+  return positions.some(({ log }) => log.isUnreadable);
+}
+
+/** Whether a group without commits has records to read, and keeps restarting or has given up. */
+function failsBeforeCommit({ group, positions, nowMs }: Polled): boolean {
+  if (group.hasCommitted || !positions.some(({ log }) => log.endOffset! > log.startOffset))
+    return false;
+  const hasGivenUp = group.outage?.alertedAs !== undefined && !group.hasMembers;
+  return hasGivenUp || crashLoopStarts(group, 0, nowMs) > 0;
+}
+
+/** Whether a record has waited through several starts, while the backlog reached no new low. */
+function keepsRestarting({ improvedMs }: Outage, polled: Polled): boolean {
+  const { group, summary, nowMs } = polled;
+  if (summary.waitingMs === null) return failsBeforeCommit(polled);
+  return crashLoopStarts(group, Math.max(improvedMs, nowMs - summary.waitingMs), nowMs) > 0;
+}
+
+/** Returns the problems that run the timer. A job that is between two runs has none. */
+function problemsOf(outage: Outage, polled: Polled, isCrashLoop: boolean): Problem[] {
+  const { group, positions, nowMs } = polled;
+  const shouldRun = isCrashLoop || isLongLived(group.life!) || outage.alertedAs !== undefined;
+  const problems = positions.flatMap((each) => problemOf(each, polled, shouldRun) ?? []);
+
+  const hasUnknownLag = isBlocked(outage, polled) || failsBeforeCommit(polled);
+  const isAbandoned = nowMs - group.life!.untilMs >= ABANDONED_AFTER_MS;
+  return hasUnknownLag && !isAbandoned ? [...problems, UNKNOWN_LAG] : problems;
+}
+
+/** Whether the brokers keep a group from reading. That may itself have stopped the group. */
+function isBlocked({ unreadableSinceMs }: Outage, { group, positions, nowMs }: Polled): boolean {
+  if (unreadableSinceMs === undefined) return false;
+
+  const needed = positions.filter((each) => !isUnsubscribed(each, group, nowMs));
+  const wasRunning = group.hasMembers || wasActiveAt(group, unreadableSinceMs);
+  return hasUnreadable(group, needed) && (wasRunning || isLongLived(group.life!));
+}
+
+function problemOf(
+  position: Position,
+  { group, nowMs }: Polled,
+  shouldRun: boolean,
+): Problem | undefined {
+  const { health, waitingMs, firstLossInMs } = position.found;
+  if (!isTrouble(health)) return undefined;
+
+  const standstill = standstillOf(position, group, nowMs);
+  const hasLostRecords = lostRecordsOf(position) > 0 && !isUnsubscribed(position, group, nowMs);
+  if (shouldRun || isRunning(group, standstill) || isOmitted(position, group, nowMs))
+    return { health, isStopped: standstill !== undefined, hasLostRecords };
+
+  // A job between two runs counts only once its records have used up half of their retention.
+  const isLossNear = health === "losing" && firstLossInMs! <= waitingMs!;
+  return isLossNear ? { health, isStopped: false, hasLostRecords } : undefined;
+}
+
+function isRunning(group: GroupState, standstill: "down" | "stalled" | undefined): boolean {
+  if (standstill !== undefined) return standstill === "stalled";
+  return group.hasMembers || group.isManual;
+}
+
+function combine(a: Problem, b: Problem): Problem {
+  return {
+    health: worse(a.health, b.health),
+    isStopped: a.isStopped || b.isStopped,
+    hasLostRecords: a.hasLostRecords || b.hasLostRecords,
+  };
+}
+
+function worse(a: OutageHealth, b: OutageHealth): OutageHealth {
+  return outageRanks[b] < outageRanks[a] ? b : a;
+}
+
+/** Pauses the timer. It restarts from zero for a job's next run, and after a net gain. */
+function pause(outage: Outage, { group, summary, nowMs }: Polled): void {
+  outage.pending = undefined;
+  if (summary.health === "catchingUp" && outage.improvedMs < nowMs) return;
+
+  outage.lateMs = outage.stoppedMs = 0;
+  if (outage.alertedAs === undefined) outage.sinceMs = nowMs;
+
+  // The runs of a frequent job must not add up to an hour, or each pause would then alert.
+  const life = group.life!;
+  if (nowMs - life.untilMs > STOPPED_MS_MAX && !isLongLived(life))
+    group.life = { ...life, fromMs: life.untilMs };
+}
+
+/** Sets the time of the first alert, or of the next one if the health state has become worse. */
+function schedule(
+  outage: Outage,
+  problem: Problem,
+  { isCrashLoop, nowMs }: { isCrashLoop: boolean; nowMs: number },
+): void {
+  const { health, isStopped, hasLostRecords } = problem;
+  const { pending, alertedAs } = outage;
+  const healthSinceMs = pending?.health === health ? pending.healthSinceMs : nowMs;
+
+  const firstMs = isCrashLoop ? nowMs : nowMs + timeLeftMs(outage, isStopped);
+  const nextMs = healthSinceMs + (isStopped ? STOPPED_MS_MAX : LATE_MS_MAX);
+  const dueMs = hasLostRecords ? nowMs : alertedAs === undefined ? firstMs : nextMs;
+
+  outage.pending = { ...problem, healthSinceMs, dueMs };
+  if (dueMs <= nowMs) outage.alertedAs = worse(alertedAs ?? health, health);
+}
+
+function timeLeftMs({ lateMs, stoppedMs }: Outage, isStopped: boolean): number {
+  return Math.min(LATE_MS_MAX - lateMs, isStopped ? STOPPED_MS_MAX - stoppedMs : Infinity);
+}
