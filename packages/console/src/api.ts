@@ -91,7 +91,10 @@ export interface Overview {
   readonly inPerSecond: number;
   readonly groups: number;
   readonly unread: number;
-  /** This list and the next two are truncated to their top entries. */
+  /** The number of groups that need attention. */
+  readonly troubledGroupCount: number;
+  /** This list and the next three are truncated to their top entries. */
+  readonly troubledGroups: readonly GroupRow[];
   readonly worstGroups: readonly GroupRow[];
   readonly ailingTopics: readonly TopicRow[];
   readonly busiestTopics: readonly TopicRow[];

@@ -11,6 +11,7 @@ import { command } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { Visitor } from "./console-browser.ts";
+import { createTroubledGroups, scanOverview } from "./console-overview.ts";
 import {
   emptyTopicAndDeleteGroup,
   findTopicAmongMany,
@@ -74,6 +75,9 @@ export const consoleSuite: Suite = {
       emptyTopicAndDeleteGroup(visitor, kafka),
     );
     await registry.close();
+    await check("twelve groups that need attention fit on one screen", () =>
+      readOverview(visitor, kafka),
+    );
     await check("a Korean browser gets Korean text, including the lag reason", async () =>
       readKorean(await Visitor.arrive(browser, served.url, "ko-KR")),
     );
@@ -100,11 +104,16 @@ export const consoleSuite: Suite = {
   },
 };
 
+async function readOverview(visitor: Visitor, kafka: Kafka): Promise<void> {
+  await createTroubledGroups(kafka);
+  await scanOverview(visitor, /retention will start deleting/);
+}
+
 async function readKorean(korean: Visitor): Promise<void> {
   await korean.open("");
   await logIn(korean, TOKEN);
-  for (const text of ["확인이 필요합니다", /커밋됩니다|대기 중입니다|멈춰 있습니다/])
-    await korean.sees(text);
+  await korean.sees("확인이 필요합니다");
+  await scanOverview(korean, /커밋됩니다|대기 중입니다|멈춰 있습니다/);
   await korean.page.close();
 }
 

@@ -55,16 +55,21 @@ export const koreanLagWords: LagWords = {
     rates: (rates) =>
       `초당 ${countText(rates.in)}건이 들어오고 ${countText(rates.out)}건이 커밋됩니다.`,
     late: ({ waitingMs }) =>
-      `레코드가 ${koreanDuration(waitingMs)}째 대기 중입니다. 추세는 다음 조회부터 알 수 있습니다.`,
+      `레코드가 ${koreanDuration(waitingMs)}째 대기 중입니다. 추세는 다음 조회부터 알 수 있습니다. ` +
+      "프로듀서가 이벤트 시각을 타임스탬프로 쓰면 실제 도착은 더 늦을 수 있습니다.",
     noLeader: ({ partition }) => `${partition} 파티션에 리더가 없습니다.`,
     noAnswer: ({ partition }) =>
       `${partition === null ? "그룹 코디네이터" : `${partition}의 리더`}가 오프셋을 알려 주지 않습니다.`,
     fewInSync: ({ partition, inSync, needed }) =>
-      `${partition}의 동기화된 복제본이 ${inSync}개뿐이라(${needed}개 필요) 새 레코드를 읽을 수 없습니다.`,
+      `${partition}의 동기화된 복제본이 ${inSync}개뿐이라(${needed}개 필요) ` +
+      (partition.startsWith("__consumer_offsets-")
+        ? "커밋할 수 없습니다."
+        : "새 레코드를 읽을 수 없습니다."),
     topicRecreated: ({ topic }) => `${topic} 토픽이 삭제된 뒤 다시 만들어졌습니다.`,
     beyondEnd: ({ partition }) =>
       `커밋된 오프셋이 ${partition}의 끝보다 뒤에 있습니다. 토픽이 다시 만들어졌거나 로그가 잘렸습니다.`,
-    noCommit: () => "커밋이 없어 랙을 알 수 없습니다.",
+    noCommit: ({ starts }) =>
+      `커밋이 없어 랙을 알 수 없습니다.${starts === undefined ? "" : ` 멤버가 연달아 ${starts}번 이상 시작되었습니다.`}`,
     onlyMarkers: () =>
       "모든 레코드를 읽었습니다. 남은 랙은 트랜잭션 마커, 중단된 레코드 또는 컴팩션된 오프셋입니다.",
     keepsUp: () => "밀리지 않고 처리하고 있습니다.",

@@ -1,6 +1,10 @@
 import type { SuspectWords } from "@naru/monitor/words";
 
-const SPEED_UP = "핸들러의 처리 속도를 높이거나 여러 레코드를 동시에 처리하세요.";
+const SPEED_UP =
+  '핸들러의 처리 속도를 높이거나 서로 다른 키를 동시에 처리하세요(리스너는 ordering: "key").';
+const MORE_MEMBERS =
+  "멤버를 파티션 수까지 늘리세요. 각 멤버가 이미 담당 파티션을 모두 동시에 처리 중이면 효과가 없습니다. " +
+  `그럴 때는 파티션과 동시성을 늘리거나, ${SPEED_UP}`;
 const EXTEND =
   "max.poll.records를 줄이거나 max.poll.interval.ms(KafkaJS는 sessionTimeout)를 늘리세요.";
 
@@ -62,11 +66,11 @@ export const koreanSuspects: SuspectWords = {
     },
     overloaded: {
       explanation: "컨슈머가 동작하지만 밀린 레코드에 비해 느림",
-      step: `랙이 계속 늘면 멤버를 파티션 수까지 늘리거나, ${SPEED_UP}`,
+      step: `랙이 계속 늘면 ${MORE_MEMBERS}`,
     },
     tooFewMembers: {
       explanation: "멤버가 담당 파티션들을 감당하지 못함",
-      step: `멤버를 파티션 수까지 늘리거나, ${SPEED_UP}`,
+      step: MORE_MEMBERS,
     },
     tooFewPartitions: {
       explanation: "멤버가 파티션 하나도 감당하지 못함",
@@ -75,6 +79,18 @@ export const koreanSuspects: SuspectWords = {
     unevenAssignment: {
       explanation: "한 멤버가 여러 토픽의 파티션을 맡고 다른 멤버는 유휴 상태임",
       step: "토픽 전체에 걸쳐 분배하는 round-robin 또는 sticky 할당 전략을 사용하세요.",
+    },
+    newPartitions: {
+      explanation: "새로 추가된 파티션을 컨슈머가 인식하지 못함",
+      step:
+        "대기 중인 레코드를 건너뛰지 않도록 auto.offset.reset=earliest로 설정한 다음, 멤버를 재시작하거나 " +
+        "수동 할당에 파티션을 추가하세요. kafka-go는 WatchPartitionChanges를 설정하세요.",
+    },
+    quota: {
+      explanation: "클라이언트 쿼터가 컨슈머를 제한함",
+      step:
+        "컨슈머의 스로틀 시간(fetch-throttle-time-avg)이 0보다 크면 kafka-configs.sh로 " +
+        "해당 클라이언트 ID나 사용자의 쿼터를 늘리세요. 멤버들은 이 쿼터를 공유합니다.",
     },
   },
 };

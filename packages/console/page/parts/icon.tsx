@@ -7,6 +7,7 @@ const paths = {
   schemas: "M9 4Q6 4 6 8t-3 4q3 0 3 4t3 4m6-16q3 0 3 4t3 4q-3 0-3 4t-3 4",
   brokers: "M4 4h16v6H4zm0 10h16v6H4zm4-7h.1M8 17h.1",
   close: "M6 6l12 12M18 6 6 18",
+  expand: "m6 9 6 6 6-6",
   check: "m5 13 4 4L19 7",
   copy: "M9 9h11v11H9zM5 15H4V4h11v1",
 };

@@ -1,7 +1,7 @@
 import { nextStepText, reasonText } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import type { GroupRow } from "../../src/api.ts";
-import { lagWords, t, time, waiting } from "../language/language.ts";
+import { lagWords, t, time } from "../language/language.ts";
 import { isSearched, SearchBox } from "../parts/forms.tsx";
 import { HealthBadge, lagColumns, Sparkline } from "../parts/health.tsx";
 import { Heading, Loaded } from "../parts/layout.tsx";
@@ -85,13 +85,7 @@ export function GroupTable({
 }
 
 /** Shows a group's health, when that state began, its cause, and the suggested next step. */
-export function GroupHealth({
-  group,
-  isNamed = false,
-}: {
-  group: GroupRow;
-  isNamed?: boolean;
-}): VNode {
+export function GroupHealth({ group }: { group: GroupRow }): VNode {
   const { health } = group;
   const firstStep = nextStepText(group, lagWords);
   return (
@@ -99,19 +93,12 @@ export function GroupHealth({
       <div>
         <div class="tools">
           <HealthBadge health={health} />
-          {isNamed && <GroupLink {...group} />}
           <ShareTag {...group} />
           <small>{t("seen since {0}", time(group.sinceMs))}</small>
         </div>
         <p>{reasonText(group, lagWords)}</p>
         {firstStep !== undefined && <p class="first-step">{firstStep}</p>}
       </div>
-      {isNamed && (
-        <p class="waited minor">
-          <strong>{waiting(group)}</strong>
-          <small>{t("Waiting time")}</small>
-        </p>
-      )}
     </div>
   );
 }

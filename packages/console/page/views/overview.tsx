@@ -1,15 +1,15 @@
-import { isTrouble } from "@naru/monitor/words";
 import type { VNode } from "preact";
-import { serverFlag, type GroupRow, type Overview as Facts } from "../../src/api.ts";
+import { serverFlag, type Overview as Facts } from "../../src/api.ts";
 import { count, t } from "../language/language.ts";
 import { Icon } from "../parts/icon.tsx";
 import { Card, CommandLine, Figures, Heading, Loaded } from "../parts/layout.tsx";
 import { Table } from "../parts/table.tsx";
 import { link } from "../route.ts";
 import { useQuery } from "../server.ts";
-import { GroupTable, GroupHealth } from "./groups.tsx";
+import { GroupTable } from "./groups.tsx";
 import { CreateTopic } from "./topic-actions.tsx";
 import { topicColumns, TopicName } from "./topics.tsx";
+import { TroubledGroup } from "./troubled-group.tsx";
 
 export function Overview(): VNode {
   const query = useQuery("overview", {});
@@ -26,12 +26,9 @@ export function Overview(): VNode {
   );
 }
 
-function needsAttention({ health, cause }: GroupRow): boolean {
-  return isTrouble(health) || (health === "unknown" && cause.kind !== "noCommit");
-}
-
 function Cluster(facts: Facts): VNode {
-  const troubled = facts.worstGroups.filter(needsAttention);
+  const troubled = facts.troubledGroups;
+  const hiddenCount = facts.troubledGroupCount - troubled.length;
   const columns = topicColumns.filter(({ sort }) => sort !== "bytes");
   return (
     <>
@@ -41,9 +38,14 @@ function Cluster(facts: Facts): VNode {
           {t("All consumer groups are healthy, and all replicas are in sync.")}
         </p>
       ) : (
-        <Card title="Needs attention">
+        <Card
+          title="Needs attention"
+          tools={
+            hiddenCount > 0 && <a href={link("groups")}>{t("{0} more", count(hiddenCount))}</a>
+          }
+        >
           {troubled.map((group) => (
-            <GroupHealth key={group.groupId} group={group} isNamed />
+            <TroubledGroup key={group.groupId} group={group} />
           ))}
           {facts.ailingTopics.map((topic) => (
             <div class="verdict">

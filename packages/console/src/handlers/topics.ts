@@ -1,8 +1,8 @@
 import { clusterBehind, emptyTopic as deleteAllRecords } from "@naru/client/tools";
 import type { LagView } from "@naru/monitor";
-import { MINUTE_MS } from "@naru/monitor/words";
+import { isTrouble, MINUTE_MS } from "@naru/monitor/words";
 import { groupBy } from "@naru/runtime";
-import type { Overview, PartitionRow, TopicDetail, TopicRow } from "../api.ts";
+import type { GroupRow, Overview, PartitionRow, TopicDetail, TopicRow } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError } from "../input.ts";
@@ -11,6 +11,7 @@ import { groups } from "./groups.ts";
 type Topic = NonNullable<ReturnType<LagView["topic"]>>;
 
 const OVERVIEW_ROWS = 8;
+const TROUBLED_ROWS = 50;
 const orders = ["name", "partitions", "records", "bytes", "inPerSecond", "readers", "lag"] as const;
 
 export function overview(call: HandlerContext): Overview {
@@ -18,6 +19,7 @@ export function overview(call: HandlerContext): Overview {
   const all = rowsOf(call, view.topics());
   const own = all.filter(({ name }) => !isInternal(name));
   const groupRows = groups(call);
+  const troubled = groupRows.filter(needsAttention);
   return {
     bootstrapServers: clusterBehind(caller.kafka).bootstrapServers,
     brokers: view.brokers.size,
@@ -26,6 +28,8 @@ export function overview(call: HandlerContext): Overview {
     inPerSecond: sum(own, (row) => row.inPerSecond),
     groups: groupRows.length,
     unread: sum(groupRows, (row) => (row.health === "abandoned" ? 0 : row.unread)),
+    troubledGroupCount: troubled.length,
+    troubledGroups: troubled.slice(0, TROUBLED_ROWS),
     worstGroups: groupRows.slice(0, OVERVIEW_ROWS),
     ailingTopics: all
       .filter((row) => row.leaderless + row.underReplicated > 0)
@@ -35,6 +39,11 @@ export function overview(call: HandlerContext): Overview {
       .sort((a, b) => b.inPerSecond - a.inPerSecond || b.records - a.records)
       .slice(0, OVERVIEW_ROWS),
   };
+}
+
+function needsAttention({ health, cause, outage }: GroupRow): boolean {
+  if (isTrouble(health) || outage !== undefined || cause.kind === "fewInSync") return true;
+  return health === "unknown" && cause.kind !== "noCommit";
 }
 
 /** Lists topics. The server filters, sorts and limits them, as a cluster may have thousands. */
