@@ -22,7 +22,7 @@ test("a producer warns once if its partitioner ignores the keys that it is given
     for (const partitionerClass of ["uniformSticky", "RoundRobinPartitioner", "random"]) {
       assert.match(
         await warningsOf({ partitionerClass }, { key: "k" }),
-        new RegExp(`^producer: topic t: the partitioner ${partitionerClass} ignores keys.*$`),
+        /^producer: topic t: the configured partitioner.class ignores keys.*$/,
       );
       assert.equal(await warningsOf({ partitionerClass }, {}), "");
       assert.equal(await warningsOf({ partitionerClass }, { key: "k", partition: 1 }), "");

@@ -105,7 +105,7 @@ export class ProducerTopics {
 
     this.#hasWarnedOfKeys = true;
     cluster.logger.warn(
-      `producer: topic ${topic}: the partitioner ${settings.partitionerClass} ignores keys, so ` +
+      `producer: topic ${topic}: the configured partitioner.class ignores keys, so ` +
         "records with the same key can be consumed out of order. Use the default partitioner to " +
         "keep their order, or set partitioner.ignore.keys=true to disable this warning.",
     );
