@@ -1,21 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { apiCall, openConnection } from "@naru/connection";
-import { apis, errorByCode } from "@naru/protocol";
+import { openConnection } from "@naru/connection";
+import { errorByCode } from "@naru/protocol";
+import { consumerGroupHeartbeatCall } from "@naru/protocol/messages/consumer-group-heartbeat";
 import * as heartbeats from "@naru/protocol/messages/consumer-group-heartbeat";
-import * as commits from "@naru/protocol/messages/offset-commit";
+import { offsetCommitCall } from "@naru/protocol/messages/offset-commit";
 import { BROKERS, SimulatedCluster } from "./simulated-cluster.ts";
-
-const heartbeatCall = apiCall(
-  apis.ConsumerGroupHeartbeat,
-  heartbeats.encodeConsumerGroupHeartbeatRequest,
-  heartbeats.decodeConsumerGroupHeartbeatResponse,
-);
-const commitCall = apiCall(
-  apis.OffsetCommit,
-  commits.encodeOffsetCommitRequest,
-  commits.decodeOffsetCommitResponse,
-);
 
 test("with the coordinator's followers down, a commit times out but persists, the next fails, and heartbeats succeed", async () => {
   const cluster = new SimulatedCluster(1, {
@@ -42,19 +32,19 @@ test("with the coordinator's followers down, a commit times out but persists, th
       subscribedTopicNames: ["t"],
       topicPartitions: [],
     };
-    const { memberEpoch } = await connection.request(heartbeatCall, {
+    const { memberEpoch } = await connection.request(consumerGroupHeartbeatCall, {
       ...join,
       groupId: "readers",
     });
     const member = { groupId: "readers", memberId: "m", memberEpoch };
     const beat = async (request: heartbeats.ConsumerGroupHeartbeatRequestDraft): Promise<string> =>
-      errorByCode((await connection.request(heartbeatCall, request)).errorCode);
+      errorByCode((await connection.request(consumerGroupHeartbeatCall, request)).errorCode);
     const commit = async (committedOffset: number): Promise<string> => {
       const topics = [
         { name: "t", partitions: [{ partitionIndex: 0, committedOffset, committedMetadata: "" }] },
       ];
       const response = await connection.request(
-        commitCall,
+        offsetCommitCall,
         { ...member, generationIdOrMemberEpoch: memberEpoch, topics },
         { version: 9 },
       );

@@ -1,20 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { apiCall, openConnection } from "@naru/connection";
-import { apis, errorByCode } from "@naru/protocol";
-import {
-  decodeConsumerGroupHeartbeatResponse,
-  encodeConsumerGroupHeartbeatRequest,
-} from "@naru/protocol/messages/consumer-group-heartbeat";
-import { decodeEndTxnResponse, encodeEndTxnRequest } from "@naru/protocol/messages/end-txn";
+import { openConnection } from "@naru/connection";
+import { errorByCode } from "@naru/protocol";
+import { consumerGroupHeartbeatCall } from "@naru/protocol/messages/consumer-group-heartbeat";
+import { endTxnCall } from "@naru/protocol/messages/end-txn";
 import { BROKERS, CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 
-const endCall = apiCall(apis.EndTxn, encodeEndTxnRequest, decodeEndTxnResponse);
-const heartbeatCall = apiCall(
-  apis.ConsumerGroupHeartbeat,
-  encodeConsumerGroupHeartbeatRequest,
-  decodeConsumerGroupHeartbeatResponse,
-);
 const connecting = { clientId: "app", connectTimeoutMs: 2_000, requestTimeoutMs: 60_000 };
 
 for (const { what, version, epochsAhead, answer } of [
@@ -42,7 +33,7 @@ for (const { what, version, epochsAhead, answer } of [
       const end = { transactionalId: "shop", producerId, committed: true };
       const commit = async (): Promise<string> => {
         const draft = { ...end, producerEpoch: producerEpoch + epochsAhead };
-        return errorByCode((await connection.request(endCall, draft, { version })).errorCode);
+        return errorByCode((await connection.request(endTxnCall, draft, { version })).errorCode);
       };
 
       assert.equal(await commit(), answer);
@@ -67,7 +58,7 @@ test("a stale group coordinator returns NOT_COORDINATOR instead of rejecting a n
     const connection = await openConnection({ host, port: 9092 }, { ...connecting, runtime });
     const heartbeat = async (): Promise<string> => {
       const draft = { groupId: "workers", memberId: "m", memberEpoch: 3 };
-      return errorByCode((await connection.request(heartbeatCall, draft)).errorCode);
+      return errorByCode((await connection.request(consumerGroupHeartbeatCall, draft)).errorCode);
     };
 
     assert.equal(await heartbeat(), "GROUP_ID_NOT_FOUND");

@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
-import { apiCall, openConnection } from "@naru/connection";
+import { openConnection } from "@naru/connection";
 import { apis, batchesIn, errorByCode } from "@naru/protocol";
-import { decodeFetchResponse, encodeFetchRequest } from "@naru/protocol/messages/fetch";
+import { fetchCall } from "@naru/protocol/messages/fetch";
 import { silentLogger } from "@naru/runtime";
 import { startCluster, type Cluster } from "@naru/testing";
 
@@ -49,11 +49,10 @@ async function fetchFrom(
     requestTimeoutMs: 2 * WAIT_MS,
   };
   const connection = await openConnection({ host, port: Number(port) }, options);
-  const call = apiCall(
-    { ...apis.Fetch, maxVersion: version, maxStableVersion: version },
-    encodeFetchRequest,
-    decodeFetchResponse,
-  );
+  const call = {
+    ...fetchCall,
+    api: { ...apis.Fetch, maxVersion: version, maxStableVersion: version },
+  };
   const topics = [
     { topic: "orders", partitions: [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000 }] },
   ];

@@ -1,18 +1,13 @@
 import { WireConnection, type Address } from "@naru/harness/wire/connection";
-import { apis, errorByCode } from "@naru/protocol";
+import { errorByCode } from "@naru/protocol";
 import {
+  shareFetchCall,
   decodeShareFetchResponse,
-  encodeShareFetchRequest,
   type ShareFetchResponseAcquiredRecords as AcquiredRecords,
 } from "@naru/protocol/messages/share-fetch";
 
 const MEMBER_COUNT = 4;
 const ACCEPT = 1;
-const shareFetch = {
-  api: apis.ShareFetch,
-  encode: encodeShareFetchRequest,
-  decode: decodeShareFetchResponse,
-};
 
 interface ShareLoad {
   /** A group whose state for partition 0 is initialized. */
@@ -42,7 +37,7 @@ export async function drainShareGroup(broker: Address, load: ShareLoad): Promise
         lastOffset,
         acknowledgeTypes: [ACCEPT],
       }));
-      const response = await connection.response(shareFetch, 2, {
+      const response = await connection.response(shareFetchCall, 2, {
         groupId,
         memberId,
         shareSessionEpoch: isLast ? -1 : epoch,

@@ -5,11 +5,7 @@ import { startKafka } from "@naru/harness/apache-kafka/server";
 import { startNaru } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { WireConnection } from "@naru/harness/wire/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeStreamsGroupHeartbeatResponse,
-  encodeStreamsGroupHeartbeatRequest,
-} from "@naru/protocol/messages/streams-group-heartbeat";
+import { streamsGroupHeartbeatCall } from "@naru/protocol/messages/streams-group-heartbeat";
 import { silentLogger } from "@naru/runtime";
 
 const topic = "orders";
@@ -18,11 +14,6 @@ const settings = {
   "allow.everyone.if.no.acl.found": "true",
   // Every node writes snapshots, which the next node must read.
   "metadata.log.max.record.bytes.between.snapshots": "1000",
-};
-const streamsHeartbeat = {
-  api: apis.StreamsGroupHeartbeat,
-  encode: encodeStreamsGroupHeartbeatRequest,
-  decode: decodeStreamsGroupHeartbeatResponse,
 };
 
 /** Runs Kafka, Naru and Kafka again on a directory with Kafka's default format. */
@@ -88,7 +79,7 @@ async function joinStreamsGroup(broker: RunningBroker): Promise<void> {
     repartitionSourceTopics: [],
     copartitionGroups: [],
   };
-  const { errorCode, errorMessage } = await wire.response(streamsHeartbeat, 0, {
+  const { errorCode, errorMessage } = await wire.response(streamsGroupHeartbeatCall, 0, {
     groupId: "app",
     memberId: "m",
     memberEpoch: 0,

@@ -3,9 +3,8 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { inspect } from "node:util";
 import { Kafka } from "@naru/client";
-import { apiCall, openConnection, type BrokerConnection, type SaslOptions } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import { openConnection, type BrokerConnection, type SaslOptions } from "@naru/connection";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import type { TlsOptions } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
@@ -15,7 +14,6 @@ import { type Finished, run } from "@naru/harness/processes";
 import { alice, SESSION_MS, startSecuredKafka, type SecuredKafka } from "./secured-kafka.ts";
 import type { Check, Suite } from "../runner/suite.ts";
 
-const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 /** Number of concurrent requests, and number of SASL sessions that the load must span. */
 const LOAD = { requestCount: 20, sessionCount: 3 };
 const runtime = nodeRuntime();

@@ -1,5 +1,5 @@
-import { apis } from "@naru/protocol";
 import {
+  findCoordinatorCall,
   decodeFindCoordinatorResponse,
   encodeFindCoordinatorRequest,
 } from "@naru/protocol/messages/find-coordinator";
@@ -16,11 +16,7 @@ const LATEST = -1;
 const findCoordinator: Call<
   Parameters<typeof encodeFindCoordinatorRequest>[1],
   ReturnType<typeof decodeFindCoordinatorResponse>
-> = {
-  api: apis.FindCoordinator,
-  encode: encodeFindCoordinatorRequest,
-  decode: decodeFindCoordinatorResponse,
-};
+> = findCoordinatorCall;
 
 /** Initializes a transactional id and returns its producer id, with no transaction open. */
 export function transactionalProducer(

@@ -1,29 +1,13 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { apis, errorByCode } from "@naru/protocol";
-import {
-  decodeConsumerGroupHeartbeatResponse,
-  encodeConsumerGroupHeartbeatRequest,
-} from "@naru/protocol/messages/consumer-group-heartbeat";
-import {
-  decodeCreatePartitionsResponse,
-  encodeCreatePartitionsRequest,
-} from "@naru/protocol/messages/create-partitions";
+import { errorByCode } from "@naru/protocol";
+import { consumerGroupHeartbeatCall } from "@naru/protocol/messages/consumer-group-heartbeat";
+import { createPartitionsCall } from "@naru/protocol/messages/create-partitions";
 import { connect } from "./crash-workload.ts";
 import { GroupClient } from "./group-client.ts";
 import type { WireClient } from "./wire-client.ts";
 import { inWorld, type World } from "./world.ts";
 
-const heartbeat = {
-  api: apis.ConsumerGroupHeartbeat,
-  encode: encodeConsumerGroupHeartbeatRequest,
-  decode: decodeConsumerGroupHeartbeatResponse,
-};
-const createPartitions = {
-  api: apis.CreatePartitions,
-  encode: encodeCreatePartitionsRequest,
-  decode: decodeCreatePartitionsResponse,
-};
 const config = {
   "offsets.topic.num.partitions": 3,
   "group.consumer.assignment.interval.ms": 0,
@@ -53,7 +37,7 @@ class Member {
       subscribedTopicRegex: wishes.pattern ?? null,
       topicPartitions: this.#owned,
     };
-    const response = await this.#wire.call(heartbeat, request, 1);
+    const response = await this.#wire.call(consumerGroupHeartbeatCall, request, 1);
     if (response.errorCode !== 0) return errorByCode(response.errorCode);
     this.#epoch = response.memberEpoch;
     if (response.assignment !== null) this.#owned = response.assignment.topicPartitions;
@@ -82,7 +66,7 @@ describe("consumer groups (KIP-848) in a broker", () => {
         const { wire } = await connect(world.sim, world.broker);
         const topics = [{ name: "orders", count: count + 1, assignments: null }];
         const request = { topics, timeoutMs: 1_000, validateOnly: false };
-        assert.equal((await wire.call(createPartitions, request, 3)).results[0]!.errorCode, 0);
+        assert.equal((await wire.call(createPartitionsCall, request, 3)).results[0]!.errorCode, 0);
         assert.equal(await a.beat(), created.replace("3", "4").concat(`,${count}`));
         await world.client.deleteTopic("orders");
         assert.equal(await a.beat(), "epoch 4 has nothing");

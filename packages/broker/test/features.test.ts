@@ -2,32 +2,15 @@
 // and the data directory persists them.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { apis, errorByCode } from "@naru/protocol";
-import {
-  decodeApiVersionsResponse,
-  encodeApiVersionsRequest,
-} from "@naru/protocol/messages/api-versions";
-import {
-  decodeUpdateFeaturesResponse,
-  encodeUpdateFeaturesRequest,
-} from "@naru/protocol/messages/update-features";
+import { errorByCode } from "@naru/protocol";
+import { apiVersionsCall } from "@naru/protocol/messages/api-versions";
+import { updateFeaturesCall } from "@naru/protocol/messages/update-features";
 import type { TestClient } from "./test-client.ts";
 import { inWorld } from "./world.ts";
 
-const apiVersions = {
-  api: apis.ApiVersions,
-  encode: encodeApiVersionsRequest,
-  decode: decodeApiVersionsResponse,
-};
-const updateFeatures = {
-  api: apis.UpdateFeatures,
-  encode: encodeUpdateFeaturesRequest,
-  decode: decodeUpdateFeaturesResponse,
-};
-
 async function raise(client: TestClient, feature: string, level: number): Promise<string> {
   const featureUpdates = [{ feature, maxVersionLevel: level }];
-  const { errorCode } = await client.wire.call(updateFeatures, { featureUpdates });
+  const { errorCode } = await client.wire.call(updateFeaturesCall, { featureUpdates });
   return errorByCode(errorCode);
 }
 
@@ -35,7 +18,7 @@ async function finalized(
   client: TestClient,
 ): Promise<{ levels: Record<string, number>; epoch: number }> {
   const software = { clientSoftwareName: "naru-test", clientSoftwareVersion: "1.0.0" };
-  const response = await client.wire.call(apiVersions, software);
+  const response = await client.wire.call(apiVersionsCall, software);
   const levels = response.finalizedFeatures.map(({ name, maxVersionLevel }) => [
     name,
     maxVersionLevel,
@@ -68,7 +51,9 @@ describe("feature levels", () => {
     inWorld(async ({ client }) => {
       const lower = async (maxVersionLevel: number) => {
         const featureUpdates = [{ feature: "metadata.version", maxVersionLevel, upgradeType: 2 }];
-        return errorByCode((await client.wire.call(updateFeatures, { featureUpdates })).errorCode);
+        return errorByCode(
+          (await client.wire.call(updateFeaturesCall, { featureUpdates })).errorCode,
+        );
       };
       assert.equal(await raise(client, "metadata.version", 31), "NONE");
       assert.equal(await lower(30), "NONE");

@@ -1,8 +1,9 @@
 // Simulated members of the classic and consumer group protocols. Like real clients, they stop using
 // a revoked partition before they acknowledge the revocation.
 import assert from "node:assert/strict";
-import { Reader, Writer, apis, errorByCode } from "@naru/protocol";
+import { Reader, Writer, errorByCode } from "@naru/protocol";
 import {
+  consumerGroupHeartbeatCall,
   decodeConsumerGroupHeartbeatResponse,
   encodeConsumerGroupHeartbeatRequest,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
@@ -16,11 +17,6 @@ import { RetriableError, GroupMember } from "./group-member.fixture.ts";
 import { GROUP, SESSION_MS, type GroupWorld } from "./group-world.fixture.ts";
 import type { TestClient } from "./test-client.ts";
 
-const heartbeat = {
-  api: apis.ConsumerGroupHeartbeat,
-  encode: encodeConsumerGroupHeartbeatRequest,
-  decode: decodeConsumerGroupHeartbeatResponse,
-};
 const TOPICS = ["orders", "payments"];
 /** Longer than the session timeout, so that a rebalance waits until a silent member expires. */
 const REBALANCE_MS = 30_000;
@@ -93,7 +89,7 @@ export class ConsumerMember extends GroupMember {
   ): Promise<ReturnType<typeof decodeConsumerGroupHeartbeatResponse>> {
     const { memberId, epoch } = this.identity;
     const request = { groupId: GROUP, memberId, memberEpoch: epoch, ...what };
-    return this.world.withTimeout(client.wire.call(heartbeat, request, 1));
+    return this.world.withTimeout(client.wire.call(consumerGroupHeartbeatCall, request, 1));
   }
 }
 

@@ -1,11 +1,8 @@
 // Simulates a group with members of both protocols. Members join, pause, leave and crash while
 // topics change and the broker crashes.
 import assert from "node:assert/strict";
-import { apis, errorByCode } from "@naru/protocol";
-import {
-  decodeCreatePartitionsResponse,
-  encodeCreatePartitionsRequest,
-} from "@naru/protocol/messages/create-partitions";
+import { errorByCode } from "@naru/protocol";
+import { createPartitionsCall } from "@naru/protocol/messages/create-partitions";
 import type { SimulatedRandom } from "@naru/runtime/simulated";
 import { ClassicMember, ConsumerMember } from "./group-members.fixture.ts";
 import type { GroupMember } from "./group-member.fixture.ts";
@@ -141,11 +138,7 @@ class GroupSimulation {
   async #grow(): Promise<void> {
     const count = this.#world.topics.get("orders")!.partitionCount + 1;
     if (count > PARTITIONS_MAX) return;
-    const codec = {
-      api: apis.CreatePartitions,
-      encode: encodeCreatePartitionsRequest,
-      decode: decodeCreatePartitionsResponse,
-    };
+    const codec = createPartitionsCall;
     const topics = [{ name: "orders", count, assignments: null }];
     await this.#changed(async (client) => {
       const response = await client.wire.call(codec, {

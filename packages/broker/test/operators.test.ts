@@ -2,21 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeDescribeClientQuotasResponse,
-  encodeDescribeClientQuotasRequest,
-} from "@naru/protocol/messages/describe-client-quotas";
+import { describeClientQuotasCall } from "@naru/protocol/messages/describe-client-quotas";
 import { controllerCalls } from "../src/controller/controller-calls.ts";
 import { orders } from "./crash-workload.ts";
 import { inWorld } from "./world.ts";
-
-const describeQuotas = apiCall(
-  apis.DescribeClientQuotas,
-  encodeDescribeClientQuotasRequest,
-  decodeDescribeClientQuotasResponse,
-);
 
 describe("administrative operations", () => {
   test("a broker that is unregistered while running registers again at once", async () => {
@@ -45,7 +34,10 @@ describe("administrative operations", () => {
       assert.equal(errorByCode(entries[0]!.errorCode), "NONE");
       await broker.close();
       const again = await restart();
-      const found = await again.client.wire.call(describeQuotas, { components: [], strict: false });
+      const found = await again.client.wire.call(describeClientQuotasCall, {
+        components: [],
+        strict: false,
+      });
       assert.deepEqual(found.entries, [
         { entity, values: [{ key: "producer_byte_rate", value: 1_024 }] },
       ]);

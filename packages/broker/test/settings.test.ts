@@ -1,20 +1,11 @@
 // Tests in a complete broker that one setting of each kind takes effect.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { apis, errorByCode } from "@naru/protocol";
-import {
-  decodeDescribeProducersResponse,
-  encodeDescribeProducersRequest,
-} from "@naru/protocol/messages/describe-producers";
+import { errorByCode } from "@naru/protocol";
+import { describeProducersCall } from "@naru/protocol/messages/describe-producers";
 import { orders } from "./crash-workload.ts";
 import { batchOf, codecs, type TestClient } from "./test-client.ts";
 import { inWorld } from "./world.ts";
-
-const describeProducers = {
-  api: apis.DescribeProducers,
-  encode: encodeDescribeProducersRequest,
-  decode: decodeDescribeProducersResponse,
-};
 
 const BROKER_RESOURCE = 4;
 const SET = 0;
@@ -28,7 +19,7 @@ async function setForAllBrokers(client: TestClient, name: string, value: string)
 
 async function producerCount(client: TestClient): Promise<number> {
   const topics = [{ name: orders.topic, partitionIndexes: [orders.partition] }];
-  const response = await client.wire.call(describeProducers, { topics });
+  const response = await client.wire.call(describeProducersCall, { topics });
   return response.topics[0]!.partitions[0]!.activeProducers.length;
 }
 

@@ -1,77 +1,28 @@
 // A test client that sends common requests to a broker, one operation per method.
-import {
-  RecordBatchBuilder,
-  ZERO_UUID,
-  apis,
-  batchesIn,
-  errorByCode,
-  readRecords,
-} from "@naru/protocol";
+import { RecordBatchBuilder, ZERO_UUID, batchesIn, errorByCode, readRecords } from "@naru/protocol";
 import type { ErrorName } from "@naru/protocol";
-import {
-  decodeCreateTopicsResponse,
-  encodeCreateTopicsRequest,
-} from "@naru/protocol/messages/create-topics";
-import {
-  decodeDeleteRecordsResponse,
-  encodeDeleteRecordsRequest,
-} from "@naru/protocol/messages/delete-records";
-import {
-  decodeDeleteTopicsResponse,
-  encodeDeleteTopicsRequest,
-} from "@naru/protocol/messages/delete-topics";
-import { decodeFetchResponse, encodeFetchRequest } from "@naru/protocol/messages/fetch";
-import {
-  decodeIncrementalAlterConfigsResponse,
-  encodeIncrementalAlterConfigsRequest,
-} from "@naru/protocol/messages/incremental-alter-configs";
-import {
-  decodeInitProducerIdResponse,
-  encodeInitProducerIdRequest,
-} from "@naru/protocol/messages/init-producer-id";
-import {
-  decodeListOffsetsResponse,
-  encodeListOffsetsRequest,
-} from "@naru/protocol/messages/list-offsets";
-import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
-import { decodeProduceResponse, encodeProduceRequest } from "@naru/protocol/messages/produce";
+import { createTopicsCall } from "@naru/protocol/messages/create-topics";
+import { deleteRecordsCall } from "@naru/protocol/messages/delete-records";
+import { deleteTopicsCall } from "@naru/protocol/messages/delete-topics";
+import { fetchCall } from "@naru/protocol/messages/fetch";
+import { incrementalAlterConfigsCall } from "@naru/protocol/messages/incremental-alter-configs";
+import { initProducerIdCall } from "@naru/protocol/messages/init-producer-id";
+import { listOffsetsCall } from "@naru/protocol/messages/list-offsets";
+import { metadataCall } from "@naru/protocol/messages/metadata";
+import { produceCall } from "@naru/protocol/messages/produce";
 import type { Network } from "@naru/runtime";
 import { WireClient } from "./wire-client.ts";
 
 export const codecs = {
-  createTopics: {
-    api: apis.CreateTopics,
-    encode: encodeCreateTopicsRequest,
-    decode: decodeCreateTopicsResponse,
-  },
-  deleteTopics: {
-    api: apis.DeleteTopics,
-    encode: encodeDeleteTopicsRequest,
-    decode: decodeDeleteTopicsResponse,
-  },
-  deleteRecords: {
-    api: apis.DeleteRecords,
-    encode: encodeDeleteRecordsRequest,
-    decode: decodeDeleteRecordsResponse,
-  },
-  fetch: { api: apis.Fetch, encode: encodeFetchRequest, decode: decodeFetchResponse },
-  alterConfigs: {
-    api: apis.IncrementalAlterConfigs,
-    encode: encodeIncrementalAlterConfigsRequest,
-    decode: decodeIncrementalAlterConfigsResponse,
-  },
-  initProducerId: {
-    api: apis.InitProducerId,
-    encode: encodeInitProducerIdRequest,
-    decode: decodeInitProducerIdResponse,
-  },
-  listOffsets: {
-    api: apis.ListOffsets,
-    encode: encodeListOffsetsRequest,
-    decode: decodeListOffsetsResponse,
-  },
-  metadata: { api: apis.Metadata, encode: encodeMetadataRequest, decode: decodeMetadataResponse },
-  produce: { api: apis.Produce, encode: encodeProduceRequest, decode: decodeProduceResponse },
+  createTopics: createTopicsCall,
+  deleteTopics: deleteTopicsCall,
+  deleteRecords: deleteRecordsCall,
+  fetch: fetchCall,
+  alterConfigs: incrementalAlterConfigsCall,
+  initProducerId: initProducerIdCall,
+  listOffsets: listOffsetsCall,
+  metadata: metadataCall,
+  produce: produceCall,
 };
 
 /** The newest version of Produce and Fetch that identifies topics by name. */

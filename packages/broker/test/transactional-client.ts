@@ -1,64 +1,28 @@
 // A transactional producer and read_committed reads for broker tests.
 import {
   RecordBatchBuilder,
-  apis,
   batchesIn,
   errorByCode,
   readRecords,
   type ErrorName,
 } from "@naru/protocol";
-import {
-  decodeAddOffsetsToTxnResponse,
-  encodeAddOffsetsToTxnRequest,
-} from "@naru/protocol/messages/add-offsets-to-txn";
-import {
-  decodeAddPartitionsToTxnResponse,
-  encodeAddPartitionsToTxnRequest,
-} from "@naru/protocol/messages/add-partitions-to-txn";
-import {
-  decodeDescribeProducersResponse,
-  encodeDescribeProducersRequest,
-} from "@naru/protocol/messages/describe-producers";
-import { decodeEndTxnResponse, encodeEndTxnRequest } from "@naru/protocol/messages/end-txn";
-import {
-  decodeTxnOffsetCommitResponse,
-  encodeTxnOffsetCommitRequest,
-} from "@naru/protocol/messages/txn-offset-commit";
-import {
-  decodeWriteTxnMarkersResponse,
-  encodeWriteTxnMarkersRequest,
-} from "@naru/protocol/messages/write-txn-markers";
+import { addOffsetsToTxnCall } from "@naru/protocol/messages/add-offsets-to-txn";
+import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
+import { describeProducersCall } from "@naru/protocol/messages/describe-producers";
+import { endTxnCall } from "@naru/protocol/messages/end-txn";
+import { txnOffsetCommitCall } from "@naru/protocol/messages/txn-offset-commit";
+import { writeTxnMarkersCall } from "@naru/protocol/messages/write-txn-markers";
 import { groupCodecs } from "./group-client.ts";
 import { codecs, type Place } from "./test-client.ts";
 import type { WireClient } from "./wire-client.ts";
 
 export const transactionCodecs = {
-  addPartitions: {
-    api: apis.AddPartitionsToTxn,
-    encode: encodeAddPartitionsToTxnRequest,
-    decode: decodeAddPartitionsToTxnResponse,
-  },
-  addOffsets: {
-    api: apis.AddOffsetsToTxn,
-    encode: encodeAddOffsetsToTxnRequest,
-    decode: decodeAddOffsetsToTxnResponse,
-  },
-  end: { api: apis.EndTxn, encode: encodeEndTxnRequest, decode: decodeEndTxnResponse },
-  commitOffsets: {
-    api: apis.TxnOffsetCommit,
-    encode: encodeTxnOffsetCommitRequest,
-    decode: decodeTxnOffsetCommitResponse,
-  },
-  writeMarkers: {
-    api: apis.WriteTxnMarkers,
-    encode: encodeWriteTxnMarkersRequest,
-    decode: decodeWriteTxnMarkersResponse,
-  },
-  producers: {
-    api: apis.DescribeProducers,
-    encode: encodeDescribeProducersRequest,
-    decode: decodeDescribeProducersResponse,
-  },
+  addPartitions: addPartitionsToTxnCall,
+  addOffsets: addOffsetsToTxnCall,
+  end: endTxnCall,
+  commitOffsets: txnOffsetCommitCall,
+  writeMarkers: writeTxnMarkersCall,
+  producers: describeProducersCall,
 };
 
 /** The API versions that one generation of clients uses. */

@@ -1,20 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { apis, errorByCode, ONE_UUID } from "@naru/protocol";
-import {
-  decodeConsumerGroupHeartbeatResponse,
-  encodeConsumerGroupHeartbeatRequest,
-} from "@naru/protocol/messages/consumer-group-heartbeat";
+import { errorByCode, ONE_UUID } from "@naru/protocol";
+import { consumerGroupHeartbeatCall } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { GroupClient } from "./group-client.ts";
 import { codecs } from "./test-client.ts";
 import { stableOffset, TransactionalClient, transactionCodecs } from "./transactional-client.ts";
 import { inWorld } from "./world.ts";
 
-const heartbeat = {
-  api: apis.ConsumerGroupHeartbeat,
-  encode: encodeConsumerGroupHeartbeatRequest,
-  decode: decodeConsumerGroupHeartbeatResponse,
-};
 const config = { "transaction.state.log.num.partitions": 1, "offsets.topic.num.partitions": 1 };
 
 test("TxnOffsetCommit v6 identifies topics by id, and returns more specific group errors than v5", () =>
@@ -56,7 +48,7 @@ test("TxnOffsetCommit v6 identifies topics by id, and returns more specific grou
       assert.equal((await commit(6, stale))[0], "GROUP_ID_NOT_FOUND");
       const subscription = { subscribedTopicNames: ["orders"], topicPartitions: [] };
       const join = { groupId: "g", memberId: "m", memberEpoch: 0, rebalanceTimeoutMs: 30_000 };
-      await wire.call(heartbeat, { ...join, ...subscription });
+      await wire.call(consumerGroupHeartbeatCall, { ...join, ...subscription });
       assert.equal((await commit(5, stale))[0], "ILLEGAL_GENERATION");
       assert.equal((await commit(6, stale))[0], "STALE_MEMBER_EPOCH");
 

@@ -2,18 +2,11 @@
 // restarts.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { apis, errorByCode, type ErrorName } from "@naru/protocol";
+import { errorByCode, type ErrorName } from "@naru/protocol";
+import { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
+import { describeTransactionsCall } from "@naru/protocol/messages/describe-transactions";
 import {
-  decodeDescribeConfigsResponse,
-  encodeDescribeConfigsRequest,
-} from "@naru/protocol/messages/describe-configs";
-import {
-  decodeDescribeTransactionsResponse,
-  encodeDescribeTransactionsRequest,
-} from "@naru/protocol/messages/describe-transactions";
-import {
-  decodeListTransactionsResponse,
-  encodeListTransactionsRequest,
+  listTransactionsCall,
   type ListTransactionsRequestDraft,
 } from "@naru/protocol/messages/list-transactions";
 import { connect } from "./crash-workload.ts";
@@ -27,22 +20,6 @@ import {
 } from "./transactional-client.ts";
 import type { WireClient } from "./wire-client.ts";
 import { inWorld, type World } from "./world.ts";
-
-const describeConfigs = {
-  api: apis.DescribeConfigs,
-  encode: encodeDescribeConfigsRequest,
-  decode: decodeDescribeConfigsResponse,
-};
-const describeTransactions = {
-  api: apis.DescribeTransactions,
-  encode: encodeDescribeTransactionsRequest,
-  decode: decodeDescribeTransactionsResponse,
-};
-const listTransactions = {
-  api: apis.ListTransactions,
-  encode: encodeListTransactionsRequest,
-  decode: decodeListTransactionsResponse,
-};
 
 const orders = { topic: "orders", partition: 0 };
 const few = {
@@ -73,7 +50,7 @@ async function find(wire: WireClient, key: string, version: number): Promise<Err
 
 async function stateOf(wire: WireClient, transactionalId: string): Promise<string> {
   const request = { transactionalIds: [transactionalId] };
-  const { transactionStates } = await wire.call(describeTransactions, request);
+  const { transactionStates } = await wire.call(describeTransactionsCall, request);
   const { errorCode, transactionState, producerEpoch, topics } = transactionStates[0]!;
   const names = topics.flatMap(({ topic, partitions }) => partitions.map((p) => `${topic}-${p}`));
   return errorCode === 0
@@ -87,7 +64,7 @@ async function list(
   version = 2,
 ): Promise<string[]> {
   const filters = { stateFilters: [], producerIdFilters: [], ...request };
-  const response = await wire.call(listTransactions, filters, version);
+  const response = await wire.call(listTransactionsCall, filters, version);
   if (response.errorCode !== 0) return [errorByCode(response.errorCode)];
   const unknown = response.unknownStateFilters.map((name) => `no state ${name}`);
   return [...response.transactionStates.map((each) => each.transactionalId).toSorted(), ...unknown];
@@ -120,7 +97,7 @@ describe("the __transaction_state topic", () => {
         configurationKeys: null,
       },
     ];
-    const { results } = await wire.call(describeConfigs, { resources }, 4);
+    const { results } = await wire.call(describeConfigsCall, { resources }, 4);
     const values = new Map(results[0]!.configs.map((each) => [each.name, each.value]));
     assert.equal(values.get("cleanup.policy"), "compact");
     assert.equal(values.get("compression.type"), "uncompressed");
@@ -258,7 +235,7 @@ describe("transactions", () => {
     await b.init();
     assert.equal(await b.produce(orders, "x"), "NONE");
     await world.sim.clock.after(5_000);
-    for (const version of versionsOf(listTransactions)) {
+    for (const version of versionsOf(listTransactionsCall)) {
       assert.deepEqual(await list(wire, {}, version), ["a", "b"]);
       assert.deepEqual(await list(wire, { stateFilters: ["Ongoing"] }, version), ["b"]);
       assert.deepEqual(await list(wire, { producerIdFilters: [a.producerId] }, version), ["a"]);

@@ -3,20 +3,20 @@
  * may change in any version.
  */
 export { describeConsumerGroup } from "./admin/groups/describe-consumer-group.ts";
-export { describeConfigsCall } from "./admin/configs/describe-configs.ts";
+export { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
 export { offsetCommitCall } from "./admin/groups/consumer-group-offsets.ts";
-export { deleteGroupsCall } from "./admin/groups/delete-groups.ts";
-export { listGroupsCall } from "./admin/groups/list-groups.ts";
+export { deleteGroupsCall } from "@naru/protocol/messages/delete-groups";
+export { listGroupsCall } from "@naru/protocol/messages/list-groups";
 export { requestGroupOffsets } from "./admin/groups/offset-fetch.ts";
-export { deleteRecordsCall } from "./admin/partitions/delete-records.ts";
-export {
-  alterPartitionReassignmentsCall,
-  listPartitionReassignmentsCall,
-} from "./admin/partitions/reassignments.ts";
-export { createAclsCall, deleteAclsCall, describeAclsCall } from "./admin/security/acls.ts";
+export { deleteRecordsCall } from "@naru/protocol/messages/delete-records";
+export { alterPartitionReassignmentsCall } from "@naru/protocol/messages/alter-partition-reassignments";
+export { listPartitionReassignmentsCall } from "@naru/protocol/messages/list-partition-reassignments";
+export { createAclsCall } from "@naru/protocol/messages/create-acls";
+export { deleteAclsCall } from "@naru/protocol/messages/delete-acls";
+export { describeAclsCall } from "@naru/protocol/messages/describe-acls";
 export { createWithFirstAccepted } from "./admin/topics/config-fallback.ts";
-export { createPartitionsCall } from "./admin/topics/create-partitions.ts";
-export { createTopicsCall } from "./admin/topics/create-topics.ts";
+export { createPartitionsCall } from "@naru/protocol/messages/create-partitions";
+export { createTopicsCall } from "@naru/protocol/messages/create-topics";
 export { deleteTopicsCall } from "./admin/topics/delete-topics.ts";
 export { isRecreated } from "./admin/topics/topic-ref.ts";
 export { Cluster } from "./cluster/cluster.ts";

@@ -8,15 +8,15 @@ export { Consumer } from "./consumer/consumer.ts";
 export { Producer } from "./producer/producer.ts";
 export { clusterOf } from "./kafka-options.ts";
 export { clusterBehind } from "./kafka.ts";
-export { describeLogDirsCall } from "./admin/brokers/log-dirs.ts";
+export { describeLogDirsCall } from "@naru/protocol/messages/describe-log-dirs";
 export { requestConfigs } from "./admin/configs/describe-configs.ts";
-export {
-  consumerGroupDescribeCall,
-  consumerMemberOf,
-} from "./admin/groups/describe-consumer-group.ts";
-export { classicMembersOf, describeGroupsCall } from "./admin/groups/describe-groups.ts";
-export { shareGroupDescribeCall, shareMemberOf } from "./admin/groups/describe-share-groups.ts";
-export { describeShareGroupOffsetsCall } from "./admin/groups/share-group-offsets.ts";
+export { consumerMemberOf } from "./admin/groups/describe-consumer-group.ts";
+export { consumerGroupDescribeCall } from "@naru/protocol/messages/consumer-group-describe";
+export { classicMembersOf } from "./admin/groups/describe-groups.ts";
+export { describeGroupsCall } from "@naru/protocol/messages/describe-groups";
+export { shareMemberOf } from "./admin/groups/describe-share-groups.ts";
+export { shareGroupDescribeCall } from "@naru/protocol/messages/share-group-describe";
+export { describeShareGroupOffsetsCall } from "@naru/protocol/messages/describe-share-group-offsets";
 export { ItemError } from "./admin/calls/item-results.ts";
 export { requestGroupOffsets, type FetchedGroup } from "./admin/groups/offset-fetch.ts";
 export { isConfigRejected } from "./admin/topics/config-fallback.ts";

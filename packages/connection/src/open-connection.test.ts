@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { apis, codeOf } from "@naru/protocol";
-import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import type { Connection } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { apiCall } from "./api-call.ts";
@@ -10,7 +10,6 @@ import { openConnection } from "./open-connection.ts";
 import type { SaslOptions } from "./sasl/sasl-options.ts";
 import { ScriptedListener } from "./scripted-listener.fixture.ts";
 
-const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 const alice = { mechanism: "PLAIN", username: "alice", password: "hunter2" } as const;
 const aliceLogsIn = ["SaslHandshake", String.raw`SaslAuthenticate "\u0000alice\u0000hunter2"`];
 

@@ -1,14 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { apis } from "@naru/protocol";
-import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { apiCall } from "./api-call.ts";
 import type { ConnectionOptions } from "./broker-connection.ts";
 import { openConnection } from "./open-connection.ts";
 import { ScriptedListener } from "./scripted-listener.fixture.ts";
-
-const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 async function open(given: Partial<ConnectionOptions>) {
   const sim = simulatedRuntime({ seed: 7 });

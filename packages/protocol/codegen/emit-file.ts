@@ -16,6 +16,7 @@ const sources: readonly (readonly [file: string, names: readonly string[], types
   ["empty-bytes", ["EMPTY_BYTES"], false],
   ["messages-errors", ["checkVersion", "nullField", "unsupportedField"], false],
   ["field-limits", ["INT64_MAX_SENTINEL"], false],
+  ["generated-call", ["callOf"], false],
   ["producer-id", ["producerIdFields"], false],
   ["reader", ["Reader"], true],
   [
@@ -44,8 +45,18 @@ export function currentMessages(file: SchemaFile): Message[] {
 
 /** Returns the unformatted TypeScript for one schema file. */
 export function emitFile(file: SchemaFile): string {
-  const body = currentMessages(file).map(emitMessage).join("\n");
+  const messages = currentMessages(file);
+  const requests = messages.filter(({ kind }) => kind === "request");
+  const body = [...messages.map(emitMessage), ...requests.map(emitCall)].join("\n");
   return `${banner(`schema/${file.group}/${file.name}.schema`)}${emitImports(body)}\n${body}`;
+}
+
+function emitCall(request: Message): string {
+  const api = request.name.replace(/Request$/, "");
+  return `/** ${api} in all stable versions, for \`Connection.request\`. */
+export const ${api[0]!.toLowerCase()}${api.slice(1)}Call =
+  /* @__PURE__ */ callOf("${api}", encode${api}Request, decode${api}Response);
+`;
 }
 
 function emitImports(body: string): string {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { apis } from "@naru/protocol";
 import {
+  addPartitionsToTxnCall,
   decodeAddPartitionsToTxnResponse,
   encodeAddPartitionsToTxnRequest,
 } from "@naru/protocol/messages/add-partitions-to-txn";
@@ -17,11 +17,7 @@ import { transactionalProducer } from "@naru/harness/wire/transactions";
 const addPartitions: Call<
   Parameters<typeof encodeAddPartitionsToTxnRequest>[1],
   ReturnType<typeof decodeAddPartitionsToTxnResponse>
-> = {
-  api: apis.AddPartitionsToTxn,
-  encode: encodeAddPartitionsToTxnRequest,
-  decode: decodeAddPartitionsToTxnResponse,
-};
+> = addPartitionsToTxnCall;
 
 const HOUR_MS = 3_600_000;
 

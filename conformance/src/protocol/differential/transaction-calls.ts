@@ -1,79 +1,22 @@
-import { apis } from "@naru/protocol";
-import {
-  decodeAddOffsetsToTxnResponse,
-  encodeAddOffsetsToTxnRequest,
-} from "@naru/protocol/messages/add-offsets-to-txn";
-import {
-  decodeAddPartitionsToTxnResponse,
-  encodeAddPartitionsToTxnRequest,
-} from "@naru/protocol/messages/add-partitions-to-txn";
-import {
-  decodeDescribeTransactionsResponse,
-  encodeDescribeTransactionsRequest,
-} from "@naru/protocol/messages/describe-transactions";
-import { decodeEndTxnResponse, encodeEndTxnRequest } from "@naru/protocol/messages/end-txn";
-import {
-  decodeFindCoordinatorResponse,
-  encodeFindCoordinatorRequest,
-} from "@naru/protocol/messages/find-coordinator";
-import {
-  decodeListTransactionsResponse,
-  encodeListTransactionsRequest,
-} from "@naru/protocol/messages/list-transactions";
-import {
-  decodeOffsetFetchResponse,
-  encodeOffsetFetchRequest,
-} from "@naru/protocol/messages/offset-fetch";
-import {
-  decodeTxnOffsetCommitResponse,
-  encodeTxnOffsetCommitRequest,
-} from "@naru/protocol/messages/txn-offset-commit";
-import {
-  decodeWriteTxnMarkersResponse,
-  encodeWriteTxnMarkersRequest,
-} from "@naru/protocol/messages/write-txn-markers";
+import { addOffsetsToTxnCall } from "@naru/protocol/messages/add-offsets-to-txn";
+import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
+import { describeTransactionsCall } from "@naru/protocol/messages/describe-transactions";
+import { endTxnCall } from "@naru/protocol/messages/end-txn";
+import { findCoordinatorCall } from "@naru/protocol/messages/find-coordinator";
+import { listTransactionsCall } from "@naru/protocol/messages/list-transactions";
+import { offsetFetchCall } from "@naru/protocol/messages/offset-fetch";
+import { txnOffsetCommitCall } from "@naru/protocol/messages/txn-offset-commit";
+import { writeTxnMarkersCall } from "@naru/protocol/messages/write-txn-markers";
 
 /** Codecs of the APIs that transactional producers and transaction tools use. */
 export const transactionCalls = {
-  findCoordinator: {
-    api: apis.FindCoordinator,
-    encode: encodeFindCoordinatorRequest,
-    decode: decodeFindCoordinatorResponse,
-  },
-  addPartitions: {
-    api: apis.AddPartitionsToTxn,
-    encode: encodeAddPartitionsToTxnRequest,
-    decode: decodeAddPartitionsToTxnResponse,
-  },
-  addOffsets: {
-    api: apis.AddOffsetsToTxn,
-    encode: encodeAddOffsetsToTxnRequest,
-    decode: decodeAddOffsetsToTxnResponse,
-  },
-  commitOffsets: {
-    api: apis.TxnOffsetCommit,
-    encode: encodeTxnOffsetCommitRequest,
-    decode: decodeTxnOffsetCommitResponse,
-  },
-  end: { api: apis.EndTxn, encode: encodeEndTxnRequest, decode: decodeEndTxnResponse },
-  writeMarkers: {
-    api: apis.WriteTxnMarkers,
-    encode: encodeWriteTxnMarkersRequest,
-    decode: decodeWriteTxnMarkersResponse,
-  },
-  describe: {
-    api: apis.DescribeTransactions,
-    encode: encodeDescribeTransactionsRequest,
-    decode: decodeDescribeTransactionsResponse,
-  },
-  list: {
-    api: apis.ListTransactions,
-    encode: encodeListTransactionsRequest,
-    decode: decodeListTransactionsResponse,
-  },
-  fetchOffsets: {
-    api: apis.OffsetFetch,
-    encode: encodeOffsetFetchRequest,
-    decode: decodeOffsetFetchResponse,
-  },
+  findCoordinator: findCoordinatorCall,
+  addPartitions: addPartitionsToTxnCall,
+  addOffsets: addOffsetsToTxnCall,
+  commitOffsets: txnOffsetCommitCall,
+  end: endTxnCall,
+  writeMarkers: writeTxnMarkersCall,
+  describe: describeTransactionsCall,
+  list: listTransactionsCall,
+  fetchOffsets: offsetFetchCall,
 } as const;

@@ -1,8 +1,4 @@
-import { apis } from "@naru/protocol";
-import {
-  decodeUpdateFeaturesResponse,
-  encodeUpdateFeaturesRequest,
-} from "@naru/protocol/messages/update-features";
+import { updateFeaturesCall } from "@naru/protocol/messages/update-features";
 import { until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import type { BrokerSide } from "./broker-side.ts";
@@ -14,19 +10,13 @@ const UPGRADE = 1;
 const SAFE_DOWNGRADE = 2;
 const LEVEL_LIMIT_MS = 10_000;
 
-const updateFeatures = {
-  api: apis.UpdateFeatures,
-  encode: encodeUpdateFeaturesRequest,
-  decode: decodeUpdateFeaturesResponse,
-};
-
 /** Sets transaction.version on both brokers, and waits until both report the new level. */
 export async function setTransactionLevel(pair: BrokerPair, level: number): Promise<void> {
   const before = await Promise.all(pair.sides.map(levelOf));
   if (before.every((each) => each === level)) return;
   const upgradeType = before[0]! < level ? UPGRADE : SAFE_DOWNGRADE;
   pair.step(`${FEATURE} from ${before[0]} to ${level}`);
-  await pair.ask(updateFeatures, 1, {
+  await pair.ask(updateFeaturesCall, 1, {
     featureUpdates: [{ feature: FEATURE, maxVersionLevel: level, upgradeType }],
   });
   for (const side of pair.sides) {

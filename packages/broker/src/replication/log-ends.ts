@@ -1,17 +1,9 @@
-import { apiCall, type ApiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
-import {
-  decodeListOffsetsResponse,
-  encodeListOffsetsRequest,
-} from "@naru/protocol/messages/list-offsets";
+import type { ApiCall } from "@naru/connection";
+import { errorByCode, ProtocolError } from "@naru/protocol";
+import { listOffsetsCall } from "@naru/protocol/messages/list-offsets";
 import type { Partition } from "../partition/partition.ts";
 import type { LogEnd } from "./offline-rules.ts";
 
-export const listOffsetsCall = apiCall(
-  apis.ListOffsets,
-  encodeListOffsetsRequest,
-  decodeListOffsetsResponse,
-);
 export const LATEST = -1;
 export const EARLIEST = -2;
 /** With this replica id, a broker responds to ListOffsets even if it is not the leader. */

@@ -1,5 +1,4 @@
 import {
-  apiCall,
   FetchSession,
   openConnection,
   type BrokerAddress,
@@ -8,25 +7,21 @@ import {
 import type { BrokerConnection } from "@naru/connection";
 import { apis, batchesIn, errorByCode, type ErrorName } from "@naru/protocol";
 import {
-  decodeFetchResponse,
-  encodeFetchRequest,
+  fetchCall,
   type FetchResponsePartitionData as PartitionAnswer,
 } from "@naru/protocol/messages/fetch";
 import { messageOf, type Logger, type Runtime, type Timer } from "@naru/runtime";
+import { listOffsetsCall } from "@naru/protocol/messages/list-offsets";
 import type { LeaderOffsets, Partition } from "../partition/partition.ts";
 import { FollowedPartitions, type Followed } from "./followed-partitions.ts";
 import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
 import type { FollowerTruncation } from "./follower-truncation.ts";
-import { EARLIEST, LATEST, listOffsetsCall } from "./log-ends.ts";
+import { EARLIEST, LATEST } from "./log-ends.ts";
 import { ResponseBuffer } from "./response-buffer.ts";
 import type { ThrottledFetches } from "./throttled-fetches.ts";
 
 // From version 15, a follower sends its broker epoch, so that the leader can detect a restart.
-const fetchCall = apiCall(
-  { ...apis.Fetch, minVersion: 15 },
-  encodeFetchRequest,
-  decodeFetchResponse,
-);
+const followerFetchCall = { ...fetchCall, api: { ...apis.Fetch, minVersion: 15 } };
 /** How long a throttled partition is excluded from fetches. */
 const THROTTLED_MS = 50;
 /** A partition's initial backoff after an error. It doubles up to `replica.fetch.backoff.ms`. */
@@ -230,7 +225,7 @@ export class ReplicaFetcher {
       ...this.#session.update(this.#followed.takeChanges(ready, maxBytesOf)),
     };
 
-    const request = connection.request(fetchCall, draft, {
+    const request = connection.request(followerFetchCall, draft, {
       timeoutMs: this.#timeoutMs(),
       allocate: this.#buffer.allocate,
     });

@@ -1,20 +1,15 @@
-import { apiCall } from "@naru/connection";
 import { apis, errorByCode, type ErrorName } from "@naru/protocol";
-import {
-  decodeAddPartitionsToTxnResponse,
-  encodeAddPartitionsToTxnRequest,
-} from "@naru/protocol/messages/add-partitions-to-txn";
+import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
 import type { WrittenPartitions } from "../coordinator/transaction/add-partitions.ts";
 import { TRANSACTION_TOPIC } from "../metadata/internal-topics.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
 
 // Inter-broker requests require version 4 or later (KIP-890).
-const addPartitionsCall = apiCall(
-  { ...apis.AddPartitionsToTxn, minVersion: 4 },
-  encodeAddPartitionsToTxnRequest,
-  decodeAddPartitionsToTxnResponse,
-);
+const addPartitionsCall = {
+  ...addPartitionsToTxnCall,
+  api: { ...apis.AddPartitionsToTxn, minVersion: 4 },
+};
 
 /** Sends AddPartitionsToTxn to a remote transaction coordinator, to add or verify partitions. */
 export async function addPartitionsRemotely(

@@ -1,21 +1,11 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, type ErrorName } from "@naru/protocol";
-import {
-  decodeWriteTxnMarkersResponse,
-  encodeWriteTxnMarkersRequest,
-} from "@naru/protocol/messages/write-txn-markers";
+import { errorByCode, type ErrorName } from "@naru/protocol";
+import { writeTxnMarkersCall } from "@naru/protocol/messages/write-txn-markers";
 import type { Clock } from "@naru/runtime";
 import type { EndMarker } from "../coordinator/runtime/coordinator-log.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import type { MarkerWriter } from "../coordinator/transaction/transaction-coordinator.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { OtherBrokers } from "./other-brokers.ts";
-
-const markersCall = apiCall(
-  apis.WriteTxnMarkers,
-  encodeWriteTxnMarkersRequest,
-  decodeWriteTxnMarkersResponse,
-);
 
 export interface ClusterMarkersOptions {
   readonly clock: Clock;
@@ -65,7 +55,7 @@ export class ClusterMarkers implements MarkerWriter {
     this.#waiting.delete(leader);
     let errorOf: (each: Waiting) => ErrorName;
     try {
-      const { markers } = await this.#options.others.request(leader, markersCall, {
+      const { markers } = await this.#options.others.request(leader, writeTxnMarkersCall, {
         markers: waiting.map(({ marker, partition: { topic, partition } }) => ({
           ...marker,
           transactionResult: marker.outcome === "COMMIT",

@@ -1,18 +1,10 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, type ErrorName } from "@naru/protocol";
+import { errorByCode, type ErrorName } from "@naru/protocol";
 import {
-  decodeDescribeTopicPartitionsResponse,
-  encodeDescribeTopicPartitionsRequest,
+  describeTopicPartitionsCall,
   type DescribeTopicPartitionsResponse,
 } from "@naru/protocol/messages/describe-topic-partitions";
 import type { Cluster } from "../cluster/cluster.ts";
 import { withFallback } from "./calls/version-fallback.ts";
-
-const describeTopicPartitionsCall = apiCall(
-  apis.DescribeTopicPartitions,
-  encodeDescribeTopicPartitionsRequest,
-  decodeDescribeTopicPartitionsResponse,
-);
 
 export interface PartitionDescription {
   readonly index: number;

@@ -7,18 +7,14 @@ import {
   type TlsOptions,
 } from "@naru/runtime";
 import { ConnectionError, isConnectionError, ProtocolError } from "@naru/protocol";
+import { describeClusterCall } from "@naru/protocol/messages/describe-cluster";
 import { defaultRetryPolicy, withRetries, type RetryOptions, type RetryPolicy } from "../retry.ts";
 import { parseBootstrapServers } from "./bootstrap-servers.ts";
 import { clusterViewOf, isUnsettled, type ClusterView, type TopicView } from "./cluster-view.ts";
 import { raceConnections, type RaceResult } from "./connection-race.ts";
 import { Connections } from "./connections.ts";
 import { Coordinators } from "./coordinators.ts";
-import {
-  controllersCall,
-  controllersRequest,
-  controllersViewOf,
-  unsupportedByControllers,
-} from "./controllers.ts";
+import { controllersRequest, controllersViewOf, unsupportedByControllers } from "./controllers.ts";
 import { Metadata } from "./metadata.ts";
 import { metadataCall } from "./metadata-call.ts";
 import { MetadataUpdates } from "./metadata-updates.ts";
@@ -272,7 +268,7 @@ export class Cluster {
   ): Promise<ClusterView> {
     if (this.#usesControllers) {
       if (topics === null || topics.length > 0) throw unsupportedByControllers();
-      return controllersViewOf(await this.requestAny(controllersCall, controllersRequest));
+      return controllersViewOf(await this.requestAny(describeClusterCall, controllersRequest));
     }
     const hooks = this.testHooks;
     this.#publishTestHooks();

@@ -1,15 +1,13 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { apiCall } from "@naru/connection";
 import { apis, codeOf } from "@naru/protocol";
 import {
   decodeFindCoordinatorRequest,
   encodeFindCoordinatorResponse,
 } from "@naru/protocol/messages/find-coordinator";
 import {
+  metadataCall,
   decodeMetadataRequest,
-  decodeMetadataResponse,
-  encodeMetadataRequest,
   encodeMetadataResponse,
   type MetadataRequest,
   type MetadataResponseDraft,
@@ -294,7 +292,7 @@ test("a request timeout replaces the idle connections to that broker, and no oth
     brokers.run(Promise.resolve(client.connection(nodeId, lane)));
   const others = [await open(1, "idle"), await open(1, "busy"), await open(2, "idle")];
   brokers.on(apis.Metadata, async () => "silent");
-  const call = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
+  const call = metadataCall;
   others[1]!.request(call, { topics: [] }, { timeoutMs: 60_000 }).catch(() => {});
   await assert.rejects(brokers.run(client.requestNode(1, call, { topics: [] })), {
     name: "TimeoutError",

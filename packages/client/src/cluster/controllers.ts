@@ -1,21 +1,11 @@
-import { apiCall } from "@naru/connection";
-import { ProtocolError, apis, errorByCode } from "@naru/protocol";
-import {
-  decodeDescribeClusterResponse,
-  encodeDescribeClusterRequest,
-  type DescribeClusterRequestDraft,
-  type DescribeClusterResponse,
+import { ProtocolError, errorByCode } from "@naru/protocol";
+import type {
+  DescribeClusterRequestDraft,
+  DescribeClusterResponse,
 } from "@naru/protocol/messages/describe-cluster";
 import type { ClusterView } from "./cluster-view.ts";
 
-/** Controllers do not support Metadata, so clients use DescribeCluster instead (KIP-919). */
-export const controllersCall = apiCall(
-  apis.DescribeCluster,
-  encodeDescribeClusterRequest,
-  decodeDescribeClusterResponse,
-);
-
-/** The DescribeCluster endpoint type for controllers. */
+/** The DescribeCluster endpoint type for controllers, which do not support Metadata (KIP-919). */
 const CONTROLLERS = 2;
 
 export const controllersRequest: DescribeClusterRequestDraft = {

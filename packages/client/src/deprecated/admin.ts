@@ -1,7 +1,9 @@
+import { alterUserScramCredentialsCall } from "@naru/protocol/messages/alter-user-scram-credentials";
+import { incrementalAlterConfigsCall } from "@naru/protocol/messages/incremental-alter-configs";
 import type { Admin as KafkaAdmin } from "../admin/admin.ts";
 import { requestAt } from "../admin/calls/routing.ts";
 import { viaController } from "../admin/calls/via-controller.ts";
-import { alterConfigsCall, operations } from "../admin/configs/alter-configs.ts";
+import { operations } from "../admin/configs/alter-configs.ts";
 import {
   configOwner,
   resourceTypes,
@@ -9,10 +11,7 @@ import {
 } from "../admin/configs/config-resources.ts";
 import { outcomeOf, throwIfFailed } from "../admin/outcome.ts";
 import type { ClientQuotaEntity } from "../admin/security/quotas.ts";
-import {
-  alterCredentialsCall,
-  scramMechanisms as mechanisms,
-} from "../admin/security/scram-credentials.ts";
+import { scramMechanisms as mechanisms } from "../admin/security/scram-credentials.ts";
 import { ToolAdmin } from "../admin/tool-admin.ts";
 import type { NewTopic } from "../admin/topics/create-topics.ts";
 import type { Cluster as SharedCluster } from "../cluster/cluster.ts";
@@ -96,12 +95,17 @@ class AdaptedMethods {
       return { name: key, configOperation: operations[operation], value };
     });
     const [nodeId] = await configOwner.find(this.#cluster, [resource], 1);
-    const { responses } = await requestAt(this.#cluster, nodeId as number, alterConfigsCall, {
-      resources: [
-        { resourceType: resourceTypes[resource.type], resourceName: resource.name, configs },
-      ],
-      validateOnly: false,
-    });
+    const { responses } = await requestAt(
+      this.#cluster,
+      nodeId as number,
+      incrementalAlterConfigsCall,
+      {
+        resources: [
+          { resourceType: resourceTypes[resource.type], resourceName: resource.name, configs },
+        ],
+        validateOnly: false,
+      },
+    );
     const [result] = responses;
     return outcomeOf(resource.name, result?.errorCode ?? -1, result?.errorMessage ?? null);
   }
@@ -149,7 +153,12 @@ class AdaptedMethods {
       })),
     };
     await viaController(this.#cluster, `user ${user}`, async (nodeId) => {
-      const { results } = await requestAt(this.#cluster, nodeId, alterCredentialsCall, request);
+      const { results } = await requestAt(
+        this.#cluster,
+        nodeId,
+        alterUserScramCredentialsCall,
+        request,
+      );
       for (const { errorCode, errorMessage } of results) {
         throwIfFailed(`user ${user}`, outcomeOf(user, errorCode, errorMessage));
       }

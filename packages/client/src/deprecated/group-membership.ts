@@ -1,13 +1,14 @@
 import type { ApiCall } from "@naru/connection";
 import { ClosedError, errorByCode, ProtocolError, type ErrorName } from "@naru/protocol";
-import type { JoinGroupResponse } from "@naru/protocol/messages/join-group";
+import { joinGroupCall, type JoinGroupResponse } from "@naru/protocol/messages/join-group";
 import { groupBy } from "@naru/runtime";
+import { heartbeatCall } from "@naru/protocol/messages/heartbeat";
+import { syncGroupCall } from "@naru/protocol/messages/sync-group";
 import { withCoordinator } from "../admin/groups/coordinator.ts";
 import type { AssignedTopic } from "../admin/groups/group-description.ts";
 import { alterGroupOffsets, type Committer } from "../admin/groups/group-offsets.ts";
 import type { Cluster as SharedCluster } from "../cluster/cluster.ts";
 import { rangeAssignor } from "../consumer/group/assignors/range-assignor.ts";
-import { heartbeatCall, joinCall, syncCall } from "../consumer/group/classic/classic-member.ts";
 import { leaveCall } from "../consumer/group/classic/leave-group.ts";
 import {
   assignmentBytes,
@@ -117,7 +118,7 @@ export class GroupMembership {
       rackId: null,
       userData: null,
     });
-    const response = await this.#ask(joinCall, {
+    const response = await this.#ask(joinGroupCall, {
       groupId,
       sessionTimeoutMs,
       rebalanceTimeoutMs: maxPollIntervalMs,
@@ -138,7 +139,7 @@ export class GroupMembership {
 
   async #sync(joined: JoinGroupResponse): Promise<AssignedTopic[] | undefined> {
     const isLeader = joined.leader === joined.memberId && !joined.skipAssignment;
-    const response = await this.#ask(syncCall, {
+    const response = await this.#ask(syncGroupCall, {
       groupId: this.#options.groupId,
       ...this.#identity(),
       protocolType: CONSUMERS,

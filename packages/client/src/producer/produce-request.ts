@@ -1,8 +1,7 @@
-import { apiCall, type ApiCall } from "@naru/connection";
+import type { ApiCall } from "@naru/connection";
 import { apis, errorByCode, ProtocolError, ZERO_UUID, type ErrorPlace } from "@naru/protocol";
 import {
-  decodeProduceResponse,
-  encodeProduceRequest,
+  produceCall,
   type ProduceRequestDraft,
   type ProduceResponse,
   type ProduceResponsePartitionProduceResponse as PartitionResponse,
@@ -13,7 +12,6 @@ import { idempotenceAdvice } from "./send-error.ts";
 
 type ProduceCall = ApiCall<ProduceRequestDraft, ProduceResponse>;
 
-const produceCall = apiCall(apis.Produce, encodeProduceRequest, decodeProduceResponse);
 /** From version 12, the broker implicitly adds partitions to the transaction (KIP-890). */
 const explicitAdditionCall = { ...produceCall, api: { ...apis.Produce, maxStableVersion: 11 } };
 /** Version 13 needs topic ids, which the metadata from an older broker lacks. */

@@ -1,9 +1,7 @@
 import { toError } from "@naru/runtime";
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, producerIdOf, ProtocolError } from "@naru/protocol";
+import { errorByCode, producerIdOf, ProtocolError } from "@naru/protocol";
 import {
-  decodeInitProducerIdResponse,
-  encodeInitProducerIdRequest,
+  initProducerIdCall,
   type InitProducerIdResponse,
 } from "@naru/protocol/messages/init-producer-id";
 import { ErrorReporter } from "../error-reporter.ts";
@@ -12,12 +10,6 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
 import { idempotenceAdvice } from "./send-error.ts";
-
-export const initProducerIdCall = apiCall(
-  apis.InitProducerId,
-  encodeInitProducerIdRequest,
-  decodeInitProducerIdResponse,
-);
 
 /** Returns the producer id and epoch that a response assigns. */
 export function identityIn(

@@ -1,8 +1,6 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, isProtocolError, type ErrorName } from "@naru/protocol";
+import { errorByCode, isProtocolError, type ErrorName } from "@naru/protocol";
 import {
-  decodeShareGroupHeartbeatResponse,
-  encodeShareGroupHeartbeatRequest,
+  shareGroupHeartbeatCall,
   type ShareGroupHeartbeatResponse,
 } from "@naru/protocol/messages/share-group-heartbeat";
 import { exponentialBackoffMs, toError } from "@naru/runtime";
@@ -14,12 +12,6 @@ import { isRetriable } from "../retry.ts";
 import type { SharePartition } from "./partition-locks.ts";
 import { groupError, unsupportedError } from "./share-errors.ts";
 import type { SessionMember } from "./share-session.ts";
-
-const heartbeatCall = apiCall(
-  apis.ShareGroupHeartbeat,
-  encodeShareGroupHeartbeatRequest,
-  decodeShareGroupHeartbeatResponse,
-);
 
 const JOIN_EPOCH = 0;
 const LEAVE_EPOCH = -1;
@@ -113,7 +105,7 @@ export class ShareMember {
       // A full heartbeat returns the assignment, which repairs the loss of an earlier response.
       subscribedTopicNames: this.#watch.names,
     };
-    return this.#coordinator.ask(heartbeatCall, request, {
+    return this.#coordinator.ask(shareGroupHeartbeatCall, request, {
       timeoutMs: HEARTBEAT_TIMEOUT_MS,
       signal,
     });

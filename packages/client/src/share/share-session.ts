@@ -1,13 +1,11 @@
-import { apiCall, chooseVersion, type BrokerConnection } from "@naru/connection";
+import { chooseVersion, type BrokerConnection } from "@naru/connection";
 import { apis, errorByCode } from "@naru/protocol";
 import {
-  decodeShareAcknowledgeResponse,
-  encodeShareAcknowledgeRequest,
+  shareAcknowledgeCall,
   type ShareAcknowledgeResponse,
 } from "@naru/protocol/messages/share-acknowledge";
 import {
-  decodeShareFetchResponse,
-  encodeShareFetchRequest,
+  shareFetchCall,
   type ShareFetchRequestFetchTopic,
   type ShareFetchResponse,
 } from "@naru/protocol/messages/share-fetch";
@@ -17,13 +15,6 @@ import { acknowledgementBatches } from "./acknowledgements.ts";
 import type { PartitionRequest } from "./partition-locks.ts";
 import type { ShareSettings } from "./share-consumer-options.ts";
 import { groupError, unsupportedError } from "./share-errors.ts";
-
-const fetchCall = apiCall(apis.ShareFetch, encodeShareFetchRequest, decodeShareFetchResponse);
-const acknowledgeCall = apiCall(
-  apis.ShareAcknowledge,
-  encodeShareAcknowledgeRequest,
-  decodeShareAcknowledgeResponse,
-);
 
 /** Version 1, the preview in Kafka 4.1, has neither lock renewal nor a strict record limit. */
 const VERSION_MIN = 2;
@@ -88,7 +79,7 @@ export class ShareSession {
       })),
     };
     const timeoutMs = cluster.requestTimeoutMs + maxWaitMs;
-    return this.#checked(await this.#connection.request(fetchCall, request, { timeoutMs }));
+    return this.#checked(await this.#connection.request(shareFetchCall, request, { timeoutMs }));
   }
 
   async acknowledge(
@@ -96,7 +87,7 @@ export class ShareSession {
     { isRenewAck = false } = {},
   ): Promise<ShareAcknowledgeResponse> {
     const request = { ...this.#nextHeader(), isRenewAck, topics: topicsOf(parts) };
-    return this.#checked(await this.#connection.request(acknowledgeCall, request));
+    return this.#checked(await this.#connection.request(shareAcknowledgeCall, request));
   }
 
   /** Ends the session at the broker, which releases any remaining records. */

@@ -1,27 +1,19 @@
 import { toError, type Logger } from "@naru/runtime";
-import { apiCall, type ApiCall } from "@naru/connection";
+import type { ApiCall } from "@naru/connection";
 import { apis, errorByCode, ProtocolError, TimeoutError, type ErrorName } from "@naru/protocol";
-import {
-  decodeAddOffsetsToTxnResponse,
-  encodeAddOffsetsToTxnRequest,
-} from "@naru/protocol/messages/add-offsets-to-txn";
-import {
-  decodeAddPartitionsToTxnResponse,
-  encodeAddPartitionsToTxnRequest,
-} from "@naru/protocol/messages/add-partitions-to-txn";
-import { decodeEndTxnResponse, encodeEndTxnRequest } from "@naru/protocol/messages/end-txn";
-import {
-  decodeTxnOffsetCommitResponse,
-  encodeTxnOffsetCommitRequest,
-} from "@naru/protocol/messages/txn-offset-commit";
+import { addOffsetsToTxnCall } from "@naru/protocol/messages/add-offsets-to-txn";
+import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
+import { endTxnCall } from "@naru/protocol/messages/end-txn";
+import { txnOffsetCommitCall } from "@naru/protocol/messages/txn-offset-commit";
+import { describeTransactionsCall } from "@naru/protocol/messages/describe-transactions";
+import { initProducerIdCall } from "@naru/protocol/messages/init-producer-id";
 import { describeFeatures } from "../admin/features.ts";
-import { describeTransactionsCall } from "../admin/transactions/describe-transaction.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { CoordinatorKey } from "../cluster/coordinators.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
-import { identityIn, initProducerIdCall } from "../producer/producer-identity.ts";
+import { identityIn } from "../producer/producer-identity.ts";
 import { hasCode } from "./transaction-error.ts";
 import type { GroupOffsets, TransactionAnswer, TransactionRequest } from "./transaction-machine.ts";
 
@@ -30,23 +22,15 @@ const OLDER_END_TXN = 4;
 const OLDER_TXN_OFFSET_COMMIT = 4;
 
 // Later versions of AddPartitionsToTxn are only used between brokers.
-const addPartitionsCall = apiCall(
-  { ...apis.AddPartitionsToTxn, maxStableVersion: 3 },
-  encodeAddPartitionsToTxnRequest,
-  decodeAddPartitionsToTxnResponse,
-);
-const addOffsetsCall = apiCall(
-  apis.AddOffsetsToTxn,
-  encodeAddOffsetsToTxnRequest,
-  decodeAddOffsetsToTxnResponse,
-);
-const endCall = apiCall(apis.EndTxn, encodeEndTxnRequest, decodeEndTxnResponse);
+const addPartitionsCall = {
+  ...addPartitionsToTxnCall,
+  api: { ...apis.AddPartitionsToTxn, maxStableVersion: 3 },
+};
 // Version 6 requires topic ids. Below version 3, the encoder rejects a generation (KIP-447).
-const commitOffsetsCall = apiCall(
-  { ...apis.TxnOffsetCommit, maxStableVersion: 5 },
-  encodeTxnOffsetCommitRequest,
-  decodeTxnOffsetCommitResponse,
-);
+const commitOffsetsCall = {
+  ...txnOffsetCommitCall,
+  api: { ...apis.TxnOffsetCommit, maxStableVersion: 5 },
+};
 
 /** Retry backoff while the previous transaction is completing, as in the Java producer. */
 const CONCURRENT_BACKOFF_MS = 20;
@@ -99,7 +83,7 @@ export class TransactionRequests {
           return await this.#addPartitions(signature, request.partitions);
         case "AddOffsetsToTxn": {
           const draft = { ...signature, groupId: request.groupId };
-          await this.#ask(this.#key, addOffsetsCall, draft, ({ errorCode }) => [errorCode]);
+          await this.#ask(this.#key, addOffsetsToTxnCall, draft, ({ errorCode }) => [errorCode]);
           return {};
         }
         case "TxnOffsetCommit":
@@ -218,7 +202,7 @@ export class TransactionRequests {
     { isCommit: committed }: { readonly isCommit: boolean },
     { isVersion2 }: ProducerContext,
   ): Promise<TransactionAnswer> {
-    const call = isVersion2 ? endCall : upTo(OLDER_END_TXN, endCall);
+    const call = isVersion2 ? endTxnCall : upTo(OLDER_END_TXN, endTxnCall);
     const draft = { ...signature, committed };
     const response = await this.#ask(this.#key, call, draft, ({ errorCode }) => [errorCode]);
     return response.producerId === NO_IDENTITY.producerId ? {} : { identity: identityIn(response) };

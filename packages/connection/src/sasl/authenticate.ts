@@ -1,30 +1,13 @@
-import { apis, ConnectionError, errorByCode, ProtocolError, type ErrorName } from "@naru/protocol";
-import {
-  decodeSaslAuthenticateResponse,
-  encodeSaslAuthenticateRequest,
-} from "@naru/protocol/messages/sasl-authenticate";
-import {
-  decodeSaslHandshakeResponse,
-  encodeSaslHandshakeRequest,
-} from "@naru/protocol/messages/sasl-handshake";
+import { ConnectionError, errorByCode, ProtocolError, type ErrorName } from "@naru/protocol";
+import { saslAuthenticateCall } from "@naru/protocol/messages/sasl-authenticate";
+import { saslHandshakeCall } from "@naru/protocol/messages/sasl-handshake";
 import type { Logger, Runtime } from "@naru/runtime";
-import { apiCall, type ApiCall } from "../api-call.ts";
+import type { ApiCall } from "../api-call.ts";
 import { loginError, type Exchange } from "./exchange.ts";
 import { oauthBearerLogin } from "./oauth-bearer.ts";
 import { plainLogin } from "./plain.ts";
 import type { CustomLogin, SaslOptions } from "./sasl-options.ts";
 import { scramLogin } from "./scram.ts";
-
-const handshakeCall = apiCall(
-  apis.SaslHandshake,
-  encodeSaslHandshakeRequest,
-  decodeSaslHandshakeResponse,
-);
-const authenticateCall = apiCall(
-  apis.SaslAuthenticate,
-  encodeSaslAuthenticateRequest,
-  decodeSaslAuthenticateResponse,
-);
 
 const PERMANENT_ERRORS: ReadonlySet<ErrorName> = new Set([
   "SASL_AUTHENTICATION_FAILED",
@@ -53,7 +36,7 @@ export async function authenticate(
   await handshake(sasl.mechanism, ask);
   let sessionMs = 0;
   const exchange: Exchange = async (authBytes) => {
-    const response = await ask(authenticateCall, { authBytes });
+    const response = await ask(saslAuthenticateCall, { authBytes });
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       const reason = response.errorMessage ?? error;
@@ -69,7 +52,7 @@ export async function authenticate(
 }
 
 async function handshake(mechanism: string, ask: SendRequest): Promise<void> {
-  const { errorCode, mechanisms } = await ask(handshakeCall, { mechanism });
+  const { errorCode, mechanisms } = await ask(saslHandshakeCall, { mechanism });
   const error = errorByCode(errorCode);
   if (error === "NONE") return;
   if (error === "ILLEGAL_SASL_STATE") {

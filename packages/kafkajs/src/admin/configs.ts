@@ -1,10 +1,6 @@
 import { describeConfigsCall } from "@naru/client/parts";
-import { apiCall, type ApiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeAlterConfigsResponse,
-  encodeAlterConfigsRequest,
-} from "@naru/protocol/messages/alter-configs";
+import type { ApiCall } from "@naru/connection";
+import { alterConfigsCall } from "@naru/protocol/messages/alter-configs";
 import { groupBy } from "@naru/runtime";
 import type {
   DescribeConfigResponse,
@@ -17,12 +13,6 @@ import { check, checkArray, checkEach, isText } from "../errors/check.ts";
 import { KafkaJSBrokerNotFound } from "../errors/error-classes.ts";
 import { throwFirstError } from "../errors/translate.ts";
 import { requestController, PROPAGATION_MS, waitUntilVisible, type ArgumentOf } from "./brokers.ts";
-
-const alterConfigsCall = apiCall(
-  apis.AlterConfigs,
-  encodeAlterConfigsRequest,
-  decodeAlterConfigsResponse,
-);
 
 const BROKER_TYPES: readonly number[] = [
   ConfigResourceTypes.BROKER,

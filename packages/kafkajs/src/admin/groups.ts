@@ -4,12 +4,8 @@ import {
   listGroupsCall,
   type Cluster,
 } from "@naru/client/parts";
-import { apiCall } from "@naru/connection";
 import { apis } from "@naru/protocol";
-import {
-  decodeDescribeGroupsResponse,
-  encodeDescribeGroupsRequest,
-} from "@naru/protocol/messages/describe-groups";
+import { describeGroupsCall } from "@naru/protocol/messages/describe-groups";
 import type {
   Admin,
   ConsumerGroupState,
@@ -26,11 +22,10 @@ import { protocolError, throwFirstError } from "../errors/translate.ts";
 import { atCoordinator, COORDINATOR_MOVES } from "./brokers.ts";
 
 // From version 6, an unknown group is reported as an error instead of with the state Dead.
-const describeGroupsCall = apiCall(
-  { ...apis.DescribeGroups, maxStableVersion: 5 },
-  encodeDescribeGroupsRequest,
-  decodeDescribeGroupsResponse,
-);
+const describeCall = {
+  ...describeGroupsCall,
+  api: { ...apis.DescribeGroups, maxStableVersion: 5 },
+};
 
 /** Maps the consumer protocol's states to the closest states that KafkaJS knows. */
 const classicStates: Readonly<Record<string, ConsumerGroupState>> = {
@@ -62,7 +57,7 @@ export async function describeGroups(
 
 export function describeGroup(link: ClusterLink, groupId: string): Promise<GroupDescription> {
   return atCoordinator(link, groupId, async (cluster, coordinator) => {
-    const { groups } = await cluster.requestNode(coordinator.nodeId, describeGroupsCall, {
+    const { groups } = await cluster.requestNode(coordinator.nodeId, describeCall, {
       groups: [groupId],
     });
     throwFirstError(groups);

@@ -1,10 +1,10 @@
 import { createPartitionsCall, createTopicsCall, deleteTopicsCall } from "@naru/client/parts";
 import { codeOf, errorByCode, isRetriable } from "@naru/protocol";
-import type { MetadataResponse } from "@naru/protocol/messages/metadata";
+import { metadataCall, type MetadataResponse } from "@naru/protocol/messages/metadata";
 import type { Admin, ITopicConfig } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { numberOf } from "../cluster/cluster-options.ts";
-import { describeTopics, metadataCall } from "../cluster/topic-metadata.ts";
+import { describeTopics } from "../cluster/topic-metadata.ts";
 import { check, checkArray, checkEach, isText } from "../errors/check.ts";
 import {
   KafkaJSAggregateError,

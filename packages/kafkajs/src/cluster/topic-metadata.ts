@@ -1,13 +1,10 @@
 import { offsetsFor, type Cluster, type TopicView } from "@naru/client/parts";
-import { apiCall } from "@naru/connection";
-import { apis, codeOf } from "@naru/protocol";
-import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import { codeOf } from "@naru/protocol";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import type { BrokerMetadata, PartitionMetadata, PartitionOffset } from "../../types/index.js";
 import { KafkaJSProtocolError } from "../errors/error-classes.ts";
 import { protocolError, throwFirstError } from "../errors/translate.ts";
 import type { ClusterLink } from "./cluster-link.ts";
-
-export const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 /** Errors that a broker returns until a new topic reaches its metadata. */
 export const NEW_TOPIC_ERRORS = ["UNKNOWN_TOPIC_OR_PARTITION", "LEADER_NOT_AVAILABLE"];

@@ -1,5 +1,6 @@
 // Generated from schema/api/add-offsets-to-txn.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -90,3 +91,10 @@ export function decodeAddOffsetsToTxnResponse(
   if (flexible) reader.skipTags();
   return { throttleTimeMs, errorCode };
 }
+
+/** AddOffsetsToTxn in all stable versions, for `Connection.request`. */
+export const addOffsetsToTxnCall = /* @__PURE__ */ callOf(
+  "AddOffsetsToTxn",
+  encodeAddOffsetsToTxnRequest,
+  decodeAddOffsetsToTxnResponse,
+);

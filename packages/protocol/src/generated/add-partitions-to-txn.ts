@@ -1,5 +1,6 @@
 // Generated from schema/api/add-partitions-to-txn.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -466,3 +467,10 @@ function decodeAddPartitionsToTxnResponseAddPartitionsToTxnPartitionResultArray(
     );
   return elements;
 }
+
+/** AddPartitionsToTxn in all stable versions, for `Connection.request`. */
+export const addPartitionsToTxnCall = /* @__PURE__ */ callOf(
+  "AddPartitionsToTxn",
+  encodeAddPartitionsToTxnRequest,
+  decodeAddPartitionsToTxnResponse,
+);

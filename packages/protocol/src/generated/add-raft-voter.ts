@@ -1,5 +1,6 @@
 // Generated from schema/api/add-raft-voter.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -145,3 +146,10 @@ export function decodeAddRaftVoterResponse(reader: Reader, version: number): Add
   reader.skipTags();
   return { throttleTimeMs, errorCode, errorMessage };
 }
+
+/** AddRaftVoter in all stable versions, for `Connection.request`. */
+export const addRaftVoterCall = /* @__PURE__ */ callOf(
+  "AddRaftVoter",
+  encodeAddRaftVoterRequest,
+  decodeAddRaftVoterResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/allocate-producer-ids.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -82,3 +83,10 @@ export function decodeAllocateProducerIdsResponse(
   reader.skipTags();
   return { throttleTimeMs, errorCode, producerIdStart, producerIdLen };
 }
+
+/** AllocateProducerIds in all stable versions, for `Connection.request`. */
+export const allocateProducerIdsCall = /* @__PURE__ */ callOf(
+  "AllocateProducerIds",
+  encodeAllocateProducerIdsRequest,
+  decodeAllocateProducerIdsResponse,
+);

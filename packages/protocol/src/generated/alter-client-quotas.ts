@@ -1,5 +1,6 @@
 // Generated from schema/api/alter-client-quotas.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -353,3 +354,10 @@ function decodeAlterClientQuotasResponseEntityDataArray(
     elements[at] = decodeAlterClientQuotasResponseEntityData(reader, version);
   return elements;
 }
+
+/** AlterClientQuotas in all stable versions, for `Connection.request`. */
+export const alterClientQuotasCall = /* @__PURE__ */ callOf(
+  "AlterClientQuotas",
+  encodeAlterClientQuotasRequest,
+  decodeAlterClientQuotasResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/alter-configs.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -252,3 +253,10 @@ function decodeAlterConfigsResponseAlterConfigsResourceResponseArray(
     elements[at] = decodeAlterConfigsResponseAlterConfigsResourceResponse(reader, version);
   return elements;
 }
+
+/** AlterConfigs in all stable versions, for `Connection.request`. */
+export const alterConfigsCall = /* @__PURE__ */ callOf(
+  "AlterConfigs",
+  encodeAlterConfigsRequest,
+  decodeAlterConfigsResponse,
+);

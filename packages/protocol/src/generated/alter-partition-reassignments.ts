@@ -1,5 +1,6 @@
 // Generated from schema/api/alter-partition-reassignments.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readNullableInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -332,3 +333,10 @@ function decodeAlterPartitionReassignmentsResponseReassignablePartitionResponseA
     );
   return elements;
 }
+
+/** AlterPartitionReassignments in all stable versions, for `Connection.request`. */
+export const alterPartitionReassignmentsCall = /* @__PURE__ */ callOf(
+  "AlterPartitionReassignments",
+  encodeAlterPartitionReassignmentsRequest,
+  decodeAlterPartitionReassignmentsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/alter-partition.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -410,3 +411,10 @@ function decodeAlterPartitionResponsePartitionDataArray(
     elements[at] = decodeAlterPartitionResponsePartitionData(reader, version);
   return elements;
 }
+
+/** AlterPartition in all stable versions, for `Connection.request`. */
+export const alterPartitionCall = /* @__PURE__ */ callOf(
+  "AlterPartition",
+  encodeAlterPartitionRequest,
+  decodeAlterPartitionResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/alter-replica-log-dirs.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -304,3 +305,10 @@ function decodeAlterReplicaLogDirsResponseAlterReplicaLogDirPartitionResultArray
     );
   return elements;
 }
+
+/** AlterReplicaLogDirs in all stable versions, for `Connection.request`. */
+export const alterReplicaLogDirsCall = /* @__PURE__ */ callOf(
+  "AlterReplicaLogDirs",
+  encodeAlterReplicaLogDirsRequest,
+  decodeAlterReplicaLogDirsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/alter-share-group-offsets.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -325,3 +326,10 @@ function decodeAlterShareGroupOffsetsResponseAlterShareGroupOffsetsResponseParti
     );
   return elements;
 }
+
+/** AlterShareGroupOffsets in all stable versions, for `Connection.request`. */
+export const alterShareGroupOffsetsCall = /* @__PURE__ */ callOf(
+  "AlterShareGroupOffsets",
+  encodeAlterShareGroupOffsetsRequest,
+  decodeAlterShareGroupOffsetsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/alter-user-scram-credentials.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -249,3 +250,10 @@ function decodeAlterUserScramCredentialsResponseAlterUserScramCredentialsResultA
     );
   return elements;
 }
+
+/** AlterUserScramCredentials in all stable versions, for `Connection.request`. */
+export const alterUserScramCredentialsCall = /* @__PURE__ */ callOf(
+  "AlterUserScramCredentials",
+  encodeAlterUserScramCredentialsRequest,
+  decodeAlterUserScramCredentialsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/api-versions.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -347,3 +348,10 @@ function decodeApiVersionsResponseFinalizedFeatureKeyArray(
     elements[at] = decodeApiVersionsResponseFinalizedFeatureKey(reader, version);
   return elements;
 }
+
+/** ApiVersions in all stable versions, for `Connection.request`. */
+export const apiVersionsCall = /* @__PURE__ */ callOf(
+  "ApiVersions",
+  encodeApiVersionsRequest,
+  decodeApiVersionsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/assign-replicas-to-dirs.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -381,3 +382,10 @@ function decodeAssignReplicasToDirsResponsePartitionDataArray(
     elements[at] = decodeAssignReplicasToDirsResponsePartitionData(reader, version);
   return elements;
 }
+
+/** AssignReplicasToDirs in all stable versions, for `Connection.request`. */
+export const assignReplicasToDirsCall = /* @__PURE__ */ callOf(
+  "AssignReplicasToDirs",
+  encodeAssignReplicasToDirsRequest,
+  decodeAssignReplicasToDirsResponse,
+);

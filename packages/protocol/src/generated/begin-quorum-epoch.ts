@@ -1,5 +1,6 @@
 // Generated from schema/api/begin-quorum-epoch.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
@@ -463,3 +464,10 @@ function decodeBeginQuorumEpochResponseNodeEndpointArray(
     elements[at] = decodeBeginQuorumEpochResponseNodeEndpoint(reader, version);
   return elements;
 }
+
+/** BeginQuorumEpoch in all stable versions, for `Connection.request`. */
+export const beginQuorumEpochCall = /* @__PURE__ */ callOf(
+  "BeginQuorumEpoch",
+  encodeBeginQuorumEpochRequest,
+  decodeBeginQuorumEpochResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/broker-heartbeat.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readUuidArray, readNullableUuidArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -162,3 +163,10 @@ export function decodeBrokerHeartbeatResponse(
   reader.skipTags();
   return { throttleTimeMs, errorCode, isCaughtUp, isFenced, shouldShutDown };
 }
+
+/** BrokerHeartbeat in all stable versions, for `Connection.request`. */
+export const brokerHeartbeatCall = /* @__PURE__ */ callOf(
+  "BrokerHeartbeat",
+  encodeBrokerHeartbeatRequest,
+  decodeBrokerHeartbeatResponse,
+);

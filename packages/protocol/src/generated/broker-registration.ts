@@ -1,5 +1,6 @@
 // Generated from schema/api/broker-registration.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readUuidArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -241,3 +242,10 @@ export function decodeBrokerRegistrationResponse(
   reader.skipTags();
   return { throttleTimeMs, errorCode, brokerEpoch };
 }
+
+/** BrokerRegistration in all stable versions, for `Connection.request`. */
+export const brokerRegistrationCall = /* @__PURE__ */ callOf(
+  "BrokerRegistration",
+  encodeBrokerRegistrationRequest,
+  decodeBrokerRegistrationResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/consumer-group-describe.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -367,3 +368,10 @@ function decodeConsumerGroupDescribeResponseTopicPartitionsArray(
     elements[at] = decodeConsumerGroupDescribeResponseTopicPartitions(reader, version);
   return elements;
 }
+
+/** ConsumerGroupDescribe in all stable versions, for `Connection.request`. */
+export const consumerGroupDescribeCall = /* @__PURE__ */ callOf(
+  "ConsumerGroupDescribe",
+  encodeConsumerGroupDescribeRequest,
+  decodeConsumerGroupDescribeResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/consumer-group-heartbeat.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array, readNullableStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -327,3 +328,10 @@ function decodeConsumerGroupHeartbeatResponseTopicPartitionsArray(
     elements[at] = decodeConsumerGroupHeartbeatResponseTopicPartitions(reader, version);
   return elements;
 }
+
+/** ConsumerGroupHeartbeat in all stable versions, for `Connection.request`. */
+export const consumerGroupHeartbeatCall = /* @__PURE__ */ callOf(
+  "ConsumerGroupHeartbeat",
+  encodeConsumerGroupHeartbeatRequest,
+  decodeConsumerGroupHeartbeatResponse,
+);

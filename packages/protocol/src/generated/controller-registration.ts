@@ -1,5 +1,6 @@
 // Generated from schema/api/controller-registration.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -202,3 +203,10 @@ export function decodeControllerRegistrationResponse(
   reader.skipTags();
   return { throttleTimeMs, errorCode, errorMessage };
 }
+
+/** ControllerRegistration in all stable versions, for `Connection.request`. */
+export const controllerRegistrationCall = /* @__PURE__ */ callOf(
+  "ControllerRegistration",
+  encodeControllerRegistrationRequest,
+  decodeControllerRegistrationResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/create-acls.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -206,3 +207,10 @@ function decodeCreateAclsResponseAclCreationResultArray(
     elements[at] = decodeCreateAclsResponseAclCreationResult(reader, version);
   return elements;
 }
+
+/** CreateAcls in all stable versions, for `Connection.request`. */
+export const createAclsCall = /* @__PURE__ */ callOf(
+  "CreateAcls",
+  encodeCreateAclsRequest,
+  decodeCreateAclsResponse,
+);

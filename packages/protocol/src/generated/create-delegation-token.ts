@@ -1,5 +1,6 @@
 // Generated from schema/api/create-delegation-token.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -232,3 +233,10 @@ export function decodeCreateDelegationTokenResponse(
     throttleTimeMs,
   };
 }
+
+/** CreateDelegationToken in all stable versions, for `Connection.request`. */
+export const createDelegationTokenCall = /* @__PURE__ */ callOf(
+  "CreateDelegationToken",
+  encodeCreateDelegationTokenRequest,
+  decodeCreateDelegationTokenResponse,
+);

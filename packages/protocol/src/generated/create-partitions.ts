@@ -1,5 +1,6 @@
 // Generated from schema/api/create-partitions.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -273,3 +274,10 @@ function decodeCreatePartitionsResponseCreatePartitionsTopicResultArray(
     elements[at] = decodeCreatePartitionsResponseCreatePartitionsTopicResult(reader, version);
   return elements;
 }
+
+/** CreatePartitions in all stable versions, for `Connection.request`. */
+export const createPartitionsCall = /* @__PURE__ */ callOf(
+  "CreatePartitions",
+  encodeCreatePartitionsRequest,
+  decodeCreatePartitionsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/create-topics.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import { ZERO_UUID } from "../uuid.ts";
@@ -456,3 +457,10 @@ function decodeCreateTopicsResponseCreatableTopicConfigsArray(
     elements[at] = decodeCreateTopicsResponseCreatableTopicConfigs(reader, version);
   return elements;
 }
+
+/** CreateTopics in all stable versions, for `Connection.request`. */
+export const createTopicsCall = /* @__PURE__ */ callOf(
+  "CreateTopics",
+  encodeCreateTopicsRequest,
+  decodeCreateTopicsResponse,
+);

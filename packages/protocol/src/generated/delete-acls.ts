@@ -1,5 +1,6 @@
 // Generated from schema/api/delete-acls.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -302,3 +303,10 @@ function decodeDeleteAclsResponseDeleteAclsMatchingAclArray(
     elements[at] = decodeDeleteAclsResponseDeleteAclsMatchingAcl(reader, version);
   return elements;
 }
+
+/** DeleteAcls in all stable versions, for `Connection.request`. */
+export const deleteAclsCall = /* @__PURE__ */ callOf(
+  "DeleteAcls",
+  encodeDeleteAclsRequest,
+  decodeDeleteAclsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/delete-groups.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -142,3 +143,10 @@ function decodeDeleteGroupsResponseDeletableGroupResultArray(
     elements[at] = decodeDeleteGroupsResponseDeletableGroupResult(reader, version);
   return elements;
 }
+
+/** DeleteGroups in all stable versions, for `Connection.request`. */
+export const deleteGroupsCall = /* @__PURE__ */ callOf(
+  "DeleteGroups",
+  encodeDeleteGroupsRequest,
+  decodeDeleteGroupsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/delete-records.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -299,3 +300,10 @@ function decodeDeleteRecordsResponseDeleteRecordsPartitionResultArray(
     elements[at] = decodeDeleteRecordsResponseDeleteRecordsPartitionResult(reader, version);
   return elements;
 }
+
+/** DeleteRecords in all stable versions, for `Connection.request`. */
+export const deleteRecordsCall = /* @__PURE__ */ callOf(
+  "DeleteRecords",
+  encodeDeleteRecordsRequest,
+  decodeDeleteRecordsResponse,
+);

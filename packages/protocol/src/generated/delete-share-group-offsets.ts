@@ -1,5 +1,6 @@
 // Generated from schema/api/delete-share-group-offsets.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -207,3 +208,10 @@ function decodeDeleteShareGroupOffsetsResponseDeleteShareGroupOffsetsResponseTop
     );
   return elements;
 }
+
+/** DeleteShareGroupOffsets in all stable versions, for `Connection.request`. */
+export const deleteShareGroupOffsetsCall = /* @__PURE__ */ callOf(
+  "DeleteShareGroupOffsets",
+  encodeDeleteShareGroupOffsetsRequest,
+  decodeDeleteShareGroupOffsetsResponse,
+);

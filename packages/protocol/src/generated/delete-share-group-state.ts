@@ -1,5 +1,6 @@
 // Generated from schema/api/delete-share-group-state.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -270,3 +271,10 @@ function decodeDeleteShareGroupStateResponsePartitionResultArray(
     elements[at] = decodeDeleteShareGroupStateResponsePartitionResult(reader, version);
   return elements;
 }
+
+/** DeleteShareGroupState in all stable versions, for `Connection.request`. */
+export const deleteShareGroupStateCall = /* @__PURE__ */ callOf(
+  "DeleteShareGroupState",
+  encodeDeleteShareGroupStateRequest,
+  decodeDeleteShareGroupStateResponse,
+);

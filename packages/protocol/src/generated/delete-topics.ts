@@ -1,5 +1,6 @@
 // Generated from schema/api/delete-topics.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, nullField, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import { ZERO_UUID } from "../uuid.ts";
@@ -227,3 +228,10 @@ function decodeDeleteTopicsResponseDeletableTopicResultArray(
     elements[at] = decodeDeleteTopicsResponseDeletableTopicResult(reader, version);
   return elements;
 }
+
+/** DeleteTopics in all stable versions, for `Connection.request`. */
+export const deleteTopicsCall = /* @__PURE__ */ callOf(
+  "DeleteTopics",
+  encodeDeleteTopicsRequest,
+  decodeDeleteTopicsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-acls.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -234,3 +235,10 @@ function decodeDescribeAclsResponseAclDescriptionArray(
     elements[at] = decodeDescribeAclsResponseAclDescription(reader, version);
   return elements;
 }
+
+/** DescribeAcls in all stable versions, for `Connection.request`. */
+export const describeAclsCall = /* @__PURE__ */ callOf(
+  "DescribeAcls",
+  encodeDescribeAclsRequest,
+  decodeDescribeAclsResponse,
+);

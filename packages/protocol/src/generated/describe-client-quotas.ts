@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-client-quotas.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -324,3 +325,10 @@ function decodeDescribeClientQuotasResponseEntryDataArray(
     elements[at] = decodeDescribeClientQuotasResponseEntryData(reader, version);
   return elements;
 }
+
+/** DescribeClientQuotas in all stable versions, for `Connection.request`. */
+export const describeClientQuotasCall = /* @__PURE__ */ callOf(
+  "DescribeClientQuotas",
+  encodeDescribeClientQuotasRequest,
+  decodeDescribeClientQuotasResponse,
+);

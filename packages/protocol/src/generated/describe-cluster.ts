@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-cluster.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -193,3 +194,10 @@ function decodeDescribeClusterResponseDescribeClusterBrokerArray(
     elements[at] = decodeDescribeClusterResponseDescribeClusterBroker(reader, version);
   return elements;
 }
+
+/** DescribeCluster in all stable versions, for `Connection.request`. */
+export const describeClusterCall = /* @__PURE__ */ callOf(
+  "DescribeCluster",
+  encodeDescribeClusterRequest,
+  decodeDescribeClusterResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-configs.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readNullableStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -380,3 +381,10 @@ function decodeDescribeConfigsResponseDescribeConfigsSynonymArray(
     elements[at] = decodeDescribeConfigsResponseDescribeConfigsSynonym(reader, version);
   return elements;
 }
+
+/** DescribeConfigs in all stable versions, for `Connection.request`. */
+export const describeConfigsCall = /* @__PURE__ */ callOf(
+  "DescribeConfigs",
+  encodeDescribeConfigsRequest,
+  decodeDescribeConfigsResponse,
+);

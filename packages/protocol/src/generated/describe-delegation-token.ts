@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-delegation-token.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -333,3 +334,10 @@ function decodeDescribeDelegationTokenResponseDescribedDelegationTokenRenewerArr
     );
   return elements;
 }
+
+/** DescribeDelegationToken in all stable versions, for `Connection.request`. */
+export const describeDelegationTokenCall = /* @__PURE__ */ callOf(
+  "DescribeDelegationToken",
+  encodeDescribeDelegationTokenRequest,
+  decodeDescribeDelegationTokenResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-groups.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -281,3 +282,10 @@ function decodeDescribeGroupsResponseDescribedGroupMemberArray(
     elements[at] = decodeDescribeGroupsResponseDescribedGroupMember(reader, version);
   return elements;
 }
+
+/** DescribeGroups in all stable versions, for `Connection.request`. */
+export const describeGroupsCall = /* @__PURE__ */ callOf(
+  "DescribeGroups",
+  encodeDescribeGroupsRequest,
+  decodeDescribeGroupsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-log-dirs.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -359,3 +360,10 @@ function decodeDescribeLogDirsResponseDescribeLogDirsPartitionArray(
     elements[at] = decodeDescribeLogDirsResponseDescribeLogDirsPartition(reader, version);
   return elements;
 }
+
+/** DescribeLogDirs in all stable versions, for `Connection.request`. */
+export const describeLogDirsCall = /* @__PURE__ */ callOf(
+  "DescribeLogDirs",
+  encodeDescribeLogDirsRequest,
+  decodeDescribeLogDirsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-producers.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
@@ -311,3 +312,10 @@ function decodeDescribeProducersResponseProducerStateArray(
     elements[at] = decodeDescribeProducersResponseProducerState(reader, version);
   return elements;
 }
+
+/** DescribeProducers in all stable versions, for `Connection.request`. */
+export const describeProducersCall = /* @__PURE__ */ callOf(
+  "DescribeProducers",
+  encodeDescribeProducersRequest,
+  decodeDescribeProducersResponse,
+);

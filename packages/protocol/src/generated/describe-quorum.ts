@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-quorum.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
@@ -498,3 +499,10 @@ function decodeDescribeQuorumResponseReplicaStateArray(
     elements[at] = decodeDescribeQuorumResponseReplicaState(reader, version);
   return elements;
 }
+
+/** DescribeQuorum in all stable versions, for `Connection.request`. */
+export const describeQuorumCall = /* @__PURE__ */ callOf(
+  "DescribeQuorum",
+  encodeDescribeQuorumRequest,
+  decodeDescribeQuorumResponse,
+);

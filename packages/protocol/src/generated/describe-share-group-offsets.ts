@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-share-group-offsets.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -431,3 +432,10 @@ function decodeDescribeShareGroupOffsetsResponseDescribeShareGroupOffsetsRespons
       );
   return elements;
 }
+
+/** DescribeShareGroupOffsets in all stable versions, for `Connection.request`. */
+export const describeShareGroupOffsetsCall = /* @__PURE__ */ callOf(
+  "DescribeShareGroupOffsets",
+  encodeDescribeShareGroupOffsetsRequest,
+  decodeDescribeShareGroupOffsetsResponse,
+);

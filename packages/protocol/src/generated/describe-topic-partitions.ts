@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-topic-partitions.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array, readNullableInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -422,3 +423,10 @@ function decodeDescribeTopicPartitionsResponseDescribeTopicPartitionsResponsePar
     );
   return elements;
 }
+
+/** DescribeTopicPartitions in all stable versions, for `Connection.request`. */
+export const describeTopicPartitionsCall = /* @__PURE__ */ callOf(
+  "DescribeTopicPartitions",
+  encodeDescribeTopicPartitionsRequest,
+  decodeDescribeTopicPartitionsResponse,
+);

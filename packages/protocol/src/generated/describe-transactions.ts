@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-transactions.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
@@ -220,3 +221,10 @@ function decodeDescribeTransactionsResponseTopicDataArray(
     elements[at] = decodeDescribeTransactionsResponseTopicData(reader, version);
   return elements;
 }
+
+/** DescribeTransactions in all stable versions, for `Connection.request`. */
+export const describeTransactionsCall = /* @__PURE__ */ callOf(
+  "DescribeTransactions",
+  encodeDescribeTransactionsRequest,
+  decodeDescribeTransactionsResponse,
+);

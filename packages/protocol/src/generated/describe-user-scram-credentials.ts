@@ -1,5 +1,6 @@
 // Generated from schema/api/describe-user-scram-credentials.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -257,3 +258,10 @@ function decodeDescribeUserScramCredentialsResponseCredentialInfoArray(
     elements[at] = decodeDescribeUserScramCredentialsResponseCredentialInfo(reader, version);
   return elements;
 }
+
+/** DescribeUserScramCredentials in all stable versions, for `Connection.request`. */
+export const describeUserScramCredentialsCall = /* @__PURE__ */ callOf(
+  "DescribeUserScramCredentials",
+  encodeDescribeUserScramCredentialsRequest,
+  decodeDescribeUserScramCredentialsResponse,
+);

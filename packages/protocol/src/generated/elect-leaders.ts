@@ -1,5 +1,6 @@
 // Generated from schema/api/elect-leaders.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -279,3 +280,10 @@ function decodeElectLeadersResponsePartitionResultArray(
     elements[at] = decodeElectLeadersResponsePartitionResult(reader, version);
   return elements;
 }
+
+/** ElectLeaders in all stable versions, for `Connection.request`. */
+export const electLeadersCall = /* @__PURE__ */ callOf(
+  "ElectLeaders",
+  encodeElectLeadersRequest,
+  decodeElectLeadersResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/end-quorum-epoch.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -524,3 +525,10 @@ function decodeEndQuorumEpochResponseNodeEndpointArray(
     elements[at] = decodeEndQuorumEpochResponseNodeEndpoint(reader, version);
   return elements;
 }
+
+/** EndQuorumEpoch in all stable versions, for `Connection.request`. */
+export const endQuorumEpochCall = /* @__PURE__ */ callOf(
+  "EndQuorumEpoch",
+  encodeEndQuorumEpochRequest,
+  decodeEndQuorumEpochResponse,
+);

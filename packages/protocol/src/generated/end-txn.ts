@@ -1,5 +1,6 @@
 // Generated from schema/api/end-txn.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
@@ -101,3 +102,10 @@ export function decodeEndTxnResponse(reader: Reader, version: number): EndTxnRes
   if (flexible) reader.skipTags();
   return { throttleTimeMs, errorCode, ...producerIdFields(producerId), producerEpoch };
 }
+
+/** EndTxn in all stable versions, for `Connection.request`. */
+export const endTxnCall = /* @__PURE__ */ callOf(
+  "EndTxn",
+  encodeEndTxnRequest,
+  decodeEndTxnResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/envelope.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -75,3 +76,10 @@ export function decodeEnvelopeResponse(reader: Reader, version: number): Envelop
   reader.skipTags();
   return { responseData, errorCode };
 }
+
+/** Envelope in all stable versions, for `Connection.request`. */
+export const envelopeCall = /* @__PURE__ */ callOf(
+  "Envelope",
+  encodeEnvelopeRequest,
+  decodeEnvelopeResponse,
+);

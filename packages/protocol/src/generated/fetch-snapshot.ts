@@ -1,5 +1,6 @@
 // Generated from schema/api/fetch-snapshot.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { RecordsDraft, Writer } from "../writer.ts";
@@ -539,3 +540,10 @@ function decodeFetchSnapshotResponseNodeEndpointArray(
     elements[at] = decodeFetchSnapshotResponseNodeEndpoint(reader, version);
   return elements;
 }
+
+/** FetchSnapshot in all stable versions, for `Connection.request`. */
+export const fetchSnapshotCall = /* @__PURE__ */ callOf(
+  "FetchSnapshot",
+  encodeFetchSnapshotRequest,
+  decodeFetchSnapshotResponse,
+);

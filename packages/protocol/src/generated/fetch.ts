@@ -1,6 +1,7 @@
 // Generated from schema/api/fetch.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
 import { INT64_MAX_SENTINEL } from "../field-limits.ts";
+import { callOf } from "../generated-call.ts";
 import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
@@ -1036,3 +1037,6 @@ function decodeFetchResponseAbortedTransactionArray(
     elements[at] = decodeFetchResponseAbortedTransaction(reader, version);
   return elements;
 }
+
+/** Fetch in all stable versions, for `Connection.request`. */
+export const fetchCall = /* @__PURE__ */ callOf("Fetch", encodeFetchRequest, decodeFetchResponse);

@@ -1,5 +1,6 @@
 // Generated from schema/api/find-coordinator.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -232,3 +233,10 @@ function decodeFindCoordinatorResponseCoordinatorArray(
     elements[at] = decodeFindCoordinatorResponseCoordinator(reader, version);
   return elements;
 }
+
+/** FindCoordinator in all stable versions, for `Connection.request`. */
+export const findCoordinatorCall = /* @__PURE__ */ callOf(
+  "FindCoordinator",
+  encodeFindCoordinatorRequest,
+  decodeFindCoordinatorResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/get-telemetry-subscriptions.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt8Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -122,3 +123,10 @@ export function decodeGetTelemetrySubscriptionsResponse(
     requestedMetrics,
   };
 }
+
+/** GetTelemetrySubscriptions in all stable versions, for `Connection.request`. */
+export const getTelemetrySubscriptionsCall = /* @__PURE__ */ callOf(
+  "GetTelemetrySubscriptions",
+  encodeGetTelemetrySubscriptionsRequest,
+  decodeGetTelemetrySubscriptionsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/heartbeat.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -95,3 +96,10 @@ export function decodeHeartbeatResponse(reader: Reader, version: number): Heartb
   if (flexible) reader.skipTags();
   return { throttleTimeMs, errorCode };
 }
+
+/** Heartbeat in all stable versions, for `Connection.request`. */
+export const heartbeatCall = /* @__PURE__ */ callOf(
+  "Heartbeat",
+  encodeHeartbeatRequest,
+  decodeHeartbeatResponse,
+);

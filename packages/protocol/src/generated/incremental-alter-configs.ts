@@ -1,5 +1,6 @@
 // Generated from schema/api/incremental-alter-configs.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -266,3 +267,10 @@ function decodeIncrementalAlterConfigsResponseAlterConfigsResourceResponseArray(
     );
   return elements;
 }
+
+/** IncrementalAlterConfigs in all stable versions, for `Connection.request`. */
+export const incrementalAlterConfigsCall = /* @__PURE__ */ callOf(
+  "IncrementalAlterConfigs",
+  encodeIncrementalAlterConfigsRequest,
+  decodeIncrementalAlterConfigsResponse,
+);

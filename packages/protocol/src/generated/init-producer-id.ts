@@ -1,5 +1,6 @@
 // Generated from schema/api/init-producer-id.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
@@ -164,3 +165,10 @@ export function decodeInitProducerIdResponse(
     ongoingTxnProducerEpoch,
   };
 }
+
+/** InitProducerId in all stable versions, for `Connection.request`. */
+export const initProducerIdCall = /* @__PURE__ */ callOf(
+  "InitProducerId",
+  encodeInitProducerIdRequest,
+  decodeInitProducerIdResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/initialize-share-group-state.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -278,3 +279,10 @@ function decodeInitializeShareGroupStateResponsePartitionResultArray(
     elements[at] = decodeInitializeShareGroupStateResponsePartitionResult(reader, version);
   return elements;
 }
+
+/** InitializeShareGroupState in all stable versions, for `Connection.request`. */
+export const initializeShareGroupStateCall = /* @__PURE__ */ callOf(
+  "InitializeShareGroupState",
+  encodeInitializeShareGroupStateRequest,
+  decodeInitializeShareGroupStateResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/join-group.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, nullField, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -293,3 +294,10 @@ function decodeJoinGroupResponseJoinGroupResponseMemberArray(
     elements[at] = decodeJoinGroupResponseJoinGroupResponseMember(reader, version);
   return elements;
 }
+
+/** JoinGroup in all stable versions, for `Connection.request`. */
+export const joinGroupCall = /* @__PURE__ */ callOf(
+  "JoinGroup",
+  encodeJoinGroupRequest,
+  decodeJoinGroupResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/leave-group.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -223,3 +224,10 @@ function decodeLeaveGroupResponseMemberResponseArray(
     elements[at] = decodeLeaveGroupResponseMemberResponse(reader, version);
   return elements;
 }
+
+/** LeaveGroup in all stable versions, for `Connection.request`. */
+export const leaveGroupCall = /* @__PURE__ */ callOf(
+  "LeaveGroup",
+  encodeLeaveGroupRequest,
+  decodeLeaveGroupResponse,
+);

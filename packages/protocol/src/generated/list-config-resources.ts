@@ -1,5 +1,6 @@
 // Generated from schema/api/list-config-resources.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt8Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -138,3 +139,10 @@ function decodeListConfigResourcesResponseConfigResourceArray(
     elements[at] = decodeListConfigResourcesResponseConfigResource(reader, version);
   return elements;
 }
+
+/** ListConfigResources in all stable versions, for `Connection.request`. */
+export const listConfigResourcesCall = /* @__PURE__ */ callOf(
+  "ListConfigResources",
+  encodeListConfigResourcesRequest,
+  decodeListConfigResourcesResponse,
+);

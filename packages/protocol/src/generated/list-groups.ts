@@ -1,5 +1,6 @@
 // Generated from schema/api/list-groups.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -170,3 +171,10 @@ function decodeListGroupsResponseListedGroupArray(
     elements[at] = decodeListGroupsResponseListedGroup(reader, version);
   return elements;
 }
+
+/** ListGroups in all stable versions, for `Connection.request`. */
+export const listGroupsCall = /* @__PURE__ */ callOf(
+  "ListGroups",
+  encodeListGroupsRequest,
+  decodeListGroupsResponse,
+);

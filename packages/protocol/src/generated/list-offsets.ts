@@ -1,5 +1,6 @@
 // Generated from schema/api/list-offsets.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -351,3 +352,10 @@ function decodeListOffsetsResponseListOffsetsPartitionResponseArray(
     elements[at] = decodeListOffsetsResponseListOffsetsPartitionResponse(reader, version);
   return elements;
 }
+
+/** ListOffsets in all stable versions, for `Connection.request`. */
+export const listOffsetsCall = /* @__PURE__ */ callOf(
+  "ListOffsets",
+  encodeListOffsetsRequest,
+  decodeListOffsetsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/list-partition-reassignments.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -301,3 +302,10 @@ function decodeListPartitionReassignmentsResponseOngoingPartitionReassignmentArr
     );
   return elements;
 }
+
+/** ListPartitionReassignments in all stable versions, for `Connection.request`. */
+export const listPartitionReassignmentsCall = /* @__PURE__ */ callOf(
+  "ListPartitionReassignments",
+  encodeListPartitionReassignmentsRequest,
+  decodeListPartitionReassignmentsResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/list-transactions.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt64Array, readStringArray } from "../reader-arrays.ts";
@@ -179,3 +180,10 @@ function decodeListTransactionsResponseTransactionStateArray(
     elements[at] = decodeListTransactionsResponseTransactionState(reader, version);
   return elements;
 }
+
+/** ListTransactions in all stable versions, for `Connection.request`. */
+export const listTransactionsCall = /* @__PURE__ */ callOf(
+  "ListTransactions",
+  encodeListTransactionsRequest,
+  decodeListTransactionsResponse,
+);

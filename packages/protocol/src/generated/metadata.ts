@@ -1,5 +1,6 @@
 // Generated from schema/api/metadata.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, nullField, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import { ZERO_UUID } from "../uuid.ts";
@@ -511,3 +512,10 @@ function decodeMetadataResponseMetadataResponsePartitionArray(
     elements[at] = decodeMetadataResponseMetadataResponsePartition(reader, version);
   return elements;
 }
+
+/** Metadata in all stable versions, for `Connection.request`. */
+export const metadataCall = /* @__PURE__ */ callOf(
+  "Metadata",
+  encodeMetadataRequest,
+  decodeMetadataResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/offset-commit.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
@@ -355,3 +356,10 @@ function decodeOffsetCommitResponseOffsetCommitResponsePartitionArray(
     elements[at] = decodeOffsetCommitResponseOffsetCommitResponsePartition(reader, version);
   return elements;
 }
+
+/** OffsetCommit in all stable versions, for `Connection.request`. */
+export const offsetCommitCall = /* @__PURE__ */ callOf(
+  "OffsetCommit",
+  encodeOffsetCommitRequest,
+  decodeOffsetCommitResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/offset-delete.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -256,3 +257,10 @@ function decodeOffsetDeleteResponseOffsetDeleteResponsePartitionArray(
     elements[at] = decodeOffsetDeleteResponseOffsetDeleteResponsePartition(reader, version);
   return elements;
 }
+
+/** OffsetDelete in all stable versions, for `Connection.request`. */
+export const offsetDeleteCall = /* @__PURE__ */ callOf(
+  "OffsetDelete",
+  encodeOffsetDeleteRequest,
+  decodeOffsetDeleteResponse,
+);

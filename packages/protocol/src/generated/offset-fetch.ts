@@ -1,5 +1,6 @@
 // Generated from schema/api/offset-fetch.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, nullField, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
 import { ZERO_UUID } from "../uuid.ts";
@@ -664,3 +665,10 @@ function decodeOffsetFetchResponseOffsetFetchResponsePartitionsArray(
     elements[at] = decodeOffsetFetchResponseOffsetFetchResponsePartitions(reader, version);
   return elements;
 }
+
+/** OffsetFetch in all stable versions, for `Connection.request`. */
+export const offsetFetchCall = /* @__PURE__ */ callOf(
+  "OffsetFetch",
+  encodeOffsetFetchRequest,
+  decodeOffsetFetchResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/offset-for-leader-epoch.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -316,3 +317,10 @@ function decodeOffsetForLeaderEpochResponseEpochEndOffsetArray(
     elements[at] = decodeOffsetForLeaderEpochResponseEpochEndOffset(reader, version);
   return elements;
 }
+
+/** OffsetForLeaderEpoch in all stable versions, for `Connection.request`. */
+export const offsetForLeaderEpochCall = /* @__PURE__ */ callOf(
+  "OffsetForLeaderEpoch",
+  encodeOffsetForLeaderEpochRequest,
+  decodeOffsetForLeaderEpochResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/produce.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { RecordsDraft, Writer } from "../writer.ts";
@@ -585,3 +586,10 @@ function decodeProduceResponseNodeEndpointArray(
     elements[at] = decodeProduceResponseNodeEndpoint(reader, version);
   return elements;
 }
+
+/** Produce in all stable versions, for `Connection.request`. */
+export const produceCall = /* @__PURE__ */ callOf(
+  "Produce",
+  encodeProduceRequest,
+  decodeProduceResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/push-telemetry.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -83,3 +84,10 @@ export function decodePushTelemetryResponse(
   reader.skipTags();
   return { throttleTimeMs, errorCode };
 }
+
+/** PushTelemetry in all stable versions, for `Connection.request`. */
+export const pushTelemetryCall = /* @__PURE__ */ callOf(
+  "PushTelemetry",
+  encodePushTelemetryRequest,
+  decodePushTelemetryResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/read-share-group-state-summary.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -302,3 +303,10 @@ function decodeReadShareGroupStateSummaryResponsePartitionResultArray(
     elements[at] = decodeReadShareGroupStateSummaryResponsePartitionResult(reader, version);
   return elements;
 }
+
+/** ReadShareGroupStateSummary in all stable versions, for `Connection.request`. */
+export const readShareGroupStateSummaryCall = /* @__PURE__ */ callOf(
+  "ReadShareGroupStateSummary",
+  encodeReadShareGroupStateSummaryRequest,
+  decodeReadShareGroupStateSummaryResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/read-share-group-state.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -344,3 +345,10 @@ function decodeReadShareGroupStateResponseStateBatchArray(
     elements[at] = decodeReadShareGroupStateResponseStateBatch(reader, version);
   return elements;
 }
+
+/** ReadShareGroupState in all stable versions, for `Connection.request`. */
+export const readShareGroupStateCall = /* @__PURE__ */ callOf(
+  "ReadShareGroupState",
+  encodeReadShareGroupStateRequest,
+  decodeReadShareGroupStateResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/remove-raft-voter.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -82,3 +83,10 @@ export function decodeRemoveRaftVoterResponse(
   reader.skipTags();
   return { throttleTimeMs, errorCode, errorMessage };
 }
+
+/** RemoveRaftVoter in all stable versions, for `Connection.request`. */
+export const removeRaftVoterCall = /* @__PURE__ */ callOf(
+  "RemoveRaftVoter",
+  encodeRemoveRaftVoterRequest,
+  decodeRemoveRaftVoterResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/renew-delegation-token.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -86,3 +87,10 @@ export function decodeRenewDelegationTokenResponse(
   if (flexible) reader.skipTags();
   return { errorCode, expiryTimestampMs, throttleTimeMs };
 }
+
+/** RenewDelegationToken in all stable versions, for `Connection.request`. */
+export const renewDelegationTokenCall = /* @__PURE__ */ callOf(
+  "RenewDelegationToken",
+  encodeRenewDelegationTokenRequest,
+  decodeRenewDelegationTokenResponse,
+);

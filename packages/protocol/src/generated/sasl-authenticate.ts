@@ -1,5 +1,6 @@
 // Generated from schema/api/sasl-authenticate.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -89,3 +90,10 @@ export function decodeSaslAuthenticateResponse(
   if (flexible) reader.skipTags();
   return { errorCode, errorMessage, authBytes, sessionLifetimeMs };
 }
+
+/** SaslAuthenticate in all stable versions, for `Connection.request`. */
+export const saslAuthenticateCall = /* @__PURE__ */ callOf(
+  "SaslAuthenticate",
+  encodeSaslAuthenticateRequest,
+  decodeSaslAuthenticateResponse,
+);

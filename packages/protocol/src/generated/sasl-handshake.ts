@@ -1,5 +1,6 @@
 // Generated from schema/api/sasl-handshake.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -71,3 +72,10 @@ export function decodeSaslHandshakeResponse(
   );
   return { errorCode, mechanisms };
 }
+
+/** SaslHandshake in all stable versions, for `Connection.request`. */
+export const saslHandshakeCall = /* @__PURE__ */ callOf(
+  "SaslHandshake",
+  encodeSaslHandshakeRequest,
+  decodeSaslHandshakeResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/share-acknowledge.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt8Array } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -476,3 +477,10 @@ function decodeShareAcknowledgeResponseNodeEndpointArray(
     elements[at] = decodeShareAcknowledgeResponseNodeEndpoint(reader, version);
   return elements;
 }
+
+/** ShareAcknowledge in all stable versions, for `Connection.request`. */
+export const shareAcknowledgeCall = /* @__PURE__ */ callOf(
+  "ShareAcknowledge",
+  encodeShareAcknowledgeRequest,
+  decodeShareAcknowledgeResponse,
+);

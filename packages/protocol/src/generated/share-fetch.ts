@@ -1,5 +1,6 @@
 // Generated from schema/api/share-fetch.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt8Array, readInt32Array } from "../reader-arrays.ts";
 import type { RecordsDraft, Writer } from "../writer.ts";
@@ -645,3 +646,10 @@ function decodeShareFetchResponseNodeEndpointArray(
     elements[at] = decodeShareFetchResponseNodeEndpoint(reader, version);
   return elements;
 }
+
+/** ShareFetch in all stable versions, for `Connection.request`. */
+export const shareFetchCall = /* @__PURE__ */ callOf(
+  "ShareFetch",
+  encodeShareFetchRequest,
+  decodeShareFetchResponse,
+);

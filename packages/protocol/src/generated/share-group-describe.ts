@@ -1,5 +1,6 @@
 // Generated from schema/api/share-group-describe.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -333,3 +334,10 @@ function decodeShareGroupDescribeResponseTopicPartitionsArray(
     elements[at] = decodeShareGroupDescribeResponseTopicPartitions(reader, version);
   return elements;
 }
+
+/** ShareGroupDescribe in all stable versions, for `Connection.request`. */
+export const shareGroupDescribeCall = /* @__PURE__ */ callOf(
+  "ShareGroupDescribe",
+  encodeShareGroupDescribeRequest,
+  decodeShareGroupDescribeResponse,
+);

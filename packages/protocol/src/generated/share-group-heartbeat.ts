@@ -1,5 +1,6 @@
 // Generated from schema/api/share-group-heartbeat.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array, readNullableStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -217,3 +218,10 @@ function decodeShareGroupHeartbeatResponseTopicPartitionsArray(
     elements[at] = decodeShareGroupHeartbeatResponseTopicPartitions(reader, version);
   return elements;
 }
+
+/** ShareGroupHeartbeat in all stable versions, for `Connection.request`. */
+export const shareGroupHeartbeatCall = /* @__PURE__ */ callOf(
+  "ShareGroupHeartbeat",
+  encodeShareGroupHeartbeatRequest,
+  decodeShareGroupHeartbeatResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/streams-group-describe.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -756,3 +757,10 @@ function decodeStreamsGroupDescribeResponseSubtopologyArray(
     elements[at] = decodeStreamsGroupDescribeResponseSubtopology(reader, version);
   return elements;
 }
+
+/** StreamsGroupDescribe in all stable versions, for `Connection.request`. */
+export const streamsGroupDescribeCall = /* @__PURE__ */ callOf(
+  "StreamsGroupDescribe",
+  encodeStreamsGroupDescribeRequest,
+  decodeStreamsGroupDescribeResponse,
+);

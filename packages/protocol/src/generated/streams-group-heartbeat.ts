@@ -1,5 +1,6 @@
 // Generated from schema/api/streams-group-heartbeat.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { readInt16Array, readInt32Array, readStringArray } from "../reader-arrays.ts";
 import type { Writer } from "../writer.ts";
@@ -1097,3 +1098,10 @@ function decodeStreamsGroupHeartbeatResponseTaskIdsArray(
     elements[at] = decodeStreamsGroupHeartbeatResponseTaskIds(reader, version);
   return elements;
 }
+
+/** StreamsGroupHeartbeat in all stable versions, for `Connection.request`. */
+export const streamsGroupHeartbeatCall = /* @__PURE__ */ callOf(
+  "StreamsGroupHeartbeat",
+  encodeStreamsGroupHeartbeatRequest,
+  decodeStreamsGroupHeartbeatResponse,
+);

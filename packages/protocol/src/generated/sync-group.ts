@@ -1,5 +1,6 @@
 // Generated from schema/api/sync-group.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -193,3 +194,10 @@ export function decodeSyncGroupResponse(reader: Reader, version: number): SyncGr
   if (flexible) reader.skipTags();
   return { throttleTimeMs, errorCode, protocolType, protocolName, assignment };
 }
+
+/** SyncGroup in all stable versions, for `Connection.request`. */
+export const syncGroupCall = /* @__PURE__ */ callOf(
+  "SyncGroup",
+  encodeSyncGroupRequest,
+  decodeSyncGroupResponse,
+);

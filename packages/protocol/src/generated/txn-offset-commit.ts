@@ -1,5 +1,6 @@
 // Generated from schema/api/txn-offset-commit.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
@@ -382,3 +383,10 @@ function decodeTxnOffsetCommitResponseTxnOffsetCommitResponsePartitionArray(
     elements[at] = decodeTxnOffsetCommitResponseTxnOffsetCommitResponsePartition(reader, version);
   return elements;
 }
+
+/** TxnOffsetCommit in all stable versions, for `Connection.request`. */
+export const txnOffsetCommitCall = /* @__PURE__ */ callOf(
+  "TxnOffsetCommit",
+  encodeTxnOffsetCommitRequest,
+  decodeTxnOffsetCommitResponse,
+);

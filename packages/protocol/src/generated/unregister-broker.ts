@@ -1,5 +1,6 @@
 // Generated from schema/api/unregister-broker.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -74,3 +75,10 @@ export function decodeUnregisterBrokerResponse(
   reader.skipTags();
   return { throttleTimeMs, errorCode, errorMessage };
 }
+
+/** UnregisterBroker in all stable versions, for `Connection.request`. */
+export const unregisterBrokerCall = /* @__PURE__ */ callOf(
+  "UnregisterBroker",
+  encodeUnregisterBrokerRequest,
+  decodeUnregisterBrokerResponse,
+);

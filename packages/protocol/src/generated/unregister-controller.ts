@@ -1,5 +1,6 @@
 // Generated from schema/api/unregister-controller.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -74,3 +75,10 @@ export function decodeUnregisterControllerResponse(
   reader.skipTags();
   return { throttleTimeMs, errorCode, errorMessage };
 }
+
+/** UnregisterController in all stable versions, for `Connection.request`. */
+export const unregisterControllerCall = /* @__PURE__ */ callOf(
+  "UnregisterController",
+  encodeUnregisterControllerRequest,
+  decodeUnregisterControllerResponse,
+);

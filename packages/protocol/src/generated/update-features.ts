@@ -1,5 +1,6 @@
 // Generated from schema/api/update-features.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -218,3 +219,10 @@ function decodeUpdateFeaturesResponseUpdatableFeatureResultArray(
     elements[at] = decodeUpdateFeaturesResponseUpdatableFeatureResult(reader, version);
   return elements;
 }
+
+/** UpdateFeatures in all stable versions, for `Connection.request`. */
+export const updateFeaturesCall = /* @__PURE__ */ callOf(
+  "UpdateFeatures",
+  encodeUpdateFeaturesRequest,
+  decodeUpdateFeaturesResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/update-raft-voter.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -261,3 +262,10 @@ function isDefaultUpdateRaftVoterResponseCurrentLeader(
     draft.port === 0
   );
 }
+
+/** UpdateRaftVoter in all stable versions, for `Connection.request`. */
+export const updateRaftVoterCall = /* @__PURE__ */ callOf(
+  "UpdateRaftVoter",
+  encodeUpdateRaftVoterRequest,
+  decodeUpdateRaftVoterResponse,
+);

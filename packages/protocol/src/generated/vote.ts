@@ -1,5 +1,6 @@
 // Generated from schema/api/vote.schema by `npm run gen`: change that file, not this one.
 import { checkVersion, unsupportedField } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import { ZERO_UUID } from "../uuid.ts";
 import type { Writer } from "../writer.ts";
@@ -383,3 +384,6 @@ function decodeVoteResponseNodeEndpointArray(
     elements[at] = decodeVoteResponseNodeEndpoint(reader, version);
   return elements;
 }
+
+/** Vote in all stable versions, for `Connection.request`. */
+export const voteCall = /* @__PURE__ */ callOf("Vote", encodeVoteRequest, decodeVoteResponse);

@@ -1,5 +1,6 @@
 // Generated from schema/api/write-share-group-state.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import type { Reader } from "../reader.ts";
 import type { Writer } from "../writer.ts";
 
@@ -352,3 +353,10 @@ function decodeWriteShareGroupStateResponsePartitionResultArray(
     elements[at] = decodeWriteShareGroupStateResponsePartitionResult(reader, version);
   return elements;
 }
+
+/** WriteShareGroupState in all stable versions, for `Connection.request`. */
+export const writeShareGroupStateCall = /* @__PURE__ */ callOf(
+  "WriteShareGroupState",
+  encodeWriteShareGroupStateRequest,
+  decodeWriteShareGroupStateResponse,
+);

@@ -1,5 +1,6 @@
 // Generated from schema/api/write-txn-markers.schema by `npm run gen`: change that file, not this one.
 import { checkVersion } from "../messages-errors.ts";
+import { callOf } from "../generated-call.ts";
 import { producerIdFields } from "../producer-id.ts";
 import type { Reader } from "../reader.ts";
 import { readInt32Array } from "../reader-arrays.ts";
@@ -352,3 +353,10 @@ function decodeWriteTxnMarkersResponseWritableTxnMarkerPartitionResultArray(
     elements[at] = decodeWriteTxnMarkersResponseWritableTxnMarkerPartitionResult(reader, version);
   return elements;
 }
+
+/** WriteTxnMarkers in all stable versions, for `Connection.request`. */
+export const writeTxnMarkersCall = /* @__PURE__ */ callOf(
+  "WriteTxnMarkers",
+  encodeWriteTxnMarkersRequest,
+  decodeWriteTxnMarkersResponse,
+);

@@ -1,14 +1,11 @@
-import { apiCall, type ApiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError, type ErrorName } from "@naru/protocol";
-import {
-  decodeDescribeAclsResponse,
-  encodeDescribeAclsRequest,
-} from "@naru/protocol/messages/describe-acls";
+import type { ApiCall } from "@naru/connection";
+import { errorByCode, ProtocolError, type ErrorName } from "@naru/protocol";
+import { describeAclsCall } from "@naru/protocol/messages/describe-acls";
+import { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
 import { defaultReplication } from "../../config/combined-node.ts";
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
 import { ELIGIBLE_LEADER_REPLICAS } from "../../metadata/feature-levels.ts";
-import { describeConfigsCall } from "../remote-controller/describe-settings.ts";
 import type { ControllerIdentity } from "./controller-directory.ts";
 import type { NodeContext } from "./node-context.ts";
 
@@ -18,12 +15,6 @@ const ANY = 1;
 const SET = 0;
 const UPGRADE = 1;
 const { BROKER, TOPIC } = configResourceTypes;
-
-const describeAclsCall = apiCall(
-  apis.DescribeAcls,
-  encodeDescribeAclsRequest,
-  decodeDescribeAclsResponse,
-);
 
 /** Adds this node's controller to the voters. */
 export async function addVoter(

@@ -1,9 +1,6 @@
-import { apiCall, type BrokerConnection } from "@naru/connection";
+import type { BrokerConnection } from "@naru/connection";
 import { apis } from "@naru/protocol";
-import {
-  decodeDescribeConfigsResponse,
-  encodeDescribeConfigsRequest,
-} from "@naru/protocol/messages/describe-configs";
+import { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
 import {
   controllerSettingKeys,
   type ControllerSettings,
@@ -11,12 +8,6 @@ import {
 import { configSources } from "../../config/describe-configs.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
 import { isApacheKafka } from "./find-quorum.ts";
-
-export const describeConfigsCall = apiCall(
-  apis.DescribeConfigs,
-  encodeDescribeConfigsRequest,
-  decodeDescribeConfigsResponse,
-);
 
 /** Requests the settings of a Naru controller. Resolves to undefined if they are not available. */
 export async function describeSettings(

@@ -1,8 +1,7 @@
-import { apiCall, apiVersionsCall, SOFTWARE, type BrokerConnection } from "@naru/connection";
+import { apiVersionsCall, SOFTWARE, type BrokerConnection } from "@naru/connection";
 import { apis, errorByCode, ProtocolError } from "@naru/protocol";
 import {
-  decodeDescribeClusterResponse,
-  encodeDescribeClusterRequest,
+  describeClusterCall,
   type DescribeClusterResponse,
 } from "@naru/protocol/messages/describe-cluster";
 import type {
@@ -14,11 +13,10 @@ import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import { checkFeatures, checkStreamsVersion } from "./check-cluster.ts";
 import { serverOf, type ControllerAddress } from "./controller-address.ts";
 
-const describeClusterCall = apiCall(
-  { ...apis.DescribeCluster, minVersion: 1 },
-  encodeDescribeClusterRequest,
-  decodeDescribeClusterResponse,
-);
+const controllersCall = {
+  ...describeClusterCall,
+  api: { ...apis.DescribeCluster, minVersion: 1 },
+};
 const CONTROLLERS = 2;
 
 /** A quorum as its leader describes it. */
@@ -103,7 +101,7 @@ export function describeControllers(
   connection: BrokerConnection,
 ): Promise<DescribeClusterResponse> {
   const request = { includeClusterAuthorizedOperations: false, endpointType: CONTROLLERS };
-  return connection.request(describeClusterCall, request);
+  return connection.request(controllersCall, request);
 }
 
 /** Sends DescribeQuorum. Rejects unless the controller is the leader and has a high watermark. */

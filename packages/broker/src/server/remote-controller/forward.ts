@@ -1,6 +1,5 @@
-import { apiCall, chooseVersion, type ApiCall, type BrokerConnection } from "@naru/connection";
+import { chooseVersion, type ApiCall, type BrokerConnection } from "@naru/connection";
 import {
-  apis,
   errorByCode,
   ProtocolError,
   Reader,
@@ -9,14 +8,13 @@ import {
   Writer,
 } from "@naru/protocol";
 import { encodeDefaultPrincipalData } from "@naru/protocol/messages/default-principal-data";
-import { decodeEnvelopeResponse, encodeEnvelopeRequest } from "@naru/protocol/messages/envelope";
+import { envelopeCall } from "@naru/protocol/messages/envelope";
 import { encodeRequestHeader } from "@naru/protocol/messages/request-header";
 import { decodeResponseHeader } from "@naru/protocol/messages/response-header";
 import type { RequestOrigin } from "../../controller/controller-channel.ts";
 import { ADDED_LOOPBACK_TAG } from "../../security/added-loopback.ts";
 import { addressBytes } from "../../security/addresses.ts";
 
-const envelopeCall = apiCall(apis.Envelope, encodeEnvelopeRequest, decodeEnvelopeResponse);
 const PRINCIPAL_VERSION = 0;
 
 /** Forwards a request to the controller in an Envelope, with the client's identity (KIP-590). */

@@ -1,27 +1,11 @@
-import { apiCall, type BrokerConnection } from "@naru/connection";
+import type { BrokerConnection } from "@naru/connection";
 import { apis, errorByCode, ONE_UUID, ProtocolError, ZERO_UUID } from "@naru/protocol";
-import {
-  decodeFetchResponse,
-  encodeFetchRequest,
-  type FetchResponse,
-} from "@naru/protocol/messages/fetch";
-import {
-  decodeFetchSnapshotResponse,
-  encodeFetchSnapshotRequest,
-} from "@naru/protocol/messages/fetch-snapshot";
+import { fetchCall, type FetchResponse } from "@naru/protocol/messages/fetch";
+import { fetchSnapshotCall } from "@naru/protocol/messages/fetch-snapshot";
 import { CLUSTER_METADATA_TOPIC } from "../../controller/create-topics.ts";
 import type { SnapshotId } from "../metadata-log/snapshot-file.ts";
 
-const fetchCall = apiCall(
-  { ...apis.Fetch, minVersion: 17 },
-  encodeFetchRequest,
-  decodeFetchResponse,
-);
-const snapshotCall = apiCall(
-  apis.FetchSnapshot,
-  encodeFetchSnapshotRequest,
-  decodeFetchSnapshotResponse,
-);
+const metadataFetchCall = { ...fetchCall, api: { ...apis.Fetch, minVersion: 17 } };
 /** The fetch wait and size that Kafka uses for quorum observers. */
 const WAIT_MS = 500;
 const BYTES_MAX = 8_388_608;
@@ -62,7 +46,7 @@ export function fetchMetadata(
     topics: [{ topicId: ONE_UUID, partitions: [partition] }],
   };
 
-  return connection.request(fetchCall, request, { timeoutMs: WAIT_MS + timeoutMs });
+  return connection.request(metadataFetchCall, request, { timeoutMs: WAIT_MS + timeoutMs });
 }
 
 /** Downloads a whole snapshot. */
@@ -74,7 +58,7 @@ export async function fetchSnapshot(
   const parts: Uint8Array[] = [];
   for (let position = 0, size = 1; position < size;) {
     const partitions = [{ partition: 0, currentLeaderEpoch, snapshotId, position }];
-    const response = await connection.request(snapshotCall, {
+    const response = await connection.request(fetchSnapshotCall, {
       clusterId,
       replicaId,
       maxBytes: BYTES_MAX,
@@ -98,7 +82,7 @@ export async function rejectsClusterId(
   clusterId: string,
 ): Promise<boolean> {
   const request = { clusterId, maxWaitMs: 0, minBytes: 0, topics: [] };
-  const { errorCode } = await connection.request(fetchCall, request);
+  const { errorCode } = await connection.request(metadataFetchCall, request);
   return errorByCode(errorCode) === "INCONSISTENT_CLUSTER_ID";
 }
 

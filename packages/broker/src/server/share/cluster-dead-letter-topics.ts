@@ -1,6 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, isRetriable, type ApiError, type ErrorName } from "@naru/protocol";
-import { decodeProduceResponse, encodeProduceRequest } from "@naru/protocol/messages/produce";
+import { errorByCode, isRetriable, type ApiError, type ErrorName } from "@naru/protocol";
+import { produceCall } from "@naru/protocol/messages/produce";
 import { messageOf, type Clock } from "@naru/runtime";
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import type { ControllerChannel } from "../../controller/controller-channel.ts";
@@ -20,7 +19,6 @@ import type { OtherBrokers } from "../other-brokers.ts";
 /** Below the default `replica.socket.timeout.ms`, which limits the wait for a response. */
 const TIMEOUT_MS = 15_000;
 const TOPIC_KEY = "errors.deadletterqueue.group.enable";
-const produceCall = apiCall(apis.Produce, encodeProduceRequest, decodeProduceResponse);
 
 /** Overrides for errors that the protocol's retriable flag would misclassify. */
 const failureKinds: Partial<Record<ErrorName, DeadLetterFailure["kind"]>> = {

@@ -1,25 +1,9 @@
-import { apiCall } from "@naru/connection";
-import { apis, type ErrorName } from "@naru/protocol";
-import {
-  decodeInitializeShareGroupStateResponse,
-  encodeInitializeShareGroupStateRequest,
-} from "@naru/protocol/messages/initialize-share-group-state";
-import {
-  decodeReadShareGroupStateResponse,
-  encodeReadShareGroupStateRequest,
-} from "@naru/protocol/messages/read-share-group-state";
-import {
-  decodeWriteShareGroupStateResponse,
-  encodeWriteShareGroupStateRequest,
-} from "@naru/protocol/messages/write-share-group-state";
-import {
-  decodeDeleteShareGroupStateResponse,
-  encodeDeleteShareGroupStateRequest,
-} from "@naru/protocol/messages/delete-share-group-state";
-import {
-  decodeReadShareGroupStateSummaryResponse,
-  encodeReadShareGroupStateSummaryRequest,
-} from "@naru/protocol/messages/read-share-group-state-summary";
+import type { ErrorName } from "@naru/protocol";
+import { initializeShareGroupStateCall } from "@naru/protocol/messages/initialize-share-group-state";
+import { readShareGroupStateCall } from "@naru/protocol/messages/read-share-group-state";
+import { writeShareGroupStateCall } from "@naru/protocol/messages/write-share-group-state";
+import { deleteShareGroupStateCall } from "@naru/protocol/messages/delete-share-group-state";
+import { readShareGroupStateSummaryCall } from "@naru/protocol/messages/read-share-group-state-summary";
 import { exponentialBackoffMs, type Clock } from "@naru/runtime";
 import type { ShareCoordinator } from "../../coordinator/share/share-coordinator.ts";
 import {
@@ -79,46 +63,11 @@ export class ClusterShareState implements ShareStatePersister {
 
   constructor(options: ClusterShareStateOptions) {
     this.#options = options;
-    this.#initialize = new ShareStateSender(
-      options,
-      apiCall(
-        apis.InitializeShareGroupState,
-        encodeInitializeShareGroupStateRequest,
-        decodeInitializeShareGroupStateResponse,
-      ),
-    );
-    this.#read = new ShareStateSender(
-      options,
-      apiCall(
-        apis.ReadShareGroupState,
-        encodeReadShareGroupStateRequest,
-        decodeReadShareGroupStateResponse,
-      ),
-    );
-    this.#write = new ShareStateSender<ShareStateUpdate>(
-      options,
-      apiCall(
-        apis.WriteShareGroupState,
-        encodeWriteShareGroupStateRequest,
-        decodeWriteShareGroupStateResponse,
-      ),
-    );
-    this.#delete = new ShareStateSender(
-      options,
-      apiCall(
-        apis.DeleteShareGroupState,
-        encodeDeleteShareGroupStateRequest,
-        decodeDeleteShareGroupStateResponse,
-      ),
-    );
-    this.#readSummary = new ShareStateSender(
-      options,
-      apiCall(
-        apis.ReadShareGroupStateSummary,
-        encodeReadShareGroupStateSummaryRequest,
-        decodeReadShareGroupStateSummaryResponse,
-      ),
-    );
+    this.#initialize = new ShareStateSender(options, initializeShareGroupStateCall);
+    this.#read = new ShareStateSender(options, readShareGroupStateCall);
+    this.#write = new ShareStateSender<ShareStateUpdate>(options, writeShareGroupStateCall);
+    this.#delete = new ShareStateSender(options, deleteShareGroupStateCall);
+    this.#readSummary = new ShareStateSender(options, readShareGroupStateSummaryCall);
   }
 
   async initialize(key: SharePartitionKey, initial: InitialShareState): Promise<ShareStateResult> {

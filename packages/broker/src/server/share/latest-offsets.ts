@@ -1,9 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, type ErrorName } from "@naru/protocol";
-import {
-  decodeListOffsetsResponse,
-  encodeListOffsetsRequest,
-} from "@naru/protocol/messages/list-offsets";
+import { errorByCode, type ErrorName } from "@naru/protocol";
+import { listOffsetsCall } from "@naru/protocol/messages/list-offsets";
 import { groupBy } from "@naru/runtime";
 import { NO_LEADER } from "../../metadata/partition-image.ts";
 import type { TopicImage } from "../../metadata/topics-image.ts";
@@ -11,11 +7,6 @@ import type { Partition } from "../../partition/partition.ts";
 import type { Replicas } from "../../partition/replicas.ts";
 import type { OtherBrokers } from "../other-brokers.ts";
 
-const listOffsetsCall = apiCall(
-  apis.ListOffsets,
-  encodeListOffsetsRequest,
-  decodeListOffsetsResponse,
-);
 const LATEST_TIMESTAMP = -1;
 const CONSUMER_REPLICA_ID = -1;
 

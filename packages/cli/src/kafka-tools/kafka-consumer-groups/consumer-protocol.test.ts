@@ -4,18 +4,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clusterOf } from "@naru/client/tools";
-import { apis } from "@naru/protocol";
-import {
-  decodeConsumerGroupHeartbeatResponse,
-  encodeConsumerGroupHeartbeatRequest,
-} from "@naru/protocol/messages/consumer-group-heartbeat";
+import { consumerGroupHeartbeatCall } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { CommandRig } from "../../command.fixture.ts";
-
-const heartbeat = {
-  api: apis.ConsumerGroupHeartbeat,
-  encode: encodeConsumerGroupHeartbeatRequest,
-  decode: decodeConsumerGroupHeartbeatResponse,
-};
 
 /** Creates topic orders with three partitions, and a subscribed static member m1 in group g. */
 async function withMember(): Promise<CommandRig> {
@@ -37,7 +27,7 @@ async function withMember(): Promise<CommandRig> {
     subscribedTopicNames: ["orders"],
     topicPartitions: [],
   };
-  const { errorCode } = await rig.sim.run(cluster.requestAny(heartbeat, request));
+  const { errorCode } = await rig.sim.run(cluster.requestAny(consumerGroupHeartbeatCall, request));
   assert.equal(errorCode, 0);
   cluster.close();
   return rig;

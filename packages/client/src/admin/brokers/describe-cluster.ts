@@ -1,12 +1,13 @@
+import { describeClusterCall } from "@naru/protocol/messages/describe-cluster";
 import type { DescribeClusterResponse } from "@naru/protocol/messages/describe-cluster";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { BrokerView } from "../../cluster/cluster-view.ts";
-import { controllersCall as describeClusterCall } from "../../cluster/controllers.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
 import { withOptions } from "../calls/call-options.ts";
 import { fromVersion, withFallback } from "../calls/version-fallback.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
-import { metadataCall, type DescribeOptions } from "../topics/describe-topics.ts";
+import { type DescribeOptions } from "../topics/describe-topics.ts";
 
 /** Options of `describeCluster`. */
 export interface DescribeClusterOptions extends DescribeOptions {

@@ -1,8 +1,6 @@
-import { apiCall } from "@naru/connection";
-import { apis, codeOf, type ProtocolError } from "@naru/protocol";
+import { codeOf, type ProtocolError } from "@naru/protocol";
 import {
-  decodeDescribeLogDirsResponse,
-  encodeDescribeLogDirsRequest,
+  describeLogDirsCall,
   type DescribeLogDirsResponseDescribeLogDirsResult as DescribedLogDir,
 } from "@naru/protocol/messages/describe-log-dirs";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -10,12 +8,6 @@ import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { errorOf, throwErrorOf } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { namedBroker } from "../calls/routing.ts";
-
-export const describeLogDirsCall = apiCall(
-  apis.DescribeLogDirs,
-  encodeDescribeLogDirsRequest,
-  decodeDescribeLogDirsResponse,
-);
 
 /** The log directories of one broker. */
 export interface BrokerLogDirs {

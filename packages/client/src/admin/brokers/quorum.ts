@@ -1,39 +1,15 @@
-import { apiCall } from "@naru/connection";
-import { apis, ProtocolError } from "@naru/protocol";
+import { ProtocolError } from "@naru/protocol";
+import { addRaftVoterCall } from "@naru/protocol/messages/add-raft-voter";
 import {
-  decodeAddRaftVoterResponse,
-  encodeAddRaftVoterRequest,
-} from "@naru/protocol/messages/add-raft-voter";
-import {
-  decodeDescribeQuorumResponse,
-  encodeDescribeQuorumRequest,
+  describeQuorumCall,
   type DescribeQuorumResponseReplicaState as DescribedReplica,
 } from "@naru/protocol/messages/describe-quorum";
-import {
-  decodeRemoveRaftVoterResponse,
-  encodeRemoveRaftVoterRequest,
-} from "@naru/protocol/messages/remove-raft-voter";
+import { removeRaftVoterCall } from "@naru/protocol/messages/remove-raft-voter";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { callAt } from "../calls/batched-call.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { quorumLeader } from "../calls/routing.ts";
-
-const describeQuorumCall = apiCall(
-  apis.DescribeQuorum,
-  encodeDescribeQuorumRequest,
-  decodeDescribeQuorumResponse,
-);
-const addRaftVoterCall = apiCall(
-  apis.AddRaftVoter,
-  encodeAddRaftVoterRequest,
-  decodeAddRaftVoterResponse,
-);
-const removeRaftVoterCall = apiCall(
-  apis.RemoveRaftVoter,
-  encodeRemoveRaftVoterRequest,
-  decodeRemoveRaftVoterResponse,
-);
 
 /** The state of the controller quorum, as reported by its leader. */
 export interface QuorumInfo {

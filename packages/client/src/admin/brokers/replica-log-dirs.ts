@@ -1,9 +1,4 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeAlterReplicaLogDirsResponse,
-  encodeAlterReplicaLogDirsRequest,
-} from "@naru/protocol/messages/alter-replica-log-dirs";
+import { alterReplicaLogDirsCall } from "@naru/protocol/messages/alter-replica-log-dirs";
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
@@ -12,12 +7,6 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { namedBroker } from "../calls/routing.ts";
 import { describeLogDirsOf, type LogDirDescription } from "./log-dirs.ts";
-
-const alterReplicaLogDirsCall = apiCall(
-  apis.AlterReplicaLogDirs,
-  encodeAlterReplicaLogDirsRequest,
-  decodeAlterReplicaLogDirsResponse,
-);
 
 /** A replica: a partition on one broker. */
 export interface TopicPartitionReplica extends TopicPartition {

@@ -1,20 +1,9 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeUnregisterBrokerResponse,
-  encodeUnregisterBrokerRequest,
-} from "@naru/protocol/messages/unregister-broker";
+import { unregisterBrokerCall } from "@naru/protocol/messages/unregister-broker";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { callAt } from "../calls/batched-call.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { quorumLeader } from "../calls/routing.ts";
-
-const unregisterBrokerCall = apiCall(
-  apis.UnregisterBroker,
-  encodeUnregisterBrokerRequest,
-  decodeUnregisterBrokerResponse,
-);
 
 /** Unregisters a permanently stopped broker. A broker that is still running registers again. */
 export function unregisterBroker(

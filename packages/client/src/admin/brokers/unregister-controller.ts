@@ -1,20 +1,9 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeUnregisterControllerResponse,
-  encodeUnregisterControllerRequest,
-} from "@naru/protocol/messages/unregister-controller";
+import { unregisterControllerCall } from "@naru/protocol/messages/unregister-controller";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { callAt } from "../calls/batched-call.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { quorumLeader } from "../calls/routing.ts";
-
-const unregisterControllerCall = apiCall(
-  apis.UnregisterController,
-  encodeUnregisterControllerRequest,
-  decodeUnregisterControllerResponse,
-);
 
 /** Removes the registration of a controller that has left the quorum. */
 export function unregisterController(

@@ -1,9 +1,4 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeIncrementalAlterConfigsResponse,
-  encodeIncrementalAlterConfigsRequest,
-} from "@naru/protocol/messages/incremental-alter-configs";
+import { incrementalAlterConfigsCall } from "@naru/protocol/messages/incremental-alter-configs";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
@@ -16,12 +11,6 @@ import {
   resourceTypes,
   type ConfigResource,
 } from "./config-resources.ts";
-
-export const alterConfigsCall = apiCall(
-  apis.IncrementalAlterConfigs,
-  encodeIncrementalAlterConfigsRequest,
-  decodeIncrementalAlterConfigsResponse,
-);
 
 export const operations = { set: 0, delete: 1, append: 2, subtract: 3 } as const;
 
@@ -44,7 +33,7 @@ export function alterConfigsOf(
     failed: "configurations were not altered",
     place: configOwner,
     async ask(nodeId, alterations) {
-      const response = await requestAt(cluster, nodeId, alterConfigsCall, {
+      const response = await requestAt(cluster, nodeId, incrementalAlterConfigsCall, {
         resources: alterations.map((alteration) => ({
           resourceType: resourceTypes[alteration.type],
           resourceName: alteration.name,

@@ -1,8 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
 import {
-  decodeDescribeConfigsResponse,
-  encodeDescribeConfigsRequest,
+  describeConfigsCall,
   type DescribeConfigsResponse,
   type DescribeConfigsResponseDescribeConfigsResourceResult as DescribedConfig,
 } from "@naru/protocol/messages/describe-configs";
@@ -18,12 +15,6 @@ import {
   resourceTypes,
   type ConfigResource,
 } from "./config-resources.ts";
-
-export const describeConfigsCall = apiCall(
-  apis.DescribeConfigs,
-  encodeDescribeConfigsRequest,
-  decodeDescribeConfigsResponse,
-);
 
 /** The wire values of configuration sources. */
 const sources = {

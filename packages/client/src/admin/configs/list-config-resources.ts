@@ -1,9 +1,5 @@
-import { apiCall } from "@naru/connection";
 import { apis } from "@naru/protocol";
-import {
-  decodeListConfigResourcesResponse,
-  encodeListConfigResourcesRequest,
-} from "@naru/protocol/messages/list-config-resources";
+import { listConfigResourcesCall } from "@naru/protocol/messages/list-config-resources";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { throwErrorOf } from "../calls/item-results.ts";
 import { nameOf } from "../calls/wire-names.ts";
@@ -18,11 +14,10 @@ export async function listConfigResources(
   types: readonly ConfigResource["type"][],
 ): Promise<ConfigResource[]> {
   const isMetricsOnly = types.length === 1 && types[0] === "clientMetrics";
-  const listCall = apiCall(
-    { ...apis.ListConfigResources, minVersion: isMetricsOnly ? 0 : 1 },
-    encodeListConfigResourcesRequest,
-    decodeListConfigResourcesResponse,
-  );
+  const listCall = {
+    ...listConfigResourcesCall,
+    api: { ...apis.ListConfigResources, minVersion: isMetricsOnly ? 0 : 1 },
+  };
   const response = await cluster.requestAny(listCall, {
     resourceTypes: isMetricsOnly ? [] : types.map((type) => resourceTypes[type]),
   });

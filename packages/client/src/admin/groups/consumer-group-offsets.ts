@@ -1,13 +1,6 @@
-import { apiCall } from "@naru/connection";
 import { apis, codeOf } from "@naru/protocol";
-import {
-  decodeOffsetCommitResponse,
-  encodeOffsetCommitRequest,
-} from "@naru/protocol/messages/offset-commit";
-import {
-  decodeOffsetDeleteResponse,
-  encodeOffsetDeleteRequest,
-} from "@naru/protocol/messages/offset-delete";
+import { offsetCommitCall as anyOffsetCommitCall } from "@naru/protocol/messages/offset-commit";
+import { offsetDeleteCall } from "@naru/protocol/messages/offset-delete";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { GroupMetadata } from "../../consumer/group/group-member.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
@@ -20,16 +13,10 @@ import { groupKey } from "./consumer-groups.ts";
 import { requestGroupOffsets, type FetchedGroup, type GroupOffsetsSpec } from "./offset-fetch.ts";
 
 /** Version 10 uses topic ids instead of names, so it cannot refer to a deleted topic. */
-export const offsetCommitCall = apiCall(
-  { ...apis.OffsetCommit, maxStableVersion: 9 },
-  encodeOffsetCommitRequest,
-  decodeOffsetCommitResponse,
-);
-const offsetDeleteCall = apiCall(
-  apis.OffsetDelete,
-  encodeOffsetDeleteRequest,
-  decodeOffsetDeleteResponse,
-);
+export const offsetCommitCall = {
+  ...anyOffsetCommitCall,
+  api: { ...apis.OffsetCommit, maxStableVersion: 9 },
+};
 
 /** A group's committed offset in a partition. */
 export interface GroupOffset extends TopicPartition {

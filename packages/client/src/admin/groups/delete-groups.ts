@@ -1,21 +1,11 @@
-import { apiCall } from "@naru/connection";
-import { apis, isProtocolError } from "@naru/protocol";
-import {
-  decodeDeleteGroupsResponse,
-  encodeDeleteGroupsRequest,
-} from "@naru/protocol/messages/delete-groups";
+import { isProtocolError } from "@naru/protocol";
+import { deleteGroupsCall } from "@naru/protocol/messages/delete-groups";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import type { Outcome } from "../outcome.ts";
 import { groupCoordinator } from "./consumer-groups.ts";
 import { withCoordinator } from "./coordinator.ts";
-
-export const deleteGroupsCall = apiCall(
-  apis.DeleteGroups,
-  encodeDeleteGroupsRequest,
-  decodeDeleteGroupsResponse,
-);
 
 /** Deletes empty groups and their offsets. Returns an outcome for each group, in order. */
 export async function deleteGroups(

@@ -1,8 +1,6 @@
-import { apiCall } from "@naru/connection";
-import { apis, ProtocolError } from "@naru/protocol";
+import { ProtocolError } from "@naru/protocol";
 import {
-  decodeConsumerGroupDescribeResponse,
-  encodeConsumerGroupDescribeRequest,
+  consumerGroupDescribeCall,
   type ConsumerGroupDescribeResponseAssignment as Assignment,
   type ConsumerGroupDescribeResponseMember as DescribedMember,
 } from "@naru/protocol/messages/consumer-group-describe";
@@ -15,12 +13,6 @@ import type {
   GroupMember,
   GroupQuery,
 } from "./group-description.ts";
-
-export const consumerGroupDescribeCall = apiCall(
-  apis.ConsumerGroupDescribe,
-  encodeConsumerGroupDescribeRequest,
-  decodeConsumerGroupDescribeResponse,
-);
 
 /** The `memberType` of a member that uses the classic protocol. */
 const CLASSIC_MEMBER = 0;

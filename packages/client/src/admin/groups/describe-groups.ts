@@ -1,9 +1,7 @@
-import { apiCall } from "@naru/connection";
-import { apis, ProtocolError, Reader } from "@naru/protocol";
+import { ProtocolError, Reader } from "@naru/protocol";
 import { decodeConsumerProtocolAssignment } from "@naru/protocol/messages/consumer-protocol-assignment";
 import {
-  decodeDescribeGroupsResponse,
-  encodeDescribeGroupsRequest,
+  describeGroupsCall,
   type DescribeGroupsResponseDescribedGroup as DescribedGroup,
   type DescribeGroupsResponseDescribedGroupMember as DescribedMember,
 } from "@naru/protocol/messages/describe-groups";
@@ -18,12 +16,6 @@ import type {
   GroupQuery,
 } from "./group-description.ts";
 import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
-
-export const describeGroupsCall = apiCall(
-  apis.DescribeGroups,
-  encodeDescribeGroupsRequest,
-  decodeDescribeGroupsResponse,
-);
 
 /** Describes groups of either protocol, in order. Throws if a group does not exist. */
 export async function describeGroups(

@@ -1,8 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
 import {
-  decodeShareGroupDescribeResponse,
-  encodeShareGroupDescribeRequest,
+  shareGroupDescribeCall,
   type ShareGroupDescribeResponseMember,
 } from "@naru/protocol/messages/share-group-describe";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -14,12 +11,6 @@ import type { DescribeOptions } from "../topics/describe-topics.ts";
 import { groupCoordinator, groupKey } from "./consumer-groups.ts";
 import { topicsOf } from "./describe-consumer-group.ts";
 import type { AssignedTopic } from "./group-description.ts";
-
-export const shareGroupDescribeCall = apiCall(
-  apis.ShareGroupDescribe,
-  encodeShareGroupDescribeRequest,
-  decodeShareGroupDescribeResponse,
-);
 
 /** A member of a share group. Several members can be assigned the same partition. */
 export interface ShareMemberDescription {

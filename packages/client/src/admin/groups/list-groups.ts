@@ -1,21 +1,13 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
+import { errorByCode, ProtocolError } from "@naru/protocol";
 import {
-  decodeListGroupsResponse,
-  encodeListGroupsRequest,
+  listGroupsCall,
   type ListGroupsResponse,
   type ListGroupsResponseListedGroup as ListedGroup,
 } from "@naru/protocol/messages/list-groups";
+import { describeGroupsCall } from "@naru/protocol/messages/describe-groups";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
 import { fromVersion, withFallback } from "../calls/version-fallback.ts";
-import { describeGroupsCall } from "./describe-groups.ts";
-
-export const listGroupsCall = apiCall(
-  apis.ListGroups,
-  encodeListGroupsRequest,
-  decodeListGroupsResponse,
-);
 
 /** Filters, using Kafka's names for states and types. Without filters, all groups are listed. */
 export interface ListGroupsOptions extends AdminCallOptions {

@@ -1,16 +1,7 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { alterShareGroupOffsetsCall } from "@naru/protocol/messages/alter-share-group-offsets";
+import { deleteShareGroupOffsetsCall } from "@naru/protocol/messages/delete-share-group-offsets";
 import {
-  decodeAlterShareGroupOffsetsResponse,
-  encodeAlterShareGroupOffsetsRequest,
-} from "@naru/protocol/messages/alter-share-group-offsets";
-import {
-  decodeDeleteShareGroupOffsetsResponse,
-  encodeDeleteShareGroupOffsetsRequest,
-} from "@naru/protocol/messages/delete-share-group-offsets";
-import {
-  decodeDescribeShareGroupOffsetsResponse,
-  encodeDescribeShareGroupOffsetsRequest,
+  describeShareGroupOffsetsCall,
   type DescribeShareGroupOffsetsResponse,
 } from "@naru/protocol/messages/describe-share-group-offsets";
 import { toError } from "@naru/runtime";
@@ -23,22 +14,6 @@ import { alsoRetrying, coordinatorOf, transientErrors, type Route } from "../cal
 import type { GroupOffsetsSpec } from "./offset-fetch.ts";
 import { groupKey } from "./consumer-groups.ts";
 import { missingGroupError } from "./coordinator.ts";
-
-export const describeShareGroupOffsetsCall = apiCall(
-  apis.DescribeShareGroupOffsets,
-  encodeDescribeShareGroupOffsetsRequest,
-  decodeDescribeShareGroupOffsetsResponse,
-);
-const alterCall = apiCall(
-  apis.AlterShareGroupOffsets,
-  encodeAlterShareGroupOffsetsRequest,
-  decodeAlterShareGroupOffsetsResponse,
-);
-const deleteCall = apiCall(
-  apis.DeleteShareGroupOffsets,
-  encodeDeleteShareGroupOffsetsRequest,
-  decodeDeleteShareGroupOffsetsResponse,
-);
 
 /** The offset at which a share group starts in a partition. All earlier records are complete. */
 export interface ShareStartOffset extends TopicPartition {
@@ -110,7 +85,10 @@ export function alterShareGroupOffsetsOf(
         partitionIndex: partition,
         startOffset,
       }));
-      const response = await cluster.requestNode(nodeId, alterCall, { groupId, topics });
+      const response = await cluster.requestNode(nodeId, alterShareGroupOffsetsCall, {
+        groupId,
+        topics,
+      });
       throwErrorOf(`share group ${groupId}`, response);
       return valuesOrErrors(offsets, {
         what: (offset) => `share group ${groupId}, ${nameOfPartition(offset)}`,
@@ -133,7 +111,10 @@ export function deleteShareGroupOffsetsOf(
     place: inGroup(groupId),
     async ask(nodeId, names) {
       const topics = names.map((topicName) => ({ topicName }));
-      const response = await cluster.requestNode(nodeId, deleteCall, { groupId, topics });
+      const response = await cluster.requestNode(nodeId, deleteShareGroupOffsetsCall, {
+        groupId,
+        topics,
+      });
       throwErrorOf(`share group ${groupId}`, response);
       return valuesOrErrors(names, {
         what: (name) => `share group ${groupId}, topic ${name}`,

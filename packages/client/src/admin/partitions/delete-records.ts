@@ -1,9 +1,4 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeDeleteRecordsResponse,
-  encodeDeleteRecordsRequest,
-} from "@naru/protocol/messages/delete-records";
+import { deleteRecordsCall } from "@naru/protocol/messages/delete-records";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
@@ -11,12 +6,6 @@ import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
-
-export const deleteRecordsCall = apiCall(
-  apis.DeleteRecords,
-  encodeDeleteRecordsRequest,
-  decodeDeleteRecordsResponse,
-);
 
 /** A partition whose oldest records are to be deleted. */
 export interface RecordsToDelete extends TopicPartition {

@@ -1,9 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode } from "@naru/protocol";
-import {
-  decodeElectLeadersResponse,
-  encodeElectLeadersRequest,
-} from "@naru/protocol/messages/elect-leaders";
+import { errorByCode } from "@naru/protocol";
+import { electLeadersCall } from "@naru/protocol/messages/elect-leaders";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { errorOf, throwErrorOf } from "../calls/item-results.ts";
@@ -13,12 +9,6 @@ import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.t
 import { controller, requestAt } from "../calls/routing.ts";
 
 /** Version 1 added unclean elections (KIP-460). */
-const electLeadersCall = apiCall(
-  apis.ElectLeaders,
-  encodeElectLeadersRequest,
-  decodeElectLeadersResponse,
-);
-
 const electionTypes = { preferred: 0, unclean: 1 } as const;
 /**
  * `preferred` elects the first replica in the assignment. `unclean` elects an out-of-sync replica

@@ -1,8 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
 import {
-  decodeListOffsetsResponse,
-  encodeListOffsetsRequest,
+  listOffsetsCall,
   type ListOffsetsResponseListOffsetsPartitionResponse as PartitionResult,
 } from "@naru/protocol/messages/list-offsets";
 import { groupBy } from "@naru/runtime";
@@ -14,12 +11,6 @@ import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
 import { fromVersion } from "../calls/version-fallback.ts";
-
-const listOffsetsCall = apiCall(
-  apis.ListOffsets,
-  encodeListOffsetsRequest,
-  decodeListOffsetsResponse,
-);
 
 /** The special timestamp values of ListOffsets. */
 const specs = {

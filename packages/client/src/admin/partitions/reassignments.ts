@@ -1,13 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeAlterPartitionReassignmentsResponse,
-  encodeAlterPartitionReassignmentsRequest,
-} from "@naru/protocol/messages/alter-partition-reassignments";
-import {
-  decodeListPartitionReassignmentsResponse,
-  encodeListPartitionReassignmentsRequest,
-} from "@naru/protocol/messages/list-partition-reassignments";
+import { alterPartitionReassignmentsCall } from "@naru/protocol/messages/alter-partition-reassignments";
+import { listPartitionReassignmentsCall } from "@naru/protocol/messages/list-partition-reassignments";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
@@ -15,17 +7,6 @@ import { callAt, type BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, indexesByTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { requestTimeoutMs, type AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
-
-export const alterPartitionReassignmentsCall = apiCall(
-  apis.AlterPartitionReassignments,
-  encodeAlterPartitionReassignmentsRequest,
-  decodeAlterPartitionReassignmentsResponse,
-);
-export const listPartitionReassignmentsCall = apiCall(
-  apis.ListPartitionReassignments,
-  encodeListPartitionReassignmentsRequest,
-  decodeListPartitionReassignmentsResponse,
-);
 
 /** A partition and the replicas that it should have. */
 export interface NewPartitionReassignment extends TopicPartition {

@@ -1,18 +1,9 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
+import { createAclsCall } from "@naru/protocol/messages/create-acls";
 import {
-  decodeCreateAclsResponse,
-  encodeCreateAclsRequest,
-} from "@naru/protocol/messages/create-acls";
-import {
-  decodeDeleteAclsResponse,
-  encodeDeleteAclsRequest,
+  deleteAclsCall,
   type DeleteAclsRequestDeleteAclsFilterDraft as FilterDraft,
 } from "@naru/protocol/messages/delete-acls";
-import {
-  decodeDescribeAclsResponse,
-  encodeDescribeAclsRequest,
-} from "@naru/protocol/messages/describe-acls";
+import { describeAclsCall } from "@naru/protocol/messages/describe-acls";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { errorOf, throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
@@ -20,22 +11,6 @@ import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
 import { anyBroker, requestAt } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
 import { aclOperations, type AclOperation } from "./acl-operations.ts";
-
-export const createAclsCall = apiCall(
-  apis.CreateAcls,
-  encodeCreateAclsRequest,
-  decodeCreateAclsResponse,
-);
-export const deleteAclsCall = apiCall(
-  apis.DeleteAcls,
-  encodeDeleteAclsRequest,
-  decodeDeleteAclsResponse,
-);
-export const describeAclsCall = apiCall(
-  apis.DescribeAcls,
-  encodeDescribeAclsRequest,
-  decodeDescribeAclsResponse,
-);
 
 const resourceTypes = {
   any: 1,

@@ -1,29 +1,10 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeAlterClientQuotasResponse,
-  encodeAlterClientQuotasRequest,
-} from "@naru/protocol/messages/alter-client-quotas";
-import {
-  decodeDescribeClientQuotasResponse,
-  encodeDescribeClientQuotasRequest,
-} from "@naru/protocol/messages/describe-client-quotas";
+import { alterClientQuotasCall } from "@naru/protocol/messages/alter-client-quotas";
+import { describeClientQuotasCall } from "@naru/protocol/messages/describe-client-quotas";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { anyBroker, requestAt } from "../calls/routing.ts";
 import type { CreateTopicsOptions } from "../topics/create-topics.ts";
-
-const describeCall = apiCall(
-  apis.DescribeClientQuotas,
-  encodeDescribeClientQuotasRequest,
-  decodeDescribeClientQuotasResponse,
-);
-const alterCall = apiCall(
-  apis.AlterClientQuotas,
-  encodeAlterClientQuotasRequest,
-  decodeAlterClientQuotasResponse,
-);
 
 /**
  * The entity that a quota applies to, such as `{ user: "alice", "client-id": "web" }` or
@@ -69,7 +50,7 @@ export async function describeClientQuotas(
   cluster: Cluster,
   { components, strict = false }: ClientQuotaFilter,
 ): Promise<ClientQuota[]> {
-  const response = await cluster.requestAny(describeCall, {
+  const response = await cluster.requestAny(describeClientQuotasCall, {
     components: components.map(({ entityType, match }) => ({
       entityType,
       matchType: matchTypes[match === undefined ? "any" : match === null ? "default" : "exact"],
@@ -92,7 +73,7 @@ export function alterClientQuotasOf(
     failed: "quotas were not altered",
     place: anyBroker,
     async ask(nodeId, alterations) {
-      const response = await requestAt(cluster, nodeId, alterCall, {
+      const response = await requestAt(cluster, nodeId, alterClientQuotasCall, {
         entries: alterations.map(({ entity, quotas }) => ({
           entity: partsOf(entity),
           ops: Object.entries(quotas).map(([key, value]) => ({

@@ -1,13 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeAlterUserScramCredentialsResponse,
-  encodeAlterUserScramCredentialsRequest,
-} from "@naru/protocol/messages/alter-user-scram-credentials";
-import {
-  decodeDescribeUserScramCredentialsResponse,
-  encodeDescribeUserScramCredentialsRequest,
-} from "@naru/protocol/messages/describe-user-scram-credentials";
+import { alterUserScramCredentialsCall } from "@naru/protocol/messages/alter-user-scram-credentials";
+import { describeUserScramCredentialsCall } from "@naru/protocol/messages/describe-user-scram-credentials";
 import { TextEncoder } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
@@ -15,17 +7,6 @@ import { callAt, valuesOf, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 import { nameOf } from "../calls/wire-names.ts";
-
-const describeCall = apiCall(
-  apis.DescribeUserScramCredentials,
-  encodeDescribeUserScramCredentialsRequest,
-  decodeDescribeUserScramCredentialsResponse,
-);
-export const alterCredentialsCall = apiCall(
-  apis.AlterUserScramCredentials,
-  encodeAlterUserScramCredentialsRequest,
-  decodeAlterUserScramCredentialsResponse,
-);
 
 /** Kafka's numeric ids for the SCRAM mechanisms. */
 export const scramMechanisms = { "SCRAM-SHA-256": 1, "SCRAM-SHA-512": 2 } as const;
@@ -78,7 +59,9 @@ export async function askForCredentials(
   users: readonly string[] | undefined,
 ): Promise<(UserScramCredentials | Error)[]> {
   const asked = users?.map((name) => ({ name })) ?? null;
-  const response = await requestAt(cluster, nodeId, describeCall, { users: asked });
+  const response = await requestAt(cluster, nodeId, describeUserScramCredentialsCall, {
+    users: asked,
+  });
   throwErrorOf("SCRAM credentials", response);
   return valuesOrErrors(users ?? response.results.map(({ user }) => user), {
     what: (user) => `user ${user}`,
@@ -104,7 +87,7 @@ export function alterUserScramCredentialsOf(
       const deletions = alterations
         .filter(({ password }) => password === null)
         .map(({ user, mechanism }) => ({ name: user, mechanism: scramMechanisms[mechanism] }));
-      const response = await requestAt(cluster, nodeId, alterCredentialsCall, {
+      const response = await requestAt(cluster, nodeId, alterUserScramCredentialsCall, {
         deletions,
         upsertions,
       });

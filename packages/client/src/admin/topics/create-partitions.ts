@@ -1,21 +1,10 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
-import {
-  decodeCreatePartitionsResponse,
-  encodeCreatePartitionsRequest,
-} from "@naru/protocol/messages/create-partitions";
+import { createPartitionsCall } from "@naru/protocol/messages/create-partitions";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { requestTimeoutMs } from "../calls/call-options.ts";
 import { controller, requestAt } from "../calls/routing.ts";
 import type { CreateTopicsOptions } from "./create-topics.ts";
-
-export const createPartitionsCall = apiCall(
-  apis.CreatePartitions,
-  encodeCreatePartitionsRequest,
-  decodeCreatePartitionsResponse,
-);
 
 /** An increase of a topic's partition count. */
 export interface NewPartitions {

@@ -1,8 +1,6 @@
-import { apiCall } from "@naru/connection";
-import { apis, ProtocolError } from "@naru/protocol";
+import { ProtocolError } from "@naru/protocol";
 import {
-  decodeCreateTopicsResponse,
-  encodeCreateTopicsRequest,
+  createTopicsCall,
   type CreateTopicsRequestCreatableTopicDraft as TopicDraft,
 } from "@naru/protocol/messages/create-topics";
 import { isError } from "@naru/runtime";
@@ -17,12 +15,6 @@ import { describeConfigsOf } from "../configs/describe-configs.ts";
 
 /** The first version in which -1 selects a default of the broker (KIP-464, Kafka 2.4). */
 const DEFAULTS_VERSION = 4;
-
-export const createTopicsCall = apiCall(
-  apis.CreateTopics,
-  encodeCreateTopicsRequest,
-  decodeCreateTopicsResponse,
-);
 
 /** A topic to create. */
 export interface NewTopic {

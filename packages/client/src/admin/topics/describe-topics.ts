@@ -1,8 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
 import {
-  decodeMetadataResponse,
-  encodeMetadataRequest,
+  metadataCall,
   type MetadataResponseMetadataResponseTopic as DescribedTopic,
 } from "@naru/protocol/messages/metadata";
 import type { Cluster } from "../../cluster/cluster.ts";
@@ -13,8 +10,6 @@ import { anyBroker, requestAt } from "../calls/routing.ts";
 import { fromVersion } from "../calls/version-fallback.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
 import { hasTopicId, nameOfTopic, type TopicRef } from "./topic-ref.ts";
-
-export const metadataCall = apiCall(apis.Metadata, encodeMetadataRequest, decodeMetadataResponse);
 
 /** Options of the calls that describe a resource. */
 export interface DescribeOptions extends AdminCallOptions {

@@ -1,9 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis, producerIdOf } from "@naru/protocol";
-import {
-  decodeWriteTxnMarkersResponse,
-  encodeWriteTxnMarkersRequest,
-} from "@naru/protocol/messages/write-txn-markers";
+import { producerIdOf } from "@naru/protocol";
+import { writeTxnMarkersCall } from "@naru/protocol/messages/write-txn-markers";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
@@ -11,12 +7,6 @@ import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import { nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { alsoRetrying, leader } from "../calls/routing.ts";
-
-const writeTxnMarkersCall = apiCall(
-  apis.WriteTxnMarkers,
-  encodeWriteTxnMarkersRequest,
-  decodeWriteTxnMarkersResponse,
-);
 
 /** Identifies an open transaction in one partition by its producer. */
 export interface AbortTransactionSpec extends TopicPartition {

@@ -1,10 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis } from "@naru/protocol";
 import { isErrorNamed } from "@naru/runtime";
-import {
-  decodeDescribeProducersResponse,
-  encodeDescribeProducersRequest,
-} from "@naru/protocol/messages/describe-producers";
+import { describeProducersCall } from "@naru/protocol/messages/describe-producers";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
@@ -12,12 +7,6 @@ import { callForEach, type BatchedCall } from "../calls/batched-call.ts";
 import { indexesByTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
-
-const describeProducersCall = apiCall(
-  apis.DescribeProducers,
-  encodeDescribeProducersRequest,
-  decodeDescribeProducersResponse,
-);
 
 /** A replica's state for a producer that has written to the partition. */
 export interface ProducerState {

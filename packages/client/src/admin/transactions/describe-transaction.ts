@@ -1,21 +1,11 @@
-import { apiCall } from "@naru/connection";
-import { apis, producerIdFields, producerIdOf } from "@naru/protocol";
-import {
-  decodeDescribeTransactionsResponse,
-  encodeDescribeTransactionsRequest,
-} from "@naru/protocol/messages/describe-transactions";
+import { producerIdFields, producerIdOf } from "@naru/protocol";
+import { describeTransactionsCall } from "@naru/protocol/messages/describe-transactions";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { transactionCoordinator } from "../calls/routing.ts";
-
-export const describeTransactionsCall = apiCall(
-  apis.DescribeTransactions,
-  encodeDescribeTransactionsRequest,
-  decodeDescribeTransactionsResponse,
-);
 
 /** A transactional id as its coordinator describes it. */
 export interface TransactionDescription {

@@ -1,20 +1,10 @@
-import { apiCall } from "@naru/connection";
-import { apis, producerIdFields, producerIdOf } from "@naru/protocol";
-import {
-  decodeInitProducerIdResponse,
-  encodeInitProducerIdRequest,
-} from "@naru/protocol/messages/init-producer-id";
+import { producerIdFields, producerIdOf } from "@naru/protocol";
+import { initProducerIdCall } from "@naru/protocol/messages/init-producer-id";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { errorOf } from "../calls/item-results.ts";
 import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { alsoRetrying, transactionCoordinator } from "../calls/routing.ts";
-
-const initProducerIdCall = apiCall(
-  apis.InitProducerId,
-  encodeInitProducerIdRequest,
-  decodeInitProducerIdResponse,
-);
 
 /** Becomes the id's transaction timeout. The Java admin client sends its `request.timeout.ms`. */
 const TRANSACTION_TIMEOUT_MS = 30_000;

@@ -1,17 +1,7 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError } from "@naru/protocol";
-import {
-  decodeListTransactionsResponse,
-  encodeListTransactionsRequest,
-} from "@naru/protocol/messages/list-transactions";
+import { errorByCode, ProtocolError } from "@naru/protocol";
+import { listTransactionsCall } from "@naru/protocol/messages/list-transactions";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { withOptions, type AdminCallOptions } from "../calls/call-options.ts";
-
-const listTransactionsCall = apiCall(
-  apis.ListTransactions,
-  encodeListTransactionsRequest,
-  decodeListTransactionsResponse,
-);
 
 /** A transactional id as its coordinator lists it. */
 export interface ListedTransaction {

@@ -1,8 +1,7 @@
-import { apiCall, chooseVersion, type BrokerConnection } from "@naru/connection";
+import { chooseVersion, type BrokerConnection } from "@naru/connection";
 import { apis, errorByCode } from "@naru/protocol";
 import {
-  decodeOffsetForLeaderEpochResponse,
-  encodeOffsetForLeaderEpochRequest,
+  offsetForLeaderEpochCall,
   type OffsetForLeaderEpochResponseEpochEndOffset as EpochEndOffset,
 } from "@naru/protocol/messages/offset-for-leader-epoch";
 import { byTopic } from "../../admin/calls/by-topic.ts";
@@ -13,11 +12,10 @@ import { DIVERGING_EPOCH_VERSION } from "./fetch-call.ts";
 import type { PartitionErrors } from "./partition-errors.ts";
 
 // Before version 3 (Kafka 2.3), the request needs the CLUSTER_ACTION ACL, which consumers lack.
-const epochEndCall = apiCall(
-  { ...apis.OffsetForLeaderEpoch, minVersion: 3 },
-  encodeOffsetForLeaderEpochRequest,
-  decodeOffsetForLeaderEpochResponse,
-);
+const epochEndCall = {
+  ...offsetForLeaderEpochCall,
+  api: { ...apis.OffsetForLeaderEpoch, minVersion: 3 },
+};
 
 /**
  * Detects log truncation after a leader change with OffsetForLeaderEpoch (KIP-320), on brokers

@@ -1,10 +1,5 @@
-import { apiCall } from "@naru/connection";
 import { apis, errorByCode, ProtocolError, TimeoutError, type ErrorName } from "@naru/protocol";
-import {
-  decodeOffsetCommitResponse,
-  encodeOffsetCommitRequest,
-  type OffsetCommitResponse,
-} from "@naru/protocol/messages/offset-commit";
+import { offsetCommitCall, type OffsetCommitResponse } from "@naru/protocol/messages/offset-commit";
 import { groupBy } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
@@ -14,17 +9,11 @@ import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupCoordinator } from "./group-coordinator.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group-member.ts";
 
-// Version 10 uses topic ids, so an offset cannot be committed to a recreated topic by mistake.
-const commitCall = apiCall(
-  apis.OffsetCommit,
-  encodeOffsetCommitRequest,
-  decodeOffsetCommitResponse,
-);
-const commitByNameCall = apiCall(
-  { ...apis.OffsetCommit, maxStableVersion: 9 },
-  encodeOffsetCommitRequest,
-  decodeOffsetCommitResponse,
-);
+// For topics without an id. From version 10, ids prevent a commit to a recreated topic.
+const commitByNameCall = {
+  ...offsetCommitCall,
+  api: { ...apis.OffsetCommit, maxStableVersion: 9 },
+};
 
 /** The topic ids at the start of a commit, by topic name. */
 type TopicIds = ReadonlyMap<string, string | undefined>;
@@ -98,7 +87,7 @@ export class CommitCalls {
         })),
       })),
     };
-    const call = [...topicIds.values()].includes(undefined) ? commitByNameCall : commitCall;
+    const call = [...topicIds.values()].includes(undefined) ? commitByNameCall : offsetCommitCall;
     const response = await this.#options.coordinator.askFor(call, request, {
       signal,
       timeoutMs,

@@ -1,15 +1,7 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode } from "@naru/protocol";
-import { decodeHeartbeatResponse, encodeHeartbeatRequest } from "@naru/protocol/messages/heartbeat";
-import {
-  decodeJoinGroupResponse,
-  encodeJoinGroupRequest,
-  type JoinGroupResponse,
-} from "@naru/protocol/messages/join-group";
-import {
-  decodeSyncGroupResponse,
-  encodeSyncGroupRequest,
-} from "@naru/protocol/messages/sync-group";
+import { errorByCode } from "@naru/protocol";
+import { heartbeatCall } from "@naru/protocol/messages/heartbeat";
+import { joinGroupCall, type JoinGroupResponse } from "@naru/protocol/messages/join-group";
+import { syncGroupCall } from "@naru/protocol/messages/sync-group";
 import { toError } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import type { ConsumerSettings } from "../../consumer-settings.ts";
@@ -33,14 +25,6 @@ import { GroupLeader } from "./group-leader.ts";
 import { leaveGroup } from "./leave-group.ts";
 import { readAssignment, subscriptionBytes } from "./membership-codec.ts";
 import { RejoinBackoff } from "./rejoin-backoff.ts";
-
-export const joinCall = apiCall(apis.JoinGroup, encodeJoinGroupRequest, decodeJoinGroupResponse);
-export const syncCall = apiCall(apis.SyncGroup, encodeSyncGroupRequest, decodeSyncGroupResponse);
-export const heartbeatCall = apiCall(
-  apis.Heartbeat,
-  encodeHeartbeatRequest,
-  decodeHeartbeatResponse,
-);
 
 export interface ClassicMemberOptions {
   readonly cluster: Cluster;
@@ -208,7 +192,7 @@ export class ClassicMember implements GroupMember {
       return { name: assignor.name, metadata: subscriptionBytes({ ...subscription, userData }) };
     });
     const response = await this.#coordinator.ask(
-      joinCall,
+      joinGroupCall,
       {
         groupId,
         sessionTimeoutMs,
@@ -256,7 +240,7 @@ export class ClassicMember implements GroupMember {
     if (!isLeader) this.#leader.resign();
     const sentMs = this.#options.cluster.runtime.clock.monotonicMs();
     const response = await this.#coordinator.ask(
-      syncCall,
+      syncGroupCall,
       {
         groupId,
         generationId,

@@ -1,9 +1,5 @@
-import { apiCall } from "@naru/connection";
-import { apis, errorByCode, ProtocolError, randomUuid, type ErrorName } from "@naru/protocol";
-import {
-  decodeConsumerGroupHeartbeatResponse,
-  encodeConsumerGroupHeartbeatRequest,
-} from "@naru/protocol/messages/consumer-group-heartbeat";
+import { errorByCode, ProtocolError, randomUuid, type ErrorName } from "@naru/protocol";
+import { consumerGroupHeartbeatCall } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { toError, type Timer } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import { isRetriable } from "../../../retry.ts";
@@ -30,12 +26,6 @@ import {
   STATIC_LEAVE_EPOCH,
   type ConsumerProtocolStep,
 } from "./consumer-protocol-rules.ts";
-
-const heartbeatCall = apiCall(
-  apis.ConsumerGroupHeartbeat,
-  encodeConsumerGroupHeartbeatRequest,
-  decodeConsumerGroupHeartbeatResponse,
-);
 
 export interface ConsumerProtocolMemberOptions {
   readonly cluster: Cluster;
@@ -189,7 +179,7 @@ export class ConsumerProtocolMember implements GroupMember {
     const { cluster, owner } = this.#options;
     const sentMs = cluster.runtime.clock.monotonicMs();
     try {
-      const response = await this.#coordinator.ask(heartbeatCall, request, {
+      const response = await this.#coordinator.ask(consumerGroupHeartbeatCall, request, {
         timeoutMs: HEARTBEAT_TIMEOUT_MS,
       });
       // The member left while the request was in flight.
@@ -269,7 +259,9 @@ export class ConsumerProtocolMember implements GroupMember {
     const memberEpoch = staysOn ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH;
     const request = { groupId, memberId: this.#memberId, instanceId, memberEpoch };
     try {
-      await this.#coordinator.ask(heartbeatCall, request, { timeoutMs: HEARTBEAT_TIMEOUT_MS });
+      await this.#coordinator.ask(consumerGroupHeartbeatCall, request, {
+        timeoutMs: HEARTBEAT_TIMEOUT_MS,
+      });
     } catch {
       // The coordinator removes the member when its session expires.
     }
