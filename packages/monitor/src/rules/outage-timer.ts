@@ -22,6 +22,8 @@ import {
 
 const LATE_MS_MAX = 10 * MINUTE_MS;
 const STOPPED_MS_MAX = 5 * MINUTE_MS;
+/** A hung member leaves after `max.poll.interval.ms`, which is 5 minutes by default. */
+const EVICTION_MS_MIN = 4 * MINUTE_MS;
 /** A longer time without a successful poll does not count. */
 const UNOBSERVED_MS_MAX = 2 * MINUTE_MS;
 
@@ -96,12 +98,26 @@ function keepsRestarting({ improvedMs }: Outage, polled: Polled): boolean {
 /** Returns the problems that run the timer. A job that is between two runs has none. */
 function problemsOf(outage: Outage, polled: Polled, isCrashLoop: boolean): Problem[] {
   const { group, positions, nowMs } = polled;
-  const shouldRun = isCrashLoop || isLongLived(group.life!) || outage.alertedAs !== undefined;
+  const shouldRun =
+    isCrashLoop ||
+    isLongLived(group.life!) ||
+    leftWhileStuck(polled) ||
+    outage.alertedAs !== undefined;
   const problems = positions.flatMap((each) => problemOf(each, polled, shouldRun) ?? []);
 
   const hasUnknownLag = isBlocked(outage, polled) || failsBeforeCommit(polled);
   const isAbandoned = nowMs - group.life!.untilMs >= ABANDONED_AFTER_MS;
   return hasUnknownLag && !isAbandoned ? [...problems, UNKNOWN_LAG] : problems;
+}
+
+/** Whether the last member made no progress before it left, unlike a job that has finished. */
+function leftWhileStuck({ group, positions, summary, nowMs }: Polled): boolean {
+  const { fromMs, untilMs } = group.life!;
+  const stuckSinceMs = positions.reduce(
+    (latest, { advancedMs }) => Math.max(latest, advancedMs),
+    Math.max(fromMs, group.startsMs.at(-1) ?? 0, nowMs - (summary.waitingMs ?? 0)),
+  );
+  return !group.hasMembers && untilMs - stuckSinceMs >= EVICTION_MS_MIN;
 }
 
 /** Whether the brokers keep a group from reading. That may itself have stopped the group. */
@@ -123,7 +139,7 @@ function problemOf(
 
   const standstill = standstillOf(position, group, nowMs);
   const hasLostRecords = lostRecordsOf(position) > 0 && !isUnsubscribed(position, group, nowMs);
-  if (shouldRun || isRunning(group, standstill) || isOmitted(position, group, nowMs))
+  if (shouldRun || isBeingRead(position, group, standstill) || isOmitted(position, group, nowMs))
     return { health, isStopped: standstill !== undefined, hasLostRecords };
 
   // A job between two runs counts only once its records have used up half of their retention.
@@ -131,9 +147,14 @@ function problemOf(
   return isLossNear ? { health, isStopped: false, hasLostRecords } : undefined;
 }
 
-function isRunning(group: GroupState, standstill: "down" | "stalled" | undefined): boolean {
-  if (standstill !== undefined) return standstill === "stalled";
-  return group.hasMembers || group.isManual;
+/** Whether the group is running, and the partition is part of this run. */
+function isBeingRead(
+  { advancedMs }: Position,
+  group: GroupState,
+  standstill: "down" | "stalled" | undefined,
+): boolean {
+  if (standstill === undefined) return group.hasMembers || group.isManual;
+  return standstill === "stalled" || (group.hasMembers && advancedMs >= group.life!.fromMs);
 }
 
 function combine(a: Problem, b: Problem): Problem {
