@@ -60,6 +60,8 @@ export class Loopback {
       globalStores: new Map(),
       callSlots: new CallSlots(nodeRuntime().clock),
     };
+    this.host.callSlots.retries.skipsBackoff = true;
+
     const marks = new TaskMarks();
     const open = (spec: StoreSpec): Store => {
       const store = createStore(this.host, {

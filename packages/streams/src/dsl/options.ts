@@ -63,10 +63,18 @@ export interface AsyncMapped<V> extends WithValue<V> {
   /** Maximum calls in flight in one instance, across all its partitions. Default: 10. */
   readonly concurrency?: number;
   /**
-   * Maximum duration of one call, after which it fails with a `TimeoutError`. Default: 30,000. With
+   * Maximum duration of an attempt, which then fails with a `TimeoutError`. Default: 30,000. With
    * exactly-once and a stateful operator upstream, the default is half the transaction timeout.
    */
   readonly timeoutMs?: number;
+  /**
+   * Selects the errors that are retried for up to `taskTimeoutMs` before the exception handler is
+   * called. A timeout has the name `TimeoutError`. `() => false` disables retries. Default: errors
+   * with `retriable: true`.
+   */
+  readonly retryIf?: (
+    error: Error & { readonly code?: unknown; readonly retriable?: unknown },
+  ) => boolean;
 }
 
 /** Java's `Grouped`: name and serdes of the repartition topic. */

@@ -133,7 +133,9 @@ export function mapValuesAsync(
     { ...statelessOperators.mapValues, operator: "mapValuesAsync" },
     options,
   );
-  const mapping = { mapper, concurrency, timeoutMs };
+  const retryIf =
+    options.retryIf === undefined ? undefined : synchronous(options.retryIf as UserFunction);
+  const mapping = { mapper, concurrency, timeoutMs, retryIf };
   return streamAt(
     from,
     addProcessor(from.graph, node, passThrough, { mapping, withoutEffects: () => () => {} }),

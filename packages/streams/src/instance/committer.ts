@@ -1,3 +1,5 @@
+import { interleaved, type WaitingSteps } from "../state/steps.ts";
+import type { CallWait } from "./call-wait.ts";
 import { CHECKPOINT_INTERVAL_MS, PENDING_BYTES_MAX, type InstanceParts } from "./instance-parts.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import type { RecordCollector } from "./record-collector.ts";
@@ -10,6 +12,10 @@ import { cachedBytesOf, type RunningTask } from "./running-task.ts";
 const BUSY_FLUSH_INTERVAL_MS = 1_000;
 /** Maximum fraction of time spent on checkpoints, unless memory pressure forces them. */
 const CHECKPOINT_SHARE_MAX = 0.1;
+/** Buffered records of this size make a commit due. */
+const BUFFER_COMMIT_BYTES = 8 * 1024 * 1024;
+/** Buffered records of this size are sent, even if the commit still waits for calls. */
+const BUFFER_BYTES_MAX = 32 * 1024 * 1024;
 
 /**
  * Decides when to flush the record cache and when to commit. Correctness depends on this order:
@@ -18,15 +24,28 @@ const CHECKPOINT_SHARE_MAX = 0.1;
  *   2. wait until all records are acknowledged
  *   3. commit the offsets, within the transaction for exactly-once
  *   4. commit each store's rows together with its changelog offset
+ *
+ * Step 1 can wait for `mapValuesAsync` calls throughout an outage. A transaction's timeout starts
+ * with its first record, so an instance with such calls buffers its records until step 2.
  */
 export class Committer {
   readonly #parts: InstanceParts;
   readonly #local: LocalTasks;
   readonly #collector: RecordCollector;
+  readonly #callWait: CallWait | undefined;
+  #buffersRecords = false;
+  /** When a full buffer started the current transaction. */
+  #overflowedMs: number | undefined;
   #committedMs: number;
   #checkpointDueMs: number;
 
-  constructor(parts: InstanceParts, local: LocalTasks, collector: RecordCollector) {
+  constructor(
+    parts: InstanceParts,
+    local: LocalTasks,
+    collector: RecordCollector,
+    callWait?: CallWait,
+  ) {
+    this.#callWait = callWait;
     this.#parts = parts;
     this.#local = local;
     this.#collector = collector;
@@ -39,9 +58,51 @@ export class Committer {
     const pendingBytes = pendingBytesOf(tasks);
     if (pendingBytes > PENDING_BYTES_MAX || tasks.some(({ task }) => task.isCommitRequested))
       return 0;
-    if (tasks.some(({ needsCommit }) => needsCommit))
+    if (tasks.some(({ task }) => task.pipeline.isReadAheadFull)) return 0;
+    if (tasks.some(({ needsCommit }) => needsCommit)) {
+      if (this.#collector.outboxBytes > BUFFER_COMMIT_BYTES) return 0;
       return this.#committedMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
+    }
     return pendingBytes > 0 ? this.#checkpointDueMs - this.#nowMs : Infinity;
+  }
+
+  /** Returns whether `startBuffering` must be called before these tasks process records. */
+  needsBuffering(tasks: readonly RunningTask[]): boolean {
+    if (this.#buffersRecords || !this.#parts.host.settings.isExactlyOnce) return false;
+    return tasks.some(({ task }) => task.pipeline.hasStateAhead);
+  }
+
+  /** Also commits, because other tasks may have started a transaction. */
+  async startBuffering(): Promise<void> {
+    this.#buffersRecords = true;
+    await this.commit({ isLast: false });
+  }
+
+  /** Sends the records that the tasks have produced, unless they are buffered until the commit. */
+  async drain(): Promise<void> {
+    if (this.#buffersRecords && this.#overflowedMs === undefined) {
+      if (this.#collector.outboxBytes <= BUFFER_BYTES_MAX) return;
+      this.#overflowedMs = this.#nowMs;
+    }
+    await this.#collector.drain();
+  }
+
+  /** Called before a rollback. Returns an explanation if the transaction outlasted its timeout. */
+  abandonTransaction(): string | undefined {
+    const { transactionTimeoutMs } = this.#parts.host.settings;
+    const openMs = Math.round(this.#nowMs - (this.#overflowedMs ?? Infinity));
+    this.#overflowedMs = undefined;
+    if (openMs < transactionTimeoutMs) return undefined;
+
+    const nodes = this.#local.running
+      .flatMap(({ task: { pipeline } }) => (pipeline.hasStateAhead ? pipeline.stages : []))
+      .flatMap(({ mappers }) => mappers.map(({ node }) => node));
+    return (
+      `The transaction was open for ${openMs} ms, and producer.transactionTimeoutMs is ` +
+      `${transactionTimeoutMs}. Its records were too large to buffer until the mapValuesAsync ` +
+      `calls of ${[...new Set(nodes)].join(", ")} completed. Increase the timeout or ` +
+      "concurrency, or put repartition() before the calls."
+    );
   }
 
   expireInterval(): void {
@@ -54,8 +115,11 @@ export class Committer {
    */
   async commit({ isLast }: { readonly isLast: boolean }): Promise<void> {
     const tasks = this.#local.running;
-    for (const each of tasks)
-      await this.flush(each, { awaitsCalls: each.task.pipeline.hasStateAhead });
+    const flushes = tasks.map((each) =>
+      this.#flushSteps(each, { awaitsCalls: each.task.pipeline.hasStateAhead }),
+    );
+    await this.#run(interleaved(flushes));
+
     const changed = tasks
       .filter(({ needsCommit }) => needsCommit)
       .map((task) => ({ task, offsets: task.offsets() }));
@@ -64,6 +128,7 @@ export class Committer {
         changed.flatMap(({ offsets }) => offsets),
         this.#local.consumer,
       );
+      this.#overflowedMs = undefined;
       for (const { task, offsets } of changed) task.committed(offsets);
       this.#parts.host.metrics["commit-total"] += 1;
       this.#committedMs = this.#nowMs;
@@ -98,16 +163,32 @@ export class Committer {
         largest.logged.cleanBytes > 0
           ? largest.logged.shrink(cachedBytesOf(largest) * 0.75 - largest.dirtyBytes)
           : pipeline.flushStore(largest);
-      await this.#parts.timeSlicer.run(steps, () => this.#collector.drain());
+      await this.#run(steps);
     }
   }
 
   /** Flushes a task's caches. `awaitsCalls` also completes the records that are in flight. */
-  async flush(running: RunningTask, options: { readonly awaitsCalls: boolean }): Promise<void> {
+  flush(running: RunningTask, options: { readonly awaitsCalls: boolean }): Promise<void> {
+    return this.#run(this.#flushSteps(running, options));
+  }
+
+  *#flushSteps(running: RunningTask, options: { readonly awaitsCalls: boolean }): WaitingSteps {
     const { pipeline } = running.task;
     if (!running.hasDirtyCache && pipeline.isIdle) return;
-    await this.#parts.timeSlicer.run(pipeline.flush(options), () => this.#collector.drain());
+
+    yield* pipeline.flush(options);
     running.flushedMs = this.#nowMs;
+  }
+
+  async #run(steps: WaitingSteps): Promise<void> {
+    try {
+      await this.#parts.timeSlicer.run(steps, async ({ willWait }) => {
+        await this.drain();
+        if (willWait) await this.#callWait?.check();
+      });
+    } finally {
+      this.#callWait?.end();
+    }
   }
 
   get #nowMs(): number {

@@ -88,6 +88,24 @@ export class LocalTasks {
     return this.isSettled && this.running.length === this.tasks.size;
   }
 
+  /** Whether `rearrange` would commit. */
+  get isRevokingRunningTask(): boolean {
+    return (
+      this.#hasPendingChange &&
+      this.#tasksOutside(this.#ownedTasks()).some(({ running }) => running !== undefined)
+    );
+  }
+
+  /** Polls without receiving records, so that `maxPollIntervalMs` does not expire. */
+  async resetPollTimer(): Promise<void> {
+    const paused = new Set(this.consumer.paused().map(nameOf));
+    const fetching = this.consumer.assignment().filter((each) => !paused.has(nameOf(each)));
+
+    this.consumer.pause(...fetching);
+    await this.consumer.poll({ timeoutMs: 0 });
+    this.consumer.resume(...fetching);
+  }
+
   taskOf(partition: TopicPartition): RunningTask | undefined {
     return this.#byPartition.get(nameOf(partition))?.running;
   }
@@ -113,12 +131,7 @@ export class LocalTasks {
       const wanted = this.#ownedTasks();
       const revocation = this.#revocation;
       const changeCount = this.#changeCount;
-      const isWanted = ({ layout }: AssignedTask): boolean =>
-        wanted.some(
-          ({ id, partitions }) =>
-            id === layout.id && partitions.length === layout.partitions.length,
-        );
-      const leaving = [...this.tasks.values()].filter((task) => !isWanted(task));
+      const leaving = this.#tasksOutside(wanted);
       if (leaving.some(({ running }) => running !== undefined)) await commit();
       for (const task of leaving) await this.#remove(task);
       for (const layout of wanted) if (!this.tasks.has(layout.id)) this.#add(layout);
@@ -160,6 +173,14 @@ export class LocalTasks {
     return this.#parts.layout.tasks.filter(({ partitions }) =>
       partitions.every((each) => this.#owned.has(nameOf(each))),
     );
+  }
+
+  #tasksOutside(wanted: readonly TaskLayout[]): AssignedTask[] {
+    const isWanted = ({ layout }: AssignedTask): boolean =>
+      wanted.some(
+        ({ id, partitions }) => id === layout.id && partitions.length === layout.partitions.length,
+      );
+    return [...this.tasks.values()].filter((task) => !isWanted(task));
   }
 
   #assigned(partitions: readonly TopicPartition[]): void {

@@ -28,6 +28,8 @@ const PARTITION_COUNT_AGE_MS_MAX = 300_000;
 
 /** Sends the records of all tasks, and commits them together with the offsets. */
 export class RecordCollector {
+  /** The approximate memory of the records that `drain` has not sent yet. */
+  outboxBytes = 0;
   readonly #kafka: Kafka;
   readonly #settings: StreamsSettings;
   #producer: Producer | undefined;
@@ -58,7 +60,10 @@ export class RecordCollector {
     this.#settings = settings;
   }
 
-  readonly send = (record: OutputRecord): void => void this.#outbox.push(record);
+  readonly send = (record: OutputRecord): void => {
+    this.#outbox.push(record);
+    this.outboxBytes += RECORD_BYTES + valueBytes(record);
+  };
 
   /**
    * Creates a new producer. With exactly-once, this ends any transaction left by the previous one.
@@ -133,6 +138,7 @@ export class RecordCollector {
     await Promise.all(this.#inFlight);
     this.#transaction = undefined;
     this.#outbox = [];
+    this.outboxBytes = 0;
     this.#held = [];
     this.#failures = [];
   }
@@ -141,6 +147,7 @@ export class RecordCollector {
     await this.#writer();
     const changelogs: OutputRecord[] = [];
     const results: OutputRecord[] = [];
+    this.outboxBytes = 0;
     for (const record of this.#outbox.splice(0)) {
       if (record.changelog !== undefined) changelogs.push(record);
       else if (this.#isComplete(record) || (await this.#complete(record))) results.push(record);

@@ -1,6 +1,7 @@
 import { messageOf } from "@naru/runtime";
 import { codeOf } from "../streams-error.ts";
 import { BusyTasks } from "./busy-tasks.ts";
+import { CallsAbandonedError, CallWait } from "./call-wait.ts";
 import { Committer } from "./committer.ts";
 import type { InstanceParts } from "./instance-parts.ts";
 import { LocalTasks } from "./local-tasks.ts";
@@ -33,6 +34,7 @@ export class StreamLoop {
   readonly #retries: Retries;
   readonly #stop: AbortSignal;
   readonly #busy = new BusyTasks();
+  #onTasks = (): void => {};
   #woken = new AbortController();
   /** Whether a poll is waiting for records. Interrupting other polls would starve input. */
   #isWaiting = false;
@@ -48,7 +50,13 @@ export class StreamLoop {
     this.local = new LocalTasks(parts, wake);
     this.#parts = parts;
     this.#collector = collector;
-    this.#committer = new Committer(parts, this.local, collector);
+    const callWait = new CallWait({
+      slots: parts.host.callSlots,
+      local: this.local,
+      stop,
+      arrangeTasks: () => this.#rearrange(),
+    });
+    this.#committer = new Committer(parts, this.local, collector, callWait);
     this.#retries = new Retries(parts.kafka, parts.host.settings.taskTimeoutMs, stop);
     this.#stop = stop;
     stop.addEventListener("abort", wake);
@@ -60,10 +68,10 @@ export class StreamLoop {
 
   /** Runs until stopped, then commits. `onTasks` is called whenever the tasks may have changed. */
   async run(onTasks: () => void): Promise<void> {
+    this.#onTasks = onTasks;
     while (!this.#stop.aborted) {
       try {
         await this.#arrangeTasks();
-        onTasks();
         await this.#runOnce();
       } catch (error) {
         await this.#recover(error);
@@ -92,7 +100,12 @@ export class StreamLoop {
       this.#needsRestart = false;
       this.#hasProcessed = false;
     }
+    await this.#rearrange();
+  }
+
+  async #rearrange(): Promise<void> {
     await this.local.rearrange(() => this.#committer.commit({ isLast: true }));
+    this.#onTasks();
   }
 
   async #runOnce(): Promise<void> {
@@ -102,10 +115,12 @@ export class StreamLoop {
       nowMs: this.#parts.host.nowMs(),
     });
 
+    if (this.#committer.needsBuffering(tasks)) return this.#committer.startBuffering();
+
     const hasProcessed = this.#process(tasks);
     this.#hasProcessed ||= hasProcessed && tasks.some(({ hasAdvanced }) => hasAdvanced);
     await this.#maintainCaches(tasks);
-    await this.#collector.drain();
+    await this.#committer.drain();
     if (this.#committer.dueInMs(tasks) <= 0) {
       await this.#committer.commit({ isLast: false });
       // The first commit after an abort may precede the failing records, so it alone is not
@@ -195,15 +210,7 @@ export class StreamLoop {
           "until they have left.",
       );
     }
-    if (isRecoverable(error)) {
-      this.#needsRestart = true;
-      await this.local.suspend();
-      await this.#collector.close(ABORT_MS);
-      return this.#retries.wait(
-        error,
-        `${messageOf(error)} The tasks roll back to their last commit.`,
-      );
-    }
+    if (isRecoverable(error)) return this.#rollBack(error);
     try {
       // A record that failed to deserialize changed no state, so earlier records can be committed.
       if (code === "DESERIALIZATION_FAILED") {
@@ -215,6 +222,19 @@ export class StreamLoop {
       this.#warnOfLastCommit(cause);
     }
     throw error;
+  }
+
+  async #rollBack(error: unknown): Promise<void> {
+    const causes = [messageOf(error), this.#committer.abandonTransaction() ?? []].flat();
+    const warning = `${causes.join(" ")} The tasks roll back to their last commit.`;
+
+    this.#needsRestart = true;
+    await this.local.suspend();
+    await this.#collector.close(ABORT_MS);
+
+    // Failing calls have their own timeout, which ends in the exception handler.
+    if (error instanceof CallsAbandonedError) this.#parts.host.logger.warn(`streams: ${warning}`);
+    else await this.#retries.wait(error, warning);
   }
 
   #warnOfLastCommit(error: unknown): void {

@@ -11,10 +11,13 @@ export class TimeSlicer extends TimeSlice {
     super(clock, SLICE_MS);
   }
 
-  async run(steps: WaitingSteps, afterSlice?: () => Promise<void>): Promise<void> {
+  async run(
+    steps: WaitingSteps,
+    afterSlice?: (slice: { readonly willWait: boolean }) => Promise<void>,
+  ): Promise<void> {
     for (let step = steps.next(); step.done !== true; step = steps.next()) {
       if (step.value === undefined && !this.isSpent()) continue;
-      await afterSlice?.();
+      await afterSlice?.({ willWait: step.value !== undefined });
       if (step.value !== undefined) await step.value;
       await this.pause();
     }

@@ -4,6 +4,25 @@ export type Steps<Result = void> = Generator<void, Result>;
 /** Steps that may yield a promise, which the caller awaits before the next step. */
 export type WaitingSteps = Generator<Promise<void> | void, void>;
 
+/**
+ * Runs each sequence until it must wait, and then the next one. The promise of the first must
+ * resolve whenever any of them can continue.
+ */
+export function* interleaved(sequences: readonly WaitingSteps[]): WaitingSteps {
+  const unfinished = new Set(sequences);
+  while (unfinished.size > 0) {
+    let firstWait: Promise<void> | undefined;
+    for (const steps of unfinished) {
+      let step = steps.next();
+      for (; step.done !== true && step.value === undefined; step = steps.next()) yield;
+
+      if (step.value === undefined) unfinished.delete(steps);
+      else firstWait ??= step.value;
+    }
+    if (firstWait !== undefined) yield firstWait;
+  }
+}
+
 /** The number of items that one step sorts or merges. */
 const STEP_ITEM_COUNT = 512;
 

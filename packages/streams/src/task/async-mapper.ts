@@ -1,9 +1,10 @@
-import type { Timer } from "@naru/runtime";
+import { isMarkedRetriable, toError, type Timer } from "@naru/runtime";
 import type { Process } from "../processors/node-context.ts";
 import { derive, type StreamRecord } from "../stream-record.ts";
 import type { AsyncMapping } from "../topology/plan.ts";
-import type { CallSlots } from "./call-slots.ts";
+import type { ReadAhead } from "./read-ahead.ts";
 import type { Stage } from "./stage.ts";
+import type { TaskHost } from "./task-host.ts";
 
 /** Results that may wait behind a slow call, as a multiple of `concurrency`. */
 const READ_AHEAD_FACTOR = 4;
@@ -11,7 +12,8 @@ const READ_AHEAD_FACTOR = 4;
 interface AsyncMapperOptions {
   readonly mapping: AsyncMapping;
   readonly stage: Stage;
-  readonly slots: CallSlots;
+  readonly node: string;
+  readonly host: TaskHost;
   readonly defaultTimeoutMs: () => number;
   /** Receives each result, in the next stage. */
   readonly forward: Process;
@@ -19,26 +21,36 @@ interface AsyncMapperOptions {
   readonly fail: (record: StreamRecord, error: unknown) => void;
 }
 
+type Outcome = { readonly value: unknown } | { readonly error: unknown };
+
 interface Call {
   readonly record: StreamRecord;
   readonly batch: Stage["output"];
-  readonly controller: AbortController;
   readonly start: () => void;
+  /** The attempt in flight. The outcome of any other attempt is ignored. */
+  attempt: AbortController | undefined;
+  attemptedMs: number;
+  /** The timeout of the attempt, or the backoff after it. */
   timer?: Timer;
-  outcome?: { readonly value: unknown } | { readonly error: unknown };
+  outcome?: Outcome;
 }
 
 /** The calls of one `mapValuesAsync` in one task. A call that settles only stores its outcome. */
 export class AsyncMapper {
+  readonly node: string;
   readonly concurrency: number;
+  readonly readAhead: ReadAhead;
   heldCount = 0;
   readonly #options: AsyncMapperOptions;
   /** The calls that have not settled. */
   readonly #calls = new Set<Call>();
   #unstartedCount = 0;
+  #cachedCount = 0;
 
   constructor(options: AsyncMapperOptions) {
     this.concurrency = options.mapping.concurrency;
+    this.node = options.node;
+    this.readAhead = options.host.callSlots.readAheadOf(options.mapping);
     this.#options = options;
   }
 
@@ -47,12 +59,16 @@ export class AsyncMapper {
   }
 
   readonly process: Process = (record) => {
-    const { mapping, stage, slots } = this.#options;
+    const { mapping, stage, host } = this.#options;
     const call: Call = {
       record,
       batch: stage.output,
-      controller: new AbortController(),
-      start: () => this.#start(call),
+      start: () => {
+        this.#unstartedCount -= 1;
+        this.#attempt(call);
+      },
+      attempt: undefined,
+      attemptedMs: 0,
     };
     call.batch.unsettledCount += 1;
     call.batch.calls.push(this);
@@ -61,45 +77,88 @@ export class AsyncMapper {
     this.#calls.add(call);
     this.heldCount += 1;
     this.#unstartedCount += 1;
-    slots.acquire(mapping, call.start);
+    this.readAhead.unsettledCount += 1;
+    if (stage.isFlushing) this.readAhead.recordFlushedCall();
+    host.callSlots.acquire(mapping, call.start);
   };
+
+  setCachedCount(count: number): void {
+    this.readAhead.cachedCount += count - this.#cachedCount;
+    this.#cachedCount = count;
+  }
 
   /** Aborts the calls in flight. */
   close(): void {
+    this.setCachedCount(0);
+
     // Newest first, so that a freed slot does not start another of these calls.
-    for (const call of [...this.#calls].reverse())
-      this.#abort(call, new DOMException("the task was closed.", "AbortError"));
+    for (const call of [...this.#calls].reverse()) {
+      const error = new DOMException("the task was closed.", "AbortError");
+      call.attempt?.abort(error);
+      this.#settle(call, { error });
+    }
   }
 
-  #start(call: Call): void {
-    const { mapping, slots, defaultTimeoutMs } = this.#options;
+  #attempt(call: Call): void {
+    const { mapping, host, defaultTimeoutMs } = this.#options;
     const { mapper, timeoutMs = defaultTimeoutMs() } = mapping;
-    const { record, controller } = call;
-    this.#unstartedCount -= 1;
+    const { clock } = host.callSlots;
+    const { value, key } = call.record;
+    const attempt = new AbortController();
+    call.attempt = attempt;
+    call.attemptedMs = clock.monotonicMs();
 
-    call.timer = slots.clock.schedule(timeoutMs, () => {
+    call.timer = clock.schedule(timeoutMs, () => {
       const message = `the mapValuesAsync call did not complete within ${timeoutMs} ms (timeoutMs).`;
-      this.#abort(call, new DOMException(message, "TimeoutError"));
+      attempt.abort(new DOMException(message, "TimeoutError"));
+      this.#retryOrFail(call, attempt.signal.reason);
     });
     new Promise((resolve) => {
-      resolve(mapper(record.value, record.key, { signal: controller.signal }));
+      resolve(mapper(value, key, { signal: attempt.signal }));
     }).then(
-      (value) => this.#settle(call, { value }),
-      (error: unknown) => this.#settle(call, { error }),
+      (result) => call.attempt === attempt && this.#complete(call, { value: result }),
+      (error: unknown) => call.attempt === attempt && this.#retryOrFail(call, error),
     );
   }
 
-  #abort(call: Call, error: Error): void {
-    call.controller.abort(error);
-    this.#settle(call, { error });
+  /** A call keeps its slot during the backoff, so that an outage applies backpressure. */
+  #retryOrFail(call: Call, error: unknown): void {
+    const { mapping, host } = this.#options;
+    const { retryIf } = mapping;
+    const { clock, retries } = host.callSlots;
+
+    let isRetriable: unknown;
+    try {
+      isRetriable = retryIf === undefined ? isMarkedRetriable(error) : retryIf(toError(error));
+    } catch (ofPredicate) {
+      return this.#complete(call, { error: ofPredicate });
+    }
+
+    const backoffMs = isRetriable ? retries.failed(host, this.node, call, error) : undefined;
+    if (backoffMs === undefined) return this.#complete(call, { error });
+
+    call.attempt = undefined;
+    call.timer?.cancel();
+    call.timer = clock.schedule(backoffMs, () => this.#attempt(call));
   }
 
-  #settle(call: Call, outcome: NonNullable<Call["outcome"]>): void {
-    if (!this.#calls.delete(call)) return;
+  #complete(call: Call, outcome: Outcome): void {
+    const { clock } = this.#options.host.callSlots;
+    this.readAhead.recordDuration(clock.monotonicMs() - call.attemptedMs);
+    this.#settle(call, outcome);
+  }
+
+  #settle(call: Call, outcome: Outcome): void {
+    const { mapping, host } = this.#options;
+    this.#calls.delete(call);
     call.outcome = outcome;
+    call.attempt = undefined;
     call.timer?.cancel();
     call.batch.unsettledCount -= 1;
-    this.#options.slots.release(this.#options.mapping, call.start);
+
+    this.readAhead.unsettledCount -= 1;
+    host.callSlots.retries.ended(call);
+    host.callSlots.release(mapping, call.start);
   }
 
   #forward(call: Call): void {

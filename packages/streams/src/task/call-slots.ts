@@ -1,5 +1,7 @@
 import { deferred, type Clock, type Deferred } from "@naru/runtime";
 import type { AsyncMapping } from "../topology/plan.ts";
+import { CallRetries } from "./call-retries.ts";
+import { ReadAhead } from "./read-ahead.ts";
 
 /** Starts a call, and identifies it. */
 type Start = () => void;
@@ -7,12 +9,14 @@ type Start = () => void;
 interface Slots {
   readonly running: Set<Start>;
   readonly waiting: Set<Start>;
+  readonly readAhead: ReadAhead;
 }
 
 /** Limits the concurrent calls of each `mapValuesAsync` across all tasks of an instance. */
 export class CallSlots {
   /** The clock of the calls' timeouts. */
   readonly clock: Clock;
+  readonly retries = new CallRetries();
   /** Called when a call has ended, which may allow a task to continue. */
   onRelease: (() => void) | undefined;
   readonly #slots = new Map<AsyncMapping, Slots>();
@@ -22,11 +26,13 @@ export class CallSlots {
     this.clock = clock;
   }
 
+  readAheadOf(mapping: AsyncMapping): ReadAhead {
+    return this.#slotsOf(mapping).readAhead;
+  }
+
   /** Calls `start` as soon as a slot is free, in the order of the requests. */
   acquire(mapping: AsyncMapping, start: Start): void {
-    if (!this.#slots.has(mapping))
-      this.#slots.set(mapping, { running: new Set(), waiting: new Set() });
-    this.#slots.get(mapping)!.waiting.add(start);
+    this.#slotsOf(mapping).waiting.add(start);
     this.#startNext(mapping);
   }
 
@@ -37,14 +43,26 @@ export class CallSlots {
     waiting.delete(start);
     this.#startNext(mapping);
 
-    this.#released?.resolve();
-    this.#released = undefined;
+    this.wake();
     this.onRelease?.();
   }
 
-  /** Resolves when the next call has ended. */
+  wake(): void {
+    this.#released?.resolve();
+    this.#released = undefined;
+  }
+
+  /** Resolves when the next call has ended, or on `wake`. */
   nextRelease(): Promise<void> {
     return (this.#released ??= deferred()).promise;
+  }
+
+  #slotsOf(mapping: AsyncMapping): Slots {
+    if (!this.#slots.has(mapping)) {
+      const readAhead = new ReadAhead(mapping.concurrency);
+      this.#slots.set(mapping, { running: new Set(), waiting: new Set(), readAhead });
+    }
+    return this.#slots.get(mapping)!;
   }
 
   #startNext(mapping: AsyncMapping): void {

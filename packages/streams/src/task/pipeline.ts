@@ -44,7 +44,17 @@ export class Pipeline {
   }
 
   get acceptsInput(): boolean {
-    return !this.first.isBusy && !this.first.isBlocked;
+    return !this.first.isBusy && !this.first.isBlocked && !this.isReadAheadFull;
+  }
+
+  /** Whether the instance has as many calls ahead of it as one transaction should include. */
+  get isReadAheadFull(): boolean {
+    if (!this.hasStateAhead || !this.#host.settings.isExactlyOnce) return false;
+
+    const { transactionTimeoutMs } = this.#host.settings;
+    return this.stages.some(({ mappers }) =>
+      mappers.some(({ readAhead }) => readAhead.fills(transactionTimeoutMs)),
+    );
   }
 
   /** The time of the next wall-clock punctuation that does not have to wait for a call. */

@@ -13,6 +13,7 @@ import type { Store } from "../state/store.ts";
 import type { OutputRecord } from "../stream-record.ts";
 import { Agenda } from "./agenda.ts";
 import { Punctuations } from "./punctuations.ts";
+import type { ReadAhead } from "./read-ahead.ts";
 
 /** Bounds the records that wait behind a call without making one, such as updates of a table. */
 const INBOX_BATCH_COUNT_MAX = 10_000;
@@ -28,10 +29,14 @@ interface Batch {
 
 /** An operator that applies backpressure to its stage. */
 interface Backpressure {
+  readonly node: string;
   readonly concurrency: number;
+  readonly readAhead: ReadAhead;
   readonly isFull: boolean;
   /** The number of its calls whose batches have not run. */
   heldCount: number;
+  /** Reports the number of updates in the stage's record caches. */
+  setCachedCount(count: number): void;
 }
 
 export class Stage {
@@ -70,6 +75,10 @@ export class Stage {
       this.#cacheFlush !== undefined ||
       this.#punctuationMs !== undefined
     );
+  }
+
+  get isFlushing(): boolean {
+    return this.#cacheFlush !== undefined;
   }
 
   get isIdle(): boolean {
@@ -133,16 +142,20 @@ export class Stage {
     if (this.#output !== undefined) this.next.#inbox.push(this.#output);
     this.#output = undefined;
 
-    // Each cached update may become a call for which a commit waits, in an open transaction.
+    // Each cached update may become a call for which a commit waits.
+    let cachedCount = 0;
     for (const store of this.stores) {
+      cachedCount += store.dirtyCount;
       if (this.mappers.some(({ concurrency }) => store.dirtyCount > concurrency))
         this.#cacheFlush ??= store.flush();
     }
+    for (const mapper of this.mappers) mapper.setCachedCount(cachedCount);
   }
 
   #startWork(): void {
     if (this.#cacheFlush !== undefined) {
       if (this.#cacheFlush.next().done === true) this.#cacheFlush = undefined;
+      else for (const { readAhead } of this.mappers) readAhead.recordFlushedUpdate();
     } else if (this.#punctuationMs !== undefined) {
       const nowMs = this.#punctuationMs;
       this.#punctuationMs = undefined;

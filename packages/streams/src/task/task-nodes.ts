@@ -58,10 +58,11 @@ export class TaskNodes {
     const mapper = new AsyncMapper({
       mapping,
       stage,
-      slots: this.#host.callSlots,
+      node: node.name,
+      host: this.#host,
       forward: this.#create(node, stage.next!),
       fail: this.#failIn(stage.next!, node.name),
-      // A call that outlasts the transaction would abort it again on every retry.
+      // A commit that is too large to buffer waits for its calls in an open transaction.
       defaultTimeoutMs: () =>
         isExactlyOnce && this.#task.pipeline.hasStateAhead
           ? transactionTimeoutMs / 2

@@ -21,6 +21,7 @@ export interface AsyncMapping {
   readonly mapper: UserFunction;
   readonly concurrency: number;
   readonly timeoutMs: number | undefined;
+  readonly retryIf: ((error: Error) => unknown) | undefined;
 }
 
 export interface ProcessorNode {
