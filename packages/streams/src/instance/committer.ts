@@ -58,7 +58,7 @@ export class Committer {
     const pendingBytes = pendingBytesOf(tasks);
     if (pendingBytes > PENDING_BYTES_MAX || tasks.some(({ task }) => task.isCommitRequested))
       return 0;
-    if (tasks.some(({ task }) => task.pipeline.isReadAheadFull)) return 0;
+    if (tasks.some(holdsFullReadAhead)) return 0;
     if (tasks.some(({ needsCommit }) => needsCommit)) {
       if (this.#collector.outboxBytes > BUFFER_COMMIT_BYTES) return 0;
       return this.#committedMs + this.#parts.host.settings.commitIntervalMs - this.#nowMs;
@@ -194,6 +194,11 @@ export class Committer {
   get #nowMs(): number {
     return this.#parts.kafka.runtime.clock.monotonicMs();
   }
+}
+
+function holdsFullReadAhead(running: RunningTask): boolean {
+  const { pipeline } = running.task;
+  return pipeline.isReadAheadFull && (running.hasDirtyCache || !pipeline.isIdle);
 }
 
 function pendingBytesOf(tasks: readonly RunningTask[]): number {

@@ -134,7 +134,9 @@ export class AsyncMapper {
       return this.#complete(call, { error: ofPredicate });
     }
 
-    const backoffMs = isRetriable ? retries.failed(host, this.node, call, error) : undefined;
+    const { taskTimeoutMs } = host.settings;
+    const failure = { node: this.node, error, taskTimeoutMs, logger: host.logger };
+    const backoffMs = isRetriable ? retries.failed(call, failure) : undefined;
     if (backoffMs === undefined) return this.#complete(call, { error });
 
     call.attempt = undefined;

@@ -1,9 +1,15 @@
-import { exponentialBackoffMs, messageOf } from "@naru/runtime";
-import type { TaskHost } from "./task-host.ts";
+import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
 
 const BACKOFF = { initialMs: 50, maxMs: 1_000 };
 /** Minimum interval between a node's warnings about retries. */
 const WARNING_INTERVAL_MS = 30_000;
+
+interface Failure {
+  readonly node: string;
+  readonly error: unknown;
+  readonly taskTimeoutMs: number;
+  readonly logger: Logger;
+}
 
 interface FailingCall {
   readonly node: string;
@@ -18,6 +24,11 @@ export class CallRetries {
   skipsBackoff = false;
   readonly #failing = new Map<object, FailingCall>();
   readonly #warnedMs = new Map<string, number>();
+  readonly #clock: Clock;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** The call that has been failing the longest. */
   get oldest(): Readonly<FailingCall> | undefined {
@@ -25,16 +36,15 @@ export class CallRetries {
   }
 
   /** Records a failed attempt. Returns the backoff, or undefined after `taskTimeoutMs`. */
-  failed(host: TaskHost, node: string, call: object, error: unknown): number | undefined {
-    const { taskTimeoutMs } = host.settings;
-    const nowMs = host.callSlots.clock.monotonicMs();
+  failed(call: object, { node, error, taskTimeoutMs, logger }: Failure): number | undefined {
+    const nowMs = this.#clock.monotonicMs();
     const failing = this.#failing.get(call) ?? { node, sinceMs: nowMs, retryCount: 0 };
     const leftMs = failing.sinceMs + taskTimeoutMs - nowMs;
     if (leftMs <= 0) return undefined;
 
     if (nowMs >= (this.#warnedMs.get(node) ?? -Infinity) + WARNING_INTERVAL_MS) {
       this.#warnedMs.set(node, nowMs);
-      host.logger.warn(
+      logger.warn(
         `streams: a mapValuesAsync call of node ${node} failed, and is retried for up to ` +
           `${taskTimeoutMs} ms (taskTimeoutMs): ${messageOf(error)}`,
       );

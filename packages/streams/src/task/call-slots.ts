@@ -16,7 +16,7 @@ interface Slots {
 export class CallSlots {
   /** The clock of the calls' timeouts. */
   readonly clock: Clock;
-  readonly retries = new CallRetries();
+  readonly retries: CallRetries;
   /** Called when a call has ended, which may allow a task to continue. */
   onRelease: (() => void) | undefined;
   readonly #slots = new Map<AsyncMapping, Slots>();
@@ -24,6 +24,7 @@ export class CallSlots {
 
   constructor(clock: Clock) {
     this.clock = clock;
+    this.retries = new CallRetries(clock);
   }
 
   readAheadOf(mapping: AsyncMapping): ReadAhead {
