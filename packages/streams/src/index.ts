@@ -8,7 +8,8 @@ export { StreamsBuilder } from "./dsl/streams-builder.ts";
 export type { BuildOptions } from "./dsl/streams-builder.ts";
 export { KafkaStreams } from "./instance/kafka-streams.ts";
 export type { CloseOptions } from "./instance/instance.ts";
-export type { StreamsState } from "./instance/kafka-streams.ts";
+export type { StateListener, StateRestoreListener, StreamsState } from "./instance/listeners.ts";
+export type { StreamsMetadata } from "./instance/streams-metadata.ts";
 export type { ReadOnlyKeyValueStore, ReadOnlyWindowStore } from "./instance/store-queries.ts";
 export { StreamsConfig } from "./options/streams-options.ts";
 export type {

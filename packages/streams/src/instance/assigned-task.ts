@@ -106,7 +106,7 @@ export class AssignedTask {
     { id, marks, offsets }: RestoredTask,
     signal: AbortSignal,
   ): Promise<Store> {
-    const { host, stateDirectory, layout, withRestoreSlot, restorations } = this.#options;
+    const { host, stateDirectory, layout, withRestoreSlot } = this.#options;
     const { partition } = this.layout;
     const storage = await stateDirectory.open(id, spec, this.#storages.get(spec.name));
     this.#storages.set(spec.name, storage);
@@ -120,7 +120,7 @@ export class AssignedTask {
       [partition],
       offsets.find(({ topic }) => topic === store.options.topic)?.offset,
     );
-    if (restore.isDone) return store;
+
     let reading: Promise<void> | undefined;
     const read = async (): Promise<void> => {
       signal.throwIfAborted();
@@ -132,17 +132,17 @@ export class AssignedTask {
       );
       await restore.run(consumer);
     };
-    restorations.add(restore);
-    // A suspension waits for a read that has started, but not for one that is still queued.
-    try {
-      await unlessAborted(
-        withRestoreSlot(() => (reading = read())),
-        signal,
-      );
-    } finally {
-      restorations.delete(restore);
-      await reading;
-    }
+    await restore.track(async () => {
+      // A suspension waits for a read that has started, but not for one that is still queued.
+      try {
+        await unlessAborted(
+          withRestoreSlot(() => (reading = read())),
+          signal,
+        );
+      } finally {
+        await reading;
+      }
+    });
     return store;
   }
 

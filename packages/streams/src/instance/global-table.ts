@@ -45,8 +45,7 @@ export class GlobalTable {
       await attempt.plan(
         layout.topic(store.options.topic)!.partitions.map(({ partition }) => partition),
       );
-      parts.restorations.add(attempt);
-      await attempt.run(consumer).finally(() => parts.restorations.delete(attempt));
+      await attempt.track(() => attempt.run(consumer));
       host.globalStores.set(spec.name, store);
       this.#restored.resolve();
       retries.succeeded();

@@ -1,6 +1,7 @@
 import type { Consumer, ConsumerOptions, Kafka } from "@naru/client";
 import type { TaskHost } from "../task/task-host.ts";
 import type { TopicLayout } from "../topics/topic-layout.ts";
+import type { Listeners } from "./listeners.ts";
 import type { TimeSlicer } from "./time-slicer.ts";
 import type { StateDirectory } from "./state-directory.ts";
 
@@ -11,6 +12,7 @@ export interface InstanceParts {
   readonly layout: TopicLayout;
   readonly stateDirectory: StateDirectory;
   readonly timeSlicer: TimeSlicer;
+  readonly listeners: Listeners;
   /** The restorations that are running or queued. */
   readonly restorations: Set<Restoration>;
   /** Whether the brokers support `group.instance.id`. */

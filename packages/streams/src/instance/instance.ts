@@ -12,6 +12,7 @@ import { checkBrokerSupport } from "./broker-support.ts";
 import { GlobalTable } from "./global-table.ts";
 import { housekeeping } from "./housekeeping.ts";
 import type { InstanceParts, Restoration } from "./instance-parts.ts";
+import { Listeners, type StreamsState } from "./listeners.ts";
 import type { LocalTasks } from "./local-tasks.ts";
 import { observeInstance } from "./observe-instance.ts";
 import { prepareSerdes } from "./prepare-serdes.ts";
@@ -41,6 +42,7 @@ export class Instance implements QueriedInstance {
   readonly host: TaskHost;
   readonly layout: TopicLayout;
   readonly timeSlicer: TimeSlicer;
+  readonly listeners: Listeners;
   readonly restorations = new Set<Restoration>();
   phase: "created" | "running" | "stopping" | "ended" = "created";
   /** undefined until the global tables are restored, or if the topology has only global tables. */
@@ -78,6 +80,20 @@ export class Instance implements QueriedInstance {
     };
     this.layout = new TopicLayout(this.host, kafka.admin());
     this.timeSlicer = new TimeSlicer(clock);
+    this.listeners = new Listeners(logger, () => this.state);
+  }
+
+  get state(): StreamsState {
+    const { phase, failure, isReady } = this;
+    if (failure !== undefined) return phase === "ended" ? "ERROR" : "PENDING_ERROR";
+    return (
+      {
+        created: "CREATED",
+        running: isReady ? "RUNNING" : "REBALANCING",
+        stopping: "PENDING_SHUTDOWN",
+        ended: "NOT_RUNNING",
+      } as const
+    )[phase];
   }
 
   /** Whether the instance's tasks are assigned and their state is restored. */
@@ -89,11 +105,11 @@ export class Instance implements QueriedInstance {
    * Runs the instance and resolves when it has shut down. `failure` is set if an error stopped it.
    */
   async run(): Promise<void> {
-    const { host, layout, timeSlicer, restorations } = this;
+    const { host, layout, timeSlicer, restorations, listeners } = this;
     const stopObserving = observeInstance(this);
     const kafka = this.#kafka;
     const alive = kafka.runtime.clock.keepAlive();
-    this.phase = "running";
+    this.#enter("running");
     let stateDirectory: StateDirectory | undefined;
     try {
       stateDirectory = new StateDirectory(
@@ -111,7 +127,7 @@ export class Instance implements QueriedInstance {
       await new Retries(kafka, host.settings.taskTimeoutMs, signal).run(() =>
         unlessAborted(prepareSerdes(host), signal),
       );
-      const parts = { kafka, host, layout, stateDirectory, timeSlicer, restorations };
+      const parts = { kafka, host, layout, stateDirectory, timeSlicer, restorations, listeners };
       await this.#runParts({ ...parts, ...support });
     } catch (error) {
       this.#fail(error);
@@ -120,15 +136,18 @@ export class Instance implements QueriedInstance {
     stateDirectory?.release();
     this.#deadline?.timer.cancel();
     alive.cancel();
-    this.phase = "ended";
+    this.#enter("ended");
   }
 
   stop({ timeoutMs = CLOSE_TIMEOUT_MS, leaveGroup = this.#leavesGroup }: CloseOptions = {}): void {
     const { clock } = this.#kafka.runtime;
     const { closeClock } = clusterBehind(this.#kafka).testHooks;
-    if (this.phase === "created") this.phase = "ended";
+    if (this.phase === "created") {
+      this.#enter("stopping");
+      this.#enter("ended");
+    }
     if (this.phase === "ended" || timeoutMs > this.#leftMs) return;
-    this.phase = "stopping";
+    this.#enter("stopping");
     this.#leavesGroup = leaveGroup;
     this.#deadline?.timer.cancel();
     this.#deadline = {
@@ -154,8 +173,12 @@ export class Instance implements QueriedInstance {
       }
       await (this.#tasksChanged ??= deferred()).promise;
     }
+    throw this.notRunning();
+  }
+
+  notRunning(): StreamsError {
     const found = this.phase === "created" ? "has not started. Call start() first" : "has stopped";
-    throw new StreamsError(
+    return new StreamsError(
       "NOT_RUNNING",
       `This instance of ${this.host.settings.applicationId} ${found}.`,
       { cause: this.failure },
@@ -230,10 +253,17 @@ export class Instance implements QueriedInstance {
       return;
     }
     this.failure ??= toError(error);
+    this.listeners.reportState();
     this.stop();
   }
 
+  #enter(phase: Instance["phase"]): void {
+    this.phase = phase;
+    this.listeners.reportState();
+  }
+
   #notifyWaiters(): void {
+    this.listeners.reportState();
     this.#tasksChanged?.resolve();
     this.#tasksChanged = undefined;
   }

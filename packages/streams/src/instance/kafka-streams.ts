@@ -12,21 +12,13 @@ import { StreamsError } from "../streams-error.ts";
 import type { StreamsMetrics } from "../task/task-host.ts";
 import type { Topology } from "../topology/topology.ts";
 import { Instance, type CloseOptions } from "./instance.ts";
+import type { StateListener, StateRestoreListener, StreamsState } from "./listeners.ts";
 import {
   StoreQueries,
   type ReadOnlyKeyValueStore,
   type ReadOnlyWindowStore,
 } from "./store-queries.ts";
-
-/** The same states as in Java. REBALANCING means that tasks are being assigned or restored. */
-export type StreamsState =
-  | "CREATED"
-  | "REBALANCING"
-  | "RUNNING"
-  | "PENDING_SHUTDOWN"
-  | "PENDING_ERROR"
-  | "NOT_RUNNING"
-  | "ERROR";
+import { streamsMetadata, type StreamsMetadata } from "./streams-metadata.ts";
 
 /**
  * One instance of an application. Instances with the same `applicationId` share its tasks.
@@ -125,16 +117,50 @@ export class KafkaStreams implements AsyncDisposable {
 
   /** Returns the instance's current state. */
   state(): StreamsState {
-    const { phase, failure, isReady } = this.#instance;
-    if (failure !== undefined) return phase === "ended" ? "ERROR" : "PENDING_ERROR";
-    return (
-      {
-        created: "CREATED",
-        running: isReady ? "RUNNING" : "REBALANCING",
-        stopping: "PENDING_SHUTDOWN",
-        ended: "NOT_RUNNING",
-      } as const
-    )[phase];
+    return this.#instance.state;
+  }
+
+  /** Sets the function that receives each change of `state`. Call it before `start`. */
+  setStateListener(listener: StateListener): void {
+    this.#checkCreated("setStateListener");
+    if (typeof listener !== "function") throw new TypeError("setStateListener expects a function.");
+
+    this.#instance.listeners.state = listener;
+  }
+
+  /** Sets the listener for the restoration of all stores. Call it before `start`. */
+  setGlobalStateRestoreListener(listener: StateRestoreListener): void {
+    this.#checkCreated("setGlobalStateRestoreListener");
+    if (typeof listener !== "object" || listener === null) {
+      throw new TypeError(
+        "setGlobalStateRestoreListener expects an object with methods such as onRestoreStart.",
+      );
+    }
+
+    this.#instance.listeners.restore = listener;
+  }
+
+  /**
+   * Returns the instances that have an `applicationServer`, as of the last rebalance. Throws
+   * NOT_RUNNING unless the state is RUNNING or REBALANCING.
+   */
+  metadataForAllStreamsClients(): StreamsMetadata[] {
+    const { phase, layout, local, host, isReady } = this.#instance;
+    if (phase !== "running") throw this.#instance.notRunning();
+
+    // An instance with only global tables joins no group.
+    const alone = { allServers: isReady ? [host.settings.applicationServer] : [] };
+    return streamsMetadata(layout, local?.assignor.assignmentData ?? alone);
+  }
+
+  /** Like `metadataForAllStreamsClients`, but returns only the instances that host a store. */
+  streamsMetadataForStore<K, V>(
+    store: KTable<K, V> | GlobalKTable<K, V> | StoreBuilder<unknown> | string,
+  ): StreamsMetadata[] {
+    const name = storeNameFor(store);
+    return this.metadataForAllStreamsClients().filter(({ stateStoreNames }) =>
+      stateStoreNames.includes(name),
+    );
   }
 
   /** The ids of this instance's tasks: sub-topology and partition, as in "0_3". */
@@ -156,5 +182,10 @@ export class KafkaStreams implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.close();
+  }
+
+  #checkCreated(method: string): void {
+    if (this.#instance.phase === "created") return;
+    throw new TypeError(`${method} must be called before start(). The state is ${this.state()}.`);
   }
 }

@@ -148,7 +148,9 @@ export class LocalTasks {
   async suspend(): Promise<void> {
     this.interruption = undefined;
     this.#allRunning = undefined;
-    await Promise.all(Array.from(this.tasks.values(), (task) => task.suspend()));
+    const suspensions = Array.from(this.tasks.values(), (task) => task.suspend());
+    this.#parts.listeners.reportState();
+    await Promise.all(suspensions);
   }
 
   /** Closes the consumer. All tasks must be suspended first. */
@@ -166,6 +168,7 @@ export class LocalTasks {
 
   #recordChange(): void {
     this.#changeCount += 1;
+    this.#parts.listeners.reportState();
     this.#wake();
   }
 
@@ -186,7 +189,7 @@ export class LocalTasks {
   #assigned(partitions: readonly TopicPartition[]): void {
     this.consumer.pause(...partitions);
     for (const each of partitions) this.#owned.add(nameOf(each));
-    const { layout, isComplete = false, servers } = this.assignor.assignmentData;
+    const { layout, isComplete = false, servers, allServers } = this.assignor.assignmentData;
     const { applicationServer } = this.#parts.host.settings;
     // A restarted static member gets its previous assignment without a rebalance. That assignment
     // may be for another topology, or may need a follow-up rebalance that the killed process never
@@ -194,6 +197,7 @@ export class LocalTasks {
     const isCurrent =
       isComplete &&
       layout === this.assignor.layout &&
+      allServers?.includes(applicationServer) !== false &&
       this.#ownedTasks().every(({ id }) => servers?.[id] === applicationServer);
     const isStale = this.#mayBeStale && !isCurrent;
     if (isStale)

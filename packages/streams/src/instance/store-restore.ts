@@ -22,6 +22,8 @@ export class StoreRestore {
   readonly #signal: AbortSignal;
   readonly #reader: SourceReader | undefined;
   #partitions: readonly (TopicPartition & { offset: number; end: number })[] = [];
+  /** The number of restored records of each partition, until the restore has ended. */
+  readonly #restoredCounts = new Map<number, number>();
   #reportMs = 0;
 
   constructor(
@@ -87,6 +89,30 @@ export class StoreRestore {
 
     this.#partitions = logs.map((log) => ({ ...log, offset: offsetIn(log) }));
     this.#store.nextOffset = logs[0]!.end;
+  }
+
+  /** Reports the restore to the metrics and the listener while `read` runs. Call `plan` first. */
+  async track(read: () => Promise<void>): Promise<void> {
+    const { restorations, listeners } = this.#parts;
+    const { topic, spec } = this.#store.options;
+    restorations.add(this);
+    for (const { partition, offset, end } of this.#partitions) {
+      this.#restoredCounts.set(partition, 0);
+      listeners.reportRestore((to) =>
+        to.onRestoreStart?.({ topic, partition }, spec.name, offset, end),
+      );
+    }
+
+    let outcome: "onRestoreEnd" | "onRestoreSuspended" = "onRestoreSuspended";
+    try {
+      if (!this.isDone) await read();
+      outcome = "onRestoreEnd";
+    } finally {
+      restorations.delete(this);
+      for (const [partition, count] of this.#restoredCounts)
+        listeners.reportRestore((to) => to[outcome]?.({ topic, partition }, spec.name, count));
+      this.#restoredCounts.clear();
+    }
   }
 
   /** Reads up to the end offsets found by `plan`. */
@@ -202,7 +228,18 @@ export class StoreRestore {
     );
     for (const place of this.#partitions)
       place.offset = Math.min(place.end, consumer.position(place) ?? place.offset);
+    if (records.length > 0) this.#reportBatch(records.at(-1)!, records.length);
     return records.length;
+  }
+
+  #reportBatch({ topic, partition, offset }: InputRecord, count: number): void {
+    const countBefore = this.#restoredCounts.get(partition);
+    if (countBefore === undefined) return;
+
+    this.#restoredCounts.set(partition, countBefore + count);
+    this.#parts.listeners.reportRestore((to) =>
+      to.onBatchRestored?.({ topic, partition }, this.#store.options.spec.name, offset, count),
+    );
   }
 
   async #apply(records: readonly InputRecord[]): Promise<void> {

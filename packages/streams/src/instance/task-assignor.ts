@@ -32,6 +32,8 @@ export interface AssignmentData {
   readonly isComplete: boolean;
   /** The `applicationServer` of each task's instance. */
   readonly servers: Readonly<Record<string, string | null>>;
+  /** The `applicationServer` of each member. A leader of an earlier release omits it. */
+  readonly allServers: readonly (string | null)[];
   /** Set if the members' topologies differ. Lists the topics with unassigned partitions. */
   readonly mixed?: { readonly unreadTopics: readonly string[] };
 }
@@ -112,6 +114,7 @@ export class TaskAssignor implements PartitionAssignor {
             servers.get(nameOf(partitions[0]!)) ?? null,
           ]),
         ),
+        allServers: [...new Set(members.map(({ server }) => server))],
         ...(versions.size > 1 && { mixed: { unreadTopics: topicsIn(unread) } }),
       } satisfies AssignmentData);
       for (const { memberId } of peers) this.#encodedAssignments.set(memberId, encoded);
