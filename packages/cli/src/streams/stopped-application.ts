@@ -4,6 +4,8 @@ import { internalTopicsAmong } from "@naru/streams/tools";
 /** The state of a streams application that has no active members. */
 export interface StoppedApplication {
   readonly hasGroup: boolean;
+  /** All groups in the cluster. */
+  readonly groupIds: readonly string[];
   /** All topics in the cluster. */
   readonly topics: readonly string[];
   /** The partitions for which the application has committed offsets. */
@@ -46,5 +48,21 @@ export async function stoppedApplication(
   const internalTopics = internalTopicsAmong(topics, applicationId, groupIds).filter(
     (name) => !isInput(name),
   );
-  return { hasGroup, topics, read, internalTopics };
+  return { hasGroup, groupIds, topics, read, internalTopics };
+}
+
+/** Returns the subjects of the application's internal topics, including deleted topics. */
+export function internalSubjectsAmong(
+  subjects: readonly string[],
+  applicationId: string,
+  { groupIds, topics, internalTopics }: StoppedApplication,
+): string[] {
+  return subjects.filter((subject) => {
+    // A foreign-key join also has subjects for the parts of its subscriptions.
+    const topic = /^(.+?)(?:(?<=-topic)-(?:pk|fk|vh))?-(?:key|value)$/.exec(subject)?.[1];
+    if (topic === undefined) return false;
+
+    if (topics.includes(topic)) return internalTopics.includes(topic);
+    return internalTopicsAmong([topic], applicationId, groupIds).length > 0;
+  });
 }

@@ -60,6 +60,17 @@ export const resetDeclaration = {
       kind: "switch",
       doc: "First remove group members left behind by killed instances.",
     },
+    {
+      name: "delete-subjects",
+      kind: "switch",
+      doc: "Also soft-delete the schema registry subjects of the internal topics, so that their types can change.",
+    },
+    {
+      name: "schema-registry",
+      kind: "text",
+      value: "URL",
+      doc: "Registry URL for --delete-subjects. Default: schema.registry.url from --command-config, or localhost:8081.",
+    },
     ...clusterOptions,
   ],
   examples: [

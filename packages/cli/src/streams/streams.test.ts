@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
+import { RestClient } from "@naru/schema-registry/tools";
 import { KafkaStreams } from "@naru/streams";
 import { CommandRig } from "../command.fixture.ts";
 import { builder, effects } from "./testdata/sales.ts";
@@ -82,6 +83,41 @@ test("streams reset rejects a running application, and keeps the topics of shop-
   assert.equal(await again.store("totals").get("a"), 2);
   assert.equal(again.metrics()["restore-total"], 0);
   assert.equal((await rig.line("streams reset nobody")).code, 1);
+});
+
+test("streams reset --delete-subjects deletes only internal subjects, even after an earlier reset", async (t) => {
+  const rig = await rigWithSales("a\n");
+  for (const id of ["shop", "shop-eu"]) await rig.sim.run((await started(rig, id)).close());
+
+  const internal = [
+    "shop-totals-changelog-value",
+    "shop-totals-repartition-key",
+    "shop-j-subscription-registration-topic-vh-value",
+  ];
+  const others = ["sales-value", "shop-out-value", "shop-eu-totals-changelog-value"];
+  const deleted: string[] = [];
+  const { mock } = t.mock.method(
+    RestClient.prototype,
+    "request",
+    async (method: string, path: string) =>
+      method === "GET" ? [...internal, ...others] : [deleted.push(path)],
+  );
+
+  mock.mockImplementationOnce(() => Promise.reject(new Error("unreachable")));
+  assert.equal((await rig.line("streams reset shop --delete-subjects")).code, 1);
+  assert.match((await rig.line("streams reset shop --schema-registry x")).err, /requires --delete/);
+  assert.match(
+    (await rig.line("streams reset shop --delete-subjects --dry-run")).out,
+    /^Subject shop-totals-changelog-value would be soft-deleted/m,
+  );
+  assert.match((await rig.line("streams reset shop")).out, /shop-totals-changelog was deleted/);
+  assert.equal(deleted.length, 0);
+
+  await rig.line("streams reset shop --delete-subjects");
+  assert.deepEqual(
+    deleted,
+    internal.map((subject) => `/subjects/${subject}?permanent=false`),
+  );
 });
 
 test("kafka-streams-application-reset --force removes a member that did not leave", async () => {
