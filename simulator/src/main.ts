@@ -6,6 +6,7 @@
 //   npm run simulate -- --seed 17            replay one seed and print its faults (logs: --verbose)
 //   npm run simulate -- --streams            run a @naru/streams application on the cluster
 //   npm run simulate -- --enrichment         the same with lookups and foreign-key joins
+//   npm run simulate -- --lookup-outages     the same with a database that has outages
 //   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
 //   npm run simulate -- --retention          check what four weeks of retention and expiry delete
 //   npm run simulate -- --endurance          run every kind of client for 48 hours without faults
@@ -20,6 +21,7 @@ import { simulateEndurance } from "./endurance/endurance-simulation.ts";
 import { simulateJobQueues } from "./job-queue/job-queue.ts";
 import { simulateRetention } from "./retention/retention-simulation.ts";
 import { enrichment } from "./streams/enrichment.ts";
+import { lookupOutages } from "./streams/lookup-outages.ts";
 import { simulateStreams } from "./streams/streams-simulation.ts";
 import { startWatchdog } from "./watchdog.ts";
 
@@ -36,6 +38,7 @@ const { values } = parseArgs({
     endurance: { type: "boolean", default: false },
     "long-intervals": { type: "boolean", default: false },
     retention: { type: "boolean", default: false },
+    "lookup-outages": { type: "boolean", default: false },
     enrichment: { type: "boolean", default: false },
     streams: { type: "boolean", default: false },
     "no-hidden-damage": { type: "boolean", default: false },
@@ -59,6 +62,8 @@ function simulate(options: SimulationOptions): Promise<SimulationResult> {
   if (values.endurance)
     return simulateEndurance({ ...options, hasLongIntervals: values["long-intervals"] });
   if (values.retention) return simulateRetention(options);
+  if (values["lookup-outages"])
+    return simulateStreams({ ...options, application: lookupOutages(options.seed) });
   if (values.enrichment) return simulateStreams({ ...options, application: enrichment });
   return values.streams ? simulateStreams(options) : simulateCluster(options);
 }
