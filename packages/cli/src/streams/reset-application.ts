@@ -1,5 +1,5 @@
 import { clusterBehind, planOffsetReset } from "@naru/client/tools";
-import type { SchemaRegistryClient } from "@naru/schema-registry/serdes";
+import type { SchemaRegistryClient } from "@naru/schema-registry/tools";
 import type { Io } from "../io.ts";
 import { connect } from "../schema-registry/schema-commands.ts";
 import { withKafka, type Services } from "../services.ts";

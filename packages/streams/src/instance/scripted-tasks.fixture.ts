@@ -10,6 +10,7 @@ import { CallSlots } from "../task/call-slots.ts";
 import { createStore, noMetrics, type TaskHost } from "../task/task-host.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
 import type { InstanceParts } from "./instance-parts.ts";
+import { Listeners } from "./listeners.ts";
 import { RunningTask } from "./running-task.ts";
 import { TimeSlicer } from "./time-slicer.ts";
 
@@ -71,8 +72,15 @@ export class ScriptedTasks {
       topic: (name: string) => (name.includes("unlogged") ? undefined : { topicId: name }),
     };
     const kafka = { runtime: { clock }, logger: host.logger };
+    const listeners = new Listeners(host.logger, () => "RUNNING");
     this.clock = clock;
-    this.parts = { host, kafka, layout, timeSlicer: new TimeSlicer(clock) } as InstanceParts;
+    this.parts = {
+      host,
+      kafka,
+      layout,
+      listeners,
+      timeSlicer: new TimeSlicer(clock),
+    } as InstanceParts;
     this.tasks = host.plan.subTopologies().map((each) => this.#start(each));
   }
 
