@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { BROKER } from "@naru/harness/simulation/simulated-broker";
 import { silentLogger } from "@naru/runtime";
-import type { KafkaStreams } from "@naru/streams";
+import type { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { exactlyOnce, Stage } from "../../../packages/streams/test/test-cluster.ts";
 import { checkOut, root } from "../../../tools/releases/checkout.ts";
 import { loadPackages } from "./counts/packages.ts";
@@ -24,7 +24,7 @@ const versions = {
 };
 const words = Array.from("abcdefghijkl");
 
-async function start(
+function start(
   stage: Stage,
   version: keyof typeof versions,
   { joins = false, machine = "one" } = {},
@@ -41,6 +41,42 @@ async function start(
     .mapValues(String)
     .to(text("out"));
 
+  return run(stage, version, builder, machine);
+}
+
+/** Starts a foreign-key join whose left serde appends `padding` to each value. */
+function startJoin(
+  stage: Stage,
+  version: keyof typeof versions,
+  { padding = "", machine = "one" } = {},
+): Promise<KafkaStreams> {
+  const { client, streams } = versions[version];
+  const text = { key: client.serdes.string, value: client.serdes.string };
+  const value = {
+    serialize: (word: string) => word + padding,
+    deserialize: (bytes: Buffer) => String(bytes).trim(),
+  };
+  const builder = new streams.StreamsBuilder();
+  builder
+    .table(client.topic("t", { ...text, value }))
+    .join(
+      builder.table(client.topic("rows", text)),
+      (word) => word,
+      (_word, row) => row,
+    )
+    .toStream()
+    .to(client.topic("out", text));
+
+  return run(stage, version, builder, machine);
+}
+
+async function run(
+  stage: Stage,
+  version: keyof typeof versions,
+  builder: StreamsBuilder,
+  machine: string,
+): Promise<KafkaStreams> {
+  const { client, streams } = versions[version];
   const kafka = new client.Kafka({
     bootstrapServers: `${BROKER}:9092`,
     runtime: stage.sim.node(`${version}-${machine}`),
@@ -125,3 +161,36 @@ for (const joins of [true, false]) {
       await assertCounts(stage, 1);
     }));
 }
+
+test("a released foreign-key join survives a mixed group, a new format and a rollback", () =>
+  Stage.run(4, async (stage) => {
+    const expected: string[] = [];
+    const assertFollows = async (row: string): Promise<void> => {
+      await stage.send(
+        words.map((word) => [word, row]),
+        "rows",
+      );
+      await stage.sim.clock.after(10_000);
+      expected.push(...words.map((word) => `left-${word}=${row}`));
+      assert.deepEqual((await stage.results()).sort(), expected.sort());
+    };
+    await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+    const released = await startJoin(stage, "released");
+    await stage.send(words.map((word) => [`left-${word}`, word]));
+    await assertFollows("released");
+
+    const upgraded = await startJoin(stage, "current");
+    await assertFollows("mixed");
+
+    await upgraded.close();
+    const changed = await startJoin(stage, "current", { padding: " ", machine: "two" });
+    await assertFollows("mixed formats");
+
+    await released.close();
+    await assertFollows("new format");
+
+    await changed.close();
+    await startJoin(stage, "released", { padding: " ", machine: "two" });
+    await assertFollows("rollback");
+    assert.deepEqual(stage.warnings, []);
+  }));

@@ -43,9 +43,19 @@ function rowsOf(updates: readonly Update[]): Map<string, string | null> {
   return new Map([...new Map(updates)].filter(([, value]) => value !== null));
 }
 
+/** Returns the orders with a serde that never writes the same bytes twice, as encryption does. */
+function saltedOrders(builder: StreamsBuilder): Table {
+  let salt = 0;
+  const value: Serde<string> = {
+    serialize: (order) => `${order}#${(salt += 1)}`,
+    deserialize: (bytes) => String(bytes).split("#")[0]!,
+  };
+  return builder.table(topic(input.name, { ...text, value }));
+}
+
 for (const kind of ["join", "leftJoin"] as const) {
   test(`${kind}: after concurrent updates across partitions, the result is the relational join`, async () => {
-    for (const seed of seedsOfTest({ first: 0, count: 2 }))
+    for (const seed of seedsOfTest({ first: 0, count: 4 }))
       await Stage.run(2, async (stage) => {
         const dice = new SeededRandom(seed);
         const letter = (): string => dice.pick(["a", "b", "c", "d", "e", "f", "-"]);
@@ -53,7 +63,8 @@ for (const kind of ["join", "leftJoin"] as const) {
           Array.from({ length }, () => [key(), dice.chance(0.3) ? null : letter() + dice.below(2)]);
         const [orders, names]: [Update[], Update[]] = [[], []];
         await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
-        await stage.start(joining(kind), seed % 2 === 0 ? NO_CACHE : {});
+        const builder = joining(kind, seed % 4 < 2 ? undefined : saltedOrders);
+        const streams = await stage.start(builder, seed % 2 === 0 ? NO_CACHE : {});
 
         for (let round = 0; round < 4; round += 1) {
           orders.push(...updates(60, () => `order-${dice.below(20)}`));
@@ -73,6 +84,10 @@ for (const kind of ["join", "leftJoin"] as const) {
           ]);
           assert.deepEqual(rowsOf(results), rowsOf(expected), `seed ${seed}`);
         }
+
+        const processedCount = streams.metrics()["process-total"];
+        await stage.sim.clock.after(1_000);
+        assert.equal(streams.metrics()["process-total"], processedCount);
       });
   });
 }
@@ -126,18 +141,54 @@ test("a value whose extractor fails ends the old subscription, and does not fail
   assert.equal(driver.metrics()["dropped-records-total"], 1);
 });
 
-test("a row whose hash never matches is resubscribed only once", () => {
-  let count = 0;
-  const unstable = (order: string): string => {
-    assert.ok((count += 1) < 100);
-    return order + count;
-  };
-  using driver = new TopologyTestDriver(
-    joining("join", (builder) => builder.table(input).mapValues(unstable)),
-  );
-  for (const order of ["a", "b"]) driver.inputTopic(input).pipeInput("k", order);
-  assert.equal(driver.metrics()["dropped-records-total"], 2);
-});
+for (const kind of ["join", "leftJoin"] as const) {
+  test(`${kind}: a row whose hash never matches is joined after one resubscription`, () => {
+    let count = 0;
+    const unstable = (order: string): string => {
+      assert.ok((count += 1) < 100);
+      return order + count;
+    };
+    using driver = new TopologyTestDriver(
+      joining(kind, (builder) => builder.table(input).mapValues(unstable)),
+    );
+
+    driver.inputTopic(customers).pipeInput("a", "Kim");
+    driver.inputTopic(input).pipeInput("k", "a");
+    driver.inputTopic(customers).pipeInput("a", "Lee");
+
+    assert.match(driver.outputTopic(output).readValuesToList().join(), /^a\d+ Kim,a\d+ Lee$/);
+    assert.equal(driver.metrics()["dropped-records-total"], 2);
+  });
+
+  test(`${kind}: after a function changes, each right update has one result per row`, () => {
+    let map = (order: string): string | null => order;
+    using driver = new TopologyTestDriver(
+      joining(kind, (builder) => builder.table(input).mapValues((order) => map(order)!)),
+    );
+    const results = driver.outputTopic(output);
+    driver.inputTopic(customers).pipeInput("a", "Kim");
+    driver.inputTopic(input).pipeInput("k", "a");
+
+    map = (order) => `${order}!`;
+    for (const name of ["Lee", "Park"]) driver.inputTopic(customers).pipeInput("a", name);
+    assert.deepEqual(results.readValuesToList(), ["a Kim", "a! Lee", "a! Park"]);
+    assert.equal(driver.metrics()["dropped-records-total"], 1);
+
+    map = () => null;
+    driver.inputTopic(customers).pipeInput("a", "Choi");
+    assert.deepEqual(results.readValuesToList(), [null]);
+  });
+
+  test(`${kind}: quick updates of a row cause no resubscription`, () =>
+    Stage.run(1, async (stage) => {
+      await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 1 });
+      await stage.start(joining(kind), NO_CACHE);
+      await stage.send([["a", "Kim"]], customers.name);
+
+      await stage.send(["a1", "a2", "a3"].map((order) => ["k", order]));
+      assert.deepEqual(await stage.results(), ["k=a3 Kim"]);
+    }));
+}
 
 test("a subscription of version 0 is preserved, and unknown formats are rejected", () => {
   const context = { topic: "t", isKey: false, headers: NO_HEADERS };

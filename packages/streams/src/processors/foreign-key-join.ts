@@ -8,6 +8,13 @@
  * Subscriptions are stored under `length(4) foreign key, primary key`. Responses from different
  * partitions can overtake each other. Each carries a hash of the left value, and is dropped as
  * stale if that value has changed.
+ *
+ * A hash also changes when a deployment changes a serde or a function. Unlike in Java, the row of a
+ * dropped response therefore resubscribes, unless it still awaits a newer response. The response to
+ * a resubscription is accepted by the hash that was sent, so the exchange ends even if a value never
+ * serializes the same way twice.
+ *
+ * A response does not contain its foreign key, so a changed extractor is not detected.
  */
 import { bufferOf, partitionOf, sized, type Bytes } from "../bytes/bytes.ts";
 import type { Codec, EmbeddedSerde } from "../bytes/codec.ts";
@@ -28,6 +35,9 @@ import type {
   UserFunction,
 } from "./node-context.ts";
 import type { Join } from "./table-joins.ts";
+
+/** Maximum subscriptions that a task tracks. Beyond it, a stale response can repeat a result. */
+const AWAITED_COUNT_MAX = 20_000;
 
 export interface ForeignKeyJoinOptions extends Join {
   /** (left value, key) */
@@ -135,17 +145,15 @@ export class ForeignKeyJoin {
       const value = get(key)?.value ?? null;
       const isUnmatched = kind === "join" && foreignValue === null;
 
-      if (hash === subscriber.hashOf(value)) {
-        subscriber.forget(key);
+      if (subscriber.accept(key, value, hash)) {
         const joined = isUnmatched || value === null ? null : joiner(value, foreignValue, key);
         return context.forward(derive(record, key, joined));
       }
 
-      // Unlike Java, recover a stale deletion. A newer value without a match gets no response, so
-      // the old result would remain permanently.
       context.drop(record);
-      if (isUnmatched && !subscriber.resubscribe(record, value))
-        context.forward(derive(record, key, null));
+      // A stale deletion cannot wait, because a newer value without a match gets no response.
+      if (!isUnmatched && subscriber.awaitsResponse(key)) return;
+      if (!subscriber.resubscribe(record, value)) context.forward(derive(record, key, null));
     };
   };
 }
@@ -165,8 +173,10 @@ export class Subscriber {
   readonly #primaryKeys: Codec;
   readonly #foreignKeys: Codec;
   readonly #values: Codec;
-  /** The rows that await a repeated subscription. Prevents a loop if hashes never match. */
-  readonly #resubscribed = new Set<Bytes>();
+  /** The hash of each changed row, until its response arrives. An inner join may get none. */
+  readonly #awaited = new Map<Bytes, Bytes | null>();
+  /** The hash of each resubscribed row, until its response arrives or the row changes. */
+  readonly #resubscribed = new Map<Bytes, Bytes | null>();
 
   constructor(options: ForeignKeyJoinOptions, context: NodeContext) {
     this.#options = options;
@@ -181,8 +191,13 @@ export class Subscriber {
     if ((newValue ?? oldValue) === null) return;
     const isLeftJoin = this.#options.kind === "leftJoin";
     const oldKey = this.#oldForeignKeyOf(record, oldValue);
-    const send = this.#sender(record, newValue);
-    this.forget(record.key);
+    const primaryKey = this.#primaryKeys.encode(record.key);
+    const hash = this.#hashOf(newValue);
+    const send = this.#sender(record, { primaryKey, hash });
+
+    this.#resubscribed.delete(primaryKey);
+    if (this.#awaited.size >= AWAITED_COUNT_MAX) this.#awaited.clear();
+    this.#awaited.set(primaryKey, hash);
 
     let newKey: unknown;
     try {
@@ -199,25 +214,44 @@ export class Subscriber {
     if (oldKey !== null) send(oldKey, "unsubscribeAndRespond");
   };
 
-  hashOf(value: unknown): Bytes | null {
-    return value === null ? null : murmur3(this.#values.encode(value));
+  /** Records the arrival of a response, and returns whether it is for the row's current value. */
+  accept(key: unknown, value: unknown, hash: Bytes | null): boolean {
+    const primaryKey = this.#primaryKeys.encode(key);
+    if (hash === this.#awaited.get(primaryKey)) this.#awaited.delete(primaryKey);
+
+    const isCurrent = hash === this.#resubscribed.get(primaryKey) || hash === this.#hashOf(value);
+    if (isCurrent) this.#resubscribed.delete(primaryKey);
+    return isCurrent;
   }
 
-  /** Requests a response for a row's current value. Returns false if it has no foreign key. */
+  awaitsResponse(key: unknown): boolean {
+    return this.#awaited.has(this.#primaryKeys.encode(key));
+  }
+
+  /** Requests a response for a row's current value. Returns false to delete its result instead. */
   resubscribe(record: StreamRecord, value: unknown): boolean {
-    const foreignKey = this.#oldForeignKeyOf(record, value);
-    if (foreignKey === null) return false;
+    const isLeftJoin = this.#options.kind === "leftJoin";
+    let foreignKey: unknown;
+    try {
+      foreignKey = this.#foreignKeyOf(record, value);
+    } catch {
+      // As when the value was new and was reported, a left join keeps its previous result.
+      return isLeftJoin;
+    }
+    if (value === null || (foreignKey === null && !isLeftJoin)) return false;
 
     const primaryKey = this.#primaryKeys.encode(record.key);
-    if (!this.#resubscribed.has(primaryKey))
-      this.#sender(record, value)(foreignKey, "subscribeAndRespond");
-    this.#resubscribed.add(primaryKey);
+    if (this.#resubscribed.has(primaryKey)) return true;
+
+    const hash = this.#hashOf(value);
+    this.#awaited.delete(primaryKey);
+    this.#resubscribed.set(primaryKey, hash);
+    this.#sender(record, { primaryKey, hash })(foreignKey, "subscribeAndRespond");
     return true;
   }
 
-  /** Allows a row to resubscribe again. */
-  forget(key: unknown): void {
-    if (this.#resubscribed.size > 0) this.#resubscribed.delete(this.#primaryKeys.encode(key));
+  #hashOf(value: unknown): Bytes | null {
+    return value === null ? null : murmur3(this.#values.encode(value));
   }
 
   #move(send: Send, oldKey: unknown, newKey: unknown): void {
@@ -244,10 +278,11 @@ export class Subscriber {
     }
   }
 
-  #sender(record: StreamRecord, value: unknown): Send {
+  #sender(
+    record: StreamRecord,
+    { primaryKey, hash }: Pick<Subscription, "primaryKey" | "hash">,
+  ): Send {
     const { task, forward } = this.#context;
-    const hash = this.hashOf(value);
-    const primaryKey = this.#primaryKeys.encode(record.key);
     return (foreignKey, instruction) =>
       forward(
         derive(record, foreignKey, {
