@@ -114,6 +114,7 @@ function joinWriter(
     addTopic(plan, subscriptions, names.subscriptionSource, {
       name: names.subscriptionSink,
       parents: [names.subscribe],
+      isSubscription: true,
       partitioner:
         otherPartitioner &&
         ((topic, key, _, count) => (key === null ? 0 : otherPartitioner(topic, key, null, count))),
@@ -136,7 +137,7 @@ function addTopic(
   plan: Plan,
   topic: Topic,
   sourceName: string,
-  sink: Pick<SinkNode, "name" | "parents" | "partitioner">,
+  sink: Pick<SinkNode, "name" | "parents" | "partitioner" | "isSubscription">,
 ): void {
   plan.add({ ...sink, kind: "sink", topic, isInternal: true, ignoresWindows: true });
   plan.add({ kind: "source", name: sourceName, topics: [topic], isInternal: true });

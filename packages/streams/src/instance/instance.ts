@@ -2,6 +2,7 @@ import type { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
 import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
 import { warningOfJsonLoss } from "../bytes/internal-serdes.ts";
+import { KeyChecks } from "../key-checks/key-checks.ts";
 import type { StreamsSettings } from "../options/streams-options.ts";
 import { codeOf, StreamsError } from "../streams-error.ts";
 import { CallSlots } from "../task/call-slots.ts";
@@ -79,6 +80,10 @@ export class Instance implements QueriedInstance {
       wrapSerde: (serde, use) => (use === undefined ? warningOfJsonLoss(serde, logger) : serde),
     };
     this.layout = new TopicLayout(this.host, kafka.admin());
+    this.host.keyChecks = new KeyChecks(
+      this.host,
+      (name) => this.layout.topic(name)!.partitions.length,
+    );
     this.timeSlicer = new TimeSlicer(clock);
     this.listeners = new Listeners(logger, () => this.state);
   }

@@ -23,6 +23,11 @@ const counters = [
     "Late, invalid or failed records that were dropped.",
   ],
   ["naru.streams.restored.records", "restore-total", "Records read to restore state stores."],
+  [
+    "naru.streams.key.mismatches",
+    "key-mismatch-total",
+    "Sampled records that caused a warning about lookups that miss keys.",
+  ],
 ] as const satisfies readonly (readonly [string, keyof StreamsMetrics, string])[];
 
 /** Distinguishes the metrics of several instances in one process. */
@@ -61,7 +66,7 @@ export function observeInstance(instance: ObservedInstance): () => void {
   });
   const collect: BatchObservableCallback = (result) => {
     for (const [at, [, key]] of counters.entries())
-      result.observe(totals[at]!, instance.host.metrics[key], common);
+      result.observe(totals[at]!, instance.host.metrics[key] ?? 0, common);
     for (const input of instance.local?.running.flatMap((task) => task.lags()) ?? [])
       result.observe(lag, input.lag, attributesOf(input));
     const left = [...instance.restorations].reduce((sum, each) => sum + each.remainingCount, 0);

@@ -113,15 +113,23 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
       const store = local?.tasks.get(home)?.running?.task.store(name);
       const atHome = store === undefined ? [] : read(store);
       const found = atHome.length > 0 ? atHome : this.#stores(local)?.flatMap(read);
-      if (found?.length !== 0 || store !== undefined || home === "") return found;
+      if (found?.length !== 0) return found;
+
+      this.#instance.host.keyChecks!.checkQueried(this.#stores(local)!, this.#tasks.length);
+      if (store !== undefined || home === "") return found;
       throw elsewhere(name, home, local);
     });
   }
 
+  get #tasks(): TopicLayout["tasks"] {
+    const { tasks } = this.#instance.layout;
+    return tasks.filter(({ subTopology }) => subTopology.stores.includes(this.#spec));
+  }
+
   /** Returns the id of the task that the key hashes to, or "" for a global table. */
   #taskIdOf(key: unknown): string {
-    const { host, layout } = this.#instance;
-    const tasks = layout.tasks.filter(({ subTopology }) => subTopology.stores.includes(this.#spec));
+    const { host } = this.#instance;
+    const tasks = this.#tasks;
     if (tasks.length === 0) return "";
     const keys = codecOf(this.#spec.key, {
       topic: storeTopic(host, this.#spec),

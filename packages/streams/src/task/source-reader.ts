@@ -7,6 +7,7 @@ import type { InputRecord, StreamRecord } from "../stream-record.ts";
 import { serdeFailure } from "../streams-error.ts";
 import type { SourceNode } from "../topology/plan.ts";
 import type { TaskErrorHandler } from "./error-handler.ts";
+import type { KeySampler } from "./task-host.ts";
 
 export interface SourceReaderOptions {
   readonly source: SourceNode;
@@ -15,6 +16,7 @@ export interface SourceReaderOptions {
   readonly failures?: TaskErrorHandler;
   /** Whether records keep their bytes, for dead letters. */
   readonly keepsInput?: boolean;
+  readonly sampleKey?: KeySampler | undefined;
 }
 
 /** Deserializes the records of one source topic and extracts their timestamps. */
@@ -46,7 +48,7 @@ export class SourceReader {
 
   /** Returns undefined if the record is dropped. Throws if the exception handler returns "fail". */
   read(input: InputRecord, partitionTime: number): StreamRecord | undefined {
-    const { source, failures, keepsInput } = this.#options;
+    const { source, failures, keepsInput, sampleKey } = this.#options;
     const { topic, partition, offset, headers, decoded } = input;
     const origin = {
       topic,
@@ -60,6 +62,7 @@ export class SourceReader {
         key: this.#deserialize(input, "key"),
         value: this.#deserialize(input, "value"),
       };
+      sampleKey?.(input, key);
       const record = {
         key,
         value,

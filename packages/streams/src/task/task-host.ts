@@ -5,7 +5,7 @@ import { SegmentedStore } from "../state/segmented-store.ts";
 import { changelogTopic, type StoreSpec } from "../state/store-spec.ts";
 import { Store, type StoreOptions } from "../state/store.ts";
 import { SuppressStore } from "../state/suppress-store.ts";
-import type { OutputRecord } from "../stream-record.ts";
+import type { InputRecord, OutputRecord } from "../stream-record.ts";
 import type { Plan } from "../topology/plan.ts";
 import type { CallSlots } from "./call-slots.ts";
 
@@ -21,6 +21,11 @@ export interface StreamsMetrics {
   /** Records that were read to restore stores. */
   "restore-total": number;
   "task-created-total": number;
+  /**
+   * Warnings about a topic or store whose keys joins or queries can miss. Java and the test driver
+   * do not have this metric.
+   */
+  "key-mismatch-total"?: number;
 }
 
 /** The environment of a task: a running instance or the test driver. */
@@ -35,7 +40,19 @@ export interface TaskHost {
   readonly send: (record: OutputRecord) => void;
   /** Wraps a serde to check each written value. Values of an output topic are never read back. */
   readonly wrapSerde: (serde: AnySerde, use?: "output" | "embedded") => AnySerde;
+  /** Absent in the test driver, which has one partition. */
+  keyChecks?: KeyChecker;
 }
+
+/** Warns about keys that joins or queries can miss. */
+export interface KeyChecker {
+  samplerOf(topic: string): KeySampler | undefined;
+  checkRestored(store: Store): void;
+  checkQueried(stores: readonly Store[], partitionCount: number): void;
+}
+
+/** Receives each record of one partition, with its deserialized key. */
+export type KeySampler = (input: InputRecord, key: unknown) => void;
 
 export function noMetrics(): StreamsMetrics {
   return {

@@ -54,6 +54,7 @@ export class Task {
 
     const nodes = new TaskNodes(host, this, numbers);
     for (const source of subTopology.sources) this.#addQueues(source, nodes.forwardOf(source));
+    for (const store of stores) host.keyChecks?.checkRestored(store);
     host.metrics["task-created-total"] += 1;
   }
 
@@ -114,7 +115,8 @@ export class Task {
     const failures = new TaskErrorHandler(this.#host, this.id, (letter) => this.#skip(letter));
     for (const topic of source.topics) {
       const name = topicName(this.#host.settings.applicationId, source, topic);
-      const reader = new SourceReader({ source, topic, failures, keepsInput });
+      const sampleKey = this.#host.keyChecks?.samplerOf(name);
+      const reader = new SourceReader({ source, topic, failures, keepsInput, sampleKey });
       this.queues.set(
         name,
         new RecordQueue(reader, forward, this.marks.partitionTimes.get(name) ?? -1),

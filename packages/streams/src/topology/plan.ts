@@ -44,6 +44,8 @@ export interface SinkNode {
   readonly isInternal?: true;
   /** Whether an internal topic keeps all windows of a key together, as an output topic does. */
   readonly ignoresWindows?: true;
+  /** Set for the subscriptions of a foreign-key join, whose partitioner uses only the key. */
+  readonly isSubscription?: true;
   readonly partitioner?: UserFunction<number> | undefined;
 }
 
@@ -113,10 +115,15 @@ export class Plan {
 
   /** The sources whose records reach these nodes. */
   sourcesAbove(names: readonly string[]): SourceNode[] {
+    return this.nodesAbove(names).filter((node) => node.kind === "source");
+  }
+
+  /** These nodes and their ancestors, nearest first. */
+  nodesAbove(names: readonly string[]): PlanNode[] {
     const reached = new Set(names.map((name) => this.nodes.get(name)!));
     for (const node of reached)
       for (const name of parentsOf(node)) reached.add(this.nodes.get(name)!);
-    return [...reached].filter((node) => node.kind === "source");
+    return [...reached];
   }
 
   #addStore(store: StoreSpec): void {

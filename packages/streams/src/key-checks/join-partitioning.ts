@@ -1,0 +1,128 @@
+import { bufferOf, partitionOf, type Bytes } from "../bytes/bytes.ts";
+import { codecOf, type AnySerde, type Codec } from "../bytes/codec.ts";
+import { windowBytesOf } from "../bytes/windowed-serdes.ts";
+import { storeTopic, type TaskHost } from "../task/task-host.ts";
+import { storesOf, topicName, topicsOf, type SinkNode } from "../topology/plan.ts";
+
+/** With two partitions, another partitioner agrees on this many keys once in four billion. */
+const MATCHING_KEY_COUNT_MIN = 32;
+
+/** A key of a source topic. */
+export interface SampledKey {
+  readonly topic: string;
+  readonly partition: number;
+  readonly key: unknown;
+  /** The key as its producer serialized it. Unknown for a stored row. */
+  readonly bytes?: Bytes;
+}
+
+interface JoinPartitioningOptions {
+  readonly sourceTopics: readonly string[];
+  readonly keys: Codec;
+  /** The join's internal topic, if it has one. */
+  readonly internal?: { readonly topic: string; readonly sink: SinkNode };
+}
+
+/**
+ * The partitioning that one join requires of its source topics, which is that of its internal topic.
+ * Without one, the topics may share any partitioning, so they are only compared with a source topic
+ * that has proved to use the default one.
+ */
+export class JoinPartitioning {
+  readonly sourceTopics: readonly string[];
+  readonly #keys: Codec;
+  readonly #internal: JoinPartitioningOptions["internal"];
+  readonly #matchingKeys = new Map<string, Set<Bytes>>();
+  readonly #mismatches = new Map<string, string>();
+
+  constructor({ sourceTopics, keys, internal }: JoinPartitioningOptions) {
+    this.sourceTopics = sourceTopics;
+    this.#keys = keys;
+    this.#internal = internal;
+  }
+
+  /** The topic whose partitioning the others must have, once it is known. */
+  get referenceTopic(): string | undefined {
+    const usesDefault = (topic: string): boolean =>
+      this.#matchingKeys.get(topic)?.size === MATCHING_KEY_COUNT_MIN &&
+      !this.#mismatches.has(topic);
+    return this.#internal?.topic ?? this.sourceTopics.find(usesDefault);
+  }
+
+  /** Describes the first mismatch of each source topic, with its cause and its fix. */
+  get mismatches(): ReadonlyMap<string, string> {
+    return this.#mismatches;
+  }
+
+  add(sample: SampledKey, partitionCount: number): void {
+    const { topic, partition, key } = sample;
+    if (this.#mismatches.has(topic)) return;
+
+    const ownBytes = this.#keys.encode(key);
+    const expected =
+      this.#internal?.sink.partitioner?.(this.#internal.topic, key, null, partitionCount) ??
+      partitionOf(bufferOf(ownBytes), partitionCount);
+
+    if (partition === expected) {
+      const keys = this.#matchingKeys.get(topic) ?? new Set();
+      if (keys.size < MATCHING_KEY_COUNT_MIN) this.#matchingKeys.set(topic, keys.add(ownBytes));
+    } else {
+      const found = `A key in partition ${partition} is looked up in partition ${expected}.`;
+      this.#mismatches.set(topic, `${found} ${this.#advice(sample, ownBytes)}`);
+    }
+  }
+
+  #advice({ bytes }: SampledKey, ownBytes: Bytes): string {
+    const sink = this.#internal?.sink;
+    if (sink?.partitioner !== undefined)
+      return "Make otherPartitioner return the partition that the topic's producer chooses.";
+
+    const repartition =
+      "read the topic with builder.stream(...).repartition(), and .toTable() for a table";
+    if (bytes !== undefined && bytes !== ownBytes)
+      return (
+        "The topic's producer serializes that key to other bytes than this application, as " +
+        "happens with another schema ID. Use the producer's exact key schema and serde, or " +
+        `${repartition}.`
+      );
+
+    const cause =
+      bytes === undefined
+        ? "The topic was written with another key schema, partitioner or partition count."
+        : "The topic was written with another partitioner than murmur2, such as librdkafka's " +
+          "default, or with another partition count.";
+    return `${cause} To fix it, ${sink?.isSubscription ? "pass otherPartitioner, or " : ""}${repartition}.`;
+  }
+}
+
+/** Returns the partitioning of each join for which it can be computed from a key. */
+export function joinPartitionings(host: TaskHost): JoinPartitioning[] {
+  const { plan, settings } = host;
+  const keysOf = (serde: AnySerde, topic: string): Codec => codecOf(serde, { topic, isKey: true });
+  const sinks = [...plan.nodes.values()].filter((node) => node.kind === "sink");
+
+  return plan.joined.flatMap((names) => {
+    // A new key is repartitioned before a join, so these sources have the keys that are joined.
+    const sources = plan.sourcesAbove(names);
+    const sourceTopics = topicsOf(
+      "",
+      sources.filter(({ isInternal }) => !isInternal),
+    );
+    const internalTopics = sources.flatMap(({ isInternal, topics }) => (isInternal ? topics : []));
+
+    for (const read of internalTopics) {
+      const sink = sinks.find((each) => each.isInternal && each.topic.name === read.name)!;
+      // Any other partitioner may depend on the value.
+      const dependsOnKey = sink.partitioner === undefined || sink.isSubscription;
+      if (!dependsOnKey || windowBytesOf(read.key) > 0) continue;
+
+      const topic = topicName(settings.applicationId, sink, read);
+      const keys = keysOf(read.key, topic);
+      return new JoinPartitioning({ sourceTopics, keys, internal: { topic, sink } });
+    }
+
+    const [store] = plan.nodesAbove(names).flatMap(storesOf);
+    if (store === undefined || sourceTopics.length < 2) return [];
+    return new JoinPartitioning({ sourceTopics, keys: keysOf(store.key, storeTopic(host, store)) });
+  });
+}

@@ -1,0 +1,184 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { topic, type Serde } from "@naru/client";
+import { StreamsBuilder, type TableJoined } from "@naru/streams";
+import { input, output, Stage, text } from "./test-cluster.ts";
+
+const PARTITION_COUNT = 3;
+const keys = Array.from({ length: 45 }, (_, at) => `k${at}`);
+const rows = topic("rows", text);
+const byNumber = (key: string): number => Number(key.slice(1)) % PARTITION_COUNT;
+const first = (value: string): string => value;
+
+/** Returns the table's topic with a serde that prefixes each key with a schema ID. */
+function rowsWithId(id: number) {
+  const key: Serde<string> = {
+    serialize: (plain) => `${id}${plain}`,
+    deserialize: (bytes) => String(bytes).slice(1),
+  };
+  return topic(rows.name, { ...text, key });
+}
+
+type Build = (builder: StreamsBuilder) => void;
+type Partitioner = typeof byNumber;
+
+function built(build: Build): StreamsBuilder {
+  const builder = new StreamsBuilder();
+  build(builder);
+  return builder;
+}
+
+function onForeignKey(from = rows, options: TableJoined<string, string, string> = {}): Build {
+  return (builder) =>
+    builder.table(input).join(builder.table(from), first, first, options).toStream().to(output);
+}
+
+const onKey: Build = (builder) => builder.stream(input).join(builder.table(rows), first).to(output);
+
+interface Input {
+  readonly written?: typeof rows;
+  readonly left?: Partitioner;
+  readonly right?: Partitioner;
+}
+
+async function write(stage: Stage, { written = rows, left, right }: Input): Promise<void> {
+  await stage.kafka.admin().createTopic({
+    name: rows.name,
+    numPartitions: PARTITION_COUNT,
+    configs: { "cleanup.policy": "compact" },
+  });
+  const producer = stage.kafka.producer();
+  await producer.send(
+    keys.map((key) => ({ topic: written, key, value: key, partition: right?.(key) })),
+  );
+  await stage.sim.clock.after(10);
+  await producer.send(
+    keys.map((key) => ({ topic: input, key, value: key, partition: left?.(key) })),
+  );
+}
+
+const cases: Record<string, Input & { build: Build; warning?: RegExp }> = {
+  "a foreign table with another schema ID": {
+    build: onForeignKey(rowsWithId(2)),
+    written: rowsWithId(1),
+    warning: /topic rows.*other bytes.*exact key schema/,
+  },
+  "a foreign table with another partitioner": {
+    build: onForeignKey(),
+    right: byNumber,
+    warning: /topic rows.*librdkafka.*pass otherPartitioner/,
+  },
+  "a wrong otherPartitioner": {
+    build: onForeignKey(rows, { otherPartitioner: () => 0 }),
+    warning: /topic rows.*Make otherPartitioner/,
+  },
+  "a repartitioned stream and a table with another partitioner": {
+    build: (builder) =>
+      builder.stream(input).repartition().join(builder.table(rows), first).to(output),
+    right: byNumber,
+    warning: /topic rows.*librdkafka.*To fix it, read/,
+  },
+  "a table with another partitioner than the stream": {
+    build: onKey,
+    right: byNumber,
+    warning: /topic rows.*not co-partitioned with t\./,
+  },
+  "two streams with different partitioners": {
+    build: (builder) =>
+      builder
+        .stream(input)
+        .join(builder.stream(rows), first, { withinMs: 1_000, graceMs: 0 })
+        .to(output),
+    left: byNumber,
+    warning: /topic t\..*not co-partitioned with rows/,
+  },
+  "two topics that share another partitioner": { build: onKey, left: byNumber, right: byNumber },
+  "a left table with another partitioner": { build: onForeignKey(), left: byNumber },
+  "another schema ID with the right otherPartitioner": {
+    build: onForeignKey(rowsWithId(2), { otherPartitioner: (_topic, key) => byNumber(key) }),
+    written: rowsWithId(1),
+    right: byNumber,
+  },
+  "a stream that is repartitioned to match the table": {
+    build: (builder) =>
+      builder
+        .stream(input)
+        .repartition({ partitioner: (_topic, _key, value) => byNumber(value!) })
+        .join(builder.table(rows), first)
+        .to(output),
+    right: byNumber,
+  },
+  "a table that is repartitioned as the warning advises": {
+    build: (builder) =>
+      builder
+        .table(input)
+        .join(builder.stream(rowsWithId(2)).repartition().toTable(), first, first)
+        .toStream()
+        .to(output),
+    written: rowsWithId(1),
+    right: byNumber,
+  },
+  "a global table with another partitioner": {
+    build: (builder) =>
+      builder
+        .stream(input)
+        .join(builder.globalTable(rows), (key) => key, first)
+        .to(output),
+    right: byNumber,
+  },
+};
+
+for (const [name, { build, warning, ...given }] of Object.entries(cases)) {
+  test(`${name}: ${warning ? "the join warns once" : "all rows join without a warning"}`, () =>
+    Stage.run(PARTITION_COUNT, async (stage) => {
+      await write(stage, given);
+      const streams = await stage.start(built(build));
+      await stage.sim.clock.after(2_000);
+
+      const count = warning ? 1 : 0;
+      assert.equal(new Set(await stage.results()).size === keys.length, warning === undefined);
+      assert.match(stage.warnings.join(), warning ?? /^$/);
+      assert.equal(stage.warnings.length, count);
+      assert.equal(streams.metrics()["key-mismatch-total"], count);
+      assert.equal(streams.state(), "RUNNING");
+    }));
+}
+
+for (const [name, id, given, warning] of [
+  ["in other partitions", 1, { right: byNumber }, /topic rows.*key schema, partitioner/],
+  ["with an earlier key schema", 2, {}, /store rows.*now serializes to other bytes/],
+] as const) {
+  test(`restored rows ${name} cause a warning without new input`, () =>
+    Stage.run(PARTITION_COUNT, async (stage) => {
+      await write(stage, { ...given, written: rowsWithId(1) });
+      const earlier = await stage.start(built(onForeignKey(rowsWithId(1))));
+      await stage.sim.clock.after(2_000);
+      await earlier.close();
+      stage.warnings.length = 0;
+
+      await stage.start(built(onForeignKey(rowsWithId(id))));
+      assert.equal(stage.warnings.length, 1);
+      assert.match(stage.warnings[0]!, warning);
+    }));
+}
+
+test("a query warns only if a row with another partitioner can be on another instance", () =>
+  Stage.run(PARTITION_COUNT, async (stage) => {
+    await write(stage, { right: byNumber });
+    const builder = new StreamsBuilder();
+    const tables = [builder.table(rows, { store: "rows" }), builder.table(input, { store: "t" })];
+    const streams = await stage.start(builder);
+    const query = async (): Promise<void> => {
+      await stage.sim.clock.after(10_000);
+      for (const table of tables)
+        await Promise.allSettled([...keys, "none"].map((key) => streams.store(table).get(key)));
+    };
+
+    await query();
+    assert.equal(stage.warnings.join(), "");
+
+    await stage.start(builder, {}, "two");
+    await query();
+    assert.equal(stage.warnings.length, 1);
+    assert.match(stage.warnings[0]!, /queries by key can miss rows of store rows/);
+  }));
