@@ -7,6 +7,7 @@
 //   npm run simulate -- --streams            run a @naru/streams application on the cluster
 //   npm run simulate -- --enrichment         the same with lookups and foreign-key joins
 //   npm run simulate -- --lookup-outages     the same with a database that has outages
+//   npm run simulate -- --deployments        the same with all joins and rolling deployments
 //   npm run simulate -- --job-queue          run listeners under deploys, outages and crashing jobs
 //   npm run simulate -- --retention          check what four weeks of retention and expiry delete
 //   npm run simulate -- --endurance          run every kind of client for 48 hours without faults
@@ -22,6 +23,7 @@ import { simulateJobQueues } from "./job-queue/job-queue.ts";
 import { simulateRetention } from "./retention/retention-simulation.ts";
 import { enrichment } from "./streams/enrichment.ts";
 import { lookupOutages } from "./streams/lookup-outages.ts";
+import { evolvingJoins } from "./streams/evolving-joins.ts";
 import { simulateStreams } from "./streams/streams-simulation.ts";
 import { startWatchdog } from "./watchdog.ts";
 
@@ -39,6 +41,7 @@ const { values } = parseArgs({
     "long-intervals": { type: "boolean", default: false },
     retention: { type: "boolean", default: false },
     "lookup-outages": { type: "boolean", default: false },
+    deployments: { type: "boolean", default: false },
     enrichment: { type: "boolean", default: false },
     streams: { type: "boolean", default: false },
     "no-hidden-damage": { type: "boolean", default: false },
@@ -64,6 +67,7 @@ function simulate(options: SimulationOptions): Promise<SimulationResult> {
   if (values.retention) return simulateRetention(options);
   if (values["lookup-outages"])
     return simulateStreams({ ...options, application: lookupOutages(options.seed) });
+  if (values.deployments) return simulateStreams({ ...options, application: evolvingJoins });
   if (values.enrichment) return simulateStreams({ ...options, application: enrichment });
   return values.streams ? simulateStreams(options) : simulateCluster(options);
 }

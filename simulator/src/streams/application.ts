@@ -20,11 +20,27 @@ export interface Application {
   readonly sourceTopics: readonly string[];
   /** The number of internal topics that its tasks read. */
   readonly repartitionCount: number;
-  builder(runtime: Runtime): StreamsBuilder;
+  readonly deployments?: Deployments;
+  /** Builds the version of the topology that has these changes. */
+  builder(runtime: Runtime, changes: readonly string[]): StreamsBuilder;
   /** Returns the input records of one step. */
   records(random: Random, index: number, nowMs: number): SourceRecord[];
   /** Returns the final value of each result key. */
   ledger(records: readonly SourceRecord[]): Map<string | null, string | null>;
+}
+
+/** The rolling deployments of an application. */
+export interface Deployments {
+  /** Each is deployed once, in random order. */
+  readonly changes: readonly string[];
+  /** The source topics that the first version does not read. */
+  readonly addedTopics: readonly string[];
+  /** The topics that no task reads. */
+  readonly otherTopics: readonly string[];
+  /** Returns the input that is processed before the first deployment. */
+  firstRecords(nowMs: number): SourceRecord[];
+  /** Returns the input that is written after the last version has caught up. */
+  lastRecords(nowMs: number): SourceRecord[];
 }
 
 /** Creates a record whose key is `id`, in the partition `id` modulo the partition count. */

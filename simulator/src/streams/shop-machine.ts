@@ -10,6 +10,8 @@ export class ShopMachine {
   readonly name: string;
   readonly files = new SimulatedFiles();
   streams: KafkaStreams | undefined;
+  /** The changes to the application with which the next instance starts. */
+  changes: readonly string[] = [];
   readonly #cluster: SimulatedCluster;
   readonly #application: Application;
   readonly #options: StreamsOptions;
@@ -29,7 +31,7 @@ export class ShopMachine {
   start(): void {
     if (this.streams !== undefined) return;
     const kafka = this.#cluster.kafka(this.name, { requestTimeoutMs: 4_000 });
-    const builder = this.#application.builder(kafka.runtime);
+    const builder = this.#application.builder(kafka.runtime, this.changes);
     const streams = (this.streams = new KafkaStreams(kafka, builder, this.#options));
     streams.start().catch(() => {});
     streams.ended.catch((error: Error & { code?: string }) => {

@@ -4,6 +4,7 @@ import { RunningTask } from "../../../packages/streams/src/instance/running-task
 import { Subscriber } from "../../../packages/streams/src/processors/foreign-key-join.ts";
 import { RecordQueue } from "../../../packages/streams/src/task/record-queue.ts";
 import { enrichment } from "./enrichment.ts";
+import { evolvingJoins } from "./evolving-joins.ts";
 import { simulateStreams } from "./streams-simulation.ts";
 
 test("a streams application keeps its processing guarantees under faults", async () => {
@@ -40,6 +41,10 @@ test("an injected bug is detected: a task with a backlog commits without flushin
     findings.push(...(await simulateStreams({ seed })).findings);
   }
   assert.match(findings.join(), /result count events/);
+});
+
+test("every kind of join matches its ledger through each change that is safe to roll", async () => {
+  assert.deepEqual((await simulateStreams({ seed: 1, application: evolvingJoins })).findings, []);
 });
 
 test("lookups and foreign-key joins match their ledger under faults", async () => {

@@ -3,7 +3,13 @@ import type { ConsumerRecord, Kafka } from "@naru/client";
 import type { Logger, Random } from "@naru/runtime";
 import type { StreamsOptions } from "@naru/streams";
 import { BROKERS, SimulatedCluster } from "../simulated-cluster.ts";
-import { PARTITION_COUNT, results, type Application, type SourceRecord } from "./application.ts";
+import {
+  PARTITION_COUNT,
+  results,
+  type Application,
+  type Deployments,
+  type SourceRecord,
+} from "./application.ts";
 import { ShopMachine } from "./shop-machine.ts";
 import { shop } from "./shop.ts";
 
@@ -21,6 +27,15 @@ interface SimulationOptions {
   readonly application?: Application;
   readonly report?: (line: string) => void;
   readonly logger?: Logger;
+}
+
+interface Run {
+  readonly kafka: Kafka;
+  readonly application: Application;
+  readonly machines: readonly ShopMachine[];
+  readonly random: Random;
+  readonly injectFault: () => Promise<void>;
+  readonly log: (line: string) => void;
 }
 
 const MOMENT_COUNT = 24;
@@ -86,36 +101,37 @@ export async function simulateStreams({
   const machines = ["m1", "m2", "m3"].map(
     (name) => new ShopMachine(name, cluster, application, options),
   );
+  const { deployments } = application;
+
+  const log = (line: string): void => report(`${Math.round(clock.monotonicMs())} ms: ${line}`);
+  const last = () => clock.after(random.integer(pick([1_000, 2 * SESSION_MS])));
+  const injectFault = async (): Promise<void> => {
+    await clock.after(random.integer(4_000));
+    const name = pick(Object.keys(faults));
+    const machine = pick(machines);
+    const broker = pick(BROKERS);
+    log(`${name}: ${machine.name}, ${broker}`);
+    await faults[name]!({ cluster, machine, broker, random, last });
+    links.heal();
+    machine.start();
+  };
+
   await cluster
     .run(async () => {
       await cluster.startAll();
       const kafka = cluster.kafka("customers");
       await kafka.admin().createTopics(
-        [results.name, ...application.sourceTopics].map((name) => ({
-          name,
-          numPartitions: PARTITION_COUNT,
-          replicationFactor: 3,
-        })),
+        [results.name, ...application.sourceTopics, ...(deployments?.otherTopics ?? [])].map(
+          (name) => ({
+            name,
+            numPartitions: PARTITION_COUNT,
+            replicationFactor: 3,
+          }),
+        ),
       );
-      for (const machine of machines.slice(1)) machine.start();
-      const writing = write(kafka, application, random.fork("input"));
-      for (let left = FAULT_COUNT; left > 0; left -= 1) {
-        await clock.after(random.integer(4_000));
-        const name = pick(Object.keys(faults));
-        const machine = pick(machines);
-        const broker = pick(BROKERS);
-        report(`${Math.round(clock.monotonicMs())} ms: ${name}: ${machine.name}, ${broker}`);
-        await faults[name]!({
-          cluster,
-          machine,
-          broker,
-          random,
-          last: () => clock.after(random.integer(pick([1_000, 2 * SESSION_MS]))),
-        });
-        links.heal();
-        machine.start();
-      }
-      const expected = application.ledger(await writing);
+      const run = { kafka, application, machines, random, injectFault, log };
+      const input = await (deployments ? runDeployments(run, deployments) : runFaults(run));
+      const expected = application.ledger(input);
       await settle(kafka, application, machines);
       const live = await liveCounts(machines);
       await Promise.all(machines.map((machine) => machine.close()));
@@ -128,6 +144,58 @@ export async function simulateStreams({
     })
     .catch((error: Error) => cluster.failures.push(String(error.stack)));
   return { findings: cluster.failures, simulatedMs: clock.monotonicMs() };
+}
+
+/** Injects faults while input is written, and returns the input. */
+async function runFaults({
+  kafka,
+  application,
+  machines,
+  random,
+  injectFault,
+}: Run): Promise<SourceRecord[]> {
+  for (const machine of machines.slice(1)) machine.start();
+  const writing = write(kafka, application, random.fork("input"), (step) => step < MOMENT_COUNT);
+
+  for (let left = FAULT_COUNT; left > 0; left -= 1) await injectFault();
+  return writing;
+}
+
+/** Rolls out each change while input is written, with faults, and returns the input. */
+async function runDeployments(
+  { kafka, application, machines, random, injectFault, log }: Run,
+  deployments: Deployments,
+): Promise<SourceRecord[]> {
+  const { clock } = kafka.runtime;
+  const producer = kafka.producer();
+  const first = deployments.firstRecords(clock.nowMs());
+  const sourceTopics = application.sourceTopics.filter(
+    (name) => !deployments.addedTopics.includes(name),
+  );
+  await producer.send(first);
+  await settle(kafka, { ...application, sourceTopics }, machines);
+
+  const pending = [...deployments.changes];
+  const writing = write(kafka, application, random.fork("input"), () => pending.length > 0);
+  while (pending.length > 0) {
+    const at = random.integer(pending.length);
+    for (const machine of machines) {
+      log(`deployment of ${pending[at]}: ${machine.name}`);
+      await machine.close();
+      machine.changes = [...machine.changes, pending[at]!];
+      machine.start();
+      await clock.after(random.integer(4_000));
+      if (random.integer(deployments.changes.length * machines.length) < FAULT_COUNT)
+        await injectFault();
+    }
+    pending.splice(at, 1);
+  }
+
+  const written = await writing;
+  await settle(kafka, application, machines);
+  const last = deployments.lastRecords(clock.nowMs());
+  await producer.send(last);
+  return [...first, ...written, ...last];
 }
 
 function optionsOf(seed: number, pick: <Item>(items: readonly Item[]) => Item): StreamsOptions {
@@ -150,11 +218,12 @@ async function write(
   kafka: Kafka,
   application: Application,
   random: Random,
+  hasStep: (index: number) => boolean,
 ): Promise<SourceRecord[]> {
   const { clock } = kafka.runtime;
   const producer = kafka.producer();
   const written: SourceRecord[] = [];
-  for (let index = 0; index < MOMENT_COUNT; index += 1) {
+  for (let index = 0; hasStep(index); index += 1) {
     await clock.after(random.integer(2_000));
     const records = application.records(random, index, clock.nowMs() + 3_000);
     await producer.send(records);
