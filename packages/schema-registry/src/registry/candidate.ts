@@ -6,6 +6,7 @@ import type { StoredVersion } from "../store/registry-state.ts";
 import type { SchemaContent, SchemaReference } from "../store/schema-records.ts";
 import type { SchemaResolver } from "./schema-resolver.ts";
 import { configOf } from "./settings.ts";
+import { hasVersionProperty, withVersionProperty } from "./version-property.ts";
 import { LATEST, visible } from "./versions.ts";
 
 const MESSAGES_MAX = 20;
@@ -68,15 +69,31 @@ export class Candidate {
       this.#resolver.parse(this.#request, { isStored: false });
   }
 
+  /** The content as earlier releases stored it, which may already have an id. */
+  legacyContent(): SchemaContent {
+    if (this.#form === "canonical") return this.content;
+    return { ...this.content, schema: this.#parsed.legacyNormalized() };
+  }
+
+  /** Returns the latest version with this schema, preferring those that keep its earlier id. */
+  findIn(versions: readonly StoredVersion[]): StoredVersion | undefined {
+    let found = versions.filter((stored) => this.matches(stored));
+    const prefer = (isBetter: (stored: StoredVersion) => boolean): void => {
+      if (found.some(isBetter)) found = found.filter(isBetter);
+    };
+
+    if (this.#form === "normalized" && found.length > 1) {
+      const { schema } = this.legacyContent();
+      prefer((stored) => this.#resolver.formOf(stored, "legacyNormalized") === schema);
+    }
+    const isNumbered = hasVersionProperty(this.content.metadata);
+    prefer(({ metadata }) => hasVersionProperty(metadata) === isNumbered);
+    return found.at(-1);
+  }
+
   /** Returns whether a stored version has this schema. Omitted metadata and rules are ignored. */
   matches(stored: StoredVersion): boolean {
-    const {
-      schemaType,
-      schema,
-      references,
-      metadata = stored.metadata,
-      ruleSet = stored.ruleSet,
-    } = this.content;
+    const { schemaType, schema, references, ruleSet = stored.ruleSet } = this.content;
     if (schemaType !== stored.schemaType) return false;
     // Java's Avro serializer sends referenced types inline.
     const isInlined =
@@ -87,8 +104,8 @@ export class Candidate {
     const storedReferences = isInlined ? undefined : this.#ordered(stored.references);
     return (
       hasText &&
-      sortedJson([references, metadata, ruleSet]) ===
-        sortedJson([storedReferences, stored.metadata, stored.ruleSet])
+      this.#hasMetadataOf(stored) &&
+      sortedJson([references, ruleSet]) === sortedJson([storedReferences, stored.ruleSet])
     );
   }
 
@@ -104,6 +121,17 @@ export class Candidate {
       if (messages.length > 0) return messages.slice(0, MESSAGES_MAX);
     }
     return [];
+  }
+
+  /** If only one side has `confluent:version`, the stored version's number stands in for the other. */
+  #hasMetadataOf(stored: StoredVersion): boolean {
+    const both = [this.content.metadata ?? stored.metadata, stored.metadata];
+    const isNumbered = both.some(hasVersionProperty);
+
+    const [own, other] = both.map((each) =>
+      isNumbered && !hasVersionProperty(each) ? withVersionProperty(each, stored.version) : each,
+    );
+    return sortedJson([own]) === sortedJson([other]);
   }
 
   #compare(stored: StoredVersion): string[] {

@@ -12,6 +12,7 @@ import {
 import { Candidate, type SchemaRequest } from "./candidate.ts";
 import type { SchemaResolver } from "./schema-resolver.ts";
 import { configOf, modeOf, requireWritable } from "./settings.ts";
+import { hasVersionProperty, withVersionProperty } from "./version-property.ts";
 import { referrersOf, visible } from "./versions.ts";
 
 /** Maximum size of a stored version. It fits Kafka's default `max.message.bytes`. */
@@ -33,11 +34,10 @@ export function register(resolver: SchemaResolver, given: SchemaRequest): Change
         }
       : given;
   const candidate = new Candidate(resolver, request);
-  const existing = live.findLast(
-    (stored) =>
-      stored.id === (id ?? stored.id) &&
-      stored.version === (version ?? stored.version) &&
-      candidate.matches(stored),
+  const existing = candidate.findIn(
+    live.filter(
+      (stored) => stored.id === (id ?? stored.id) && stored.version === (version ?? stored.version),
+    ),
   );
   if (existing !== undefined) return { records: [], result: existing };
 
@@ -86,7 +86,9 @@ function appended(
       "INVALID_SCHEMA",
       `The next version of ${quoted(subject)} is ${version}. Use that version, or omit it.`,
     );
-  const messages = candidate.incompatibilities(visible(state.versions(subject)));
+
+  const live = visible(state.versions(subject));
+  const messages = candidate.incompatibilities(live);
   if (messages.length > 0) {
     const level = configOf(state, subject).compatibilityLevel;
     reject(
@@ -94,10 +96,31 @@ function appended(
       `The schema is incompatible with subject ${quoted(subject)} at level ${level}. ${messages.join(" ")}`,
     );
   }
-  const { content } = candidate;
-  const guid = schemaGuid(content);
-  const id = state.holders(guid).find((stored) => isSame(stored, content))?.id ?? state.maxId + 1;
-  return { ...content, subject, version, id, guid, deleted: false };
+
+  const isUnchanged = request.version !== undefined && candidate.findIn(live) !== undefined;
+  const given = candidate.content.metadata;
+  const metadata =
+    isUnchanged || hasVersionProperty(given) ? withVersionProperty(given, version) : given;
+  const forms = [candidate.legacyContent(), candidate.content].map((form) => ({
+    ...form,
+    metadata,
+  }));
+  return { ...identified(state, forms), subject, version, deleted: false };
+}
+
+/** Returns the first form of a schema that has an id, or else the last form with a new id. */
+function identified(
+  state: RegistryState,
+  forms: readonly SchemaContent[],
+): SchemaContent & Pick<StoredVersion, "id" | "guid"> {
+  for (const content of forms) {
+    const guid = schemaGuid(content);
+    const holder = state.holders(guid).find((stored) => isSame(stored, content));
+    if (holder !== undefined) return { ...content, guid, id: holder.id };
+  }
+
+  const content = forms.at(-1)!;
+  return { ...content, guid: schemaGuid(content), id: state.maxId + 1 };
 }
 
 function imported(

@@ -9,7 +9,7 @@ const REFERENCES_MAX = 500;
 const REFERENCED_LENGTH_MAX = 4_000_000;
 
 /** The texts by which two schemas are compared for equality. */
-export type SchemaForm = "canonical" | "normalized" | "resolved";
+export type SchemaForm = "canonical" | "normalized" | "legacyNormalized" | "resolved";
 
 /** Parses schemas together with the stored versions that they reference. */
 export class SchemaResolver {

@@ -77,8 +77,11 @@ export function versionOf(c: Context): number {
   );
 }
 
-/** Reads a JSON request body of bounded size and depth. */
-export async function bodyOf({ req }: Context): Promise<Record<string, unknown>> {
+/** Reads a JSON request body of bounded size and depth. Null fields are omitted by default. */
+export async function bodyOf(
+  { req }: Context,
+  { keepsNulls = false } = {},
+): Promise<Record<string, unknown>> {
   if (!MEDIA_TYPE.test(req.header("content-type") ?? "application/json"))
     reject(
       "UNSUPPORTED_MEDIA_TYPE",
@@ -89,7 +92,8 @@ export async function bodyOf({ req }: Context): Promise<Record<string, unknown>>
   const text = declared === undefined ? await chunkedText(req.raw) : await req.text();
   try {
     parseJson(text);
-    return parseObject(text.trim());
+    const body = parseObject(text.trim());
+    return keepsNulls ? (JSON.parse(text.trim()) as typeof body) : body;
   } catch (error) {
     return reject("BAD_REQUEST", `The request body is not a JSON object. ${messageOf(error)}`);
   }

@@ -14,14 +14,19 @@ export const schemaRoutes: Routes = {
   "GET /schemas": (c, registry) => {
     const { state } = registry;
     const prefix = unqualified(c.req.query("subjectPrefix") ?? "");
+    const aliases = flag(c, "aliases") ? aliasesBySubject(registry, prefix) : undefined;
+
     const versions = state
       .subjects()
-      .filter((subject) => subject.startsWith(prefix))
+      .filter((subject) => subject.startsWith(prefix) || aliases?.has(subject))
       .flatMap((subject) =>
         visible(state.versions(subject), visibilityOf(c)).slice(flag(c, "latestOnly") ? -1 : 0),
       );
     return Promise.all(
-      page(c, versions, LISTED_SCHEMAS_MAX).map((stored) => versionResponse(c, registry, stored)),
+      page(c, versions, LISTED_SCHEMAS_MAX).map(async (stored) => ({
+        ...(await versionResponse(c, registry, stored)),
+        aliases: aliases?.get(stored.subject),
+      })),
     );
   },
   "GET /schemas/types": () => schemaTypes,
@@ -43,6 +48,18 @@ export const schemaRoutes: Routes = {
   "GET /schemas/guids/:guid/ids": (c, registry) =>
     Array.from(new Set(holdersOf(c, registry).map(({ id }) => id)), (id) => ({ context: ".", id })),
 };
+
+/** Returns the aliases that start with a prefix, by the subject that they stand for. */
+function aliasesBySubject({ state }: Registry, prefix: string): Map<string, string[]> {
+  const aliases = new Map<string, string[]>();
+  for (const [name, { alias }] of state.configs) {
+    // `unqualified` would reject an alias into a context, which another registry may have stored.
+    const subject = alias?.replace(/^:[.*]:/, "");
+    if (subject && name?.startsWith(prefix))
+      aliases.set(subject, [...(aliases.get(subject) ?? []), name].sort());
+  }
+  return aliases;
+}
 
 function holdersOf(c: Context, { state }: Registry): StoredVersion[] {
   const { id, guid = "" } = c.req.param() as { id?: string; guid?: string };

@@ -74,8 +74,15 @@ export const settingRoutes: Routes = {
 
   "PUT /mode/:subject?": async (c, { state, change }) => {
     const subject = scopeOf(c);
+    const { mode: given } = await bodyOf(c, { keepsNulls: true });
+    if (given === null)
+      return change("registry", () => ({
+        records: [settingRecord("MODE", subject, undefined)],
+        result: { mode: null },
+      }));
+
     const mode =
-      choiceOf(modes, (await bodyOf(c))["mode"]) ??
+      choiceOf(modes, given) ??
       reject("INVALID_MODE", `"mode" must be one of ${modes.join(", ")}.`);
     // Requires registry-wide access, because IMPORT mode purges versions and assigns ids, and a
     // subject's mode overrides a global READONLY.

@@ -88,7 +88,7 @@ export const subjectRoutes: Routes = {
     const request = await requestOf(c, registry);
     const versions = requireSubject(registry.state, request.subject, visibilityOf(c));
     const candidate = new Candidate(registry.resolver, request);
-    const found = versions.findLast((stored) => candidate.matches(stored));
+    const found = candidate.findIn(versions);
     return versionResponse(
       c,
       registry,

@@ -40,6 +40,74 @@ registryTest("equal text with another type or other metadata gets another id", a
   await r.expect(REGISTER, { id: 5 }, { ...first, metadata: { properties: { major: "2" } } });
 });
 
+/** Returns a schema with these keys in a default and deep in a property, as 68c72ddd normalized it. */
+function withKeys(keys: string): { schema: string } {
+  const entries = Object.fromEntries(Array.from(keys, (key) => [key, 1]));
+  const field = { name: "f", type: { type: "map", values: "int" }, default: entries };
+  return {
+    schema: JSON.stringify({ name: "R", type: "record", fields: [field], p: [{ entries }] }),
+  };
+}
+
+registryTest("normalize ignores the order of keys in Avro properties and defaults", async (r) => {
+  const stored = { id: 1, ...withKeys("abc") };
+  await r.expect(`${REGISTER}?normalize=true`, stored, withKeys("cba"));
+  await r.expect(`${REGISTER}?normalize=true`, stored, withKeys("bca"));
+  await r.expect("POST /subjects/other/versions?normalize=true", stored, withKeys("acb"));
+  await r.expect(REGISTER, { id: 2 }, withKeys("cba"));
+});
+
+registryTest("schemas that an earlier release normalized keep their ids", async (r) => {
+  const schemas = ["cba", "abc", "bca"].map(withKeys);
+  await r.expect("PUT /mode", {}, { mode: "IMPORT" });
+  for (const [at, each] of schemas.entries()) await r.expect(REGISTER, {}, { ...each, id: at + 1 });
+  await r.expect("PUT /mode", {}, { mode: "READWRITE" });
+
+  for (const [at, each] of schemas.entries())
+    for (const path of ["s/versions", "s", `new-${at}/versions`])
+      await r.expect(`POST /subjects/${path}?normalize=true`, { id: at + 1, ...each }, each);
+});
+
+registryTest("an unchanged schema with the next version number gets its own id", async (r) => {
+  const numbered = (version: number) => ({
+    metadata: { properties: { "confluent:version": String(version) } },
+  });
+  await r.expect(REGISTER, { id: 1 }, first);
+  await r.expect(REGISTER, { id: 2, version: 2, ...numbered(2) }, { ...first, version: 2 });
+  await r.expect(REGISTER, { id: 2, version: 2 }, { ...first, version: 2 });
+  await r.rejects(REGISTER, 42201, { ...first, version: 4 });
+
+  await r.expect(REGISTER, { id: 1 }, first);
+  await r.expect("POST /subjects/other/versions", { id: 1 }, { ...first, version: 1 });
+  for (const id of [1, 2])
+    await r.expect("POST /subjects/s", { id }, { ...first, ...numbered(id) });
+
+  await r.expect(REGISTER, { id: 3, ...numbered(3) }, second);
+  await r.expect(REGISTER, { id: 3 }, { ...second, metadata: {} });
+});
+
+registryTest("a null mode clears the mode", async (r) => {
+  for (const path of ["/mode", "/mode/s"]) {
+    await r.expect(`PUT ${path}`, {}, { mode: "READONLY" });
+    await r.rejects(`PUT ${path}`, 42204, { mdoe: "READONLY" });
+    await r.expect(`PUT ${path}`, { mode: null }, { mode: null });
+    await r.expect(`GET ${path}?defaultToGlobal=true`, { mode: "READWRITE" });
+  }
+  await r.rejects("GET /mode/s", 40409);
+});
+
+registryTest("a list of schemas includes the aliases with its prefix on request", async (r) => {
+  const aliasesIn = async (query: string): Promise<unknown[]> =>
+    Object.values(await r.send(`GET /schemas?${query}`)).map((each) => Object(each).aliases);
+  await r.expect(REGISTER, {}, first);
+  for (const name of ["b", "a"]) await r.expect(`PUT /config/${name}`, {}, { alias: "s" });
+
+  assert.deepEqual(await aliasesIn("aliases=true"), [["a", "b"]]);
+  assert.deepEqual(await aliasesIn("aliases=true&subjectPrefix=a"), [["a"]]);
+  assert.deepEqual(await aliasesIn("subjectPrefix=a"), []);
+  assert.deepEqual(await aliasesIn(""), [undefined]);
+});
+
 registryTest("the compatibility level selects the direction and versions to check", async (r) => {
   const check = "POST /compatibility/subjects/s/versions";
   await r.expect(`${check}/latest`, { is_compatible: true }, first);

@@ -16,18 +16,23 @@ type Entries = readonly (readonly [string, Json | undefined])[];
 export class AvroPrinter {
   readonly #known: Set<string>;
   readonly #isNormalized: boolean;
+  readonly #sortsValues: boolean;
   #depth = 0;
 
   /** The types in `known` are printed by name only. */
   constructor({
     known = [],
     isNormalized = false,
+    sortsValues = false,
   }: {
     known?: readonly string[];
     isNormalized?: boolean;
+    /** Sorts the keys within defaults and the values of properties. */
+    sortsValues?: boolean;
   }) {
     this.#known = new Set(known);
     this.#isNormalized = isNormalized;
+    this.#sortsValues = sortsValues;
   }
 
   print(type: AvroType): string {
@@ -99,7 +104,7 @@ export class AvroPrinter {
       ["name", field.name],
       ["type", this.#type(field.type, namespace)],
       ["doc", field.doc],
-      ["default", field.default],
+      ["default", field.default && this.#value(field.default)],
       ["order", field.order],
       ["aliases", this.#aliases(field.aliases)],
       ...this.#properties(field),
@@ -121,9 +126,17 @@ export class AvroPrinter {
   }
 
   #properties({ properties }: { properties: JsonObject }): Entries {
-    return this.#isNormalized
-      ? [...properties].sort(([a], [b]) => (a < b ? -1 : 1))
-      : [...properties];
+    return this.#isNormalized ? this.#sorted(properties) : [...properties];
+  }
+
+  #sorted(object: JsonObject): Entries {
+    return [...object.keys()].sort().map((key) => [key, this.#value(object.get(key)!)]);
+  }
+
+  #value(value: Json): Json {
+    if (!this.#sortsValues) return value;
+    if (Array.isArray(value)) return value.map((item) => this.#value(item));
+    return value instanceof Map ? objectOf(this.#sorted(value)) : value;
   }
 }
 

@@ -21,6 +21,11 @@ export class AvroSchema implements ParsedSchema {
   }
 
   normalized(): string {
+    const style = { known: this.#importedNames, isNormalized: true, sortsValues: true };
+    return new AvroPrinter(style).print(this.#root);
+  }
+
+  legacyNormalized(): string {
     return new AvroPrinter({ known: this.#importedNames, isNormalized: true }).print(this.#root);
   }
 

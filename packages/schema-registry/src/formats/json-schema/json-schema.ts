@@ -25,6 +25,10 @@ export class JsonSchema implements ParsedSchema {
     return printJson(this.#root, { sortsKeys: true });
   }
 
+  legacyNormalized(): string {
+    return this.normalized();
+  }
+
   formatted(): undefined {
     return undefined;
   }

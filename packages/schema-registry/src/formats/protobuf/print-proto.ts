@@ -16,6 +16,7 @@ import {
 import { ProtoOptions, type ProtoElement } from "./proto-options.ts";
 import { parentOf, ProtoSymbols, scopeOf, type ProtoImports } from "./proto-symbols.ts";
 import { stringLiteral } from "./proto-tokens.ts";
+import { sortOptions } from "./sort-options.ts";
 
 const Label = pb.FieldDescriptorProto_Label;
 const Type = pb.FieldDescriptorProto_Type;
@@ -26,6 +27,8 @@ interface PrintOptions {
   readonly imports?: ProtoImports;
   /** Sorts imports, fields and enum values, and fully qualifies type names. */
   readonly isNormalized?: boolean;
+  /** Sorts options, oneofs, reservations and extension ranges. */
+  readonly sortsDeclarations?: boolean;
   /**
    * Prints map entry messages that precede another nested message. Java's deserializer counts only
    * the messages in the text, whereas a client that sends a descriptor also counts map entries.
@@ -112,9 +115,12 @@ class ProtoPrinter {
         ]);
         return { text: `oneof ${oneof.name} ${body}`, fields };
       });
-    const ranges = this.#style.omitsExtensions ? [] : message.extensionRange;
+    if (this.#style.sortsDeclarations)
+      oneofs.sort((a, b) => a.fields[0]!.number - b.fields[0]!.number);
+
+    const ranges = this.#style.omitsExtensions ? [] : this.#byStart(message.extensionRange);
     return block([
-      this.#reserved(message.reservedRange.map(fieldRange), message.reservedName),
+      this.#reserved(this.#byStart(message.reservedRange).map(fieldRange), message.reservedName),
       this.#statements(message, scope),
       ...this.#interleaved(
         [plain, oneofs, this.#extends(message.extension, scope)],
@@ -173,7 +179,7 @@ class ProtoPrinter {
   }
 
   #field(field: pb.FieldDescriptorProto, scope: string): string {
-    const number = `= ${field.number}${bracketed([...pseudoOptions(field), ...this.#optionsOf(field, scope)])}`;
+    const number = `= ${field.number}${bracketed(this.#optionsOf(field, scope, pseudoOptions(field)))}`;
     const typeOf = ({ type, typeName }: pb.FieldDescriptorProto): string =>
       typeName === "" ? keywordOf(type) : this.#typeName(typeName, scope);
     const generated = this.#generatedType(field);
@@ -218,7 +224,7 @@ class ProtoPrinter {
     const values = [...type.value.slice(0, 1), ...this.#ordered(type.value.slice(1))];
     return `enum ${type.name} ${block([
       this.#reserved(
-        type.reservedRange.map((range) => rangeText(range, ENUM_NUMBER_MAX)),
+        this.#byStart(type.reservedRange).map((range) => rangeText(range, ENUM_NUMBER_MAX)),
         type.reservedName,
       ),
       this.#statements(type, scope),
@@ -240,7 +246,8 @@ class ProtoPrinter {
     return `service ${service.name} ${block([this.#statements(service, scope), methods])}`;
   }
 
-  #reserved(ranges: readonly string[], names: readonly string[]): string[] {
+  #reserved(ranges: readonly string[], given: readonly string[]): string[] {
+    const names = this.#style.sortsDeclarations ? given.toSorted() : given;
     return [ranges, this.#file.syntax === "editions" ? names : names.map(stringLiteral)]
       .filter((items) => items.length > 0)
       .map((items) => `reserved ${items.join(", ")};`);
@@ -250,11 +257,16 @@ class ProtoPrinter {
     return this.#optionsOf(element, scope).map((option) => `option ${option};`);
   }
 
-  #optionsOf(element: ProtoElement, scope: string): string[] {
-    const options = this.#options.print(element, scope);
+  #optionsOf(element: ProtoElement, scope: string, pseudo: readonly string[] = []): string[] {
+    const printed = [...pseudo, ...this.#options.print(element, scope)];
+    const options = this.#style.sortsDeclarations ? sortOptions(printed) : printed;
     return this.#style.omitsExtensions
       ? options.filter((option) => !option.startsWith("("))
       : options;
+  }
+
+  #byStart<Range extends { start: number }>(ranges: readonly Range[]): readonly Range[] {
+    return this.#style.sortsDeclarations ? ranges.toSorted((a, b) => a.start - b.start) : ranges;
   }
 
   #ordered<Item extends { number: number }>(items: readonly Item[]): readonly Item[] {

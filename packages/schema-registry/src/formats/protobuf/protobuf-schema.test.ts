@@ -19,6 +19,29 @@ test("text and its descriptor have the same canonical form", () => {
   assert.match(schema.normalized(), /map<string, .p.M> a = 1;\n {2}.p.M b = 2;/);
 });
 
+test("normalizing sorts options and the fields of their values by name", () => {
+  const text = parse(
+    proto3(`option java_package = "p"; option java_outer_classname = "C"; option go_package = "g";
+    message M { int32 a = 1 [json_name = "b", deprecated = true,
+      (confluent.field_meta) = { tags: ["z", "y"] rules: { name: "n" doc: "d" } }]; }`),
+  ).normalized();
+
+  assert.match(text, /go_package.*java_outer_classname.*java_package/s);
+  assert.match(text, /field_meta.*rules.*doc.*name.*"z".*"y".*deprecated.*json_name/s);
+  assert.equal(parse(text).normalized(), text);
+});
+
+test("normalizing ignores the order of oneofs, reservations and extension ranges", () => {
+  const parts = [1, 2].map(
+    (n) =>
+      `oneof o${n} { int32 f${n} = ${n}; } reserved 1${n}; reserved "r${n}"; extensions 2${n};`,
+  );
+  const normalized = (body: string[]): string =>
+    parse(`message M { ${body.join("")} }`).normalized();
+
+  assert.equal(normalized(parts.toReversed()), normalized(parts));
+});
+
 test("message indexes count a map entry only if the registered schema lists it", () => {
   const namesIn = (text: string): string =>
     parseProto(text)

@@ -29,6 +29,10 @@ export class ProtobufSchema implements ParsedSchema {
   }
 
   normalized(): string {
+    return this.#print({ isNormalized: true, sortsDeclarations: true });
+  }
+
+  legacyNormalized(): string {
     return this.#print({ isNormalized: true });
   }
 
