@@ -123,7 +123,7 @@ export class Candidate {
     return [];
   }
 
-  /** If only one side has `confluent:version`, the stored version's number stands in for the other. */
+  /** If only one side has `confluent:version`, the other defaults to the stored version. */
   #hasMetadataOf(stored: StoredVersion): boolean {
     const both = [this.content.metadata ?? stored.metadata, stored.metadata];
     const isNumbered = both.some(hasVersionProperty);

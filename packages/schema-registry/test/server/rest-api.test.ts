@@ -40,7 +40,7 @@ registryTest("equal text with another type or other metadata gets another id", a
   await r.expect(REGISTER, { id: 5 }, { ...first, metadata: { properties: { major: "2" } } });
 });
 
-/** Returns a schema with these keys in a default and deep in a property, as 68c72ddd normalized it. */
+/** Returns a schema with these keys in a default and a property, as 68c72ddd normalized it. */
 function withKeys(keys: string): { schema: string } {
   const entries = Object.fromEntries(Array.from(keys, (key) => [key, 1]));
   const field = { name: "f", type: { type: "map", values: "int" }, default: entries };

@@ -24,7 +24,7 @@ interface JoinPartitioningOptions {
 }
 
 /**
- * The partitioning that one join requires of its source topics, which is that of its internal topic.
+ * The partitioning that one join requires of its source topics: that of its internal topic.
  * Without one, the topics may share any partitioning, so they are only compared with a source topic
  * that has proved to use the default one.
  */

@@ -11,8 +11,8 @@
  *
  * A hash also changes when a deployment changes a serde or a function. Unlike in Java, the row of a
  * dropped response therefore resubscribes, unless it still awaits a newer response. The response to
- * a resubscription is accepted by the hash that was sent, so the exchange ends even if a value never
- * serializes the same way twice.
+ * a resubscription is accepted by the hash that was sent, so the exchange ends even if a value
+ * never serializes the same way twice.
  *
  * A response does not contain its foreign key, so a changed extractor is not detected.
  */
