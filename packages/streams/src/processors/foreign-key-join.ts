@@ -37,7 +37,7 @@ import type {
 import type { Join } from "./table-joins.ts";
 
 /** Maximum subscriptions that a task tracks. Beyond it, a stale response can repeat a result. */
-const AWAITED_COUNT_MAX = 20_000;
+const AWAITED_COUNT_MAX = 50_000;
 
 export interface ForeignKeyJoinOptions extends Join {
   /** (left value, key) */
@@ -164,6 +164,7 @@ export const responsePartitioner: UserFunction<number> = (_topic, _key, response
   return primaryPartition ?? partitionOf(bufferOf(primaryKey), count as number);
 };
 
+type HashedRow = Pick<Subscription, "primaryKey" | "hash">;
 type Send = (foreignKey: unknown, instruction: Instruction) => void;
 
 /** Sends the subscriptions of one task. */
@@ -196,8 +197,7 @@ export class Subscriber {
     const send = this.#sender(record, { primaryKey, hash });
 
     this.#resubscribed.delete(primaryKey);
-    if (this.#awaited.size >= AWAITED_COUNT_MAX) this.#awaited.clear();
-    this.#awaited.set(primaryKey, hash);
+    this.#awaitResponse({ primaryKey, hash }, oldValue);
 
     let newKey: unknown;
     try {
@@ -250,6 +250,14 @@ export class Subscriber {
     return true;
   }
 
+  #awaitResponse({ primaryKey, hash }: HashedRow, oldValue: unknown): void {
+    // A new row has no earlier responses, unless it was just deleted.
+    if (oldValue === null && !this.#awaited.has(primaryKey)) return;
+
+    if (this.#awaited.size >= AWAITED_COUNT_MAX) this.#awaited.clear();
+    this.#awaited.set(primaryKey, hash);
+  }
+
   #hashOf(value: unknown): Bytes | null {
     return value === null ? null : murmur3(this.#values.encode(value));
   }
@@ -278,10 +286,7 @@ export class Subscriber {
     }
   }
 
-  #sender(
-    record: StreamRecord,
-    { primaryKey, hash }: Pick<Subscription, "primaryKey" | "hash">,
-  ): Send {
+  #sender(record: StreamRecord, { primaryKey, hash }: HashedRow): Send {
     const { task, forward } = this.#context;
     return (foreignKey, instruction) =>
       forward(
