@@ -153,7 +153,10 @@ function joinStreams({ clicks, views }: Record<"clicks" | "views", Stream>, has:
   const spanMs = has("windows") ? 2 * HOUR_MS : HOUR_MS;
   for (const kind of KINDS) {
     const options = { withinMs: spanMs, graceMs: spanMs, name: kind, store: kind };
-    writePairs(`window-${kind}`, clicks[kind as "outerJoin"](views, pair, options));
+    writePairs(
+      `window-${kind}`,
+      clicks[kind as "outerJoin"](views, (click, view) => pair(click, view), options),
+    );
   }
 
   clicks.groupByKey().count({ store: "counts" });
@@ -167,7 +170,7 @@ function joinStreams({ clicks, views }: Record<"clicks" | "views", Stream>, has:
     .to(results);
 }
 
-function writePairs(name: string, pairs: Stream): void {
+function writePairs(name: string, pairs: KStream<string | null, string>): void {
   pairs.selectKey((_id, both) => `${name} ${both}`).to(results);
 }
 

@@ -44,7 +44,7 @@ test("an injected bug is detected: a task with a backlog commits without flushin
 });
 
 test("every kind of join matches its ledger through each change that is safe to roll", async () => {
-  assert.deepEqual((await simulateStreams({ seed: 1, application: evolvingJoins })).findings, []);
+  assert.deepEqual((await simulateStreams({ seed: 7, application: evolvingJoins })).findings, []);
 });
 
 test("lookups and foreign-key joins match their ledger under faults", async () => {

@@ -30,6 +30,7 @@ interface SimulationOptions {
 }
 
 interface Run {
+  readonly seed: number;
   readonly kafka: Kafka;
   readonly application: Application;
   readonly machines: readonly ShopMachine[];
@@ -40,6 +41,7 @@ interface Run {
 
 const MOMENT_COUNT = 24;
 const FAULT_COUNT = 5;
+const CHANGES_PER_DEPLOYMENT_MAX = 4;
 const SESSION_MS = 6_000;
 /**
  * Processing takes no virtual time, so a task has a backlog during a commit only if it is waiting
@@ -129,7 +131,7 @@ export async function simulateStreams({
           }),
         ),
       );
-      const run = { kafka, application, machines, random, injectFault, log };
+      const run = { seed, kafka, application, machines, random, injectFault, log };
       const input = await (deployments ? runDeployments(run, deployments) : runFaults(run));
       const expected = application.ledger(input);
       await settle(kafka, application, machines);
@@ -163,7 +165,7 @@ async function runFaults({
 
 /** Rolls out each change while input is written, with faults, and returns the input. */
 async function runDeployments(
-  { kafka, application, machines, random, injectFault, log }: Run,
+  { kafka, application, machines, random, injectFault, log, seed }: Run,
   deployments: Deployments,
 ): Promise<SourceRecord[]> {
   const { clock } = kafka.runtime;
@@ -176,19 +178,23 @@ async function runDeployments(
   await settle(kafka, { ...application, sourceTopics }, machines);
 
   const pending = [...deployments.changes];
-  const writing = write(kafka, application, random.fork("input"), () => pending.length > 0);
-  while (pending.length > 0) {
-    const at = random.integer(pending.length);
+  const isDeployed = () => machines.at(-1)!.changes.length === deployments.changes.length;
+  const writing = write(kafka, application, random.fork("input"), () => !isDeployed());
+  while (!isDeployed()) {
+    const length = Math.min(pending.length, 1 + (seed % CHANGES_PER_DEPLOYMENT_MAX));
+    const changes = Array.from(
+      { length },
+      () => pending.splice(random.integer(pending.length), 1)[0]!,
+    );
     for (const machine of machines) {
-      log(`deployment of ${pending[at]}: ${machine.name}`);
+      log(`deployment of ${changes.join(", ")}: ${machine.name}`);
       await machine.close();
-      machine.changes = [...machine.changes, pending[at]!];
+      machine.changes = [...machine.changes, ...changes];
       machine.start();
       await clock.after(random.integer(4_000));
       if (random.integer(deployments.changes.length * machines.length) < FAULT_COUNT)
         await injectFault();
     }
-    pending.splice(at, 1);
   }
 
   const written = await writing;
