@@ -48,10 +48,7 @@ export async function listGroups(
   watched.isListed =
     responses.every((response) => response?.errorCode === 0) && !(await isCoordinatorOffline(poll));
 
-  for (const { group, coordinatorId } of watched.isListed ? restarting : []) {
-    if (group.coordinatorId === undefined)
-      Object.assign(group, { coordinatorId, state: "Dead", hasChanged: true });
-  }
+  if (watched.isListed) restarting.forEach(keepIfDeleted);
   dropMissing(poll, watched.groups);
   dropMissing(poll, watched.skipped);
 }
@@ -78,6 +75,14 @@ async function isCoordinatorOffline(poll: Poll): Promise<boolean> {
 /** A broker deletes an empty group without offsets, even between two starts of a crash loop. */
 function isRestarting(group: GroupState, nowMs: number): boolean {
   return !group.hasCommitted && !group.isShareGroup && group.recentStartsMs(nowMs).length > 1;
+}
+
+function keepIfDeleted({
+  group,
+  coordinatorId,
+}: Pick<GroupState, "coordinatorId"> & { group: GroupState }): void {
+  if (group.coordinatorId === undefined)
+    Object.assign(group, { coordinatorId, state: "Dead", hasChanged: true });
 }
 
 function take({ groups, skipped }: ClusterState, listed: ListedGroup, nodeId: number): void {
