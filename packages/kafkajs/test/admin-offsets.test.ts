@@ -83,6 +83,26 @@ for (const [earliest, marker, resolved] of [
     }));
 }
 
+test("resetOffsets defaults to the latest offset", () =>
+  inWorld(async (world) => {
+    const admin = world.kafka.admin();
+    await admin.setOffsets({ groupId, topic, partitions: [at(0, "6")] });
+
+    // @ts-expect-error The types require `earliest`, but JavaScript programs omit it.
+    await admin.resetOffsets({ groupId, topic });
+    assert.deepEqual(await world.committed(), ["-1", "-1", "-1", "-1"]);
+  }));
+
+test("fetchOffsets defaults to every topic, and neither resolves nor changes an offset", () =>
+  inWorld(async (world) => {
+    const admin = world.kafka.admin();
+    await admin.setOffsets({ groupId, topic, partitions: [at(0, "-2")] });
+
+    const partitions = [{ ...at(0, "-2"), metadata: null }];
+    assert.deepEqual(await admin.fetchOffsets({ groupId }), [{ topic, partitions }]);
+    assert.deepEqual(await world.committed(), ["-2", "-1", "-1", "-1"]);
+  }));
+
 test("offset calls follow a coordinator that moves, and report other errors", () =>
   inWorld(async ({ kafka, cluster }) => {
     const admin = kafka.admin();

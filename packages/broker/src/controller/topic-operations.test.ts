@@ -54,6 +54,64 @@ test("partitions are added only with a valid assignment for each", () => {
   }
 });
 
+/** Returns a cluster in which broker 2, one of the two replicas of `orders`, is fenced. */
+function rigWithBrokerDown() {
+  const rig = rigWith([1, 2]);
+  rig.beat(2, { wantFence: true });
+  assert.equal(placeOf(rig), "1 of 1,2, isr 1");
+  return rig;
+}
+
+test("new partitions keep the topic's replication factor while a broker is down", () => {
+  for (const [assignments, outcome, replicaCount] of [
+    [null, /^NONE/, 2],
+    [[{ brokerIds: [2, 3] }], /^NONE/, 2],
+    [[{ brokerIds: [3] }], /with 1 replica.*which have 2/, undefined],
+  ] as const) {
+    const rig = rigWithBrokerDown();
+    const topics = [{ name: "orders", count: 2, assignments }];
+    const request = { topics, timeoutMs: 0, validateOnly: false };
+    assert.match(
+      outcomeOf(rig.run((view) => createPartitions(view, request)).results[0]!),
+      outcome,
+    );
+
+    const added = rig.image.topics.byName("orders")!.partitions.get(1);
+    assert.equal(added?.replicas.length, replicaCount);
+    assert.ok(!added?.isr.includes(2));
+  }
+});
+
+test("a broker that is down gets replicas of a new topic, but is not in their ISR", () => {
+  const rig = rigWithBrokerDown();
+  const topic = {
+    name: "new",
+    numPartitions: 3,
+    replicationFactor: 3,
+    assignments: [],
+    configs: [],
+  };
+  rig.run((view) => createTopics(view, { topics: [topic] }));
+
+  for (const { leader, replicas, isr } of rig.image.topics.byName("new")!.partitions.values()) {
+    assert.deepEqual(new Set(replicas), new Set([1, 2, 3]));
+    assert.deepEqual(new Set(isr), new Set([1, 3]));
+    assert.ok(isr.includes(leader));
+  }
+});
+
+test("a reassignment counts a replica that is down toward the replication factor", () => {
+  for (const [replicas, outcome] of [
+    [[1, 3], /^NONE/],
+    [[1], /changed from 2 to 1/],
+  ] as const) {
+    const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, replicas }] }];
+    const request = { topics, allowReplicationFactorChange: false };
+    const { responses } = rigWithBrokerDown().run((view) => reassignPartitions(view, request));
+    assert.match(outcomeOf(responses[0]!.partitions[0]!), outcome);
+  }
+});
+
 test("a broker in controlled shutdown gets no new replicas", () => {
   const rig = rigWith([2, 1]);
   rig.beat(2, { wantShutDown: true });
