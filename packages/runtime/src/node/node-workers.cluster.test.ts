@@ -59,6 +59,9 @@ test("a thread that exits fails only its own job", async () => {
 });
 
 test("an abort signals the job, and terminates a thread that does not respond", async () => {
+  // On a busy machine, a thread takes longer to start than an aborted job may run.
+  await Promise.all([workers.run(double, 1), workers.run(double, 2)]);
+
   const controller = new AbortController();
   const jobOf = <Output>(exportName: string, run: Job<number, Output>["run"]) =>
     workers.run({ moduleUrl, exportName, run }, 0, [], controller.signal);

@@ -19,6 +19,8 @@ export function endThread(): never {
 /** Waits for the abort, and resolves to its reason. */
 export function waitForAbort(_input: number, signal: AbortSignal): Promise<string> {
   return new Promise((resolve) => {
+    // The abort can arrive while the thread imports this module.
+    if (signal.aborted) resolve(String(signal.reason));
     signal.addEventListener("abort", () => resolve(String(signal.reason)), { once: true });
   });
 }
