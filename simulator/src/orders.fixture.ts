@@ -10,6 +10,8 @@ type Config = Readonly<Record<string, string | number>>;
 export const ORDERS = { topic: "orders", partition: 0 };
 /** Longer than the high watermark checkpoint interval and the broker session timeout. */
 export const SETTLE_MS = 11_000;
+/** Matches the log lines that report a damaged replica. */
+export const DAMAGE = /^ERROR .*(copy the records from the leader|older copy|only replica)/;
 
 interface Setup {
   readonly config?: Config;

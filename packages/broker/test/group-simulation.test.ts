@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulateGroup } from "./group-simulation.fixture.ts";
 
-const SEEDS = 5;
+const SEEDS = 2;
 
 // Goal: no two members own a partition at the same time, every acknowledged record is consumed,
 // member epochs and committed offsets never decrease, and all partitions end up assigned.

@@ -277,14 +277,15 @@ export class JournalRig {
 
 /**
  * Runs `script` once for each of its disk calls, with a power loss before that call. Checks
- * recovery from three outcomes of each loss. `prepare` runs first, without faults.
+ * recovery from three outcomes of each loss. `prepare` runs first, without faults. A `stride` of n
+ * samples every nth call.
  */
 export async function crashAtEveryCall(
   script: (rig: JournalRig) => Promise<void>,
-  options: RigOptions & { prepare?: (rig: JournalRig) => Promise<void> } = {},
+  options: RigOptions & { prepare?: (rig: JournalRig) => Promise<void>; stride?: number } = {},
 ): Promise<void> {
-  const { prepare = (rig) => rig.startJournaling() } = options;
-  for (let call = 1, isComplete = false; !isComplete; call += 1) {
+  const { prepare = (rig) => rig.startJournaling(), stride = 1 } = options;
+  for (let call = 1, isComplete = false; !isComplete; call += stride) {
     const rig = new JournalRig(options);
     await rig.sim.run(prepare(rig));
     const crashed = rig.disk;

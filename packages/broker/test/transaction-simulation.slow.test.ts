@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { simulate } from "./transaction-simulation.fixture.ts";
 
 const FIRST_SEED = 1_000;
-const SEEDS = 200;
+const SEEDS = 208;
 
 test(
   "transactions of several producers stay atomic across many power losses",

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { simulate } from "./transaction-simulation.fixture.ts";
 
-const SEEDS = 12;
+const SEEDS = 4;
 
 // Goal: with several producers, a consumer and groups, each transaction is atomic, becomes visible
 // only when committed, and commits its offset together with its records.
