@@ -7,7 +7,7 @@ import { output } from "@naru/harness/processes";
 import { HopelessError, until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
 import { runComposeCluster, runStatefulSet } from "./container-clusters.ts";
-import { naruTarball } from "./project.ts";
+import { packedTarball } from "./project.ts";
 import { ScriptedImage } from "./scripted-image.ts";
 
 export const container: Suite = {
@@ -23,7 +23,7 @@ export const container: Suite = {
     await check("the Dockerfile's steps succeed", async () => {
       const built = image.relocate("/opt/build");
       if (isLong) await image.runStage(0);
-      else fs.cpSync(await naruTarball(), `${built}/naru.tgz`);
+      else fs.cpSync(await packedTarball("naru"), `${built}/naru.tgz`);
       await image.runStage(1);
     });
     await check("apache/kafka's single-node variables start a broker for kcat", async () => {

@@ -44,7 +44,8 @@ export const install: Suite = {
       tarball: [tarball],
       "git URL": ["--allow-git=root", `git+${pathToFileURL(repository).href}`],
     };
-    if (!context.isLong) context.note("--all adds: the git URL with the oldest npm");
+    if (!context.isLong)
+      context.note("--all adds: the git URL with the oldest npm, and examples/flights");
     for (const environment of environments) {
       for (const [source, args] of Object.entries(sources)) {
         if (source === "git URL" && environment === environments[0] && !context.isLong) continue;
@@ -69,6 +70,7 @@ export const install: Suite = {
     await check("naru/* and @naru/* accept each other's objects, errors and types", () =>
       runMixed(packed.folder),
     );
+    if (!context.isLong) return;
     await check("examples/flights runs against the installed package", () =>
       runFlights(new UserProject(path.join(folder, "flights"), 24), tarball),
     );

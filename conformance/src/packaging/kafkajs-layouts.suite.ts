@@ -17,7 +17,7 @@ import {
   yarnVersions,
   type PackageManager,
 } from "./package-managers.ts";
-import { pack, testRunners } from "./project.ts";
+import { packedTarball, testRunners } from "./project.ts";
 import { jestCommonJs } from "./test-runner.ts";
 
 const LIMIT_MS = 180_000;
@@ -62,7 +62,7 @@ export const kafkajsLayouts: Suite = {
   checkLimitMs: LIMIT_MS,
   async run(context) {
     const { check, folder } = context;
-    const [tarball = ""] = await pack(folder, ["kafkajs"]);
+    const tarball = await packedTarball("@naru/kafkajs");
     await using registry = await startNpmRegistry(path.join(folder, "registry"));
     const publish = ["publish", tarball, `--registry=${registry.url}`];
     await output("npm", publish, { cwd: folder, env: registry.env, limitMs: LIMIT_MS });

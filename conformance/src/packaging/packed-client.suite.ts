@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { output } from "@naru/harness/processes";
 import { nodeProgram, nodeVersions, nodeVersionsSource, npmProgram } from "./node-versions.ts";
-import { pack } from "./project.ts";
+import { packedTarball } from "./project.ts";
 import { UserProject } from "./user-project.ts";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 
@@ -23,8 +24,11 @@ export const packedClient: Suite = {
   limitMs: 1_800_000,
   checkLimitMs: 600_000,
   async run({ target, check, folder, note }) {
-    const tarballs = await pack(path.join(folder, "tarballs"), ["client"]);
-    await check("the client is a single tarball", () => assert.equal(tarballs.length, 1));
+    const tarball = await packedTarball("@naru/client");
+    await check("the client is a single tarball", async () => {
+      const manifest = JSON.parse(await output("tar", ["-xzOf", tarball, "package/package.json"]));
+      assert.doesNotMatch(Object.keys(manifest.dependencies ?? {}).join(), /@naru/);
+    });
     await using broker = await target.start();
     const withoutOptional = ["--omit=optional"];
     for (const [npmMajor, nodeMajor] of Object.entries(npmVersions)) {
@@ -34,7 +38,7 @@ export const packedClient: Suite = {
         project.write("client.mjs", program);
         await check(`${title} stays within the limits for package count and size`, async () => {
           const npm = ["node", npmProgram(Number(npmMajor))];
-          await project.run([...npm, "install", "--no-audit", "--no-fund", ...flags, ...tarballs]);
+          await project.run([...npm, "install", "--no-audit", "--no-fund", ...flags, tarball]);
           const { packageCount, bytes } = project.installed();
           note(`${title}: ${packageCount} packages, ${(bytes / 1e6).toFixed(1)} MB`);
           assert.ok(packageCount <= PACKAGES_MAX, `${packageCount} packages`);

@@ -9,7 +9,7 @@ import { cacheFolder } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { nodeProgram, nodeVersions } from "./node-versions.ts";
 import { npmProject, npmInstallFlags } from "./npm-project.ts";
-import { pack, testRunners, toolFile } from "./project.ts";
+import { packedTarball, testRunners, toolFile } from "./project.ts";
 import { output } from "@naru/harness/processes";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
 
@@ -52,7 +52,9 @@ export const packedKafkajs: Suite = {
   limitMs: 1_200_000,
   checkLimitMs: 2 * LIMIT_MS,
   async run(context) {
-    const [tarball] = await pack(context.folder, ["kafkajs"]);
+    // The projects are cached, and npm may keep a package that it installed from the same path.
+    const tarball = path.join(context.folder, "naru-kafkajs.tgz");
+    fs.copyFileSync(await packedTarball("@naru/kafkajs"), tarball);
     for (const cwd of [older, newer]) {
       await output(
         "npm",

@@ -60,20 +60,32 @@ export function packedProject(): Promise<PackedProject> {
 }
 
 /** Packs the named packages, or all of them by default, and returns the tarball paths. */
-export async function pack(folder: string, names: readonly string[] = []): Promise<string[]> {
+async function pack(folder: string, names: readonly string[] = []): Promise<string[]> {
   const words = [path.join(root, "tools/pack.mjs"), "--to", folder, ...names];
   const files = await output(process.execPath, words, { cwd: root, limitMs: PACK_LIMIT_MS });
   return files.trim().split("\n");
 }
 
-let naruOnly: Promise<string[]> | undefined;
+const packedAlone = new Map<string, Promise<string[]>>();
 
-/** Returns the tarball of `naru`, which callers must not modify. Reuses this process's build. */
-export async function naruTarball(): Promise<string> {
-  if (made !== undefined) return (await made).tarballOf("naru");
+/**
+ * Returns the tarball of a package that needs no other tarball. Callers must not modify it. Reuses
+ * this process's build.
+ */
+export async function packedTarball(
+  name: "naru" | "@naru/client" | "@naru/kafkajs",
+): Promise<string> {
+  if (made !== undefined) return (await made).tarballOf(name);
 
-  naruOnly ??= pack(newFolder("tarball"), ["naru"]);
-  return (await naruOnly)[0]!;
+  if (!packedAlone.has(name)) packedAlone.set(name, pack(newFolder("tarball"), [name]));
+  return findTarball(await packedAlone.get(name)!, name);
+}
+
+function findTarball(files: readonly string[], name: string): string {
+  const stem = name.replace("@", "").replace("/", "-");
+  const tarball = files.find((file) => path.basename(file).replace(/-\d.*/, "") === stem);
+  if (tarball === undefined) throw new Error(`${name} is not among ${files.join(", ")}.`);
+  return tarball;
 }
 
 /** Creates a project and installs packages into it, each given as a tarball or `name@version`. */
@@ -92,7 +104,6 @@ async function make(): Promise<PackedProject> {
   const files = await pack(tarballs);
   const folder = await install("project", [...files, ...nestPackages(ownNestVersion)]);
   const required = manifestsOf(readTree(root)).filter((each) => each.commonJsEntries.length > 0);
-  const tarballOf = (name: string): string =>
-    path.join(tarballs, `${name.replace("@", "").replace("/", "-")}-${conformance.version}.tgz`);
+  const tarballOf = (name: string): string => findTarball(files, name);
   return { folder, files, packages: required.map(({ name }) => name), tarballOf };
 }

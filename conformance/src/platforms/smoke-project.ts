@@ -7,7 +7,7 @@ import { output } from "@naru/harness/processes";
 import { makeCertificate, TestKeys } from "@naru/harness/security/test-keys";
 import { runNpm } from "../../../tools/run-npm.ts";
 import { npmInstallFlags } from "../packaging/npm-project.ts";
-import { naruTarball } from "../packaging/project.ts";
+import { packedTarball } from "../packaging/project.ts";
 
 /** Time limit of an installation or of a test run on an emulator. */
 export const STEP_LIMIT_MS = 1_800_000;
@@ -25,7 +25,7 @@ export async function installNaru(directory: string, npmFlags: string[] = []): P
   fs.mkdirSync(project);
   fs.writeFileSync(path.join(project, "package.json"), `{ "private": true }\n`);
 
-  runNpm(["install", ...npmInstallFlags, ...npmFlags, await naruTarball()], project);
+  runNpm(["install", ...npmInstallFlags, ...npmFlags, await packedTarball("naru")], project);
   return project;
 }
 

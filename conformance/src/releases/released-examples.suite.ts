@@ -77,11 +77,17 @@ export const releasedExamples: Suite = {
   checkLimitMs: LIMIT_MS,
   async run(context) {
     const all = Object.entries(releases);
-    if (!context.isLong) context.note("--all adds: the releases between the first and the last");
+    if (!context.isLong)
+      context.note(
+        "--all adds: the releases between the first and the last, and unchanged examples",
+      );
     for (const [commit, examples] of context.isLong ? all : [all[0]!, all.at(-1)!]) {
       const directory = await extractExamples(commit, path.join(context.folder, commit));
       assert.deepEqual(fs.readdirSync(directory).toSorted(), Object.keys(examples).toSorted());
       for (const [name, { words = [], prints }] of Object.entries(examples)) {
+        // Other suites run the current examples.
+        if (!context.isLong && (await isUnchanged(commit, name))) continue;
+
         await context.check(`${commit}: examples/${name}`, async () => {
           const cwd = path.join(directory, name);
           const printed =
@@ -97,6 +103,11 @@ export const releasedExamples: Suite = {
     }
   },
 };
+
+async function isUnchanged(commit: string, example: string): Promise<boolean> {
+  const args = ["diff", "--name-only", commit, "--", `examples/${example}`];
+  return (await output("git", args, { cwd: repository })) === "";
+}
 
 /** Extracts the release's `examples` directory, and links the current `node_modules` and `bin`. */
 async function extractExamples(commit: string, directory: string): Promise<string> {
