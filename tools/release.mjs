@@ -11,25 +11,12 @@ import { repositoryUrlOf } from "./publishing/version-edits.ts";
 import { readTree } from "./tidy/tree.ts";
 
 const root = path.dirname(import.meta.dirname);
-const packageSuites = [
-  "install",
-  "packed-packages",
-  "packed-client",
-  "packed-kafkajs",
-  "test-runners",
-  "nestjs",
-  "publishing",
-  "kafkajs-layouts",
-  "site",
-  "runtimes",
-  "container",
-];
 const steps = [
   "npm run bundle",
   "npm run check",
   "npm test",
   "npm run test:released",
-  `node --conditions=@naru/source conformance/src/main.ts --suite ${packageSuites.join(" --suite ")}`,
+  "npm run conformance -- --shard packaging --shard distribution",
   "npm run pack",
 ];
 

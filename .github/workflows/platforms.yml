@@ -22,8 +22,9 @@ jobs:
         with:
           node-version: 24
       - run: npm run smoke
+      # The ci workflow runs the tests on Linux.
       - run: npm test
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && runner.os != 'Linux' }}
 
   image:
     runs-on: ubuntu-latest

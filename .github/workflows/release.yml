@@ -1,5 +1,5 @@
 # Publishes the packages, the images and the documentation. See "Releasing" in CONTRIBUTING.md.
-# Nothing is published until everything has been built. A failed job can be rerun.
+# Nothing is published until everything has been built and tested. A failed job can be rerun.
 name: release
 
 on:
@@ -12,6 +12,9 @@ permissions:
 concurrency: release
 
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yml
+
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 90
@@ -45,7 +48,7 @@ jobs:
 
   # This job holds the publishing credentials, so it installs no dependency.
   npm:
-    needs: build
+    needs: [ci, build]
     runs-on: ubuntu-latest
     timeout-minutes: 20
     environment: npm

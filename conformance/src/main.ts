@@ -18,7 +18,7 @@ import { selectCompileCache } from "./runner/compile-cache.ts";
 import { runInJobs, serveAsJob } from "./runner/jobs.ts";
 import { runSuite, type Tally } from "./runner/runner.ts";
 import type { Suite } from "./runner/suite.ts";
-import { suites } from "./suites.ts";
+import { shards, suites } from "./suites.ts";
 
 /** A job and its Java processes use up to 3 GB of memory, and are idle a third of the time. */
 const JOB_COUNT_MAX = 4;
@@ -27,10 +27,11 @@ const USAGE = `Usage: npm run conformance -- [options]
 
   --target naru|apache-kafka  the broker that is tested (naru)
   --suite NAME                only this suite; may be given again
+  --shard NAME                only the suites of this CI shard; may be given again
   --except NAME               omits this suite; may be given again
   --all                       the long form of the suites that have one
   --jobs N                    suites at once (cores + 1, up to ${JOB_COUNT_MAX}; with --suite 1)
-  --list                      names the suites
+  --list                      lists the suites and their shards
   --prepare                   brings what the suites need, and says what cannot be had
   --make-golden               regenerates the directories in conformance/golden
 `;
@@ -46,6 +47,7 @@ function parsed() {
       help: { type: "boolean", short: "h", default: false },
       target: { type: "string", default: "naru" },
       suite: { type: "string", multiple: true, default: [] },
+      shard: { type: "string", multiple: true, default: [] },
       except: { type: "string", multiple: true, default: [] },
       all: { type: "boolean", default: false },
       jobs: { type: "string" },
@@ -73,21 +75,25 @@ async function main(): Promise<number> {
     await makeFolders();
     return 0;
   }
-  if (values.prepare) return prepare(suites);
   if (values.list) {
-    for (const suite of suites) console.log(`${suite.name.padEnd(24)} ${suite.about}`);
+    for (const [shard, members] of Object.entries(shards)) {
+      for (const { name, about } of members)
+        console.log(`${name.padEnd(28)} ${shard.padEnd(12)} ${about}`);
+    }
     return 0;
   }
   const target = targets[values.target];
   const unknown = [...values.suite, ...values.except].filter(
     (name) => !suites.some((suite) => suite.name === name),
   );
+  unknown.push(...values.shard.filter((name) => !Object.hasOwn(shards, name)));
   if (target === undefined || unknown.length > 0) {
     const found = target === undefined ? values.target : unknown.join(", ");
-    const known = `a target of ${Object.keys(targets).join(", ")} and suites that --list names`;
+    const known = `a target of ${Object.keys(targets).join(", ")} and suites or shards that --list names`;
     console.error(`conformance: '${found}' is not known, expected ${known}.`);
     return 2;
   }
+  if (values.prepare) return prepare(selectSuites(target, values));
   if (!values.job) return runSuites(target, values);
   await serveAsJob((name) =>
     runWithCache(
@@ -116,28 +122,39 @@ function runWithCache(suite: Suite, target: Target, isLong: boolean): Promise<Ta
   return runSuite(suite, target, { isLong });
 }
 
-async function runSuites(target: Target, values: ReturnType<typeof parsed>): Promise<number> {
-  const startMs = performance.now();
-  const isAll = values.suite.length === 0;
-  const chosen = suites.filter(
+function selectSuites(target: Target, values: ReturnType<typeof parsed>): Suite[] {
+  const inShards = values.shard.flatMap((shard) => shards[shard]!).map(({ name }) => name);
+  const named = new Set([...values.suite, ...inShards]);
+
+  return suites.filter(
     ({ name, targets: known }) =>
-      (isAll || values.suite.includes(name)) &&
+      (named.size === 0 || named.has(name)) &&
       !values.except.includes(name) &&
       known.includes(target.name),
   );
+}
+
+async function runSuites(target: Target, values: ReturnType<typeof parsed>): Promise<number> {
+  const startMs = performance.now();
+  const isParallel = values.suite.length === 0;
+  const chosen = selectSuites(target, values);
   const jobCount = Number(
-    values.jobs ?? (isAll ? Math.min(availableParallelism() + 1, JOB_COUNT_MAX) : 1),
+    values.jobs ?? (isParallel ? Math.min(availableParallelism() + 1, JOB_COUNT_MAX) : 1),
   );
   if (!Number.isInteger(jobCount) || jobCount < 1) {
     console.error(`conformance: --jobs is '${values.jobs}', expected a whole number from 1.`);
     return 2;
   }
-  const tallies: Tally[] = [];
+  const results = new Map<string, Tally>();
   if (jobCount === 1) {
-    for (const suite of chosen) tallies.push(await runWithCache(suite, target, values.all));
+    for (const suite of chosen)
+      results.set(suite.name, await runWithCache(suite, target, values.all));
   } else {
-    tallies.push(...(await runBeside(chosen, jobCount)));
+    for (const [name, tally] of await runBeside(chosen, jobCount)) results.set(name, tally);
   }
+
+  printDurations(results);
+  const tallies = [...results.values()];
   console.log(`\nconformance took ${Math.round((performance.now() - startMs) / 1000)} s.`);
   for (const failure of tallies.flatMap(({ failures }) => failures))
     console.log(`failed: ${failure}`);
@@ -147,12 +164,20 @@ async function runSuites(target: Target, values: ReturnType<typeof parsed>): Pro
   return sum("failed") === 0 && sum("passed") > 0 ? 0 : 1;
 }
 
+function printDurations(results: ReadonlyMap<string, Tally>): void {
+  const rows = Array.from(results, ([name, { durationMs }]) => ({ name, durationMs }));
+
+  console.log("\nDuration of each suite:");
+  for (const { name, durationMs } of rows.toSorted((a, b) => b.durationMs - a.durationMs))
+    console.log(`${(durationMs / 1000).toFixed(0).padStart(6)} s  ${name}`);
+}
+
 /** Runs suites in parallel. A failed suite is never retried, because that would hide races. */
-async function runBeside(chosen: readonly Suite[], jobCount: number): Promise<Tally[]> {
+async function runBeside(chosen: readonly Suite[], jobCount: number): Promise<Map<string, Tally>> {
   // Two jobs must not download the same thing at the same time.
   await prepare(chosen);
   const program = [import.meta.filename, ...process.argv.slice(2), "--job"] as const;
-  return [...(await runInJobs(chosen, { jobCount, program })).values()];
+  return runInJobs(chosen, { jobCount, program });
 }
 
 function cleanUp(): void {

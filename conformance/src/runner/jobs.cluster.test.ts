@@ -12,11 +12,13 @@ test("suites that build the packages share one job, and other suites run in anot
     { name: "a", buildsPackages: true },
     { name: "b", buildsPackages: true },
     { name: "c" },
+    { name: "d", buildsPackages: true, runsAlone: true },
   ];
   const tallies = await runInJobs(suites, { jobCount: 2, program });
   const jobs = new Map([...tallies.values()].map(({ failures: [name, pid] }) => [name, pid]));
-  assert.equal(jobs.size, 3);
+  assert.equal(jobs.size, 4);
   assert.equal(jobs.get("a"), jobs.get("b"));
+  assert.equal(jobs.get("a"), jobs.get("d"));
   assert.notEqual(jobs.get("a"), jobs.get("c"));
 });
 

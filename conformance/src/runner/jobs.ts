@@ -9,6 +9,9 @@ import { newFolder } from "@naru/harness/temp-directories";
 import type { Tally } from "./runner.ts";
 import type { Suite } from "./suite.ts";
 
+/** A process packs the packages only once, so this job runs every suite that needs them. */
+const PACKING_JOB = 0;
+
 interface JobsOptions {
   readonly jobCount: number;
   /** The file and arguments of a program that calls `serveAsJob`. */
@@ -25,20 +28,25 @@ export async function runInJobs(
   const building = shared.filter(({ buildsPackages }) => buildsPackages === true);
   const others = shared.filter((suite) => !building.includes(suite));
   const tallies = new Map<string, Tally>();
-  const work = async (own: typeof building): Promise<void> => {
-    let job: Job | undefined;
+  const jobs = new Map<number, Job>();
+  const work = async (index: number, own: typeof building): Promise<void> => {
     for (;;) {
       const suite = own.shift() ?? others.shift();
       if (suite === undefined) break;
-      if (job?.isRunning !== true) job = new Job(program);
-      tallies.set(suite.name, await job.run(suite.name));
+      if (jobs.get(index)?.isRunning !== true) jobs.set(index, new Job(program));
+      tallies.set(suite.name, await jobs.get(index)!.run(suite.name));
     }
-    job?.end();
   };
-  await Promise.all(
-    Array.from({ length: jobCount }, (_, index) => work(index === 0 ? building : [])),
-  );
-  await work(alone);
+
+  await Promise.all([
+    work(PACKING_JOB, building),
+    ...Array.from({ length: jobCount - 1 }, async (_, index) => {
+      await work(index + 1, []);
+      jobs.get(index + 1)?.end();
+    }),
+  ]);
+  await work(PACKING_JOB, alone);
+  jobs.get(PACKING_JOB)?.end();
   return tallies;
 }
 
@@ -63,10 +71,17 @@ class Job {
   }
 
   async run(name: string): Promise<Tally> {
+    const startMs = performance.now();
     const { promise, resolve } = Promise.withResolvers<Tally>();
     const onExit = (code: number | null, signal: string | null): void => {
       const failures = [`${name}: its process ended with ${code ?? signal}`];
-      resolve({ passed: 0, failed: 1, skipped: 0, failures });
+      resolve({
+        passed: 0,
+        failed: 1,
+        skipped: 0,
+        durationMs: performance.now() - startMs,
+        failures,
+      });
     };
     // Ignore send errors. They mean that the process is exiting, which `onExit` handles.
     this.#child

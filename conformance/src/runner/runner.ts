@@ -10,6 +10,7 @@ export interface Tally {
   passed: number;
   failed: number;
   skipped: number;
+  durationMs: number;
   /** The checks that failed, each with the first lines of its error. */
   readonly failures: string[];
 }
@@ -24,7 +25,7 @@ export async function runSuite(
   target: Target,
   { isLong }: { isLong: boolean },
 ): Promise<Tally> {
-  const tally: Tally = { passed: 0, failed: 0, skipped: 0, failures: [] };
+  const tally: Tally = { passed: 0, failed: 0, skipped: 0, durationMs: 0, failures: [] };
   console.log(`\n${suite.name} (${target.name}): ${suite.about}`);
   for (const need of suite.needs) {
     const missing = await need.missing();
@@ -54,6 +55,7 @@ export async function runSuite(
     endAllProcesses();
     removeFolder(folder);
   }
+  tally.durationMs = performance.now() - startMs;
   console.log(`  ${suite.name}: ${secondsSince(startMs)} s`);
   return tally;
 }
