@@ -1,6 +1,7 @@
-// Runs the project's tests by kind. Fails if a requested kind has no tests.
+// Runs the project's tests by kind. Fails if a requested kind has no tests, or, with --only, if
+// the file or directory has no test of any requested kind.
 //
-//   node tools/test.mjs quick [cluster] [slow] [--only DIR]
+//   node tools/test.mjs quick [cluster] [slow] [--only PATH]
 //
 //   quick    *.test.ts, one process per core: no ports, real clock or changes to global state
 //   cluster  *.cluster.test.ts, one process per file: real loopback sockets, files and processes
@@ -33,6 +34,11 @@ const mallocSettings = {
   MALLOC_MMAP_THRESHOLD_: "1073741824",
   MALLOC_TRIM_THRESHOLD_: "1073741824",
 };
+// Those buffers also make V8 mark the whole heap about once a second, which takes up to a third of
+// the CPU time. Other versions of V8 may reject these flags.
+const heapFlags = process.versions.node.startsWith("24.")
+  ? ["--external-memory-accounted-in-global-limit", "--initial-old-space-size=512"]
+  : [];
 
 const { positionals: kinds, values } = parseArgs({
   allowPositionals: true,
@@ -47,6 +53,11 @@ function kindOf(file) {
 
 function* filesBelow(folder) {
   if (!fs.existsSync(folder)) return;
+  if (fs.statSync(folder).isFile()) {
+    yield folder;
+    return;
+  }
+
   for (const entry of fs.readdirSync(folder, { withFileTypes: true })) {
     if (entry.name === "node_modules" || entry.name === "dist") continue;
     const file = path.join(folder, entry.name);
@@ -69,6 +80,7 @@ async function runShard(kind, files, report) {
     const untracked = new URL("untracked-promises.mjs", import.meta.url);
     words.push("--expose-internals", `--import=${untracked}`);
   }
+  if (kind !== "cluster") words.push(...heapFlags);
   words.push("--test-reporter=spec", "--test-reporter-destination=stdout");
 
   const cache = path.join(root, "node_modules", ".cache", "naru", "compiled");
@@ -103,16 +115,24 @@ async function run(kind, files) {
   return results.every(Boolean);
 }
 
+function rejectUsage(message) {
+  console.error(`test: ${message}`);
+  process.exit(2);
+}
+
+if (kinds.length === 0 || kinds.some((kind) => timeoutsMs[kind] === undefined))
+  rejectUsage(`the kinds are '${kinds.join(" ")}', expected quick, cluster or slow.`);
+
+const paths = values.only === undefined ? defaultFolders : [values.only];
+const selected = paths
+  .flatMap((each) => [...filesBelow(each)])
+  .filter((file) => kinds.includes(kindOf(file)));
+if (values.only !== undefined && selected.length === 0)
+  rejectUsage(`--only ${values.only} matches no ${kinds.join(" or ")} test. Check the path.`);
+
 const failedKinds = [];
 for (const kind of kinds) {
-  if (timeoutsMs[kind] === undefined) {
-    console.error(`test: '${kind}' is no kind of test; there are quick, cluster and slow.`);
-    process.exit(2);
-  }
-  const folders = values.only === undefined ? defaultFolders : [values.only];
-  const files = folders
-    .flatMap((folder) => [...filesBelow(folder)])
-    .filter((file) => kindOf(file) === kind);
+  const files = selected.filter((file) => kindOf(file) === kind);
   if (files.length > 0) {
     if (!(await run(kind, files))) failedKinds.push(kind);
   } else if (values.only === undefined) {
