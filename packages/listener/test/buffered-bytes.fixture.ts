@@ -12,13 +12,13 @@ export const LIMIT_BYTES = 4 * MIB;
 /** One batch over the limit, compiled code, and the broker's read buffers. */
 export const SLACK_BYTES = 10 * MIB;
 
-export function assertWithinLimit(beforeBytes: number) {
+export function assertWithinLimit(beforeBytes: number): void {
   const heldBytes = liveBytes() - beforeBytes;
   assert.ok(heldBytes < LIMIT_BYTES + SLACK_BYTES, `${heldBytes / MIB} MiB`);
 }
 
 /** The simulated disk counts as live memory, and offset commits would grow a journal by 4 MiB. */
-export function withBroker(program: Parameters<typeof besideBroker>[1]) {
+export function withBroker(program: Parameters<typeof besideBroker>[1]): Promise<void> {
   return besideBroker(PARTITIONS, program, { config: { "naru.journal.bytes": 0 } });
 }
 
@@ -27,7 +27,7 @@ export async function fill(
   kafka: Kafka,
   options: ProducerOptions,
   part: "value" | "header" = "value",
-) {
+): Promise<void> {
   await using producer = kafka.producer(options);
   const bytes = Buffer.alloc(10_000, "x");
   for (let partition = 0; partition < PARTITIONS; partition++) {
