@@ -178,3 +178,12 @@ test("a key that resembles a tuning key gets a suggestion, and is not an error",
     assert.equal(code, 0);
   }
 });
+
+test("a Spring key that resembles a tuning key gets a suggestion", async () => {
+  const rig = await CommandRig.start();
+  rig.files.set("a.yml", "spring.kafka.producer: { ack: 0, retries: 3 }");
+  assert.match(
+    (await rig.line("lab profile a.yml")).out,
+    /mean\s+spring.kafka.producer.properties.acks\?/,
+  );
+});

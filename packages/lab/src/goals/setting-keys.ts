@@ -70,6 +70,11 @@ export class SettingKeys {
     return isStreamsKey(key) || this.#tables.some(([, table]) => Object.hasOwn(table, key));
   }
 
+  /** Returns whether a key is Kafka's, or is close to one of its tuning keys. */
+  resembles(key: string): boolean {
+    return this.has(key) || this.suggest(key) !== undefined;
+  }
+
   /** Returns the client tuning key that an unknown key resembles, such as `acks` for `ack`. */
   suggest(key: string): string | undefined {
     if (this.has(key)) return undefined;

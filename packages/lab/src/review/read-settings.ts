@@ -93,11 +93,10 @@ export function readConfiguration(file: SettingsFile, keys: SettingKeys): Config
 }
 
 function entriesOf(file: SettingsFile, keys: SettingKeys): FileEntries {
-  const isKafkaKey = (key: string): boolean => keys.has(key) || keys.suggest(key) !== undefined;
-  if (isYaml(file.name)) return springEntries(file, isKafkaKey);
+  if (isYaml(file.name)) return springEntries(file, keys);
 
-  const found = propertiesEntries(file, isKafkaKey);
-  return found.kind === "spring" ? springEntries(file, isKafkaKey) : found;
+  const found = propertiesEntries(file, (key) => keys.resembles(key));
+  return found.kind === "spring" ? springEntries(file, keys) : found;
 }
 
 /** Suggests a key for each unknown one. It is no error, because a plugin may read that key. */

@@ -1,6 +1,7 @@
 import { readSpringFile } from "@naru/client/config";
 import { ConfigError, parseProperties, type ConfigProblem } from "@naru/config";
 import { parseAllDocuments } from "yaml";
+import type { SettingKeys } from "../goals/setting-keys.ts";
 import { isStreamsKey } from "../goals/settings.ts";
 import { CLIENTS, type FileEntries, type FileEntry, type SettingsFile } from "./file-entries.ts";
 
@@ -19,10 +20,7 @@ export function isYaml(name: string): boolean {
 }
 
 /** Reads `spring.kafka` from a file, its imports and the files of its active profiles. */
-export function springEntries(
-  file: SettingsFile,
-  isKafkaKey: (key: string) => boolean,
-): FileEntries {
+export function springEntries(file: SettingsFile, keys: SettingKeys): FileEntries {
   const { read, notes } = readWithImports(file);
   const entries = [
     ...(["common", ...CLIENTS] as const).flatMap((part) =>
@@ -42,7 +40,7 @@ export function springEntries(
     ...read.notes,
     ...[...read.streams, ...read.problems].map(({ source }) => source),
   ];
-  const misplaced = namesOf(file).filter(isKafkaKey);
+  const misplaced = namesOf(file).filter((name) => keys.resembles(name));
   const unread = [
     ...misplaced,
     ...ignored.flatMap((source) => nameIn(source ?? "") ?? []),
@@ -59,7 +57,7 @@ export function springEntries(
       ...notes,
       ...read.notes
         .filter((note) => /\(spring\.kafka\.(producer|consumer)\..*no such key/.test(note))
-        .map((note) => `Spring Boot does not pass ${nameIn(note)} to Kafka.`),
+        .map((note) => unboundNote(nameIn(note) ?? "", keys)),
       ...misplaced.map(
         (name) => `Spring Boot does not pass ${name} to Kafka. It is outside spring.kafka.`,
       ),
@@ -69,6 +67,13 @@ export function springEntries(
         : []),
     ],
   };
+}
+
+function unboundNote(name: string, keys: SettingKeys): string {
+  const [, client, key = ""] = /^(spring\.kafka\.\w+)\.(.*)$/.exec(name) ?? [];
+  const suggestion = keys.suggest(key);
+  const hint = suggestion === undefined ? "" : ` Did you mean ${client}.properties.${suggestion}?`;
+  return `Spring Boot does not pass ${name} to Kafka.${hint}`;
 }
 
 function readWithImports({ name: path, text, env }: SettingsFile): {
