@@ -106,7 +106,7 @@ export const englishSuspects: SuspectWords & { readonly each: SuspectTexts } = {
       explanation: "a client quota is throttling the consumers",
       step:
         "Check the consumers' throttle time (fetch-throttle-time-avg). If it is above 0, raise " +
-        "the quota of their client id or user with kafka-configs.sh. Members share that quota.",
+        "the quota of their client id or user with kafka-configs.sh. Otherwise, the quota is not the cause.",
     },
   },
 };

@@ -55,12 +55,12 @@ for (const groupProtocol of ["classic", "consumer"] as const) {
   }
 }
 
-test("a deployment and its rollback raise no alert for a group that never commits", () =>
+test("four deployments raise no alert for a group that never commits", () =>
   withSimulatedFixture(async (fixture, { clock }) => {
     await fixture.create();
     let member = await fixture.join(IDLE);
     const { monitor, messages } = await watchAlerts(fixture.kafka);
-    for (const minutes of [6, 4]) {
+    for (const minutes of [3, 3, 3, 3]) {
       await fixture.write(1);
       await member.close();
       member = await fixture.join({ ...IDLE, maxPollIntervalMs: HOUR_MS });

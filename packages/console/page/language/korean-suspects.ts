@@ -90,7 +90,7 @@ export const koreanSuspects: SuspectWords = {
       explanation: "클라이언트 쿼터가 컨슈머를 제한함",
       step:
         "컨슈머의 스로틀 시간(fetch-throttle-time-avg)이 0보다 크면 kafka-configs.sh로 " +
-        "해당 클라이언트 ID나 사용자의 쿼터를 늘리세요. 멤버들은 이 쿼터를 공유합니다.",
+        "해당 클라이언트 ID나 사용자의 쿼터를 늘리세요. 0이면 쿼터는 원인이 아닙니다.",
     },
   },
 };

@@ -2,7 +2,14 @@ import { murmur2 } from "@naru/protocol";
 import { escapeControls, TextEncoder } from "@naru/runtime";
 import { isTrouble, type GroupSummary } from "../findings.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
-import { countText, durationText, english, nextStepText, waitingText } from "../words.ts";
+import {
+  countText,
+  durationText,
+  english,
+  nextStepText,
+  reasonText,
+  waitingText,
+} from "../words.ts";
 import type { Alert } from "./alert-rules.ts";
 
 /** Maximum alerts per Slack message. Slack truncates messages at 40,000 characters. */
@@ -66,12 +73,14 @@ function groupText(
   summary: GroupSummary,
   change: Alert["change"],
 ): Pick<AlertText, "health" | "title" | "why" | "firstStep"> {
-  const { groupId, health, reason, lag } = summary;
+  const { groupId, health, lag, unread } = summary;
+  const reason =
+    health === "losing" ? summary.reason : reasonText({ ...summary, firstLossInMs: null });
   const adverb = { began: "", worse: "now ", reminder: "still ", over: "" }[change];
   const state = change === "over" ? resolvedState(summary) : firingState(summary);
-  const figures = ` Lag: ${countText(lag ?? 0)}, waiting: ${waitingText(summary)}.`;
+  const figures = ` Lag: ${countText(Math.max(lag ?? 0, unread ?? 0))}, waiting: ${waitingText(summary)}.`;
   return {
-    health,
+    health: change === "over" || isTrouble(health) ? health : "unknown",
     title: `${groupId} is ${adverb}${state}`,
     why: health === "unknown" ? reason : reason + figures,
     firstStep: change === "over" ? "" : (nextStepText(summary) ?? ""),

@@ -176,3 +176,9 @@ test("a group without members that has unconsumed records is not reported as kee
   });
   assert.equal(flink.cause.kind, "keepsUp");
 });
+
+test("a member that renews its idle offsets rarely is still down two minutes after it stops", () => {
+  const model = new ModelledGroup();
+  model.simulate(45, { in: 0, out: 0, commitEverySeconds: 600 });
+  assert.equal(model.simulate(3, GONE).health, "down");
+});

@@ -188,7 +188,9 @@ export class Position {
     // Commits in quick succession count as one.
     if (timeMs - this.#gapFromMs >= SECOND_MS) {
       // Exclude time without lag, because some clients commit only after receiving records.
-      const fromMs = Math.max(this.#gapFromMs, isMove ? this.caughtUpMs : 0);
+      // A member may also repeat an idle offset, only so that it does not expire.
+      const isCheckpoint = !isMove && this.member === null;
+      const fromMs = Math.max(this.#gapFromMs, isCheckpoint ? 0 : this.caughtUpMs);
       if (this.#gapFromMs > 0) this.#addGap(Math.max(0, timeMs - fromMs));
       this.#gapFromMs = timeMs;
     }
