@@ -182,3 +182,35 @@ test("a query warns only if a row with another partitioner can be on another ins
     assert.equal(stage.warnings.length, 1);
     assert.match(stage.warnings[0]!, /queries by key can miss rows of store rows/);
   }));
+
+test("a small table with another partitioner warns, and a heartbeat in each partition does not", () =>
+  Stage.run(PARTITION_COUNT, async (stage) => {
+    const small = topic("small", text);
+    await stage.kafka
+      .admin()
+      .createTopic({
+        name: small.name,
+        numPartitions: PARTITION_COUNT,
+        configs: { "cleanup.policy": "compact" },
+      });
+    const orders = topic("orders", text);
+    await stage.kafka.admin().createTopic({ name: orders.name, numPartitions: PARTITION_COUNT });
+    await write(stage, {});
+
+    const producer = stage.kafka.producer();
+    for (const partition of [0, 1, 2])
+      await producer.send({ topic: input, key: "heartbeat", value: "", partition });
+    for (const key of keys.slice(0, 8)) {
+      await producer.send({ topic: small, key, value: key, partition: byNumber(key) });
+      await producer.send({ topic: orders, key, value: key });
+    }
+
+    const builder = built(onKey);
+    builder.stream(orders).join(builder.table(small), first).to(output);
+    await stage.start(builder);
+    await stage.sim.clock.after(2_000);
+    assert.match(
+      stage.warnings.join("\n"),
+      /^.*topic small.*with orders.*maxTaskIdleMs.*streams reset.*$/,
+    );
+  }));

@@ -6,6 +6,7 @@ import { storesOf, topicName, topicsOf, type SinkNode } from "../topology/plan.t
 
 /** With two partitions, another partitioner agrees on this many keys once in four billion. */
 const MATCHING_KEY_COUNT_MIN = 32;
+const KEPT_KEY_COUNT_MAX = 64;
 
 /** A key of a source topic. */
 export interface SampledKey {
@@ -14,6 +15,14 @@ export interface SampledKey {
   readonly key: unknown;
   /** The key as its producer serialized it. Unknown for a stored row. */
   readonly bytes?: Bytes;
+}
+
+/** The sampled keys of one topic, by whether they are in the expected partition. */
+interface TopicSample {
+  readonly matching: Set<Bytes>;
+  readonly mismatching: Set<Bytes>;
+  /** The first mismatch, with its cause and its fix. */
+  description?: string;
 }
 
 interface JoinPartitioningOptions {
@@ -26,14 +35,13 @@ interface JoinPartitioningOptions {
 /**
  * The partitioning that one join requires of its source topics: that of its internal topic.
  * Without one, the topics may share any partitioning, so they are only compared with a source topic
- * that has proved to use the default one.
+ * that has proved to use the default one, or that has the same key in another partition.
  */
 export class JoinPartitioning {
   readonly sourceTopics: readonly string[];
   readonly #keys: Codec;
   readonly #internal: JoinPartitioningOptions["internal"];
-  readonly #matchingKeys = new Map<string, Set<Bytes>>();
-  readonly #mismatches = new Map<string, string>();
+  readonly #samples = new Map<string, TopicSample>();
 
   constructor({ sourceTopics, keys, internal }: JoinPartitioningOptions) {
     this.sourceTopics = sourceTopics;
@@ -41,35 +49,48 @@ export class JoinPartitioning {
     this.#internal = internal;
   }
 
-  /** The topic whose partitioning the others must have, once it is known. */
-  get referenceTopic(): string | undefined {
-    const usesDefault = (topic: string): boolean =>
-      this.#matchingKeys.get(topic)?.size === MATCHING_KEY_COUNT_MIN &&
-      !this.#mismatches.has(topic);
-    return this.#internal?.topic ?? this.sourceTopics.find(usesDefault);
-  }
+  /** Yields each source topic that is known not to be co-partitioned, with a description. */
+  *mismatches(): Iterable<[topic: string, description: string]> {
+    for (const [topic, sample] of this.#samples) {
+      if (sample.description === undefined) continue;
 
-  /** Describes the first mismatch of each source topic, with its cause and its fix. */
-  get mismatches(): ReadonlyMap<string, string> {
-    return this.#mismatches;
+      const reference = this.#internal?.topic ?? this.#differingTopicOf(sample);
+      if (reference !== undefined)
+        yield [topic, `The topic is not co-partitioned with ${reference}. ${sample.description}`];
+    }
   }
 
   add(sample: SampledKey, partitionCount: number): void {
     const { topic, partition, key } = sample;
-    if (this.#mismatches.has(topic)) return;
+    const own: TopicSample = this.#samples.get(topic) ?? {
+      matching: new Set(),
+      mismatching: new Set(),
+    };
+    this.#samples.set(topic, own);
 
     const ownBytes = this.#keys.encode(key);
     const expected =
       this.#internal?.sink.partitioner?.(this.#internal.topic, key, null, partitionCount) ??
       partitionOf(bufferOf(ownBytes), partitionCount);
 
-    if (partition === expected) {
-      const keys = this.#matchingKeys.get(topic) ?? new Set();
-      if (keys.size < MATCHING_KEY_COUNT_MIN) this.#matchingKeys.set(topic, keys.add(ownBytes));
-    } else {
-      const found = `A key in partition ${partition} is looked up in partition ${expected}.`;
-      this.#mismatches.set(topic, `${found} ${this.#advice(sample, ownBytes)}`);
-    }
+    const keys = partition === expected ? own.matching : own.mismatching;
+    if (keys.size < KEPT_KEY_COUNT_MAX) keys.add(ownBytes);
+    if (partition === expected) return;
+
+    own.description ??=
+      `A key in partition ${partition} is looked up in partition ${expected}. ` +
+      `${this.#advice(sample, ownBytes)} The change applies to existing rows only after 'naru streams reset'.`;
+  }
+
+  #differingTopicOf({ mismatching }: TopicSample): string | undefined {
+    // A single key may be a heartbeat that is written to every partition.
+    if (mismatching.size < 2) return undefined;
+
+    const differs = (other: TopicSample): boolean =>
+      other.mismatching.size < 2 &&
+      (other.matching.size >= MATCHING_KEY_COUNT_MIN ||
+        [...mismatching].some((key) => other.matching.has(key)));
+    return [...this.#samples].find(([, other]) => differs(other))?.[0];
   }
 
   #advice({ bytes }: SampledKey, ownBytes: Bytes): string {
@@ -78,7 +99,10 @@ export class JoinPartitioning {
       return "Make otherPartitioner return the partition that the topic's producer chooses.";
 
     const repartition =
-      "read the topic with builder.stream(...).repartition(), and .toTable() for a table";
+      "read the topic with builder.stream(...).repartition(), and .toTable() for a table" +
+      (sink?.isSubscription
+        ? ""
+        : ". A stream can overtake a repartitioned table, so set maxTaskIdleMs, or use a global table");
     if (bytes !== undefined && bytes !== ownBytes)
       return (
         "The topic's producer serializes that key to other bytes than this application, as " +

@@ -84,7 +84,8 @@ export class KeyChecks implements KeyChecker {
       `queries by key can miss rows of store ${spec.name} on other instances`,
       `A key in partition ${partition} is looked up in partition ${expected}. The input was ` +
         "written with another key schema, partition count or partitioner, such as librdkafka's " +
-        "default. Put .repartition() before the store, or query every instance.",
+        "default. Query every instance, or put .repartition() before the store and run " +
+        "'naru streams reset'.",
     );
   }
 
@@ -93,13 +94,8 @@ export class KeyChecks implements KeyChecker {
       if (!join.sourceTopics.includes(sample.topic)) continue;
       ignoringErrors(() => join.add(sample, this.#partitionCountOf(sample.topic)));
 
-      const { referenceTopic, mismatches } = join;
-      if (referenceTopic === undefined) continue;
-      for (const [topic, mismatch] of mismatches)
-        this.#report(
-          `a join can miss records of topic ${topic}`,
-          `The topic is not co-partitioned with ${referenceTopic}. ${mismatch}`,
-        );
+      for (const [topic, description] of join.mismatches())
+        this.#report(`a join can miss records of topic ${topic}`, description);
     }
   }
 
