@@ -186,13 +186,11 @@ test("a query warns only if a row with another partitioner can be on another ins
 test("a small table with another partitioner warns, and a heartbeat in each partition does not", () =>
   Stage.run(PARTITION_COUNT, async (stage) => {
     const small = topic("small", text);
-    await stage.kafka
-      .admin()
-      .createTopic({
-        name: small.name,
-        numPartitions: PARTITION_COUNT,
-        configs: { "cleanup.policy": "compact" },
-      });
+    await stage.kafka.admin().createTopic({
+      name: small.name,
+      numPartitions: PARTITION_COUNT,
+      configs: { "cleanup.policy": "compact" },
+    });
     const orders = topic("orders", text);
     await stage.kafka.admin().createTopic({ name: orders.name, numPartitions: PARTITION_COUNT });
     await write(stage, {});
