@@ -1,5 +1,6 @@
 import { isProtocolError } from "@naru/protocol";
 import { messageOf, type Clock, type Logger } from "@naru/runtime";
+import { OutageLog } from "./outage-log.ts";
 
 /** Leader elections, coordinator loads and topic creation normally take less than this. */
 export const GRACE_MS = 10_000;
@@ -13,40 +14,36 @@ interface Failure {
 }
 
 /**
- * Logs the failures of retried operations, once per cause, and logs when all have recovered.
+ * Decides when failed requests become an outage in the OutageLog. It ends when all have recovered.
  *
  * Error codes are routine, so a ProtocolError is logged only when its operation has been failing
  * for `GRACE_MS`. Any other failure, such as a lost connection, is logged immediately.
  */
 export class ErrorReporter {
-  readonly #logger: Logger;
-  readonly #what: string;
+  readonly #outages: OutageLog;
+  readonly #subject: string;
   readonly #clock: Clock;
   /** The failing operations, ordered by their last attempt. */
   readonly #failing = new Map<string, Failure>();
-  readonly #loggedCauses = new Set<string>();
 
-  constructor(logger: Logger, what: string, clock: Clock) {
-    this.#logger = logger;
-    this.#what = what;
+  constructor(logger: Logger, subject: string, clock: Clock) {
+    this.#outages = new OutageLog(logger);
+    this.#subject = subject;
     this.#clock = clock;
   }
 
   /** Records a failed attempt. `operation` names one of several, such as a partition. */
   failed(error: unknown, operation = ""): void {
-    const lastMs = this.#nowMs();
+    const lastMs = this.#clock.monotonicMs();
     const sinceMs = this.#failing.get(operation)?.sinceMs ?? lastMs;
-    const cause = isProtocolError(error) ? error.code : "other";
+    const cause = isProtocolError(error) ? { code: error.code } : undefined;
 
-    const isDue = cause === "other" || lastMs - sinceMs >= GRACE_MS;
-    if (isDue && !this.#loggedCauses.has(cause)) {
-      this.#loggedCauses.add(cause);
-      this.#logger.warn(`${this.#what}: ${messageOf(error)} Retrying.`);
-    }
+    if (cause === undefined || lastMs - sinceMs >= GRACE_MS)
+      this.#outages.failed(this.#subject, `${this.#subject}: ${messageOf(error)} Retrying.`, cause);
 
     this.#failing.delete(operation);
     this.#failing.set(operation, {
-      sinceMs: this.#loggedCauses.has(cause) ? undefined : sinceMs,
+      sinceMs: this.#outages.has(this.#subject, cause) ? undefined : sinceMs,
       lastMs,
     });
   }
@@ -56,17 +53,12 @@ export class ErrorReporter {
     if (this.#failing.size === 0) return;
     this.#failing.delete(operation);
 
-    const nowMs = this.#nowMs();
+    const nowMs = this.#clock.monotonicMs();
     for (const [other, { lastMs }] of this.#failing) {
       if (nowMs - lastMs < ABANDONED_MS) return;
       this.#failing.delete(other);
     }
 
-    if (this.#loggedCauses.size > 0) this.#logger.warn(`${this.#what}: recovered.`);
-    this.#loggedCauses.clear();
-  }
-
-  #nowMs(): number {
-    return this.#clock.monotonicMs();
+    this.#outages.recovered(this.#subject);
   }
 }

@@ -68,3 +68,4 @@ export {
   restoreLargeIntegers,
   stringifyExact,
 } from "./serdes/json/exact-json.ts";
+export { OutageLog } from "./outage-log.ts";

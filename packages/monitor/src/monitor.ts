@@ -1,4 +1,4 @@
-import type { Cluster } from "@naru/client/tools";
+import { OutageLog, type Cluster } from "@naru/client/tools";
 import { isConnectionError } from "@naru/protocol";
 import { deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
@@ -42,6 +42,7 @@ export class Monitor implements AsyncDisposable {
   readonly #watched = new ClusterState();
   readonly #collector: Collector;
   readonly #alerting: Alerting;
+  readonly #outages: OutageLog;
   readonly #closing = new AbortController();
   readonly #loggedNotices = new Set<string>();
   readonly #running: Promise<void>;
@@ -58,6 +59,7 @@ export class Monitor implements AsyncDisposable {
     this.settings = settings;
     this.clock = cluster.runtime.clock;
     this.logger = settings.logger ?? cluster.logger;
+    this.#outages = new OutageLog(this.logger);
     const agesMs = settings.certainAboveMs === undefined ? [] : [settings.certainAboveMs];
     this.#collector = new Collector({
       ...settings,
@@ -171,7 +173,7 @@ export class Monitor implements AsyncDisposable {
   async #poll(beganMs: number): Promise<void> {
     const poll = await this.#collector.poll();
     const updatedMs = await this.#evaluate(poll);
-    if (this.#status.failure !== null) this.logger.warn("the cluster is reachable again.");
+    this.#outages.recovered("cluster", "the cluster is reachable again.");
     const notices = [
       ...poll.notices,
       ...this.#collector.notices,
@@ -221,8 +223,7 @@ export class Monitor implements AsyncDisposable {
     // If no bootstrap broker responded, the actual reason is in the error's cause.
     const cause = isError(error) ? error.cause : undefined;
     const failure = messageOf(isConnectionError(cause) ? cause : error);
-    if (this.#status.failure === null)
-      this.logger.warn(`the cluster is unreachable; retrying: ${failure}`);
+    this.#outages.failed("cluster", `the cluster is unreachable; retrying: ${failure}`);
     this.#status = { ...this.#status, isUp: false, failure };
     this.#openHistory();
   }

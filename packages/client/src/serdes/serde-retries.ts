@@ -6,11 +6,12 @@ import {
   type Logger,
 } from "@naru/runtime";
 import { GRACE_MS } from "../error-reporter.ts";
+import { OutageLog } from "../outage-log.ts";
 
 const BACKOFF = { initialMs: 50, maxMs: 1_000 };
 
 /** The calls that have been failing for `GRACE_MS`. All those of a logger share one warning. */
-const stalledCalls = new WeakMap<Logger, Set<() => unknown>>();
+const stalledCalls = new WeakMap<Logger, { calls: Set<() => unknown>; outages: OutageLog }>();
 
 export interface SerdeRetriesOptions {
   readonly clock: Clock;
@@ -35,20 +36,24 @@ export class SerdeRetries {
     const { clock, logger } = this.#options;
     if (!isMarkedRetriable(error)) throw error;
 
-    const stalled = stalledCalls.get(logger) ?? new Set();
+    const stalled = stalledCalls.get(logger) ?? {
+      calls: new Set(),
+      outages: new OutageLog(logger),
+    };
+    const { calls, outages } = stalled;
     stalledCalls.set(logger, stalled);
     const grace = clock.schedule(GRACE_MS, () => {
-      if (stalled.size === 0) logger.warn(`serde: ${messageOf(error)} Retrying.`);
-      stalled.add(call);
+      outages.failed("serde", `serde: ${messageOf(error)} Retrying.`);
+      calls.add(call);
     });
 
     try {
       const result = await this.#retry(error, call);
-      if (stalled.delete(call) && stalled.size === 0) logger.warn("serde: recovered.");
+      if (calls.delete(call) && calls.size === 0) outages.recovered("serde");
       return result;
     } finally {
       grace.cancel();
-      stalled.delete(call);
+      if (calls.delete(call) && calls.size === 0) outages.abandon("serde");
     }
   }
 

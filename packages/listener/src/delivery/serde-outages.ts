@@ -1,9 +1,11 @@
 import type { Kafka } from "@naru/client";
+import { OutageLog } from "@naru/client/parts";
 import { isMarkedRetriable, messageOf } from "@naru/runtime";
 import { isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { Call, FailurePolicy } from "./attempts.ts";
 import { recordsOf, type Delivery, type RawRecord } from "./delivery.ts";
 
+const SUBJECT = "listener: serde";
 const RETRY_DELAY_MS = 500;
 /** Without a failure for this long, an outage is over, even if its record was never retried. */
 const OUTAGE_GAP_MS = 120_000;
@@ -18,6 +20,7 @@ interface Handling {
  * a registry outage would otherwise move valid records to the dead-letter topic.
  */
 export function withSerdeOutages({ call, policy }: Handling, { runtime, logger }: Kafka): Handling {
+  const outages = new OutageLog(logger);
   // Only this record shows a recovery, because the schemas of other records may be cached.
   let lastFailed: RawRecord | undefined;
   let lastFailedMs = 0;
@@ -25,8 +28,11 @@ export function withSerdeOutages({ call, policy }: Handling, { runtime, logger }
   const failed: FailurePolicy["failed"] = (delivery, thrown) => {
     if (!isOutage(thrown)) return policy.failed(delivery, thrown);
     const nowMs = runtime.clock.monotonicMs();
-    if (lastFailed === undefined || nowMs - lastFailedMs > OUTAGE_GAP_MS)
-      logger.warn(`listener: retrying until the serde is available. ${messageOf(thrown)}`);
+    if (nowMs - lastFailedMs > OUTAGE_GAP_MS) outages.abandon(SUBJECT);
+    outages.failed(
+      SUBJECT,
+      `listener: retrying until the serde is available. ${messageOf(thrown)}`,
+    );
 
     lastFailed = delivery.record;
     lastFailedMs = nowMs;
@@ -47,7 +53,7 @@ export function withSerdeOutages({ call, policy }: Handling, { runtime, logger }
     } finally {
       if (isAvailable && hasLastFailed(delivery)) {
         lastFailed = undefined;
-        logger.warn("listener: serde: recovered.");
+        outages.recovered(SUBJECT);
       }
     }
   };

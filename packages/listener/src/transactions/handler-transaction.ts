@@ -134,8 +134,7 @@ export class HandlerTransaction implements AsyncDisposable {
         return outages.recovered(subject);
       } catch (error) {
         if (transaction.error !== undefined) throw error;
-        if (outages.isNew(subject, error))
-          kafka.logger.warn(`${subject}: ${messageOf(error)} Retrying.`);
+        outages.failed(subject, `${subject}: ${messageOf(error)} Retrying.`, error);
       }
     }
   }

@@ -1,3 +1,4 @@
+import { OutageLog } from "@naru/client/tools";
 import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
 import type { MonitorStatus } from "../findings.ts";
 import { groupFilter, matchingAny } from "../group-patterns.ts";
@@ -139,14 +140,16 @@ export class Alerting {
   async #deliver(receiver: Receiver, message: AlertMessage): Promise<boolean> {
     const { clock, logger } = this.#parts;
     const { signal } = this.#closing;
+    const { name } = receiver;
+    const outages = new OutageLog(logger);
+
     for (let tries = 0; tries < RETRY.tries && !signal.aborted; tries += 1) {
       try {
         await receiver.send(message, signal);
-        if (tries > 0) logger.warn(`${receiver.name}: recovered.`);
+        outages.recovered(name);
         return true;
       } catch (error) {
-        if (tries === 0)
-          logger.warn(`${receiver.name}: ${messageOf(error)} The alert will be retried.`);
+        outages.failed(name, `${name}: ${messageOf(error)} The alert will be retried.`);
         await clock.after(exponentialBackoffMs(tries, RETRY), signal).catch(() => {});
       }
     }

@@ -1,6 +1,7 @@
 import { createSocket } from "node:dgram";
 import { lookup } from "node:dns/promises";
 import { once } from "node:events";
+import { OutageLog } from "@naru/client/tools";
 import { messageOf, type Clock, type Logger } from "@naru/runtime";
 import { dogStatsdDatagrams } from "../exporters/dogstatsd.ts";
 import { otlpRequests } from "../exporters/otlp.ts";
@@ -35,7 +36,9 @@ export function metricsPusher(
     ...(settings.otlp === undefined
       ? []
       : [{ name: `OTLP at ${new URL(settings.otlp).host}`, send: toOtlp }]),
-  ].map((target) => ({ ...target, isBusy: false, isFailing: false }));
+  ].map((target) => ({ ...target, isBusy: false }));
+  const outages = new OutageLog(logger);
+
   const push = async (
     target: (typeof targets)[number],
     view: LagView,
@@ -43,10 +46,9 @@ export function metricsPusher(
   ): Promise<void> => {
     target.isBusy = true;
     const failure = await target.send({ view, settings, clock, signal }).catch(messageOf);
-    if (failure !== undefined && !target.isFailing && !signal.aborted)
-      logger.warn(`cannot send metrics to ${target.name}: ${failure}`);
-    if (failure === undefined && target.isFailing) logger.warn(`${target.name}: recovered.`);
-    target.isFailing = failure !== undefined;
+    if (failure === undefined) outages.recovered(target.name);
+    else if (!signal.aborted)
+      outages.failed(target.name, `cannot send metrics to ${target.name}: ${failure}`);
     target.isBusy = false;
   };
   return (view, signal) => {

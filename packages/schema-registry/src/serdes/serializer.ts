@@ -1,4 +1,5 @@
 import type { SerdeContext } from "@naru/client";
+import { OutageLog } from "@naru/client/tools";
 import { messageOf } from "@naru/runtime";
 import type { LookupCache } from "../client/lookup-cache.ts";
 import { invalidOption } from "../client/registry-options.ts";
@@ -32,7 +33,7 @@ export interface WriterSchema {
   /** If set, every send fails. Unlike a failed lookup, it replaces the old version on refresh. */
   readonly ruleError: Error | undefined;
   isExpired: boolean;
-  hasRefreshFailed?: boolean;
+  refreshOutages?: OutageLog;
 }
 
 /** Serializes either keys or values. Only the first call for a topic is asynchronous. */
@@ -120,17 +121,17 @@ export class Serializer {
    * Refreshes in the background and keeps the old version, so an outage does not stop a producer.
    */
   #refresh(topic: string, old: WriterSchema): void {
-    const { logger } = this.#parts.settings;
+    const outages = (old.refreshOutages ??= new OutageLog(this.#parts.settings.logger));
+    const subject = `Refreshing subject ${old.subject}`;
+
     old.isExpired = false;
     this.#select(topic).then(
       (latest) => {
-        if (old.hasRefreshFailed) logger.warn(`Refreshing subject ${old.subject}: recovered.`);
+        outages.recovered(subject);
         this.#byTopic.set(topic, latest);
       },
       (error: unknown) => {
-        if (!old.hasRefreshFailed)
-          logger.warn(`Cannot refresh subject ${old.subject}. ${messageOf(error)}`);
-        old.hasRefreshFailed = true;
+        outages.failed(subject, `Cannot refresh subject ${old.subject}. ${messageOf(error)}`);
         this.#expireLater(old);
       },
     );

@@ -1,5 +1,5 @@
 import type { Kafka } from "@naru/client";
-import { clusterBehind } from "@naru/client/tools";
+import { clusterBehind, OutageLog } from "@naru/client/tools";
 import { messageOf, waitAtMost, type Timer } from "@naru/runtime";
 import { isRejection, RegistryError, reject } from "../registry-error.ts";
 import { FencedWriter, type Decide } from "./fenced-writer.ts";
@@ -20,6 +20,7 @@ export class SchemaStore {
   readonly #topic: string;
   readonly #reader: TopicReader;
   readonly #writer: FencedWriter;
+  readonly #outages: OutageLog;
   readonly #writes = new Set<AbortController>();
   #lastWrite: Promise<unknown> = Promise.resolve();
   #outage: RegistryError | undefined;
@@ -41,6 +42,7 @@ export class SchemaStore {
     this.#topic = topic;
     this.#reader = reader;
     this.#writer = new FencedWriter(kafka, topic, reader);
+    this.#outages = new OutageLog(kafka.logger);
     this.#schedulePoll();
   }
 
@@ -112,12 +114,12 @@ export class SchemaStore {
 
   #startOutage(reason: string): RegistryError {
     const message = `The registry cannot read topic ${this.#topic}. ${reason}`;
-    if (this.#outage === undefined && !this.#isClosed) this.#kafka.logger.warn(message);
+    if (!this.#isClosed) this.#outages.failed(`Reading ${this.#topic}`, message);
     return (this.#outage = new RegistryError("STORE_FAILED", message));
   }
 
   #endOutage(): void {
-    if (this.#outage !== undefined) this.#kafka.logger.warn(`Reading ${this.#topic}: recovered.`);
+    this.#outages.recovered(`Reading ${this.#topic}`);
     this.#outage = undefined;
   }
 

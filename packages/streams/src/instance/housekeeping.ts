@@ -1,3 +1,4 @@
+import { OutageLog } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 import { isStreamsError } from "../streams-error.ts";
 import type { InstanceParts } from "./instance-parts.ts";
@@ -16,24 +17,25 @@ export function housekeeping(
   signal: AbortSignal,
 ): Promise<never>[] {
   const { settings, logger } = parts.host;
+  const outages = new OutageLog(logger);
   const every = async (
     intervalMs: number,
-    subject: string,
+    name: string,
     job: () => Promise<void>,
   ): Promise<never> => {
+    const subject = `streams: ${name}`;
     for (let lastError: unknown; ;) {
       await parts.kafka.runtime.clock.after(Math.max(intervalMs, INTERVAL_MS_MIN), signal);
       try {
         await job();
-        if (lastError !== undefined) logger.warn(`streams: ${subject}: recovered.`);
+        outages.recovered(subject);
         lastError = undefined;
       } catch (error) {
         signal.throwIfAborted();
         // Fail only on the second error in a row, because a restarted broker may not know a topic
         // yet.
         if (isStreamsError(lastError) && isStreamsError(error)) throw error;
-        if (lastError === undefined)
-          logger.warn(`streams: ${subject} failed and will be retried. ${messageOf(error)}`);
+        outages.failed(subject, `${subject} failed and will be retried. ${messageOf(error)}`);
         lastError = error;
       }
     }

@@ -4,6 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicView } from "../../cluster/cluster-view.ts";
 import type { MetadataFollower } from "../../cluster/metadata-updates.ts";
 import { ErrorReporter } from "../../error-reporter.ts";
+import { OutageLog } from "../../outage-log.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import { actionFor, errorRules } from "../error-rules.ts";
 import type { Subscription } from "./group-member.ts";
@@ -27,6 +28,7 @@ const LOOKUPS_BEFORE_WARNING = 3;
 export class TopicWatch implements MetadataFollower {
   readonly #options: TopicWatchOptions;
   readonly #errorReporter: ErrorReporter;
+  readonly #outages: OutageLog;
   #subscription: Subscription = { kind: "topics", topics: [] };
   #others: readonly string[] = [];
   #missing: Timer | undefined;
@@ -39,6 +41,7 @@ export class TopicWatch implements MetadataFollower {
     const { logger, runtime } = options.cluster;
     this.#options = options;
     this.#errorReporter = new ErrorReporter(logger, "consumer", runtime.clock);
+    this.#outages = new OutageLog(logger);
   }
 
   get followedTopics(): Iterable<string> | "all" {
@@ -168,14 +171,13 @@ export class TopicWatch implements MetadataFollower {
 
   /** Warns once for each missing topic, because its name may be misspelled. */
   #warnOfMissing(missing: ReadonlySet<string>): void {
-    const { logger } = this.#options.cluster;
-    for (const [name, count] of this.#missed) {
+    for (const name of this.#missed.keys()) {
       if (missing.has(name)) continue;
-      const wasLogged = count >= LOOKUPS_BEFORE_WARNING;
+      const subject = `consumer: topic ${name}`;
+      if (!this.includes(name)) this.#outages.abandon(subject);
       // A new topic can have another error, such as LEADER_NOT_AVAILABLE, before it is usable.
-      if (wasLogged && this.includes(name) && !this.#exists(name)) continue;
-      this.#missed.delete(name);
-      if (wasLogged && this.includes(name)) logger.warn(`consumer: topic ${name}: recovered.`);
+      if (this.#exists(name)) this.#outages.recovered(subject);
+      if (!this.#outages.has(subject)) this.#missed.delete(name);
     }
 
     for (const name of missing) {
@@ -183,7 +185,7 @@ export class TopicWatch implements MetadataFollower {
       this.#missed.set(name, count);
       if (count !== LOOKUPS_BEFORE_WARNING || this.#refused.has(name)) continue;
       const text = `consumer: topic ${name} does not exist. It will be consumed once it is created.`;
-      logger.warn(text);
+      this.#outages.failed(`consumer: topic ${name}`, text);
     }
   }
 
