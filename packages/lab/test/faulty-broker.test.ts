@@ -184,7 +184,7 @@ test("the initial check detects missing brokers and rejected settings", async ()
   const rejections = [
     [["topic", "replication.factor", 3], /has 1 broker, expected 3/],
     [["topic", "segment.bytes", 1], /segment\.bytes/],
-    [["topic", "max.message.bytes", 200], /records of the load failed/],
+    [["topic", "max.message.bytes", 200], /the load generator failed/],
     [["consumer", "session.timeout.ms", 4_000], /session/i],
   ] as const;
   for (const [change, message] of rejections) {

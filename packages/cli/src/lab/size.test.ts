@@ -40,8 +40,8 @@ test("100 records/s at 30/s per server requires 400 threads on 4 servers", async
     "one server  30/s with 100 threads: 0.3/s a thread",
     "needed      120 / 0.3 = 400 threads, on 4 servers",
     "partitions  400, if each thread is a member of the group (Spring's concurrency)",
-    '            4, if a server is one member and works on 100 keys at once (our listener, ordering "key"); ' +
-      "12 leave room for three times the load",
+    '            4, if a server is one member and works on 100 keys at once (a listener with ordering "key"); ' +
+      "12 allow for three times the load",
   ]);
 });
 
@@ -126,7 +126,7 @@ test("lab size refuses to measure a group that keeps up, even if it shows lag be
   await rig.sim.clock.advance(1_000);
   const { code, err } = await rig.line("lab size --topic emails --group g --rate 100/s --time 30s");
   assert.equal(code, 1);
-  assert.match(err, /keeps up.*Stop it for some minutes/);
+  assert.match(err, /keeps up.*Stop it for a few minutes/);
 });
 
 test("lab size does not load the --handler module without confirmation", async () => {

@@ -51,7 +51,7 @@ export function goalLineup(
   const { consumer } = first.settings;
   const obstacleOf = (setting: Setting & Partial<GoalSetting>): string | undefined => {
     if (setting.key === "session.timeout.ms" && consumer["group.protocol"] === "consumer") {
-      return "with group.protocol=consumer the client cannot set it";
+      return "a client cannot set it with group.protocol=consumer";
     }
     const condition =
       setting.when === undefined ? undefined : `it is advised only if ${setting.when}`;

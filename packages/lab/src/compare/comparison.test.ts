@@ -124,7 +124,7 @@ test("--why names the setting that improved throughput, and flags one that loses
   assert.match(text, /power cut +not measured.*power cut: no switch/s);
   assert.match(
     text,
-    /acks=1 brought nothing and loses records: leave it at all\. .* batch\.size helped\.$/,
+    /acks=1 has no benefit and loses records: leave it at all\. .* batch\.size helped\.$/,
   );
   assert.match(text, /fetch\.min\.bytes made no difference/);
   // acks=1 disables idempotence, and reverting acks enables it again.
@@ -164,7 +164,7 @@ test("a run discards the warm-up round, measures latency at half the lowest rate
   assert.deepEqual(findings.throughput, findingsOf([80, 30, 80]).throughput);
   assert.deepEqual([...rates], [15 * MB]);
   const page = reportPage(compare(plan, findings), { command: "naru lab", facts: [], limits: [] });
-  assert.match(page, /at least 150.*not back/s);
+  assert.match(page, /at least 150.*not recovered/s);
   assert.doesNotMatch(page, /<script|NaN|Infinity|undefined|https?:/);
 });
 
@@ -200,5 +200,5 @@ test("rounds that disagree are inconclusive in the table and in --why, and their
   const text = comparisonLines(compare(plan, findings)).join("\n");
   assert.match(text, /40 +80 +inconclusive\n.* 40 to 40 +35 to 80/);
   assert.match(text, /The effect of batch.size, .* is inconclusive\.$/);
-  assert.doesNotMatch(text, /no difference|brought nothing/);
+  assert.doesNotMatch(text, /no difference|has no benefit/);
 });

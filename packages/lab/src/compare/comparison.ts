@@ -64,17 +64,17 @@ function whyNoVerdicts({ isQuick }: Plan, { throughput, latency }: Findings): st
     differs(rules.throughput, throughput, (turn) => turn.bytesPerSecond) ||
     differs(rules.latency, latency, (turn) => turn.p99Ms);
   if (!isNoisy) return undefined;
-  return "No verdicts: this machine is too noisy, for the baseline's own two turns differ. Stop other work, or give more --time.";
+  return "No verdicts: this machine is too noisy. Two measurements of the baseline differ. Stop other work, or raise --time.";
 }
 
 const INCONCLUSIVE =
   '"Inconclusive": the results show neither a difference nor equality. If rounds vary, stop other work or raise --time.';
 
 const atLeastReasons = {
-  throughput: "a thread of the load was always busy, so the brokers may be able to do more",
-  latency: "records had still not arrived 10 s after the turn. Lower --rate",
-  durability: "the cluster was not back after some of the failures, whose losses are unknown",
-  availability: "service was still not back 2 minutes after the failure",
+  throughput: "a load generator thread was always busy, so the brokers' limit may be higher",
+  latency: "records had still not arrived 10 s after the measurement. Lower --rate",
+  durability: "the cluster did not recover from some failures, so their losses are unknown",
+  availability: "service had not resumed 2 minutes after the failure",
 };
 
 function caveats(rows: readonly Row[], { throughput }: Findings): string[] {
@@ -93,7 +93,7 @@ function caveats(rows: readonly Row[], { throughput }: Findings): string[] {
     );
   }
   if (throughput.flat().some(({ isCutShort }) => isCutShort)) {
-    notes.add("Some turns ended early to stay within --max-bytes.");
+    notes.add("Some measurements ended early to stay within --max-bytes.");
   }
   return [...notes];
 }

@@ -69,7 +69,8 @@ function conclusion(effects: readonly Effect[]): string {
     .filter((effect) => !idle.includes(effect) && !unclear.includes(effect))
     .map(uselessSentence);
   if (unclear.length > 0) sentences.push(`The effect of ${keysOf(unclear)} is inconclusive.`);
-  if (idle.length > 0) sentences.push(`${keysOf(idle)} made no difference when left out alone.`);
+  if (idle.length > 0)
+    sentences.push(`${keysOf(idle)} made no difference when omitted individually.`);
   if (useful.length > 0) sentences.push(`${keysOf(useful)} helped.`);
   return sentences.join(" ");
 }
@@ -88,7 +89,7 @@ function uselessSentence(effect: Effect): string {
     .map((goal) => ` and ${harms[goal]}`)
     .join("");
   return helped === ""
-    ? `${settingText(effect.setting)} brought nothing${harm}: leave it at ${effect.baselineValue}.`
+    ? `${settingText(effect.setting)} has no benefit${harm}: leave it at ${effect.baselineValue}.`
     : `${settingText(effect.setting)} helps only ${helped}${harm}.`;
 }
 

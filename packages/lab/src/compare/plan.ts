@@ -74,15 +74,18 @@ export function planFacts(plan: Plan): [subject: string, text: string][] {
   const { failureCount, rate } = plan;
   const often =
     failureCount === undefined
-      ? "as often as there is time"
+      ? "repeated as time allows"
       : `${countText(failureCount, "time")} each`;
   return [
-    ["in turns", [`${baseline} (twice)`, ...others].join("; ")],
+    ["comparing", [`${baseline} (twice)`, ...others].join("; ")],
     [
       "rounds",
-      `1 to warm up and ${plan.roundCount} that count, for throughput and again for latency; ${durationText(plan.turnMs)} a turn`,
+      `1 warmup and ${plan.roundCount} measured, for throughput and again for latency; ${durationText(plan.turnMs)} per measurement`,
     ],
-    ["latency at", rate === undefined ? "half of the slowest one's throughput" : rateText(rate)],
+    [
+      "latency at",
+      rate === undefined ? "half the throughput of the slowest configuration" : rateText(rate),
+    ],
     [
       "failures",
       plan.failures.length === 0

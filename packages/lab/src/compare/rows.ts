@@ -53,7 +53,7 @@ export function rowsOf(plan: Plan, findings: Findings): Row[] {
   const cpu = {
     goal: "throughput",
     isDetail: true,
-    missing: "the lab cannot see those processes",
+    missing: "the lab cannot measure those processes",
   } as const;
   const spread = { goal: "latency", isDetail: true } as const;
   return [
@@ -156,7 +156,8 @@ function failureRow(
   });
   const isStuck = repetitions.flat().some(({ audit }) => audit === undefined);
   const reason =
-    plan.skipped[failure] ?? (isStuck ? "the cluster was not back after 2 minutes" : ENDED_EARLY);
+    plan.skipped[failure] ??
+    (isStuck ? "the cluster did not recover within 2 minutes" : ENDED_EARLY);
   return { ...rowOf(line, figures, reason), failure };
 }
 

@@ -119,7 +119,7 @@ async function runFailures(plan: Plan, lab: Laboratory, findings: Findings): Pro
       outcomes.push(outcome);
       if (outcome.audit === undefined && !plan.isSimulated) {
         throw new Error(
-          `the cluster was not back 2 minutes after "${name}" with ${contestant.name}.`,
+          `the cluster had not recovered 2 minutes after "${name}" with ${contestant.name}.`,
         );
       }
     }

@@ -43,7 +43,7 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
   const lines =
     replicaCount > brokerIds.length
       ? [
-          `# The goal needs ${replicaCount} brokers, and the cluster has ${brokerIds.length}. Add brokers, then ask again.`,
+          `# The goal needs ${replicaCount} brokers, and the cluster has ${brokerIds.length}. Add brokers, then rerun this command.`,
         ]
       : commands;
   return [

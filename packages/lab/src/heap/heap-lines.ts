@@ -48,12 +48,12 @@ export function heapLines(
     .map(
       ({ heap, figures }) =>
         `Warning: with ${heap.options} a pause took ${durationText(figures["longest ms"])}, ` +
-        `near ${session.key} (${durationText(session.timeoutMs)}). A longer one gets the process counted as dead.`,
+        `near ${session.key} (${durationText(session.timeoutMs)}). A longer pause can expire the session.`,
     );
   const advice = rows.every(({ figures }) => figures.pauses === 0)
-    ? ["No garbage was collected, so no heap is better than another. Give the program work."]
+    ? ["No garbage was collected, so no heap is better than another. Run the program under load."]
     : [
-        "Of the heaps that were about as good as the best, this one takes the least memory:",
+        "Among the best-performing heap settings, this one uses the least memory:",
         `  ${heapLine(choose(rows))}`,
       ];
   return [...alignColumns(table, (column) => column > 0), "", ...failed, ...warnings, ...advice];

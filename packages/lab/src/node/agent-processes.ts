@@ -50,7 +50,7 @@ function agentProcess(originMs: number): LoadAgent & { kill(): void } {
   let lastId = 0;
   const failAll = (): void => {
     const error = new Error(
-      `a process of the load has ended (${child.signalCode ?? child.exitCode}).`,
+      `a load generator process exited (${child.signalCode ?? child.exitCode}).`,
     );
     for (const call of pending.values()) call.reject(error);
     pending.clear();

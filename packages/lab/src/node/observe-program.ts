@@ -49,7 +49,7 @@ export async function observeProgram(
     const memoryBytes = log.memoryBytes();
     if (memoryBytes === undefined) {
       throw new Error(
-        "the program reported nothing, expected Node 20 or newer with an event loop that turns.",
+        "the program reported nothing. It must run on Node.js 20 or newer, and must not block the event loop.",
       );
     }
     return { pausesMs: log.pausesMs(), elapsedMs: clock.monotonicMs() - fromMs, memoryBytes };

@@ -78,7 +78,7 @@ export function readWorkload(file: SettingsFile): Workload & Unknown {
         [
           name,
           Number.isInteger(workload[name]) && workload[name] !== 0,
-          "a whole number from 1 on",
+          "a positive integer",
         ] as const,
     ),
     ["testDurationMinutes", workload.testDurationMinutes > 0, "more than 0"],
@@ -100,12 +100,12 @@ export function readWorkload(file: SettingsFile): Workload & Unknown {
     [
       "producerRate",
       !hasBacklog || workload.producerRate > 0,
-      "a fixed rate to build a backlog with",
+      "a fixed rate, which a backlog requires",
     ],
     [
       "subscriptionsPerTopic",
       !hasBacklog || workload.subscriptionsPerTopic > 0,
-      "a subscription to have the backlog",
+      "a subscription, which a backlog requires",
     ],
   ];
   const problems = rules

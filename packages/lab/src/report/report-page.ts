@@ -49,7 +49,7 @@ export function reportPage(
 ${withheld && markup`<p class="notice">${withheld}</p>`}
 ${table(main, summary)}
 ${list(undefined, comparison.notes)}
-${list("Which setting did it", comparison.explanation)}
+${list("Effect of each setting", comparison.explanation)}
 ${goals.map((goal) => section(goal, comparison))}
 ${list("Not measured", comparison.notMeasured)}
 ${list("Limits", limits)}

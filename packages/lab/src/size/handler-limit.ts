@@ -79,7 +79,7 @@ async function callConcurrently(
     indexes(threads).map(() => thread().catch((error: unknown) => errors.push(error))),
   );
   if (errors.length === 0) return count;
-  throw new Error(`the handler failed with ${threads} at once: ${messageOf(errors[0])}`, {
+  throw new Error(`the handler failed with a concurrency of ${threads}: ${messageOf(errors[0])}`, {
     cause: errors[0],
   });
 }

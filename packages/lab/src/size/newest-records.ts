@@ -19,5 +19,5 @@ export async function newestRecords(
   const records: ConsumerRecord[] = [];
   for await (const record of consumer.records({ until: "end", signal })) records.push(record);
   if (records.length > 0) return records;
-  throw new Error(`topic ${partitions[0]?.topic} has no records, expected some to measure with.`);
+  throw new Error(`topic ${partitions[0]?.topic} has no records to use for the measurement.`);
 }

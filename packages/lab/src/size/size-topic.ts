@@ -63,7 +63,7 @@ export function sizeLines(terms: SizeTerms): string[] {
   const perThread = perServer / threadsPerServer;
   const byKey =
     `${size.partitionsByKey}, if a server is one member and works on ${threadsPerServer} keys at once ` +
-    `(our listener, ordering "key"); ${size.partitionsByKey * GROWTH} leave room for three times the load`;
+    `(a listener with ordering "key"); ${size.partitionsByKey * GROWTH} allow for three times the load`;
   const rows = [
     [
       "arrive",
@@ -93,6 +93,6 @@ export function sizeLines(terms: SizeTerms): string[] {
   return [
     ...alignColumns(rows.filter((row) => row.length > 0)),
     "",
-    "Changing the number of partitions later moves keys to other partitions, and breaks their order. Leave room now.",
+    "Changing the number of partitions later moves keys to other partitions, and breaks their order. Allow for growth now.",
   ];
 }

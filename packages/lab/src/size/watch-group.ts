@@ -117,11 +117,11 @@ function laggingRate(series: readonly Commit[]): number | undefined {
 }
 
 function whyNoLimit(all: readonly (readonly Commit[])[]): string {
-  const manualAdvice = "Or type it in: --per-server 30/s --threads 100.";
+  const manualAdvice = "Alternatively, specify the rate: --per-server 30/s --threads 100.";
   if (all.length === 0)
-    return `has no member that reads this topic. Start it and ask again. ${manualAdvice}`;
+    return `has no member that reads this topic. Start a consumer and rerun this command. ${manualAdvice}`;
   if (all.some((series) => series.length < 3 && isBehind(series.at(-1)!, series[0]!))) {
-    return `lags, but committed less than twice while it was watched. Give more --time. ${manualAdvice}`;
+    return `lags, but committed less than twice while it was watched. Raise --time. ${manualAdvice}`;
   }
-  return `keeps up, so it shows no limit. Stop it for some minutes, start it and ask again. ${manualAdvice}`;
+  return `keeps up, so its maximum rate is unknown. Stop it for a few minutes to build lag, restart it and rerun this command. ${manualAdvice}`;
 }

@@ -43,9 +43,7 @@ export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
       return { ...between(first, last), isCutShort };
     }
     if (elapsedMs > turnMs + OVERTIME_MS_MAX) {
-      throw new Error(
-        `no record of the load arrived for ${OVERTIME_MS_MAX} ms. Is the cluster down?`,
-      );
+      throw new Error(`no test record arrived for ${OVERTIME_MS_MAX} ms. Is the cluster down?`);
     }
     samples.push(last);
     await throttle.apply(last);

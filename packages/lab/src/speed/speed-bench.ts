@@ -139,7 +139,7 @@ export class SpeedBench {
 
     const advice = bytesMax < this.#parts.bytesMax ? "Free some disk space" : "Raise --max-bytes";
     throw new Error(
-      `${bytesText(bytesMax)} of disk leave a turn ${count} records, expected at least ${TURN_RECORDS_MIN}. ${advice}.`,
+      `${bytesText(bytesMax)} of disk space allows ${count} records per measurement, expected at least ${TURN_RECORDS_MIN}. ${advice}.`,
     );
   }
 
@@ -174,7 +174,7 @@ export async function checkBrokerCount({ admin }: LabTopics, settings: Settings)
   const inSyncCount = Number(settings.topic["min.insync.replicas"]);
   if (nodes.length < replicaCount) {
     throw new Error(
-      `the cluster has ${countText(nodes.length, "broker")}, expected ${replicaCount} for as many replicas. ` +
+      `the cluster has ${countText(nodes.length, "broker")}, expected ${replicaCount}, one per replica. ` +
         "Start the missing ones, or lower replication.factor (--set, or in a driver's file).",
     );
   }

@@ -22,5 +22,5 @@ export interface Turn {
 export async function checkedSample({ load }: Turn): Promise<LoadSample> {
   const sample = await load.sample();
   if (sample.failure === undefined) return sample;
-  throw new Error(`records of the load failed: ${sample.failure}`);
+  throw new Error(`the load generator failed: ${sample.failure}`);
 }
