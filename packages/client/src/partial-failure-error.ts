@@ -15,12 +15,12 @@ export class PartialFailureError extends NaruError {
   override readonly abortable: boolean;
   override readonly fatal: boolean;
 
-  /** `what` describes the failure, such as "records were not sent". */
-  constructor(what: string, count: number, failures: ReadonlyMap<number, Error>) {
+  /** `operation` describes the failure, such as "records were not sent". */
+  constructor(operation: string, count: number, failures: ReadonlyMap<number, Error>) {
     const errors = [...failures.values()];
     const first = errors[0]!;
     super(
-      `${failures.size} of ${count} ${what}. The first: ${first.message}`,
+      `${failures.size} of ${count} ${operation}. The first: ${first.message}`,
       { code: codeOf(first), retriable: errors.every((error) => isRetriable(error)) },
       { cause: first },
     );

@@ -34,7 +34,7 @@ export interface RetryOptions {
  * with the last error as its cause.
  */
 export async function withRetries<T>(
-  what: string,
+  operation: string,
   { clock, random, policy, mayRetry, signal }: RetryOptions,
   attempt: () => Promise<T>,
 ): Promise<T> {
@@ -51,7 +51,7 @@ export async function withRetries<T>(
       if (clock.monotonicMs() + waitMs >= deadlineMs) {
         const last = isError(error) ? error.message : error.code;
         throw new TimeoutError(
-          `${what}: timed out after ${Math.round(policy.timeoutMs)} ms and ${attempts} ` +
+          `${operation}: timed out after ${Math.round(policy.timeoutMs)} ms and ${attempts} ` +
             `attempts. Last error: ${last}`,
           { cause: error },
         );

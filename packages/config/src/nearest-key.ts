@@ -1,9 +1,9 @@
 /** Returns the known key closest to a misspelled one, or undefined if none is close. */
-export function nearestKey(key: string, known: Iterable<string>): string | undefined {
+export function nearestKey(key: string, knownKeys: Iterable<string>): string | undefined {
   let nearest: string | undefined;
   // Up to one wrong letter in five counts as a typo.
   let allowed = Math.min(4, Math.floor(key.length / 5)) + 1;
-  for (const candidate of known) {
+  for (const candidate of knownKeys) {
     if (Math.abs(candidate.length - key.length) >= allowed) continue;
     const distance = editDistance(key.toLowerCase(), candidate.toLowerCase());
     if (distance >= allowed) continue;
@@ -17,8 +17,8 @@ export function nearestKey(key: string, known: Iterable<string>): string | undef
  * Returns a key to suggest for an unknown one: a near spelling, the same words in another order,
  * the plural, or the key with one more word. Unlike `nearestKey`, a result does not prove a typo.
  */
-export function suggestKey(key: string, known: Iterable<string>): string | undefined {
-  const candidates = [...known];
+export function suggestKey(key: string, knownKeys: Iterable<string>): string | undefined {
+  const candidates = [...knownKeys];
   const words = wordsOf(key);
   const find = (matches: (other: string[]) => boolean): string | undefined =>
     candidates.find((candidate) => matches(wordsOf(candidate)));

@@ -5,14 +5,16 @@ import { suggestKey } from "./nearest-key.ts";
 export function unknownOptions(
   source: string,
   options: object,
-  known: readonly string[],
+  knownKeys: readonly string[],
 ): ConfigProblem[] {
   return Object.keys(options)
-    .filter((key) => !known.includes(key))
+    .filter((key) => !knownKeys.includes(key))
     .map((key) => {
-      const nearest = suggestKey(key, known);
+      const nearest = suggestKey(key, knownKeys);
       const hint =
-        nearest === undefined ? `The options are ${known.join(", ")}.` : `Did you mean ${nearest}?`;
+        nearest === undefined
+          ? `The options are ${knownKeys.join(", ")}.`
+          : `Did you mean ${nearest}?`;
       return { key, source, problem: `${key} is not a known option. ${hint}` };
     });
 }

@@ -70,7 +70,7 @@ export type Consumer = EventSource<ConsumerEvents, ConsumerPayloads> & {
   /** Commits these offsets without changing the consumer's position. */
   commitOffsets(offsets: TopicPartitionOffsetAndMetadata[]): Promise<void>;
   /** Seeks to an offset, or to "-2" (earliest) or "-1" (latest). With `autoCommit`, commits it. */
-  seek(place: TopicPartitionOffset): void;
+  seek(topicPartitionOffset: TopicPartitionOffset): void;
   /** Pauses partitions, or whole topics. The pause survives rebalances until `resume` or `stop`. */
   pause(topics: { topic: string; partitions?: number[] }[]): void;
   resume(topics: { topic: string; partitions?: number[] }[]): void;

@@ -126,7 +126,7 @@ export interface KafkaJSDeleteGroupsErrorGroups {
 
 /** The records of at least one partition could not be deleted. */
 export class KafkaJSDeleteTopicRecordsError extends KafkaJSError {
-  constructor(failed: KafkaJSDeleteTopicRecordsErrorTopic);
+  constructor(metadata: KafkaJSDeleteTopicRecordsErrorTopic);
 }
 /** The failed partitions of a `KafkaJSDeleteTopicRecordsError`. */
 export interface KafkaJSDeleteTopicRecordsErrorTopic {
@@ -171,7 +171,7 @@ export class KafkaJSTimeout extends KafkaJSError {
 
 /** Never thrown. It exists because applications may import it. */
 export class KafkaJSOffsetOutOfRange extends KafkaJSProtocolError {
-  constructor(reason: string | Error, place?: KafkaJSOffsetOutOfRangeMetadata);
+  constructor(reason: string | Error, metadata?: KafkaJSOffsetOutOfRangeMetadata);
   readonly topic: string;
   readonly partition: number;
 }

@@ -34,7 +34,7 @@ export interface OauthbearerProviderResponse {
 export type Mechanism = {
   /** The mechanism's name on the broker. Case-insensitive. */
   mechanism: string;
-  authenticationProvider: (login: AuthenticationProviderArgs) => Authenticator;
+  authenticationProvider: (args: AuthenticationProviderArgs) => Authenticator;
 };
 
 /** One authentication exchange with one broker. A rejection fails the connection. */

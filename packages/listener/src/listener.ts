@@ -136,18 +136,18 @@ export class Listener {
   /** Subscribes to an event: `listener.on("dead", ({ record, error }) => ...)`. */
   on<Name extends keyof ListenerEvents>(
     name: Name,
-    heard: (event: ListenerEvents[Name]) => void,
+    listener: (event: ListenerEvents[Name]) => void,
   ): this {
-    this.#events.on(name, heard);
+    this.#events.on(name, listener);
     return this;
   }
 
   /** Removes an event handler that `on` added. */
   off<Name extends keyof ListenerEvents>(
     name: Name,
-    heard: (event: ListenerEvents[Name]) => void,
+    listener: (event: ListenerEvents[Name]) => void,
   ): this {
-    this.#events.off(name, heard);
+    this.#events.off(name, listener);
     return this;
   }
 

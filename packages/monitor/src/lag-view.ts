@@ -29,10 +29,10 @@ export class LagView {
   readonly #polledMs: number;
   readonly #sight: Sight | undefined;
 
-  constructor(watched: ClusterState, lookedMs: number, sight?: Sight) {
-    this.#watched = watched;
-    this.#polledMs = lookedMs;
-    this.#sight = sight;
+  constructor(state: ClusterState, polledMs: number, visibility?: Sight) {
+    this.#watched = state;
+    this.#polledMs = polledMs;
+    this.#sight = visibility;
   }
 
   /** Null until a broker has reported the cluster id. */

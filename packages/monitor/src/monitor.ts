@@ -53,9 +53,9 @@ export class Monitor implements AsyncDisposable {
   /** Interrupts the wait between polls. Undefined during a poll. */
   #pause: AbortController | undefined;
 
-  constructor(parts: MonitorParts) {
-    const { cluster, settings } = parts;
-    this.#parts = parts;
+  constructor(options: MonitorParts) {
+    const { cluster, settings } = options;
+    this.#parts = options;
     this.settings = settings;
     this.clock = cluster.runtime.clock;
     this.logger = settings.logger ?? cluster.logger;
@@ -69,12 +69,12 @@ export class Monitor implements AsyncDisposable {
         this.#openHistory();
         this.#alerting.restoreGroups(this.#watched);
       },
-      heapBytes: parts.heapBytes ?? Infinity,
+      heapBytes: options.heapBytes ?? Infinity,
       cluster,
       watched: this.#watched,
       signal: this.#closing.signal,
     });
-    this.#alerting = new Alerting({ ...parts, clock: this.clock, logger: this.logger });
+    this.#alerting = new Alerting({ ...options, clock: this.clock, logger: this.logger });
     this.#running = this.#run();
   }
 
@@ -95,11 +95,11 @@ export class Monitor implements AsyncDisposable {
   }
 
   /**
-   * Returns a view of the results without copying them. `sight` limits the view to authorized
+   * Returns a view of the results without copying them. `visibility` limits the view to authorized
    * groups and topics.
    */
-  view(sight?: Sight): LagView {
-    return new LagView(this.#watched, this.#status.updatedMs ?? 0, sight);
+  view(visibility?: Sight): LagView {
+    return new LagView(this.#watched, this.#status.updatedMs ?? 0, visibility);
   }
 
   /** Returns a group's lag history. It has no points if history is disabled. */

@@ -37,10 +37,10 @@ export interface LagWords {
   /** Suggested next step for a cause without suspects. */
   readonly firstSteps: Readonly<Partial<Record<keyof CauseFacts, string>>>;
   readonly notices: Readonly<Record<Notice["kind"], (subject: string) => string>>;
-  /** Returns the warning that retention will delete unconsumed records in `inMs`. */
-  firstLoss(inMs: number): string;
-  /** Returns the estimate that the group will catch up in `inMs`. */
-  caughtUp(inMs: number): string;
+  /** Returns the warning that retention will delete unconsumed records in `remainingMs`. */
+  firstLoss(remainingMs: number): string;
+  /** Returns the estimate that the group will catch up in `remainingMs`. */
+  caughtUp(remainingMs: number): string;
   /** Default: the English message. */
   readonly groupLimit?: (warning: GroupLimitWarning) => string;
 }
@@ -181,11 +181,12 @@ export const english: LagWords & {
       `Another monitor is writing to ${file}, so this monitor opened it read-only.`,
     historyFailed: (why) => `Cannot read or write the history: ${why}`,
   },
-  firstLoss: (inMs) =>
-    inMs < SECOND_MS
+  firstLoss: (remainingMs) =>
+    remainingMs < SECOND_MS
       ? "Retention may delete unconsumed records at any moment."
-      : `At this rate, retention will start deleting unconsumed records in ${durationText(inMs)}.`,
-  caughtUp: (inMs) => `At this rate, the group will catch up in ${durationText(inMs)}.`,
+      : `At this rate, retention will start deleting unconsumed records in ${durationText(remainingMs)}.`,
+  caughtUp: (remainingMs) =>
+    `At this rate, the group will catch up in ${durationText(remainingMs)}.`,
 };
 
 function standstillText(facts: CauseFacts["standsStill"]): string {
@@ -221,8 +222,8 @@ function englishGroupLimit({ limit, isReached }: GroupLimitWarning): string {
 }
 
 /** Returns the group limit warning, if there is one, followed by the message of each notice. */
-export function warningTexts(status: MonitorStatus, words: LagWords = english): string[] {
-  const { notices, groupLimit = englishGroupLimit } = words;
+export function warningTexts(status: MonitorStatus, messages: LagWords = english): string[] {
+  const { notices, groupLimit = englishGroupLimit } = messages;
   const texts = status.notices.map(({ kind, subject }) => notices[kind](subject));
   return status.groupLimit === undefined ? texts : [groupLimit(status.groupLimit), ...texts];
 }
@@ -232,11 +233,12 @@ type Diagnosis = Pick<GroupSummary, "health" | "cause" | "suspects">;
 /** Returns the suggested next step, or undefined if there is none. */
 export function nextStepText(
   { health, cause, suspects }: Diagnosis,
-  words: LagWords = english,
+  messages: LagWords = english,
 ): string | undefined {
   if (health === "catchingUp" && cause.kind !== "fewInSync") return undefined;
-  if (suspects === undefined || words.suspects === undefined) return words.firstSteps[cause.kind];
-  return suspects.map((suspect) => suspectTexts(suspect, words).step).join(" ");
+  if (suspects === undefined || messages.suspects === undefined)
+    return messages.firstSteps[cause.kind];
+  return suspects.map((suspect) => suspectTexts(suspect, messages).step).join(" ");
 }
 
 function causeText({ cause, suspects }: Diagnosis, words: LagWords): string {
@@ -253,12 +255,12 @@ function suspectTexts(suspect: Suspect, words: LagWords): { explanation: string;
 }
 
 /** Returns the cause as a sentence, followed by the suspects and the forecast if there are any. */
-export function reasonText(found: LagFigures & Diagnosis, words: LagWords = english): string {
-  const { cause, health, firstLossInMs, caughtUpInMs } = found;
-  const why = causeText(found, words);
+export function reasonText(lag: LagFigures & Diagnosis, messages: LagWords = english): string {
+  const { cause, health, firstLossInMs, caughtUpInMs } = lag;
+  const why = causeText(lag, messages);
   if (cause.kind === "recordsLost") return why;
-  if (firstLossInMs !== null) return `${why} ${words.firstLoss(firstLossInMs)}`;
+  if (firstLossInMs !== null) return `${why} ${messages.firstLoss(firstLossInMs)}`;
   return health === "catchingUp" && caughtUpInMs !== null
-    ? `${why} ${words.caughtUp(caughtUpInMs)}`
+    ? `${why} ${messages.caughtUp(caughtUpInMs)}`
     : why;
 }

@@ -21,8 +21,8 @@ export class ConfigError extends NaruError {
 }
 
 /** Creates the problem for a value that violates a rule. */
-export function wrongValue(wrong: { key: string; value: string; rule: string }): ConfigProblem {
-  const { key, value, rule } = wrong;
+export function wrongValue(details: { key: string; value: string; rule: string }): ConfigProblem {
+  const { key, value, rule } = details;
   return { key, problem: `${key} is '${value}', expected ${rule}.` };
 }
 

@@ -230,18 +230,18 @@ export class Reader {
   }
 
   /**
-   * Reads a struct's tagged field count. Fields in excess of `known` are unknown or repeated, and
+   * Reads a struct's tagged field count. Fields in excess of `knownCount` are unknown or repeated, and
    * count towards TAGGED_FIELDS_MAX.
    */
-  tagCount(known: number): number {
+  tagCount(knownCount: number): number {
     const count = this.uvarint("tagged fields");
     // A tagged field takes at least two bytes, for its tag and its size.
     if (count * 2 > this.remaining) {
       const finding = `found a count of ${count}, with ${this.remaining} bytes remaining`;
       throw this.error("tagged fields", finding);
     }
-    if (count > known) {
-      this.#tagsLeft -= count - known;
+    if (count > knownCount) {
+      this.#tagsLeft -= count - knownCount;
       if (this.#tagsLeft < 0) {
         throw this.error("tagged fields", `found more than ${TAGGED_FIELDS_MAX} unknown ones`);
       }
@@ -266,19 +266,19 @@ export class Reader {
     this.#at = end;
   }
 
-  /** Appends a copy of one unknown tagged field to `kept`, and advances past it. */
+  /** Appends a copy of one unknown tagged field to `fields`, and advances past it. */
   keepTag(
-    kept: readonly UnknownTaggedField[],
+    fields: readonly UnknownTaggedField[],
     tag: number,
     end: number,
   ): readonly UnknownTaggedField[] {
     const data = Uint8Array.prototype.slice.call(this.#bytes, this.#at, end);
     this.#at = end;
     const field = { tag, data };
-    if (kept === NO_UNKNOWN_TAGS) return [field];
+    if (fields === NO_UNKNOWN_TAGS) return [field];
     // Append in place, because copying the array for each of 100,000 fields is quadratic.
-    (kept as UnknownTaggedField[]).push(field);
-    return kept;
+    (fields as UnknownTaggedField[]).push(field);
+    return fields;
   }
 
   /** Skips all tagged fields of a struct that defines none. */

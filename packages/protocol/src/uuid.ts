@@ -17,12 +17,12 @@ export const UUID_BYTES = 16;
 /** The length of a uuid's text form. */
 export const UUID_CHARACTERS = 22;
 
-/** Returns the text form of the 16 bytes at `at`. */
-export function uuidFromBytes(bytes: Uint8Array, at = 0): string {
-  if (at < 0 || bytes.length - at < UUID_BYTES) {
-    throw new RangeError(`uuid: found ${bytes.length - at} bytes, expected ${UUID_BYTES}.`);
+/** Returns the text form of the 16 bytes at `offset`. */
+export function uuidFromBytes(bytes: Uint8Array, offset = 0): string {
+  if (offset < 0 || bytes.length - offset < UUID_BYTES) {
+    throw new RangeError(`uuid: found ${bytes.length - offset} bytes, expected ${UUID_BYTES}.`);
   }
-  return asBuffer(bytes).toString("base64url", at, at + UUID_BYTES);
+  return asBuffer(bytes).toString("base64url", offset, offset + UUID_BYTES);
 }
 
 /** Converts a uuid's text form to 16 bytes. */

@@ -89,11 +89,11 @@ export interface DiskFile {
    */
   append(chunks: readonly Uint8Array[]): void;
   /**
-   * Like `append`, but off the event loop. On success, `bytes` grows just before `done` is called.
+   * Like `append`, but off the event loop. On success, `bytes` grows just before `callback` is called.
    * The chunks must stay unchanged until then. A concurrent `append` starts at the same position,
    * so it must begin with the same bytes. Optional: callers fall back to `append`.
    */
-  appendInBackground?(chunks: readonly Uint8Array[], done: (isWritten: boolean) => void): void;
+  appendInBackground?(chunks: readonly Uint8Array[], callback: (isWritten: boolean) => void): void;
   /** Overwrites existing bytes, such as a header. Must not write past the end of the file. */
   writeAt(bytes: Uint8Array, position: number): void;
   /** Reads into `target` from `position`. Returns the number of bytes read. */

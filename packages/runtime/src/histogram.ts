@@ -24,9 +24,9 @@ export class Histogram {
   }
 
   /** Returns the sum of histograms, which must have the same `growth`. */
-  static merge(parts: readonly HistogramData[]): Histogram {
-    const merged = new Histogram(parts[0]?.growth);
-    for (const { buckets, count, sumMs, maxMs } of parts) {
+  static merge(histograms: readonly HistogramData[]): Histogram {
+    const merged = new Histogram(histograms[0]?.growth);
+    for (const { buckets, count, sumMs, maxMs } of histograms) {
       for (const [index, each] of buckets.entries()) merged.buckets[index]! += each;
       merged.count += count;
       merged.sumMs += sumMs;

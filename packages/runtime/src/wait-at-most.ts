@@ -2,18 +2,18 @@ import type { Clock } from "./clock.ts";
 import { deferred } from "./deferred.ts";
 
 /**
- * Waits for `work` or for the timeout, whichever comes first. Rejects only if `work` rejects in
+ * Waits for `promise` or for the timeout, whichever comes first. Rejects only if `promise` rejects in
  * time. The work is not cancelled, and the timer does not keep the process alive.
  */
 export async function waitAtMost(
   clock: Pick<Clock, "schedule">,
   timeoutMs: number,
-  work: Promise<unknown>,
+  promise: Promise<unknown>,
 ): Promise<void> {
   const timedOut = deferred<void>();
   const timer = clock.schedule(timeoutMs, timedOut.resolve);
   try {
-    await Promise.race([work, timedOut.promise]);
+    await Promise.race([promise, timedOut.promise]);
   } finally {
     timer.cancel();
   }

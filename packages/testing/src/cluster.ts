@@ -47,8 +47,8 @@ export interface Cluster extends TestKit, AsyncDisposable {
    * blocked.
    */
   disconnect(
-    one: readonly Side[],
-    other: readonly Side[],
+    sideA: readonly Side[],
+    sideB: readonly Side[],
     options?: { readonly oneWay?: boolean },
   ): void;
   /** Clears all injected faults and restarts stopped nodes. */
@@ -61,10 +61,10 @@ export interface Cluster extends TestKit, AsyncDisposable {
   clientMachine(name: string): ClientMachine;
   /** Advances virtual time until the promise settles. */
   run<Result>(program: Promise<Result> | (() => Promise<Result>)): Promise<Result>;
-  /** Advances virtual time by `byMs`, running the timers that become due. */
-  advance(byMs: number): Promise<void>;
+  /** Advances virtual time by `deltaMs`, running the timers that become due. */
+  advance(deltaMs: number): Promise<void>;
   /** Moves the wall clock forward, for example to test retention. Timers are not affected. */
-  jump(byMs: number): void;
+  jump(deltaMs: number): void;
   /** Stops all nodes. Rejects if a node exited for a reason other than an injected fault. */
   close(): Promise<void>;
 }

@@ -117,22 +117,22 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
   }
 
   disconnect(
-    one: readonly Side[],
-    other: readonly Side[],
+    sideA: readonly Side[],
+    sideB: readonly Side[],
     { oneWay = false }: { readonly oneWay?: boolean } = {},
   ): void {
     const { world, note } = this.#parts;
     const sides: Side[] = [...this.brokers.map(({ id }) => id), "controller", "clients"];
-    const unknown = [...one, ...other].find((side) => !sides.includes(side));
+    const unknown = [...sideA, ...sideB].find((side) => !sides.includes(side));
     if (unknown !== undefined) {
       const expected = sides.map((side) => JSON.stringify(side)).join(", ");
       throw new TypeError(`disconnect: found ${JSON.stringify(unknown)}, expected ${expected}.`);
     }
-    note(`${one.join()} cut off from ${other.join()}${oneWay ? ", one way" : ""}`);
-    if (one.includes("controller")) for (const side of other) this.#cutOff.add(side);
-    if (other.includes("controller")) for (const side of one) this.#cutOff.add(side);
-    for (const from of one.map(machineOf)) {
-      for (const to of other.map(machineOf)) {
+    note(`${sideA.join()} cut off from ${sideB.join()}${oneWay ? ", one way" : ""}`);
+    if (sideA.includes("controller")) for (const side of sideB) this.#cutOff.add(side);
+    if (sideB.includes("controller")) for (const side of sideA) this.#cutOff.add(side);
+    for (const from of sideA.map(machineOf)) {
+      for (const to of sideB.map(machineOf)) {
         world.block(from, to);
         if (!oneWay) world.block(to, from);
       }
@@ -164,12 +164,12 @@ export class RunningCluster implements Omit<Cluster, keyof TestKit> {
     return this.#drive(() => (typeof program === "function" ? program() : program));
   }
 
-  advance(byMs: number): Promise<void> {
-    return this.#virtual.advance(byMs);
+  advance(deltaMs: number): Promise<void> {
+    return this.#virtual.advance(deltaMs);
   }
 
-  jump(byMs: number): void {
-    this.#virtual.jump(byMs);
+  jump(deltaMs: number): void {
+    this.#virtual.jump(deltaMs);
   }
 
   close(): Promise<void> {

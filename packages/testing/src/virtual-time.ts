@@ -25,14 +25,14 @@ export class VirtualTime {
     return this.#drive(this.#clock.run(work));
   }
 
-  advance(byMs: number): Promise<void> {
+  advance(deltaMs: number): Promise<void> {
     return this.#driver === undefined
-      ? this.#drive(this.#clock.advance(byMs))
-      : this.run(() => this.#clock.after(byMs));
+      ? this.#drive(this.#clock.advance(deltaMs))
+      : this.run(() => this.#clock.after(deltaMs));
   }
 
-  jump(byMs: number): void {
-    this.#clock.jumpWall(byMs);
+  jump(deltaMs: number): void {
+    this.#clock.jumpWall(deltaMs);
   }
 
   #drive<Result>(driving: Promise<Result>): Promise<Result> {

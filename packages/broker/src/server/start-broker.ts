@@ -33,16 +33,16 @@ const MEMORY_DATA_DIR = "/naru-in-memory";
  * console.log(broker.bootstrapServers); // 127.0.0.1 and a free port
  * ```
  */
-export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
-  const hostRuntime = completeRuntime(asked.runtime ?? nodeRuntime());
-  const ownsRuntime = asked.runtime === undefined;
+export async function startBroker(options: BrokerOptions = {}): Promise<Broker> {
+  const hostRuntime = completeRuntime(options.runtime ?? nodeRuntime());
+  const ownsRuntime = options.runtime === undefined;
 
-  const options = { ...asked, security: withSuperuser(asked.security, hostRuntime.random) };
-  const isInMemory = usesMemory(options);
-  const parsed = readBrokerOptions(isInMemory ? withMemoryDefaults(options) : options);
+  const secured = { ...options, security: withSuperuser(options.security, hostRuntime.random) };
+  const isInMemory = usesMemory(secured);
+  const parsed = readBrokerOptions(isInMemory ? withMemoryDefaults(secured) : secured);
 
-  const logger = new RootLogger(options.logger ?? silentLogger);
-  const { testHooks, controllerLauncher, ...publicOptions }: HookedBrokerOptions = asked;
+  const logger = new RootLogger(secured.logger ?? silentLogger);
+  const { testHooks, controllerLauncher, ...publicOptions }: HookedBrokerOptions = options;
   reportUnknownSettings(publicOptions, parsed, testHooks);
   for (const note of parsed.notes) logger.warn(note);
 
@@ -65,7 +65,7 @@ export async function startBroker(asked: BrokerOptions = {}): Promise<Broker> {
       logger,
       settings,
       security,
-      users: { security: options.security, firstUser: options.firstUser },
+      users: { security: secured.security, firstUser: secured.firstUser },
       metrics,
       metricsEndpoint,
       testHooks,

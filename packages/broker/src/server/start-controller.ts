@@ -41,15 +41,15 @@ const MEMORY_DATA_DIR = "/naru-controller";
  * Starts a standalone controller (`process.roles=controller`), which manages the cluster metadata
  * and hosts no partitions.
  */
-export async function startController(asked: ControllerOptions): Promise<Controller> {
-  const given = asked.runtime ?? nodeRuntime();
-  const options = { ...asked, security: withSuperuser(asked.security, given.random) };
-  const { logger = silentLogger } = options;
-  const isInMemory = usesMemory(options);
-  const placed = isInMemory ? { ...options, dataDir: MEMORY_DATA_DIR } : options;
-  const own = readControllerOptions(placed);
+export async function startController(options: ControllerOptions): Promise<Controller> {
+  const hostRuntime = options.runtime ?? nodeRuntime();
+  const secured = { ...options, security: withSuperuser(options.security, hostRuntime.random) };
+  const { logger = silentLogger } = secured;
+  const isInMemory = usesMemory(secured);
+  const withDataDir = isInMemory ? { ...secured, dataDir: MEMORY_DATA_DIR } : secured;
+  const own = readControllerOptions(withDataDir);
   for (const note of own.notes) logger.warn(note);
-  const runtime = isInMemory ? withMemoryDisk(given) : given;
+  const runtime = isInMemory ? withMemoryDisk(hostRuntime) : hostRuntime;
   const stopped = deferred<void>();
   // A failure during startup is thrown by `startController` instead.
   stopped.promise.catch(() => {});
@@ -57,9 +57,9 @@ export async function startController(asked: ControllerOptions): Promise<Control
   const { metrics, url: metricsUrl } = endpoint ?? {};
   let data: OpenedData;
   try {
-    const settings = await prepareDirectory(runtime.disk, placed, own);
+    const settings = await prepareDirectory(runtime.disk, withDataDir, own);
     const security = new NodeSecurity({
-      runtime: given,
+      runtime: hostRuntime,
       logger: componentLogger(logger, "security"),
       settings,
       metrics,
@@ -89,7 +89,7 @@ export async function startController(asked: ControllerOptions): Promise<Control
       data.directory.release();
       logger.info("The controller has stopped.");
       await endpoint?.close();
-      if (options.runtime === undefined) await runtime.workers.close();
+      if (secured.runtime === undefined) await runtime.workers.close();
     }
   };
   const closed = run();

@@ -118,9 +118,9 @@ export class ToolAdmin {
   }
 
   /** Returns outcomes named like `orders-0`, with ELECTION_NOT_NEEDED if the leader is correct. */
-  async electLeaders(asked: ElectionRequest): Promise<Outcome[]> {
+  async electLeaders(request: ElectionRequest): Promise<Outcome[]> {
     const answers = await viaController(this.#cluster, "leaders were not elected", (nodeId) =>
-      askForElections(this.#cluster, nodeId, asked, {}),
+      askForElections(this.#cluster, nodeId, request, {}),
     );
     return outcomesOf([...answers.keys()], [...answers.values()]).map((outcome) => {
       const answer = answers.get(outcome.name)!;

@@ -126,13 +126,13 @@ export class Cluster {
 
   /** Retries transient failures according to the cluster's retry policy. */
   withRetries<T>(
-    what: string,
+    operation: string,
     attempt: () => Promise<T>,
     options: Pick<RetryOptions, "mayRetry" | "signal"> & { readonly timeoutMs?: number } = {},
   ): Promise<T> {
     const { clock, random } = this.runtime;
     const policy = { ...this.retry, timeoutMs: options.timeoutMs ?? this.retry.timeoutMs };
-    return withRetries(what, { ...options, clock, random, policy }, attempt);
+    return withRetries(operation, { ...options, clock, random, policy }, attempt);
   }
 
   /** Sends a request to any broker, preferring known brokers that have responded before. */

@@ -34,7 +34,7 @@ interface Brokers {
     call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
   ): Promise<Response>;
-  withRetries<T>(what: string, attempt: () => Promise<T>, options: AttemptOptions): Promise<T>;
+  withRetries<T>(operation: string, attempt: () => Promise<T>, options: AttemptOptions): Promise<T>;
 }
 
 interface AttemptOptions {

@@ -196,19 +196,19 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * offset is that of the next record to read.
    */
   async commit(
-    what?: R | ConsumerBatch<R> | readonly OffsetToCommit[],
+    target?: R | ConsumerBatch<R> | readonly OffsetToCommit[],
     options: CallOptions = {},
   ): Promise<void> {
     const { assignment } = this.#reader;
-    if (Array.isArray(what)) {
-      const offsets = what as readonly OffsetToCommit[];
+    if (Array.isArray(target)) {
+      const offsets = target as readonly OffsetToCommit[];
       const partitions = offsets.map((place) => assignment.find(place));
       await this.#membership.commits.commit(offsets, options);
       for (const [index, { offset }] of offsets.entries()) partitions[index]?.doneUpTo(offset);
       return;
     }
 
-    const place = what as Place | undefined;
+    const place = target as Place | undefined;
     const { commits } = this.#membership;
     if (place === undefined) await commits.commitDelivered(options);
     else await commits.commitThrough(place, this.#findUnlessMoved(place), options);
@@ -218,10 +218,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * Seeks to a record, batch or offset, which is delivered next. Like `pause` and `resume`, it does
    * nothing if the partition has been reassigned to another member.
    */
-  seek(place: Place): void {
-    const offset = firstOffsetOf(place);
-    const partition = this.#findUnlessMoved(place);
-    if (partition !== undefined && isOfTopic(place, partition.topicId)) partition.seek(offset);
+  seek(target: Place): void {
+    const offset = firstOffsetOf(target);
+    const partition = this.#findUnlessMoved(target);
+    if (partition !== undefined && isOfTopic(target, partition.topicId)) partition.seek(offset);
     this.#reader.changed();
   }
 
@@ -244,13 +244,13 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * Delivers no records of these partitions until `resume`. A partition stays paused through a
    * rebalance that assigns it to this member again. The pause ends if another member gets it.
    */
-  pause(...places: readonly TopicPartition[]): void {
-    this.#setPaused(places, true);
+  pause(...partitions: readonly TopicPartition[]): void {
+    this.#setPaused(partitions, true);
   }
 
   /** Resumes fetching from paused partitions. */
-  resume(...places: readonly TopicPartition[]): void {
-    this.#setPaused(places, false);
+  resume(...partitions: readonly TopicPartition[]): void {
+    this.#setPaused(partitions, false);
     this.#reader.changed();
   }
 
@@ -268,8 +268,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * Returns the offset of the next record to deliver. Returns undefined while the offset is being
    * looked up, or if the partition has been reassigned to another member.
    */
-  position(place: TopicPartition): number | undefined {
-    const partition = this.#findUnlessMoved(place);
+  position(topicPartition: TopicPartition): number | undefined {
+    const partition = this.#findUnlessMoved(topicPartition);
     return partition?.hasPosition === true ? partition.position : undefined;
   }
 
@@ -287,8 +287,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
   }
 
   /** Returns the lag in records as of the last fetch, or undefined before the first fetch. */
-  currentLag(place: TopicPartition): number | undefined {
-    const partition = this.#findUnlessMoved(place);
+  currentLag(topicPartition: TopicPartition): number | undefined {
+    const partition = this.#findUnlessMoved(topicPartition);
     if (partition?.hasPosition !== true) return undefined;
 
     const { position, lastStableOffset, highWatermark } = partition;
@@ -323,10 +323,10 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Finds the first record at or after each timestamp (ms since the epoch), if there is one. */
   offsetsForTimes(
-    times: readonly (TopicPartition & { readonly timestamp: number })[],
+    timestamps: readonly (TopicPartition & { readonly timestamp: number })[],
     options?: CallOptions,
   ): ReturnType<OffsetQueries["offsetsForTimes"]> {
-    return this.#queries.offsetsForTimes(times, options);
+    return this.#queries.offsetsForTimes(timestamps, options);
   }
 
   /** Returns the partitions of a topic, with their leaders and replicas. */

@@ -41,10 +41,10 @@ export class OffsetQueries {
   }
 
   async offsetsForTimes(
-    times: readonly (TopicPartition & { readonly timestamp: number })[],
+    timestamps: readonly (TopicPartition & { readonly timestamp: number })[],
     options: CallOptions = {},
   ): Promise<OffsetAndTimestamp[]> {
-    const found = await this.#lookUp(times, options);
+    const found = await this.#lookUp(timestamps, options);
     return found.filter(({ offset }) => offset >= 0);
   }
 

@@ -65,9 +65,9 @@ class AdaptedMethods {
     return this.#admin.deleteTopics(names, options);
   }
 
-  async createPartitions(more: MorePartitions): Promise<void> {
-    const [outcome] = await this.createPartitionsOf([more]);
-    throwIfFailed(`topic ${more.name}`, outcome!);
+  async createPartitions(request: MorePartitions): Promise<void> {
+    const [outcome] = await this.createPartitionsOf([request]);
+    throwIfFailed(`topic ${request.name}`, outcome!);
   }
 
   createPartitionsOf(topics: readonly MorePartitions[]): Promise<Outcome[]> {

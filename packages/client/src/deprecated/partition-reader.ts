@@ -94,17 +94,17 @@ export class PartitionReader {
   }
 
   /** Returns the offset of the next record that `poll` returns for this partition. */
-  position(where: TopicPartition): number {
-    return this.#find(where).position;
+  position(partition: TopicPartition): number {
+    return this.#find(partition).position;
   }
 
   /** Returns the high watermark of the last fetch response, or -1 before the first. */
-  highWatermark(where: TopicPartition): number {
-    return this.#find(where).highWatermark;
+  highWatermark(partition: TopicPartition): number {
+    return this.#find(partition).highWatermark;
   }
 
-  seek(where: TopicPartition, offset: number): void {
-    this.#find(where).seek(offset);
+  seek(partition: TopicPartition, offset: number): void {
+    this.#find(partition).seek(offset);
     this.#reader.changed();
   }
 

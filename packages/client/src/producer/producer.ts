@@ -126,8 +126,8 @@ export class Producer implements MetadataFollower {
   }
 
   /**
-   * Runs `work` in a transaction. Commits after `work` has finished and its records are delivered,
-   * and resolves to its result. If `work` throws, aborts the transaction and rethrows.
+   * Runs `callback` in a transaction. Commits after `callback` has finished and its records are delivered,
+   * and resolves to its result. If `callback` throws, aborts the transaction and rethrows.
    *
    * @example
    * ```ts
@@ -140,18 +140,18 @@ export class Producer implements MetadataFollower {
    * });
    * ```
    */
-  async transaction<T>(work: Work<T>): Promise<T>;
+  async transaction<T>(callback: Work<T>): Promise<T>;
   /**
-   * Runs `work` and commits the batch's offsets in one transaction, for exactly-once processing.
+   * Runs `callback` and commits the batch's offsets in one transaction, for exactly-once processing.
    * Resolves to false if nothing was committed. The batch is then redelivered to this consumer or
    * to the partition's new owner. The consumer must have `enableAutoCommit` set to false.
    */
-  async transaction(batch: AnyBatch, work: Work<unknown>): Promise<boolean>;
-  async transaction(first: AnyBatch | Work<unknown>, work?: Work<unknown>): Promise<unknown> {
+  async transaction(batch: AnyBatch, callback: Work<unknown>): Promise<boolean>;
+  async transaction(first: AnyBatch | Work<unknown>, callback?: Work<unknown>): Promise<unknown> {
     const transactions = this.#requireTransactions();
     return typeof first === "function"
       ? transactions.run(first)
-      : transactions.runWith(first, work!);
+      : transactions.runWith(first, callback!);
   }
 
   /**

@@ -20,19 +20,19 @@ export class TransactionError extends NaruError {
   override readonly abortable: boolean;
   override readonly fatal: boolean;
 
-  constructor(situation: keyof typeof situations, cause: Error) {
+  constructor(reason: keyof typeof situations, cause: Error) {
     const code = "code" in cause ? String(cause.code) : "UNKNOWN";
     const isTransient = isRetriable(cause) || transientCodes.has(code);
     const isFatalCause = fatalCodes.has(code) || ("fatal" in cause && cause.fatal === true);
     // Without a producer id, there is no transaction whose abort could restore the producer.
-    const isUnusable = isFatalCause || (situation === "beginning" && !isTransient);
-    const fatal = isUnusable || situation === "inDoubt";
+    const isUnusable = isFatalCause || (reason === "beginning" && !isTransient);
+    const fatal = isUnusable || reason === "inDoubt";
     const retriable = !fatal && isTransient;
     const consequence = isUnusable
       ? "This producer can no longer be used. Create a new one."
-      : situations[situation];
+      : situations[reason];
     super(`${cause.message} ${consequence}`, { code, retriable }, { cause });
-    this.abortable = !fatal && situation === "open";
+    this.abortable = !fatal && reason === "open";
     this.fatal = fatal;
   }
 }

@@ -15,18 +15,19 @@ const acceptedTokens = new WeakMap<TokenLogin["token"], string>();
  * is retriable: it has expired in the provider's cache, and a later call may return a new one.
  */
 export async function oauthBearerLogin(
-  login: TokenLogin,
+  credentials: TokenLogin,
   runtime: Runtime,
   exchange: Exchange,
   broker?: Broker,
   logger?: Logger,
 ): Promise<void> {
-  const token = await tokenOf(login, runtime, broker, logger);
+  const token = await tokenOf(credentials, runtime, broker, logger);
   try {
     await present(token, exchange);
-    acceptedTokens.set(login.token, token.value);
+    acceptedTokens.set(credentials.token, token.value);
   } catch (cause) {
-    if (!isProtocolError(cause) || acceptedTokens.get(login.token) !== token.value) throw cause;
+    if (!isProtocolError(cause) || acceptedTokens.get(credentials.token) !== token.value)
+      throw cause;
     throw new ConnectionError(
       `OAUTHBEARER: the token provider returned a token that is no longer accepted. ` +
         `Renew cached tokens before they expire. ${cause.message}`,

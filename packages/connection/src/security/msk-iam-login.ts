@@ -57,7 +57,7 @@ const installed: AwsSetup = {
 /** Returns IAM credentials for Amazon MSK, whose IAM listeners also accept OAUTHBEARER. */
 export function mskIamLogin(
   options: JaasOptions,
-  warn: (note: string) => void,
+  warn: (message: string) => void,
   setup = installed,
 ): TokenLogin {
   checkOptions(options, warn);
@@ -83,7 +83,7 @@ export function mskIamLogin(
 }
 
 /** Rejects unknown options, because a misspelled one would silently select another identity. */
-function checkOptions(options: JaasOptions, warn: (note: string) => void): void {
+function checkOptions(options: JaasOptions, warn: (message: string) => void): void {
   for (const name of options.keys()) {
     if (ignoredOptions.includes(name)) warn(`sasl.jaas.config: the option ${name} is ignored.`);
     else if (!supportedOptions.includes(name)) {

@@ -15,7 +15,7 @@ type JaasOptions = ReadonlyMap<string, string>;
 export function oauthLogin(
   values: SecurityValues,
   options: JaasOptions,
-  warn: (note: string) => void,
+  warn: (message: string) => void,
 ): TokenLogin {
   const url = URL.parse(values.saslOauthbearerTokenEndpointUrl ?? "");
   if (url === null || !/^(?:https?|file):$/.test(url.protocol) || url.username !== "") {

@@ -24,7 +24,7 @@ const examples: Readonly<Record<string, string>> = {
 };
 
 /** Converts a Java client's `sasl.*` settings to credentials. Throws a ConfigError if invalid. */
-export function saslLogin(values: SecurityValues, warn: (note: string) => void): SaslOptions {
+export function saslLogin(values: SecurityValues, warn: (message: string) => void): SaslOptions {
   const mechanism = values.saslMechanism;
   if (mechanism === "GSSAPI") {
     throw invalidSetting(

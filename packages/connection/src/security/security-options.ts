@@ -30,7 +30,7 @@ export interface SecurityOptions {
 export function securityOptions(
   options: SecurityConfigOptions,
   readFile: ReadFile,
-  warn: (note: string) => void = () => {},
+  warn: (message: string) => void = () => {},
 ): SecurityOptions {
   const own = Object.entries(options).filter(([name]) => names.has(name));
   const { values } = readOptions(securityConfigs, Object.fromEntries(own), {

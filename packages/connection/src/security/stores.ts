@@ -42,16 +42,16 @@ export class StoreReader {
   }
 
   /** Returns the trusted CAs and the local certificate and key, from inline values or files. */
-  read(keys: KeyStore, trust: TrustStore): Identity & { readonly ca: string | undefined } {
-    this.checkTypes({ keystore: keys.type, truststore: trust.type });
-    return { ca: this.authorities(trust), ...this.identity(keys) };
+  read(keyStore: KeyStore, trustStore: TrustStore): Identity & { readonly ca: string | undefined } {
+    this.checkTypes({ keystore: keyStore.type, truststore: trustStore.type });
+    return { ca: this.authorities(trustStore), ...this.identity(keyStore) };
   }
 
   /** Returns the trusted CAs, from the inline value or the file. */
-  authorities(trust: Omit<TrustStore, "type">): string | undefined {
-    return trust.certificates === null
-      ? this.#trustStore(trust)
-      : this.#pem("ssl.truststore.certificates", trust.certificates);
+  authorities(trustStore: Omit<TrustStore, "type">): string | undefined {
+    return trustStore.certificates === null
+      ? this.#trustStore(trustStore)
+      : this.#pem("ssl.truststore.certificates", trustStore.certificates);
   }
 
   /** Returns the local certificate and key, from the inline values or the file. */

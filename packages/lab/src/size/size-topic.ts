@@ -32,8 +32,14 @@ export interface TopicSize {
 }
 
 /** Calculates the number of threads, servers and partitions that a rate requires. */
-export function sizeTopic(terms: SizeTerms): TopicSize {
-  const { arriving, headroomPercent, perServer, threadsPerServer, perPartition = Infinity } = terms;
+export function sizeTopic(options: SizeTerms): TopicSize {
+  const {
+    arriving,
+    headroomPercent,
+    perServer,
+    threadsPerServer,
+    perPartition = Infinity,
+  } = options;
   const target = (arriving * (100 + headroomPercent)) / 100;
   const threads = roundUp((target * threadsPerServer) / perServer);
   const servers = roundUp(threads / threadsPerServer);

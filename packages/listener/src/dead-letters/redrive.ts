@@ -15,7 +15,7 @@ export interface RedriveOptions extends SettleOptions {
   /** The destination topic. Default: the first retry topic of each record. */
   readonly to?: string | undefined;
   /** Called during the redrive with the number of records sent and selected. */
-  readonly onProgress?: ((sent: number, chosen: number) => void) | undefined;
+  readonly onProgress?: ((sent: number, total: number) => void) | undefined;
 }
 
 /** The result of a redrive. */

@@ -10,7 +10,7 @@ export interface DeadLetterFilter {
   readonly key?: string | undefined;
   /** The error class name, with or without its package. */
   readonly error?: string | undefined;
-  readonly where?: ((letter: DeadLetter) => boolean) | undefined;
+  readonly where?: ((deadLetter: DeadLetter) => boolean) | undefined;
   /** Maximum number of dead letters to select, for example to test a fix on a few. */
   readonly limit?: number | undefined;
 }

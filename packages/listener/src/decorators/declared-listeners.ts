@@ -9,7 +9,7 @@ export type DeclaredListener = readonly [
   handler: Called,
 ];
 
-type Called = (...words: unknown[]) => unknown;
+type Called = (...args: unknown[]) => unknown;
 
 /** Returns the function to call for a decorated method. */
 export type HandlerOf = (method: string | symbol) => Called;

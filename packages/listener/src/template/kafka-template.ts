@@ -79,11 +79,11 @@ export class KafkaTemplate {
   }
 
   /**
-   * Runs `work` in a transaction and commits all its template sends atomically. If `work` throws,
+   * Runs `callback` in a transaction and commits all its template sends atomically. If `callback` throws,
    * read_committed consumers see none of them. A nested call joins the enclosing transaction.
    */
-  executeInTransaction<Result>(work: () => Promise<Result> | Result): Promise<Result> {
-    return this.#transactions.run(work);
+  executeInTransaction<Result>(callback: () => Promise<Result> | Result): Promise<Result> {
+    return this.#transactions.run(callback);
   }
 
   /**

@@ -57,9 +57,9 @@ function isOwnRequest({ req }: Context, published: URL | undefined): boolean {
 }
 
 /** Compares a value with a secret in constant time. */
-export function isSameSecret(given: string, secret: string): boolean {
+export function isSameSecret(candidate: string, secret: string): boolean {
   const digestOf = (text: string): Buffer => createHash("sha256").update(text).digest();
-  return timingSafeEqual(digestOf(given), digestOf(secret));
+  return timingSafeEqual(digestOf(candidate), digestOf(secret));
 }
 
 /** Returns the token of the `Authorization: Bearer` header, or an empty string. */

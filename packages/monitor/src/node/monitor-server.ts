@@ -25,7 +25,7 @@ export interface ServerExtension {
    * Replaces the token check. Returns what the caller is authorized to see, or undefined to reject
    * the request.
    */
-  readonly admit: (c: Context) => Promise<{ readonly sight: Sight | undefined } | undefined>;
+  readonly admit: (context: Context) => Promise<{ readonly sight: Sight | undefined } | undefined>;
 }
 
 /** The monitor's HTTP server. */

@@ -24,23 +24,23 @@ export function payloadBytes(length: number): number {
 /** Writes a key or value, given its `payloadLength`. Returns the next position. */
 export function putPayload(
   bytes: FastBuffer,
-  at: number,
+  offset: number,
   payload: Payload,
   length: number,
 ): number {
-  at = putVarint(bytes, at, length);
-  if (payload === null) return at;
-  if (typeof payload === "string") return putText(bytes, at, payload, length);
-  bytes.set(payload, at);
-  return at + length;
+  offset = putVarint(bytes, offset, length);
+  if (payload === null) return offset;
+  if (typeof payload === "string") return putText(bytes, offset, payload, length);
+  bytes.set(payload, offset);
+  return offset + length;
 }
 
-function putText(bytes: FastBuffer, at: number, text: string, length: number): number {
+function putText(bytes: FastBuffer, offset: number, text: string, length: number): number {
   // A string is pure ASCII if it has as many bytes as characters.
   if (length !== text.length || length > SHORT_CHARACTERS)
-    return at + bytes.utf8Write(text, at, length);
-  for (let index = 0; index < length; index += 1) bytes[at + index] = text.charCodeAt(index);
-  return at + length;
+    return offset + bytes.utf8Write(text, offset, length);
+  for (let index = 0; index < length; index += 1) bytes[offset + index] = text.charCodeAt(index);
+  return offset + length;
 }
 
 function textBytes(text: string): number {

@@ -157,15 +157,15 @@ function checkNumbers(batch: RecordBatch): BatchVerdict | undefined {
 
 /**
  * Validates the records of a batch with a valid header. For a compressed batch, pass the
- * decompressed records as `opened`. Without them, only the header is used.
+ * decompressed records as `decompressed`. Without them, only the header is used.
  */
-export function validateRecords(batch: RecordBatch, opened?: Uint8Array): BatchVerdict {
+export function validateRecords(batch: RecordBatch, decompressed?: Uint8Array): BatchVerdict {
   const { baseTimestamp, maxTimestamp } = batch;
-  if (opened === undefined && batch.compressionCodec !== compressionCodecs.none) {
+  if (decompressed === undefined && batch.compressionCodec !== compressionCodecs.none) {
     const minTimestamp = Math.min(baseTimestamp, maxTimestamp);
     return accept(minTimestamp, Math.max(maxTimestamp, NO_TIMESTAMP), false);
   }
-  const walk = walkRecords(batch, opened);
+  const walk = walkRecords(batch, decompressed);
   if (walk.fault !== undefined) return reject("INVALID_RECORD", walk.fault);
   // With LogAppendTime, all records have the header's maximum timestamp.
   if (batch.timestampType === "LogAppendTime") {

@@ -24,32 +24,32 @@ export function varlongBytes(value: number): number {
 }
 
 /** Writes a 32-bit integer. Returns the next position. */
-export function putVarint(bytes: Uint8Array, at: number, value: number): number {
+export function putVarint(bytes: Uint8Array, offset: number, value: number): number {
   let rest = ((value << 1) ^ (value >> 31)) >>> 0;
   while (rest > 0x7f) {
-    bytes[at] = (rest & 0x7f) | 0x80;
-    at += 1;
+    bytes[offset] = (rest & 0x7f) | 0x80;
+    offset += 1;
     rest >>>= 7;
   }
-  bytes[at] = rest;
-  return at + 1;
+  bytes[offset] = rest;
+  return offset + 1;
 }
 
 /** Writes a safe integer. Returns the next position. */
-export function putVarlong(bytes: Uint8Array, at: number, value: number): number {
-  if (value === (value | 0)) return putVarint(bytes, at, value);
+export function putVarlong(bytes: Uint8Array, offset: number, value: number): number {
+  if (value === (value | 0)) return putVarint(bytes, offset, value);
   const sign = value < 0 ? 1 : 0;
   const magnitude = magnitudeOf(value);
   let low = ((magnitude % 64) << 1) | sign;
   let rest = Math.floor(magnitude / 64);
   while (rest > 0) {
-    bytes[at] = low | 0x80;
-    at += 1;
+    bytes[offset] = low | 0x80;
+    offset += 1;
     low = rest % 128;
     rest = Math.floor(rest / 128);
   }
-  bytes[at] = low;
-  return at + 1;
+  bytes[offset] = low;
+  return offset + 1;
 }
 
 /** Returns the zigzag value without its sign bit. Both 0, 1, 2 and -1, -2, -3 map to 0, 1, 2. */

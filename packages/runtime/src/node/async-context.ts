@@ -4,8 +4,8 @@ import { AsyncLocalStorage } from "node:async_hooks";
 export interface AsyncContext<Value> {
   /** Returns the current value, or undefined outside `run`. */
   get(): Value | undefined;
-  /** Calls `work`, and makes `value` current in it and in the asynchronous calls that it starts. */
-  run<Result>(value: Value, work: () => Result): Result;
+  /** Calls `callback`, and makes `value` current in it and in the asynchronous calls that it starts. */
+  run<Result>(value: Value, callback: () => Result): Result;
 }
 
 /**
@@ -18,6 +18,6 @@ export function asyncContext<Value>(name: string): AsyncContext<Value> {
   const storage = (known[Symbol.for(`naru.context.${name}`)] ??= new AsyncLocalStorage<Value>());
   return {
     get: () => storage.getStore(),
-    run: (value, work) => storage.run(value, work),
+    run: (value, callback) => storage.run(value, callback),
   };
 }

@@ -6,9 +6,9 @@ export interface DiagnosticsChannel<Message> {
   /** Calls each subscriber synchronously with the message. */
   publish(message: Message): void;
   /** Adds a subscriber. */
-  subscribe(heard: (message: Message) => void): void;
+  subscribe(listener: (message: Message) => void): void;
   /** Removes a subscriber. */
-  unsubscribe(heard: (message: Message) => void): void;
+  unsubscribe(listener: (message: Message) => void): void;
 }
 
 /** Returns the process-wide `node:diagnostics_channel` channel with this name. */

@@ -54,8 +54,8 @@ export class MachineClock implements Clock {
   }
 
   /** Shifts the wall clock of this machine only. */
-  jumpWall(byMs: number): void {
-    this.#wallOffsetMs += byMs;
+  jumpWall(deltaMs: number): void {
+    this.#wallOffsetMs += deltaMs;
   }
 
   nowMs(): number {

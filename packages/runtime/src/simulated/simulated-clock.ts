@@ -108,8 +108,8 @@ export class SimulatedClock implements Clock {
   }
 
   /** Shifts the wall clock, as an operator or NTP would. Timers are unaffected. */
-  jumpWall(byMs: number): void {
-    this.#wallOffsetMs += byMs;
+  jumpWall(deltaMs: number): void {
+    this.#wallOffsetMs += deltaMs;
   }
 
   /** Advances time until the promise settles, and returns its result. */
@@ -130,9 +130,9 @@ export class SimulatedClock implements Clock {
     return promise;
   }
 
-  /** Advances time by `byMs`, and runs all events that become due. */
-  async advance(byMs: number): Promise<void> {
-    const untilMs = this.#monotonicMs + byMs;
+  /** Advances time by `deltaMs`, and runs all events that become due. */
+  async advance(deltaMs: number): Promise<void> {
+    const untilMs = this.#monotonicMs + deltaMs;
     await this.#drive(() => (this.#hasNext(untilMs) ? "go on" : "done"));
     this.#monotonicMs = Math.max(this.#monotonicMs, untilMs);
   }

@@ -49,7 +49,7 @@ export class SimulatedDiskFile implements DiskFile {
     if (isFull) throw this.#error("ENOSPC", "append failed: no space left on the device");
   }
 
-  appendInBackground(chunks: readonly Uint8Array[], done: (isWritten: boolean) => void): void {
+  appendInBackground(chunks: readonly Uint8Array[], callback: (isWritten: boolean) => void): void {
     const position = this.bytes;
     const write = (failed: DiskError | undefined): boolean => {
       // Read the chunks only now, to expose a caller that reuses them too early.
@@ -61,9 +61,9 @@ export class SimulatedDiskFile implements DiskFile {
       this.#inode.modifiedMs = this.#core.nowMs();
       return true;
     };
-    // After a crash, `done` is never called.
-    this.#later("append", (failed) => done(write(failed))).catch((error: unknown) => {
-      if (isDiskError(error)) done(false);
+    // After a crash, `callback` is never called.
+    this.#later("append", (failed) => callback(write(failed))).catch((error: unknown) => {
+      if (isDiskError(error)) callback(false);
       else if (!(error instanceof CrashError)) throw error;
     });
   }

@@ -67,9 +67,9 @@ export class SimulatedNetwork {
   }
 
   /** Blocks traffic between two groups of machines in both directions. */
-  partition(one: readonly string[], other: readonly string[]): void {
-    for (const a of one) {
-      for (const b of other) {
+  partition(sideA: readonly string[], sideB: readonly string[]): void {
+    for (const a of sideA) {
+      for (const b of sideB) {
         this.block(a, b);
         this.block(b, a);
       }

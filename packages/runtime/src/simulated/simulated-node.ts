@@ -30,16 +30,16 @@ export class SimulatedNode implements Runtime {
   readonly workers: Workers;
   readonly #parts: SimulatedNodeParts;
 
-  constructor(parts: SimulatedNodeParts) {
-    this.#parts = parts;
-    this.name = parts.name;
-    this.disk = parts.disk;
-    this.random = parts.random;
-    this.clock = new MachineClock(parts.clock);
-    this.network = networkWhile(() => this.clock.isOn, parts);
+  constructor(options: SimulatedNodeParts) {
+    this.#parts = options;
+    this.name = options.name;
+    this.disk = options.disk;
+    this.random = options.random;
+    this.clock = new MachineClock(options.clock);
+    this.network = networkWhile(() => this.clock.isOn, options);
     this.workers = new SimulatedWorkers({
       clock: this.clock,
-      random: parts.random.fork("workers"),
+      random: options.random.fork("workers"),
     });
   }
 

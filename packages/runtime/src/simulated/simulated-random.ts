@@ -13,8 +13,8 @@ export class SimulatedRandom implements Random {
   }
 
   /** Creates a stream with a given generator state, for comparison with a reference. */
-  static fromState(words: readonly [number, number, number, number]): SimulatedRandom {
-    return new SimulatedRandom(words.join(), Uint32Array.from(words));
+  static fromState(state: readonly [number, number, number, number]): SimulatedRandom {
+    return new SimulatedRandom(state.join(), Uint32Array.from(state));
   }
 
   next(): number {

@@ -40,12 +40,10 @@ export class TestInputTopic<K, V> {
 
   /** Pipes a record into the topology. A single argument is a value without a key. */
   pipeInput(
-    ...given: [value: V | null] | [key: K | null, value: V | null, timestamp?: number]
+    ...args: [value: V | null] | [key: K | null, value: V | null, timestamp?: number]
   ): void {
     this.pipeRecord(
-      given.length === 1
-        ? { value: given[0] }
-        : { key: given[0], value: given[1], timestamp: given[2] },
+      args.length === 1 ? { value: args[0] } : { key: args[0], value: args[1], timestamp: args[2] },
     );
   }
 
@@ -70,22 +68,22 @@ export class TestInputTopic<K, V> {
   }
 
   /** Processes each key-value pair through the topology, in order. */
-  pipeKeyValueList(pairs: readonly (readonly [K | null, V | null])[], times?: TestTimes): void {
-    const { startMs = this.#timeMs, advanceMs = 0 } = times ?? {};
+  pipeKeyValueList(pairs: readonly (readonly [K | null, V | null])[], options?: TestTimes): void {
+    const { startMs = this.#timeMs, advanceMs = 0 } = options ?? {};
     this.pipeRecordList(
       pairs.map(([key, value], index) => ({
         key,
         value,
-        timestamp: times && startMs + index * advanceMs,
+        timestamp: options && startMs + index * advanceMs,
       })),
     );
   }
 
   /** Processes each value with a null key, in order. */
-  pipeValueList(values: readonly (V | null)[], times?: TestTimes): void {
+  pipeValueList(values: readonly (V | null)[], options?: TestTimes): void {
     this.pipeKeyValueList(
       values.map((value) => [null, value]),
-      times,
+      options,
     );
   }
 

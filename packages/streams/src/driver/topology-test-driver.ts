@@ -84,12 +84,12 @@ export class TopologyTestDriver implements Disposable {
     );
   }
 
-  /** Like Java's `createInputTopic`. Timestamps start at the wall clock unless `times` is set. */
+  /** Like Java's `createInputTopic`. Timestamps start at the wall clock unless `options` is set. */
   inputTopic<T extends Topic>(
     topic: T,
-    times: TestTimes = {},
+    options: TestTimes = {},
   ): TestInputTopic<Written<T["key"]>, Written<T["value"]>> {
-    return new TestInputTopic(this.#loopback, topic, times);
+    return new TestInputTopic(this.#loopback, topic, options);
   }
 
   /** Like Java's `createOutputTopic`. Internal topics can be read by their full names. */

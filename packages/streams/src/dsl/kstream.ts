@@ -112,11 +112,11 @@ export interface KStream<K, V> {
    * with exactly-once. `signal` aborts when the call times out or its task closes.
    */
   mapValuesAsync<Out, R = Out>(
-    mapper: (value: V, key: K, call: { readonly signal: AbortSignal }) => PromiseLike<Now<Out>>,
+    mapper: (value: V, key: K, context: { readonly signal: AbortSignal }) => PromiseLike<Now<Out>>,
     options: ValuesOf<Out, R, AsyncMapped<R>>,
   ): KStream<K, R>;
   mapValuesAsync<R>(
-    mapper: (value: V, key: K, call: { readonly signal: AbortSignal }) => PromiseLike<R> | R,
+    mapper: (value: V, key: K, context: { readonly signal: AbortSignal }) => PromiseLike<R> | R,
     options?: AsyncMapped<R>,
   ): KStream<K, R>;
   /** Like `mapValues`, but replaces each record with any number of records. */

@@ -47,11 +47,11 @@ export class KafkaStreams implements AsyncDisposable {
   constructor(
     kafka: Kafka,
     topology: StreamsBuilder | Topology,
-    given: Partial<StreamsOptions> = {},
+    options: Partial<StreamsOptions> = {},
   ) {
-    const options = withSpringSettings(kafka, given);
-    const settings = streamsSettings(options);
-    this.#instance = new Instance(kafka, topologyOf(topology, options).plan, settings);
+    const merged = withSpringSettings(kafka, options);
+    const settings = streamsSettings(merged);
+    this.#instance = new Instance(kafka, topologyOf(topology, merged).plan, settings);
   }
 
   /**

@@ -11,8 +11,8 @@ export class ItemError extends ProtocolError {
   /** The broker's own message, or null if it returned only a code. */
   readonly brokerMessage: string | null;
 
-  constructor(what: string, code: ErrorName, brokerMessage: string | null) {
-    super(code, `${what}: ${brokerMessage ?? `the broker returned ${code}.`}`);
+  constructor(operation: string, code: ErrorName, brokerMessage: string | null) {
+    super(code, `${operation}: ${brokerMessage ?? `the broker returned ${code}.`}`);
     this.brokerMessage = brokerMessage;
   }
 }

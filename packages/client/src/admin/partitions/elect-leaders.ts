@@ -33,16 +33,16 @@ export interface ElectionRequest {
  */
 export async function electLeaders(
   cluster: Cluster,
-  asked: ElectionRequest,
+  request: ElectionRequest,
   options: AdminCallOptions,
 ): Promise<ElectedLeader[]> {
   const failed = "partitions did not elect a leader";
   const answers = await callAt(cluster, { failed, place: controller }, options, (nodeId) =>
-    askForElections(cluster, nodeId, asked, options),
+    askForElections(cluster, nodeId, request, options),
   );
-  const partitions = asked.partitions ?? [];
+  const partitions = request.partitions ?? [];
   const inOrder =
-    asked.partitions === undefined
+    request.partitions === undefined
       ? [...answers.values()]
       : partitions.map((where) => answers.get(nameOfPartition(where)) ?? notElected(where));
   return valuesOf(failed, inOrder);

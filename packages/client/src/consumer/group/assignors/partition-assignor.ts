@@ -36,7 +36,7 @@ export interface PartitionAssignor {
    */
   readonly isCooperative?: boolean;
   /** Returns user data to send to the group leader. Receives the member's last assignment. */
-  userData?(last: {
+  userData?(previous: {
     readonly partitions: readonly TopicPartition[];
     readonly generationId: number;
   }): Uint8Array | null;
