@@ -273,7 +273,7 @@ const durability = [
     key: "default.replication.factor",
     default: "1",
     reason: "Topics that are created without a replication factor get three replicas, too.",
-    notMeasured: "the lab sets the replication factor of each topic",
+    notMeasured: "the lab names the replication factor of each topic",
   },
   {
     scope: "broker",
@@ -293,7 +293,7 @@ const durability = [
     when: "brokers run in several racks or zones",
     reason: "Replicas are spread over racks, so that one power cut does not reach all of them.",
     price: { latency: "Replication crosses racks." },
-    notMeasured: "the lab does not simulate a rack failure",
+    notMeasured: "none of the lab's failures takes a single rack",
     source: `${paper}; KIP-36`,
   },
   {
@@ -378,7 +378,7 @@ const availability = [
     value: "<its processors>",
     default: "2",
     when: "a broker has more than two processors",
-    reason: "Log recovery after a crash is faster.",
+    reason: "A broker checks its logs sooner after a crash.",
     price: {},
     notMeasured: "the lab's logs are too small for their recovery to take time",
     source: `${paper}; KIP-1030`,
