@@ -91,11 +91,7 @@ import {
   describeTransactionsOf,
   type TransactionDescription,
 } from "./transactions/describe-transaction.ts";
-import {
-  fenceProducer,
-  fenceProducersOf,
-  type FencedProducer,
-} from "./transactions/fence-producer.ts";
+import { fenceProducersOf, type FencedProducer } from "./transactions/fence-producer.ts";
 import {
   listTransactions,
   type ListedTransaction,
@@ -426,11 +422,11 @@ export class Admin extends ClusterAdmin {
   }
 
   /** Terminates the open transaction of a transactional id by fencing its producer (KIP-939). */
-  forceTerminateTransaction(
+  async forceTerminateTransaction(
     transactionalId: string,
     options: AdminCallOptions = {},
   ): Promise<void> {
-    return fenceProducer(this.#cluster, transactionalId, options);
+    await callForOne(this.#cluster, transactionalId, fenceProducersOf(this.#cluster), options);
   }
 
   /** Aborts a hanging transaction in one partition, bypassing its coordinator. */

@@ -1,5 +1,10 @@
 import { isError } from "@naru/runtime";
-import { callForEach, callForOne, type BatchedCall } from "./calls/batched-call.ts";
+import {
+  callForEach,
+  callForOne,
+  throwFirstFailure,
+  type BatchedCall,
+} from "./calls/batched-call.ts";
 import type { AdminCallOptions } from "./calls/call-options.ts";
 import { ANY_BROKER } from "./calls/routing.ts";
 import { settleViaController, viaController } from "./calls/via-controller.ts";
@@ -7,7 +12,7 @@ import { alterConfigsOf, type ConfigAlteration } from "./configs/alter-configs.t
 import { configOwner, type ConfigResource } from "./configs/config-resources.ts";
 import { listConfigResources } from "./configs/list-config-resources.ts";
 import { describeConfigs, type ResourceConfigs } from "./configs.ts";
-import type { GroupOffset } from "./groups/consumer-group-offsets.ts";
+import { deleteConsumerGroupOffsetsOf, type GroupOffset } from "./groups/consumer-group-offsets.ts";
 import { outcomesOf, throwIfFailed, type Outcome } from "./outcome.ts";
 import { askForElections, type ElectionRequest } from "./partitions/elect-leaders.ts";
 import { askForReassignments, type PartitionReassignment } from "./partitions/reassignments.ts";
@@ -38,13 +43,14 @@ import {
   type FeatureUpdate,
 } from "./features.ts";
 import type { Coordinator } from "../cluster/coordinators.ts";
-import { findCoordinator } from "./groups/coordinator.ts";
+import { withCoordinator } from "./groups/coordinator.ts";
 import { deleteGroups } from "./groups/delete-groups.ts";
-import { isOtherGroupType } from "./groups/describe-consumer-group.ts";
 import {
   describeShareGroupsOf,
+  findShareGroup,
   type ShareGroupDescription,
 } from "./groups/describe-share-groups.ts";
+import { requestGroupOffsets } from "./groups/offset-fetch.ts";
 import type { NewOffset } from "./groups/offset-reset-plan.ts";
 import {
   alterShareGroupOffsetsOf,
@@ -52,20 +58,20 @@ import {
   listShareGroupOffsetsOf,
   type ShareGroupOffset,
 } from "./groups/share-group-offsets.ts";
-import { describeGroups } from "./groups/describe-groups.ts";
+import { describeEither } from "./groups/describe-groups.ts";
 import type { GroupDescription } from "./groups/group-description.ts";
 import {
   alterGroupOffsets,
-  deleteGroupOffsets,
-  listGroupOffsets,
+  committedIn,
+  partitionOutcomes,
   type PartitionOutcome,
 } from "./groups/group-offsets.ts";
 import { listGroups, type ListedGroup, type ListGroupsOptions } from "./groups/list-groups.ts";
 import { listOffsets, type ListOffsetsOptions, type OffsetSpec } from "./offsets.ts";
 import { abortTransaction, type AbortTransactionSpec } from "./transactions/abort-transaction.ts";
-import { describeProducers, type PartitionProducers } from "./transactions/describe-producers.ts";
+import { describeProducersOf, type PartitionProducers } from "./transactions/describe-producers.ts";
 import {
-  describeTransaction,
+  describeTransactionsOf,
   type TransactionDescription,
 } from "./transactions/describe-transaction.ts";
 import {
@@ -73,7 +79,7 @@ import {
   type HangingSearch,
   type OpenTransaction,
 } from "./transactions/find-hanging.ts";
-import { fenceProducer } from "./transactions/fence-producer.ts";
+import { fenceProducersOf } from "./transactions/fence-producer.ts";
 import {
   listTransactions,
   type ListedTransaction,
@@ -81,8 +87,13 @@ import {
 } from "./transactions/list-transactions.ts";
 
 /**
- * Admin operations for topics, configurations, features, offsets and groups. A call for a single
- * resource throws on failure.
+ * Adapts the admin operations for the command-line tools and the deprecated `new Admin(cluster)`.
+ * Use `Admin` unless a command needs an outcome per item, or must fail immediately if the cluster
+ * is unreachable. `Admin` retries until its timeout. A call for a single resource throws on
+ * failure.
+ *
+ * The adapter shares its requests with `Admin` instead of wrapping it, because importing `Admin`
+ * would add every operation to a bundle that uses only the deprecated client.
  */
 export class ToolAdmin {
   readonly #cluster: Cluster;
@@ -213,7 +224,7 @@ export class ToolAdmin {
   }
 
   findCoordinator(groupId: string): Promise<Coordinator> {
-    return findCoordinator(this.#cluster, groupId);
+    return withCoordinator(this.#cluster, groupId, (coordinator) => Promise.resolve(coordinator));
   }
 
   listGroups(options: ListGroupsOptions = {}): Promise<ListedGroup[]> {
@@ -221,12 +232,22 @@ export class ToolAdmin {
   }
 
   /** Describes groups of either protocol. Throws GROUP_ID_NOT_FOUND if a group is missing. */
-  describeGroups(groupIds: readonly string[]): Promise<GroupDescription[]> {
-    return describeGroups(this.#cluster, groupIds);
+  async describeGroups(groupIds: readonly string[]): Promise<GroupDescription[]> {
+    const groups: GroupDescription[] = [];
+    for (const groupId of groupIds) {
+      const group = await withCoordinator(this.#cluster, groupId, (coordinator) =>
+        describeEither(this.#cluster, { groupId, coordinator }),
+      );
+      groups.push(group);
+    }
+    return groups;
   }
 
   listGroupOffsets(groupId: string): Promise<GroupOffset[]> {
-    return listGroupOffsets(this.#cluster, groupId);
+    return withCoordinator(this.#cluster, groupId, async ({ nodeId }) => {
+      const groups = await requestGroupOffsets(this.#cluster, nodeId, { groups: [{ groupId }] });
+      return committedIn(groupId, groups.get(groupId));
+    });
   }
 
   alterGroupOffsets(
@@ -240,7 +261,8 @@ export class ToolAdmin {
     groupId: string,
     partitions: readonly TopicPartition[],
   ): Promise<PartitionOutcome[]> {
-    return deleteGroupOffsets(this.#cluster, groupId, partitions);
+    const call = deleteConsumerGroupOffsetsOf(this.#cluster, groupId);
+    return partitionOutcomes(this.#cluster, groupId, partitions, call);
   }
 
   deleteGroups(groupIds: readonly string[]): Promise<Outcome[]> {
@@ -255,16 +277,11 @@ export class ToolAdmin {
   }
 
   /** Returns undefined if the group is missing or is not a share group. */
-  async findShareGroup(
+  findShareGroup(
     groupId: string,
     options: AdminCallOptions = {},
   ): Promise<ShareGroupDescription | undefined> {
-    try {
-      return await this.describeShareGroup(groupId, options);
-    } catch (error) {
-      if (isOtherGroupType(error)) return undefined;
-      throw error;
-    }
+    return findShareGroup(this.#cluster, groupId, options);
   }
 
   listShareGroupOffsets(groupId: string): Promise<ShareGroupOffset[]> {
@@ -292,7 +309,7 @@ export class ToolAdmin {
 
   /** Throws TRANSACTIONAL_ID_NOT_FOUND for an id that its coordinator does not know. */
   describeTransaction(transactionalId: string): Promise<TransactionDescription> {
-    return describeTransaction(this.#cluster, transactionalId);
+    return callForOne(this.#cluster, transactionalId, describeTransactionsOf(this.#cluster), {});
   }
 
   /** Describes producers as reported by the partition leaders, or by one broker's replicas. */
@@ -300,7 +317,8 @@ export class ToolAdmin {
     partitions: readonly TopicPartition[],
     options: { readonly brokerId?: number | undefined } = {},
   ): Promise<PartitionProducers[]> {
-    return describeProducers(this.#cluster, partitions, options.brokerId);
+    const call = describeProducersOf(this.#cluster, options);
+    return callForEach(this.#cluster, partitions, call, {}).catch(throwFirstFailure);
   }
 
   /** Finds open transactions that no coordinator will complete. */
@@ -314,8 +332,8 @@ export class ToolAdmin {
   }
 
   /** Fences the producer of a transactional id and aborts its open transaction. */
-  fenceProducer(transactionalId: string): Promise<void> {
-    return fenceProducer(this.#cluster, transactionalId);
+  async fenceProducer(transactionalId: string): Promise<void> {
+    await callForOne(this.#cluster, transactionalId, fenceProducersOf(this.#cluster), {});
   }
 
   async #outcomes<Item>(

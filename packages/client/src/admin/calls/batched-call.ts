@@ -1,5 +1,5 @@
 import { isProtocolError } from "@naru/protocol";
-import { groupBy, isError, toError } from "@naru/runtime";
+import { groupBy, isError, isErrorNamed, toError } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { asRetriable } from "../../consumer/error-rules.ts";
 import { PartialFailureError } from "../../partial-failure-error.ts";
@@ -59,6 +59,11 @@ export function valuesOf<Value>(failed: string, outcomes: readonly (Value | Erro
   }
   if (failures.size === 0) return outcomes as Value[];
   throw new PartialFailureError(failed, outcomes.length, failures);
+}
+
+/** Rethrows an error. For a PartialFailureError, throws the error of the first failed item. */
+export function throwFirstFailure(error: unknown): never {
+  throw isErrorNamed(error, "PartialFailureError") ? error.cause : error;
 }
 
 async function settleWithin<Item, Value>(

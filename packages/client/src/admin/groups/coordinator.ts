@@ -2,11 +2,6 @@ import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Coordinator } from "../../cluster/coordinators.ts";
 
-/** Returns the coordinator of a group, waiting until one is available. */
-export function findCoordinator(cluster: Cluster, groupId: string): Promise<Coordinator> {
-  return withCoordinator(cluster, groupId, (coordinator) => Promise.resolve(coordinator));
-}
-
 /** Runs `attempt` against the group's coordinator, and retries if the coordinator moves. */
 export function withCoordinator<T>(
   cluster: Cluster,

@@ -15,23 +15,7 @@ import type {
   GroupMember,
   GroupQuery,
 } from "./group-description.ts";
-import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
-
-/** Describes groups of either protocol, in order. Throws if a group does not exist. */
-export async function describeGroups(
-  cluster: Cluster,
-  groupIds: readonly string[],
-): Promise<GroupDescription[]> {
-  const descriptions: GroupDescription[] = [];
-  for (const groupId of groupIds) descriptions.push(await describeOne(cluster, groupId));
-  return descriptions;
-}
-
-function describeOne(cluster: Cluster, groupId: string): Promise<GroupDescription> {
-  return withCoordinator(cluster, groupId, (coordinator) =>
-    describeEither(cluster, { groupId, coordinator }),
-  );
-}
+import { missingGroupError, throwGroupError } from "./coordinator.ts";
 
 /** Describes a group with ConsumerGroupDescribe, falling back to DescribeGroups. */
 export async function describeEither(

@@ -4,12 +4,13 @@ import {
 } from "@naru/protocol/messages/share-group-describe";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Coordinator } from "../../cluster/coordinators.ts";
-import type { BatchedCall } from "../calls/batched-call.ts";
+import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
+import type { AdminCallOptions } from "../calls/call-options.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import { authorizedOperationsOf, type AclOperation } from "../security/acl-operations.ts";
 import type { DescribeOptions } from "../topics/describe-topics.ts";
 import { groupCoordinator, groupKey } from "./consumer-groups.ts";
-import { topicsOf } from "./describe-consumer-group.ts";
+import { isOtherGroupType, topicsOf } from "./describe-consumer-group.ts";
 import type { AssignedTopic } from "./group-description.ts";
 
 /** A member of a share group. Several members can be assigned the same partition. */
@@ -72,4 +73,18 @@ export function describeShareGroupsOf(
 export function shareMemberOf(member: ShareGroupDescribeResponseMember): ShareMemberDescription {
   const { memberId, memberEpoch, rackId, clientId, clientHost: host } = member;
   return { memberId, memberEpoch, rackId, clientId, host, assignment: topicsOf(member.assignment) };
+}
+
+/** Describes a share group. Returns undefined if the group is missing or has another type. */
+export async function findShareGroup(
+  cluster: Cluster,
+  groupId: string,
+  options: AdminCallOptions,
+): Promise<ShareGroupDescription | undefined> {
+  try {
+    return await callForOne(cluster, groupId, describeShareGroupsOf(cluster, {}), options);
+  } catch (error) {
+    if (isOtherGroupType(error)) return undefined;
+    throw error;
+  }
 }

@@ -4,25 +4,16 @@ import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import {
   alterConsumerGroupOffsetsOf,
-  deleteConsumerGroupOffsetsOf,
   offsetsIn,
   type GroupOffset,
 } from "./consumer-group-offsets.ts";
 import { groupCoordinator } from "./consumer-groups.ts";
 import { missingGroupError, throwGroupError, withCoordinator } from "./coordinator.ts";
-import { requestGroupOffsets, type FetchedGroup } from "./offset-fetch.ts";
+import type { FetchedGroup } from "./offset-fetch.ts";
 
 /** The result for one partition in a multi-partition request. */
 export interface PartitionOutcome extends TopicPartition {
   readonly error: ErrorName;
-}
-
-/** Returns all committed offsets of a group, or an empty list if the group does not exist. */
-export function listGroupOffsets(cluster: Cluster, groupId: string): Promise<GroupOffset[]> {
-  return withCoordinator(cluster, groupId, async ({ nodeId }) => {
-    const groups = await requestGroupOffsets(cluster, nodeId, { groups: [{ groupId }] });
-    return committedIn(groupId, groups.get(groupId));
-  });
 }
 
 /** Returns the committed offsets in a response. Throws the error of the group or of a partition. */
@@ -56,18 +47,8 @@ export function alterGroupOffsets(
   return partitionOutcomes(cluster, groupId, bare, call);
 }
 
-/** Deletes a group's offsets for topics that no member subscribes to. The group is not deleted. */
-export function deleteGroupOffsets(
-  cluster: Cluster,
-  groupId: string,
-  partitions: readonly TopicPartition[],
-): Promise<PartitionOutcome[]> {
-  const call = deleteConsumerGroupOffsetsOf(cluster, groupId);
-  return partitionOutcomes(cluster, groupId, partitions, call);
-}
-
 /** Retries the whole idempotent request after a transient coordinator error. */
-function partitionOutcomes<Item extends TopicPartition>(
+export function partitionOutcomes<Item extends TopicPartition>(
   cluster: Cluster,
   groupId: string,
   items: readonly Item[],

@@ -1,9 +1,8 @@
-import { isErrorNamed } from "@naru/runtime";
 import { describeProducersCall } from "@naru/protocol/messages/describe-producers";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
-import { callForEach, type BatchedCall } from "../calls/batched-call.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { indexesByTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
 import { leader } from "../calls/routing.ts";
@@ -62,18 +61,4 @@ export function describeProducersOf(
       });
     },
   };
-}
-
-/** Describes the producers of partitions. Throws the error of the first partition that fails. */
-export async function describeProducers(
-  cluster: Cluster,
-  partitions: readonly TopicPartition[],
-  brokerId?: number,
-): Promise<PartitionProducers[]> {
-  const call = describeProducersOf(cluster, { brokerId });
-  try {
-    return await callForEach(cluster, partitions, call, {});
-  } catch (error) {
-    throw isErrorNamed(error, "PartialFailureError") ? error.cause : error;
-  }
 }

@@ -1,10 +1,9 @@
-import { producerIdFields, producerIdOf } from "@naru/protocol";
+import { isProtocolError, producerIdFields, producerIdOf } from "@naru/protocol";
 import { describeTransactionsCall } from "@naru/protocol/messages/describe-transactions";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import { valuesOrErrors } from "../calls/item-results.ts";
 import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
-import type { AdminCallOptions } from "../calls/call-options.ts";
 import { transactionCoordinator } from "../calls/routing.ts";
 
 /** A transactional id as its coordinator describes it. */
@@ -52,11 +51,15 @@ export function describeTransactionsOf(
   };
 }
 
-/** Throws TRANSACTIONAL_ID_NOT_FOUND for an id that the coordinator does not know. */
-export function describeTransaction(
+/** Describes a transactional id. Returns undefined if the id does not exist. */
+export async function findTransaction(
   cluster: Cluster,
   transactionalId: string,
-  options: AdminCallOptions = {},
-): Promise<TransactionDescription> {
-  return callForOne(cluster, transactionalId, describeTransactionsOf(cluster), options);
+): Promise<TransactionDescription | undefined> {
+  try {
+    return await callForOne(cluster, transactionalId, describeTransactionsOf(cluster), {});
+  } catch (error) {
+    if (isProtocolError(error) && error.code === "TRANSACTIONAL_ID_NOT_FOUND") return undefined;
+    throw error;
+  }
 }

@@ -2,8 +2,7 @@ import { producerIdFields, producerIdOf } from "@naru/protocol";
 import { initProducerIdCall } from "@naru/protocol/messages/init-producer-id";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { errorOf } from "../calls/item-results.ts";
-import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
-import type { AdminCallOptions } from "../calls/call-options.ts";
+import type { BatchedCall } from "../calls/batched-call.ts";
 import { alsoRetrying, transactionCoordinator } from "../calls/routing.ts";
 
 /** Becomes the id's transaction timeout. The Java admin client sends its `request.timeout.ms`. */
@@ -40,12 +39,4 @@ export function fenceProducersOf(cluster: Cluster): BatchedCall<string, FencedPr
         }),
       ),
   };
-}
-
-export async function fenceProducer(
-  cluster: Cluster,
-  transactionalId: string,
-  options: AdminCallOptions = {},
-): Promise<void> {
-  await callForOne(cluster, transactionalId, fenceProducersOf(cluster), options);
 }

@@ -1,9 +1,10 @@
-import { isProtocolError, producerIdOf, ProtocolError, type ProducerId } from "@naru/protocol";
+import { producerIdOf, ProtocolError, type ProducerId } from "@naru/protocol";
+import { callForEach, throwFirstFailure } from "../calls/batched-call.ts";
 import { nameOfPartition } from "../calls/by-topic.ts";
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
-import { describeProducers, type ProducerState } from "./describe-producers.ts";
-import { describeTransaction } from "./describe-transaction.ts";
+import { describeProducersOf, type ProducerState } from "./describe-producers.ts";
+import { findTransaction } from "./describe-transaction.ts";
 import { listTransactions } from "./list-transactions.ts";
 
 /** The partitions to search for hanging transactions, and the minimum transaction age. */
@@ -45,7 +46,8 @@ export async function findHangingTransactions(
   const listed = await listTransactions(cluster, { producerIds });
   const tracked = new Map<ProducerId, ReadonlySet<string>>();
   for (const each of listed) {
-    tracked.set(producerIdOf(each), await trackedPartitions(cluster, each.transactionalId));
+    const transaction = await findTransaction(cluster, each.transactionalId);
+    tracked.set(producerIdOf(each), new Set(transaction?.partitions.map(nameOfPartition)));
   }
   return old.filter(
     (each) => tracked.get(producerIdOf(each.producer))?.has(nameOfPartition(each)) !== true,
@@ -73,7 +75,8 @@ async function openAndOld(
   partitions: readonly TopicPartition[],
   { brokerId, maxTimeoutMs }: HangingSearch,
 ): Promise<OpenTransaction[]> {
-  const found = await describeProducers(cluster, partitions, brokerId);
+  const call = describeProducersOf(cluster, { brokerId });
+  const found = await callForEach(cluster, partitions, call, {}).catch(throwFirstFailure);
   const nowMs = cluster.runtime.clock.nowMs();
   return found.flatMap(({ topic, partition, producers }) =>
     producers
@@ -81,20 +84,4 @@ async function openAndOld(
       .filter(({ lastTimestamp }) => nowMs - lastTimestamp > maxTimeoutMs)
       .map((producer) => ({ topic, partition, producer })),
   );
-}
-
-/** Returns the partitions in which the coordinator still has to write a marker. */
-async function trackedPartitions(
-  cluster: Cluster,
-  transactionalId: string,
-): Promise<ReadonlySet<string>> {
-  try {
-    const { partitions } = await describeTransaction(cluster, transactionalId);
-    return new Set(partitions.map(nameOfPartition));
-  } catch (error) {
-    if (isProtocolError(error) && error.code === "TRANSACTIONAL_ID_NOT_FOUND") {
-      return new Set();
-    }
-    throw error;
-  }
 }
