@@ -1,4 +1,9 @@
-import { Admin, clusterBehind, planOffsetReset, type ResetTarget } from "@naru/client/tools";
+import {
+  clusterBehind,
+  findShareGroup,
+  planOffsetReset,
+  type ResetTarget,
+} from "@naru/client/tools";
 import { MINUTE_MS, type GroupLag, type LagHistory } from "@naru/monitor/words";
 import type { GroupRow, PlannedOffset } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
@@ -53,8 +58,7 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
   const [partition, value] = [input.optionalInteger("partition"), input.integer("value")];
   const target = { to, offset: value, timestampMs: value, by: value } satisfies ResetTarget;
   const cluster = clusterBehind(kafka);
-  const isShareGroup =
-    (await new Admin(cluster).findShareGroup(groupId, CALL_TIMEOUT)) !== undefined;
+  const isShareGroup = (await findShareGroup(cluster, groupId, CALL_TIMEOUT)) !== undefined;
   const listOffsets = (): Promise<{ topic: string }[]> =>
     isShareGroup
       ? admin.listShareGroupOffsets(groupId, CALL_TIMEOUT)
@@ -82,15 +86,17 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
 /** Commits the previewed offsets. Fails if the group has active members. */
 export async function resetOffsets({ input, caller }: HandlerContext): Promise<null> {
   const groupId = input.text("group");
-  const tools = new Admin(clusterBehind(caller.kafka));
-  const shareGroup = await tools.findShareGroup(groupId, CALL_TIMEOUT);
+  const shareGroup = await findShareGroup(clusterBehind(caller.kafka), groupId, CALL_TIMEOUT);
   const described =
     shareGroup ?? (await caller.admin.describeConsumerGroups([groupId], CALL_TIMEOUT))[0]!;
   if (described.members.length > 0) hasMembers(groupId);
   const offsets = input.list("offsets").map((each) => each.place());
-  if (shareGroup === undefined)
+  if (shareGroup === undefined) {
     await caller.admin.alterConsumerGroupOffsets(groupId, offsets, CALL_TIMEOUT);
-  else await tools.resetShareGroup(groupId, offsets, CALL_TIMEOUT);
+  } else {
+    const startOffsets = offsets.map((each) => ({ ...each, startOffset: each.offset }));
+    await caller.admin.alterShareGroupOffsets(groupId, startOffsets, CALL_TIMEOUT);
+  }
   return null;
 }
 

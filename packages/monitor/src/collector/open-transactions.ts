@@ -1,4 +1,4 @@
-import { Admin } from "@naru/client/tools";
+import { PublicAdmin } from "@naru/client/tools";
 import type { Position } from "../state/position.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 import { LATEST, listOffsets } from "./log-offsets.ts";
@@ -33,7 +33,7 @@ export async function readOpenTransactions(
 
 /** Returns the transactional id, the producer id or null, depending on the monitor's ACLs. */
 async function ownerOf(poll: Poll, log: PartitionState, offset: number): Promise<string | null> {
-  const admin = new Admin(poll.cluster);
+  const admin = new PublicAdmin(poll.cluster);
   const place = { topic: log.topic.name, partition: log.view.index };
   const [described] = await poll.withTimeout(admin.describeProducers([place])).catch(() => []);
   const producer = described?.producers.find((each) => each.transactionStartOffset === offset);
