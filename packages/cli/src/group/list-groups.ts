@@ -1,13 +1,13 @@
-import { Admin, type ListedGroup } from "@naru/client/tools";
+import { PublicAdmin, type GroupListing } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
 import type { ListOptions } from "./group-options.ts";
 
-const columns: readonly Column<ListedGroup>[] = [
+const columns: readonly Column<GroupListing>[] = [
   { title: "GROUP", cell: ({ groupId }) => groupId },
   { title: "STATE", cell: ({ groupState }) => groupState },
-  { title: "TYPE", cell: ({ groupType }) => groupType.toLowerCase() },
+  { title: "TYPE", cell: ({ type }) => type.toLowerCase() },
 ];
 
 /** Runs `group list`. Returns 0 even if there are no groups. */
@@ -16,16 +16,18 @@ export async function listGroups(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const all = await withCluster(services, options, (cluster) => new Admin(cluster).listGroups());
+  const all = await withCluster(services, options, (cluster) =>
+    new PublicAdmin(cluster).listGroups(),
+  );
   const groups = all.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
   if (options.json) {
     io.out(
       JSON.stringify(
-        groups.map(({ groupId, groupState, groupType, protocolType }) => ({
+        groups.map(({ groupId, groupState, type, protocol }) => ({
           name: groupId,
           state: groupState,
-          type: groupType.toLowerCase(),
-          protocolType,
+          type: type.toLowerCase(),
+          protocolType: protocol,
         })),
       ),
     );

@@ -1,9 +1,9 @@
-import { Admin } from "@naru/client/tools";
+import { findTransaction, PublicAdmin, throwFirstFailure, type Cluster } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withCluster, type Services } from "../services.ts";
 import { noTopic } from "../topic/no-topic.ts";
-import { findTransaction, noTransactionalId } from "./find-transaction.ts";
+import { noTransactionalId } from "./no-transactional-id.ts";
 import type { AbortOptions } from "./transaction-options.ts";
 
 /** Runs `transaction abort`. Returns 0 if the transaction was aborted. */
@@ -23,9 +23,8 @@ export async function abortTransaction(
     return 1;
   }
   const problem = await withCluster(services, options, async (cluster) => {
-    const admin = new Admin(cluster);
-    if (partition !== undefined) return abortHanging(admin, partition, startOffset);
-    return abortOf(admin, id ?? "");
+    if (partition !== undefined) return abortHanging(cluster, partition, startOffset);
+    return abortOf(cluster, id ?? "");
   });
   if (problem === undefined) return 0;
   io.err(problem);
@@ -36,15 +35,15 @@ export async function abortTransaction(
  * Aborts an ID's open transaction by fencing its producer, or returns an error message. An unknown
  * ID is rejected first, because fencing would create it.
  */
-async function abortOf(admin: Admin, id: string): Promise<string | undefined> {
-  if ((await findTransaction(admin, id)) === undefined) return noTransactionalId(id);
-  await admin.fenceProducer(id);
+async function abortOf(cluster: Cluster, id: string): Promise<string | undefined> {
+  if ((await findTransaction(cluster, id)) === undefined) return noTransactionalId(id);
+  await new PublicAdmin(cluster).forceTerminateTransaction(id);
   return undefined;
 }
 
 /** Aborts the transaction that starts at `startOffset`, or returns an error message. */
 async function abortHanging(
-  admin: Admin,
+  cluster: Cluster,
   word: string,
   startOffset: number | undefined,
 ): Promise<string | undefined> {
@@ -54,12 +53,13 @@ async function abortHanging(
     return "--start-offset is required with --partition. Use the offset reported by 'transaction find-hanging'.";
   }
   const where = { topic, partition: Number(digits) };
-  const [view] = await admin.describeTopics([topic]);
+  const view = (await cluster.refresh([topic])).topics.get(topic);
   if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
   if (!view.partitions.some(({ index }) => index === where.partition)) {
     return `--partition: '${word}' does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
   }
-  const [found] = await admin.describeProducers([where]);
+  const admin = new PublicAdmin(cluster);
+  const [found] = await admin.describeProducers([where]).catch(throwFirstFailure);
   const open = found?.producers.filter((each) => each.transactionStartOffset !== undefined) ?? [];
   const producer = open.find((each) => each.transactionStartOffset === startOffset);
   if (producer === undefined) {

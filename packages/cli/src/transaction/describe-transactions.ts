@@ -1,8 +1,8 @@
-import { Admin, type TransactionDescription } from "@naru/client/tools";
+import { findTransaction, type Cluster, type TransactionDescription } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withCluster, type Services } from "../services.ts";
-import { findTransaction, noTransactionalId } from "./find-transaction.ts";
+import { noTransactionalId } from "./no-transactional-id.ts";
 import { transactionJson } from "./transaction-json.ts";
 import type { DescribeOptions } from "./transaction-options.ts";
 
@@ -12,10 +12,9 @@ export async function describeTransactions(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const found = await withCluster(services, options, (cluster) => {
-    const admin = new Admin(cluster);
-    return Promise.all(options.ids.map((id) => describe(admin, id)));
-  });
+  const found = await withCluster(services, options, (cluster) =>
+    Promise.all(options.ids.map((id) => describe(cluster, id))),
+  );
   for (const problem of found.filter((each) => typeof each === "string")) io.err(problem);
   const described = found.filter((each) => typeof each !== "string");
   if (options.json) io.out(transactionJson(described.map(jsonOf)));
@@ -23,8 +22,8 @@ export async function describeTransactions(
   return described.length === found.length ? 0 : 1;
 }
 
-async function describe(admin: Admin, id: string): Promise<TransactionDescription | string> {
-  return (await findTransaction(admin, id)) ?? noTransactionalId(id);
+async function describe(cluster: Cluster, id: string): Promise<TransactionDescription | string> {
+  return (await findTransaction(cluster, id)) ?? noTransactionalId(id);
 }
 
 function print(found: TransactionDescription, services: Services, io: Io): void {

@@ -1,4 +1,4 @@
-import { Admin, type OpenTransaction } from "@naru/client/tools";
+import { findHangingTransactions, type OpenTransaction } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -17,18 +17,17 @@ export async function findHanging(
   const nowMs = services.runtime.clock.nowMs();
   const { topic, broker, olderThan } = options;
   const found = await withCluster(services, options, async (cluster) => {
-    const admin = new Admin(cluster);
     const { brokers } = await cluster.refresh([]);
     if (broker !== undefined && !brokers.has(broker)) {
       const known = [...brokers.keys()].join(", ");
       return `--broker: found ${broker}, expected one of the cluster's brokers: ${known}.`;
     }
     if (topic !== undefined) {
-      const [view] = await admin.describeTopics([topic]);
+      const view = (await cluster.refresh([topic])).topics.get(topic);
       if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
     }
     const maxTimeoutMs = olderThan * MINUTE_MS;
-    return admin.findHangingTransactions({ topic, brokerId: broker, maxTimeoutMs });
+    return findHangingTransactions(cluster, { topic, brokerId: broker, maxTimeoutMs });
   });
   if (typeof found === "string") {
     io.err(found);

@@ -1,4 +1,4 @@
-import { Admin, type ListedTransaction } from "@naru/client/tools";
+import { PublicAdmin, type ListedTransaction } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -24,7 +24,7 @@ export async function listTransactions(
 ): Promise<number> {
   const { pattern, longerThan } = options;
   const all = await withCluster(services, options, (cluster) =>
-    new Admin(cluster).listTransactions({
+    new PublicAdmin(cluster).listTransactions({
       ...(pattern === undefined ? {} : { transactionalIdPattern: pattern }),
       ...(longerThan === undefined ? {} : { durationMs: longerThan }),
     }),

@@ -1,4 +1,4 @@
-import { Admin, type ListedGroup } from "@naru/client/tools";
+import { PublicAdmin, type GroupListing } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { capitalized } from "../kafka-consumer-groups/list.ts";
 import { columns } from "../framework/columns.ts";
@@ -23,7 +23,7 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
   try {
     const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
     try {
-      const groups = await new Admin(cluster).listGroups();
+      const groups = await new PublicAdmin(cluster).listGroups();
       for (const line of lines(groups.filter(isWanted))) io.out(line);
     } finally {
       cluster.close();
@@ -38,7 +38,7 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
 const TYPES = ["classic", "consumer", "share", "streams"];
 
 /** Returns the filter from the flags. Without one, all groups match. */
-function groupFilter(given: Given): (group: ListedGroup) => boolean {
+function groupFilter(given: Given): (group: GroupListing) => boolean {
   const asked = kinds.filter((kind) => given.has(kind));
   const hasType = given.has("group-type") || given.has("protocol");
   for (const kind of asked) {
@@ -52,7 +52,7 @@ function groupFilter(given: Given): (group: ListedGroup) => boolean {
   }
   const protocol = given.text("protocol");
   const [kind] = asked;
-  return ({ groupType, protocolType }) => {
+  return ({ type: groupType, protocol: protocolType }) => {
     const its = groupType.toLowerCase();
     if (kind === "consumer") {
       const isClassic = its === "classic" && (protocolType === "consumer" || protocolType === "");
@@ -70,14 +70,10 @@ function filterName(given: Given): string {
 /**
  * Every column is as wide as the longest group id. Rows end with one more space than the header.
  */
-function lines(groups: readonly ListedGroup[]): string[] {
+function lines(groups: readonly GroupListing[]): string[] {
   const widest = Math.max(20, ...groups.map(({ groupId }) => groupId.length));
   const widths = [widest, widest, widest];
-  const rows = groups.map(({ groupId, groupType, protocolType }) => [
-    groupId,
-    capitalized(groupType),
-    protocolType,
-  ]);
+  const rows = groups.map(({ groupId, type, protocol }) => [groupId, capitalized(type), protocol]);
   const [header = ""] = columns([["GROUP", "TYPE", "PROTOCOL"]], widths);
   return [header, ...columns(rows, widths).map((line) => `${line} `)];
 }

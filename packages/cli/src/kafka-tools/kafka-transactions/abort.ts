@@ -1,11 +1,11 @@
-import type { AbortTransactionSpec, Admin, TopicPartition } from "@naru/client/tools";
+import type { AbortTransactionSpec, PublicAdmin, TopicPartition } from "@naru/client/tools";
 import type { ProtocolError } from "@naru/protocol";
 import { nameOf } from "../../name-of.ts";
 import type { Given } from "./parse.ts";
 import { Failure, orFail } from "./report.ts";
 
 /** Runs `abort`. Prints nothing on success. */
-export async function abort(admin: Admin, given: Given): Promise<void> {
+export async function abort(admin: PublicAdmin, given: Given): Promise<void> {
   const where = { topic: given.text("topic") ?? "", partition: given.number("partition") ?? 0 };
   const startOffset = given.number("start-offset");
   const spec =
@@ -40,7 +40,7 @@ function specOfFlags(where: TopicPartition, given: Given): AbortTransactionSpec 
 }
 
 async function specOfPartition(
-  admin: Admin,
+  admin: PublicAdmin,
   where: TopicPartition,
   startOffset: number,
 ): Promise<AbortTransactionSpec> {

@@ -1,4 +1,4 @@
-import type { Admin, TopicPartition } from "@naru/client/tools";
+import type { PublicAdmin, TopicPartition } from "@naru/client/tools";
 import { hashMapOrder, javaStringHash } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { nameOf } from "../../name-of.ts";
@@ -7,14 +7,14 @@ import { orFail, printRows } from "./report.ts";
 
 /** Runs `describe`: prints the state of one transactional ID. */
 export async function describe(
-  admin: Admin,
+  admin: PublicAdmin,
   given: Given,
   { io, nowMs }: { readonly io: Io; readonly nowMs: number },
 ): Promise<void> {
   const id = given.text("transactional-id") ?? "";
   const found = await orFail(
     `Failed to describe transaction state of transactional-id \`${id}\``,
-    () => admin.describeTransaction(id),
+    async () => (await admin.describeTransactions([id]))[0]!,
     ({ code }) => {
       const reason =
         code === "TRANSACTIONAL_ID_NOT_FOUND"
@@ -56,7 +56,7 @@ function javaHash({ topic, partition }: TopicPartition): number {
 }
 
 /** Runs `describe-producers`: prints a replica's producer state for a partition. */
-export async function describeProducers(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function describeProducers(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
   const where = { topic: given.text("topic") ?? "", partition: given.number("partition") ?? 0 };
   const brokerId = given.number("broker-id");
   const on = brokerId === undefined ? "leader" : `broker ${brokerId}`;

@@ -1,4 +1,4 @@
-import type { Admin } from "@naru/client/tools";
+import { findHangingTransactions, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import type { Given } from "./parse.ts";
 import { Failure, orFail, printRows } from "./report.ts";
@@ -8,7 +8,7 @@ const MINUTE_MS = 60_000;
 
 /** Runs `find-hanging`: lists open transactions that no coordinator will complete. */
 export async function findHanging(
-  admin: Admin,
+  cluster: Cluster,
   given: Given,
   { io, nowMs }: { readonly io: Io; readonly nowMs: number },
 ): Promise<void> {
@@ -25,7 +25,7 @@ export async function findHanging(
   }
   const minutes = given.number("max-transaction-timeout") ?? DEFAULT_MINUTES;
   const hanging = await orFail("Failed to describe 1 topics", () =>
-    admin.findHangingTransactions({
+    findHangingTransactions(cluster, {
       topic,
       partition,
       brokerId,

@@ -1,4 +1,4 @@
-import { Admin } from "@naru/client/tools";
+import { PublicAdmin, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/given-flags.ts";
 import { bareFailure, KAFKA_VERSION, settingsOf } from "../framework/tool.ts";
@@ -48,7 +48,7 @@ async function run(name: SubcommandName, given: Given, { services, io }: Context
     const settings = await settingsOf(given.text("command-config"), { services, io });
     const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
     try {
-      await act(name, new Admin(cluster), { given, io, nowMs: services.runtime.clock.nowMs() });
+      await act(name, cluster, { given, io, nowMs: services.runtime.clock.nowMs() });
     } finally {
       cluster.close();
     }
@@ -67,7 +67,12 @@ interface Call {
   readonly nowMs: number;
 }
 
-async function act(name: SubcommandName, admin: Admin, { given, io, nowMs }: Call): Promise<void> {
+async function act(
+  name: SubcommandName,
+  cluster: Cluster,
+  { given, io, nowMs }: Call,
+): Promise<void> {
+  const admin = new PublicAdmin(cluster);
   switch (name) {
     case "list":
       return list(admin, given, io);
@@ -78,12 +83,12 @@ async function act(name: SubcommandName, admin: Admin, { given, io, nowMs }: Cal
     case "abort":
       return abort(admin, given);
     case "find-hanging":
-      return findHanging(admin, given, { io, nowMs });
+      return findHanging(cluster, given, { io, nowMs });
     case "forceTerminateTransaction": {
       const id = given.text("transactionalId") ?? "";
       return orFail(
         `Failed to force terminate transactionalId \`${id}\``,
-        () => admin.fenceProducer(id),
+        () => admin.forceTerminateTransaction(id),
         () => `InitProducerId request for transactionalId \`${id}\` failed due to unexpected error`,
       );
     }

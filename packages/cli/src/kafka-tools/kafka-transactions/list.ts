@@ -1,10 +1,10 @@
-import type { Admin } from "@naru/client/tools";
+import type { PublicAdmin } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import type { Given } from "./parse.ts";
 import { orFail, printRows } from "./report.ts";
 
 /** Runs `list`: prints the transactional IDs of all coordinators. */
-export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function list(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
   const durationMs = given.number("duration-filter");
   const transactionalIdPattern = given.text("transactional-id-pattern");
   const listed = await orFail(

@@ -1,3 +1,4 @@
+import { throwFirstFailure } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { javaMessage } from "../framework/java-exception.ts";
@@ -13,7 +14,7 @@ export async function orFail<T>(
   reasonOf: (error: ProtocolError) => string = ({ code }) => javaMessage(code),
 ): Promise<T> {
   try {
-    return await attempt();
+    return await attempt().catch(throwFirstFailure);
   } catch (error) {
     const reason = error instanceof ProtocolError ? reasonOf(error) : bareFailure(error);
     throw new Failure(failureMessage(what, reason));
