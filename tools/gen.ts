@@ -17,11 +17,11 @@ function generateMessages(): void {
 
 async function writePages(): Promise<void> {
   // Imported late, because the pages depend on modules that the previous step may have written.
-  const { renderPages } = await import("./generated-pages.ts");
-  for (const page of await renderPages()) {
+  const { generatedPages } = await import("./generated-pages.ts");
+  for (const page of generatedPages) {
     const file = path.join(root, page.path);
     fs.mkdirSync(path.dirname(file), { recursive: true });
-    fs.writeFileSync(file, page.text);
+    fs.writeFileSync(file, await page.render());
     console.log(`wrote ${page.path}`);
   }
 }

@@ -7,18 +7,16 @@ interface GeneratedPage {
 }
 
 const errorsPage = () => import("../packages/protocol/src/errors-page.ts");
-const configPages = () => import("../packages/broker/src/config/reference-page.ts");
+const configPages = () => import("./config-pages/pages.ts");
 const clientOptions = () => import("../packages/client/src/options/options-source.ts");
-const clientPages = () => import("../packages/client/src/options/reference-page.ts");
-const streamsTexts = () => import("../packages/streams/src/options/generated-texts.ts");
-const registryPage = () => import("../packages/schema-registry/src/client/reference-page.ts");
+const streamsOptions = () => import("../packages/streams/src/options/options-source.ts");
 const commandLine = () => import("../packages/cli/src/cli-page.ts");
 const permissions = () => import("../packages/broker/src/apis/permissions-page.ts");
 const compatibility = () => import("../packages/broker/src/apis/compatibility-page.ts");
 const olderBrokers = () => import("../conformance/src/older-brokers/page.ts");
 
 /** All generated pages. `npm run gen` writes them, and tidy fails if one is stale. */
-const generatedPages: readonly GeneratedPage[] = [
+export const generatedPages: readonly GeneratedPage[] = [
   {
     path: "docs/reference/cli.md",
     render: async () => (await commandLine()).cliPage(),
@@ -53,41 +51,25 @@ const generatedPages: readonly GeneratedPage[] = [
     render: async () => (await clientOptions()).optionsSource(),
   },
   {
-    path: "docs/reference/configs-client.md",
-    render: async () => (await clientPages()).clientConfigsPage(),
-  },
-  {
-    path: "docs/reference/configs-producer.md",
-    render: async () => (await clientPages()).producerConfigsPage(),
-  },
-  {
-    path: "docs/reference/configs-consumer.md",
-    render: async () => (await clientPages()).consumerConfigsPage(),
-  },
-  {
     path: "packages/streams/src/generated/options.ts",
-    render: async () => (await streamsTexts()).optionsSource(),
+    render: async () => (await streamsOptions()).optionsSource(),
   },
-  {
-    path: "docs/reference/configs-streams.md",
-    render: async () => (await streamsTexts()).streamsConfigsPage(),
-  },
-  {
-    path: "docs/reference/configs-schema-registry.md",
-    render: async () => (await registryPage()).registryConfigsPage(),
-  },
-  {
-    path: "docs/reference/configs-broker.md",
-    render: async () => (await configPages()).brokerConfigsPage(),
-  },
-  {
-    path: "docs/reference/configs-topic.md",
-    render: async () => (await configPages()).topicConfigsPage(),
-  },
-  {
-    path: "docs/reference/configs-group.md",
-    render: async () => (await configPages()).groupConfigsPage(),
-  },
+  // These come last, because they are rendered from the generated option types.
+  ...(
+    [
+      "broker",
+      "topic",
+      "group",
+      "client",
+      "producer",
+      "consumer",
+      "streams",
+      "schema-registry",
+    ] as const
+  ).map((name) => ({
+    path: `docs/reference/configs-${name}.md`,
+    render: async () => (await configPages()).configPage(name),
+  })),
 ];
 
 /** Renders every generated page from the current code. */

@@ -2,6 +2,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { pathToFileURL } from "node:url";
 import type { RenderedPage } from "../tidy/fresh-docs.ts";
+import { acceptedKeys } from "./accepted-keys.ts";
 import { ts, type Api, type TypeScript } from "./entry-points.ts";
 import type { Section, Surface } from "./surface-list.ts";
 
@@ -75,12 +76,10 @@ function flagSections({ path: file, text }: RenderedPage): Section[] {
   ];
 }
 
-/** Keys in the state "not yet" are rejected, so no user depends on them. */
 function keySections({ path: file, text }: RenderedPage): Section[] {
   const table = /configs-(\w+)\.md$/.exec(file)?.[1];
   if (table === undefined) return [];
-  const keys = captures(text, /^\| `([^`]+)` \|.*\| (?:has effect|does not apply) \|/gm);
-  return [[`${table} configuration keys`, keys]];
+  return [[`${table} configuration keys`, acceptedKeys(text)]];
 }
 
 /** The files that register routes. */

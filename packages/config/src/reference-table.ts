@@ -52,12 +52,12 @@ function code(text: string): string {
   return `\`${text}\``;
 }
 
-function defaultCell(definition: ConfigDefinition): string {
+export function defaultCell(definition: ConfigDefinition): string {
   if (definition.default === null) return "none";
   return definition.default === "" ? "empty" : code(definition.default);
 }
 
-function ruleCell(rule: ConfigRule): string {
+export function ruleCell(rule: ConfigRule): string {
   switch (rule.kind) {
     case "range": {
       const range = [rule.min, rule.max];

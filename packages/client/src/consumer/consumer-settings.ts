@@ -15,8 +15,9 @@ export interface ConsumerKeys extends Omit<
   "groupId" | "partitionAssignmentStrategy"
 > {
   /**
-   * The consumer group to join. Without a group, the consumer reads every partition. Pass null to
-   * override a group in the defaults of the `Kafka`.
+   * The consumer group to join. Its members share the partitions of its topics. Without a group,
+   * the consumer reads every partition and does not commit offsets. Pass null to override a group
+   * in the defaults of the `Kafka`.
    *
    * Kafka: `group.id`. No default.
    */
@@ -34,7 +35,8 @@ export interface ConsumerKeys extends Omit<
   readonly maxDecompressedBatchBytes?: number | undefined;
   /**
    * Assignors for the classic protocol, in order of preference: `range`, `roundrobin`, `sticky`,
-   * `cooperative-sticky`, the Java class names, or a custom assignor.
+   * `cooperative-sticky`, the Java class names, or a custom assignor. The group uses one that all
+   * members support.
    */
   readonly partitionAssignmentStrategy?:
     | string

@@ -11,7 +11,11 @@ type Values = ConfigValues<typeof producerConfigs>;
 
 /** Kafka's producer configuration keys in camel case. */
 export interface ProducerOptions extends Omit<KeyOptions, "partitionerClass"> {
-  /** A partitioner name, a Java partitioner class name, or a function called once per record. */
+  /**
+   * A partitioner name, a Java partitioner class name, or a function called once per record. The
+   * names are `default`, `sticky`, `uniformSticky`, `roundRobin`, `random`, `consistent`, `murmur2`
+   * and `fnv1a`, and variants such as `consistentRandom`.
+   */
   readonly partitionerClass?: string | PartitionerFunction | undefined;
   /**
    * Called before requests are sent, including retries. If it returns an error, all queued records

@@ -11,6 +11,7 @@ export interface ShareConsumerOptions<
 > extends ShareConsumerKeyOptions {
   /** The share group to join. It cannot have the id of a consumer group. */
   readonly groupId: string;
+  /** Topics to subscribe to, as names or typed topics. */
   readonly topics: readonly T[];
   /** Maximum size of one record batch after decompression. Default: 67,108,864 (64 MiB). */
   readonly maxDecompressedBatchBytes?: number | undefined;

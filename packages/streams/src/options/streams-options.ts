@@ -43,7 +43,9 @@ export const reserved = {
 /** Options of a streams application: Kafka Streams' configuration keys in camel case. */
 export interface StreamsOptions extends Omit<StreamsKeyOptions, keyof Handlers>, Partial<Handlers> {
   readonly applicationId: string;
+  /** Consumer options, except those that Streams sets itself. */
   readonly consumer?: Omit<ConsumerKeyOptions, (typeof reserved.consumer)[number]>;
+  /** Producer options, except those that Streams sets itself. */
   readonly producer?: Omit<ProducerOptions, (typeof reserved.producer)[number]>;
   /** Configuration of all internal topics, such as `{ "min.insync.replicas": "2" }`. */
   readonly topic?: Readonly<Record<string, string>>;
