@@ -13,12 +13,14 @@ const PAGE_LIMIT_MS = 120_000;
 /** A path below the root, as on GitHub Pages. Chromium reads the files without a server. */
 const BASE = "/naru/";
 const SITE_URL = `http://localhost${BASE}`;
+const IS_MOUNTED = "document.querySelector('#app').__vue_app__ !== undefined";
 const siteDirectory = path.join(repository, "site");
 
 /** Builds the documentation site, and uses it in Chromium. */
 export const site: Suite = {
   name: "site",
-  about: "the documentation site: links, search, diagrams and the API reference, in Chromium",
+  about:
+    "the documentation site: links, search, layout, diagrams and the API reference, in Chromium",
   targets: ["naru"],
   needs: [command("chromium")],
   limitMs: 1_800_000,
@@ -34,7 +36,7 @@ export const site: Suite = {
     );
 
     await using browser = await launchChromium();
-    const page = await browser.newPage();
+    const page = await browser.newPage({ viewport: { width: 1360, height: 900 } });
     const errors: string[] = [];
     page.setDefaultTimeout(PAGE_LIMIT_MS);
     page.on("pageerror", (error) => errors.push(`${page.url()}: ${error.message}`));
@@ -49,6 +51,10 @@ export const site: Suite = {
       await search(page, "backpressure", "docs/guides/produce.html");
       await search(page, "startTestBroker", "api/naru/testing/functions/startTestBroker.html");
     });
+    await check("a question finds its answer among the first three results", () =>
+      checkQuestions(page),
+    );
+    await check("no page hides text at a width of 1,360 px", () => checkLayout(page));
     await check("every diagram is drawn", () => checkDiagrams(page));
     await check("the API reference lists deprecated names apart", async () => {
       await page.goto(`${SITE_URL}api/naru/client/`);
@@ -77,14 +83,63 @@ async function checkBrokenLinks(directory: string): Promise<void> {
   assert.equal(code, 1);
 }
 
-async function search(page: Page, query: string, expectedPage: string): Promise<void> {
+async function openSearch(page: Page): Promise<void> {
   await page.goto(SITE_URL);
-  await page.waitForFunction("document.querySelector('#app').__vue_app__ !== undefined");
+  await page.waitForFunction(IS_MOUNTED);
   await page.getByRole("button", { name: "Search" }).click();
+}
+
+async function search(page: Page, query: string, expectedPage: string): Promise<void> {
+  await openSearch(page);
   await page.locator("#localsearch-input").fill(query);
 
   await page.locator(`a.result[href^="${BASE}${expectedPage}"]`).first().click();
   await page.waitForURL(`${SITE_URL}${expectedPage}*`);
+}
+
+async function checkQuestions(page: Page): Promise<void> {
+  const answers = {
+    "send a message": /guides\/produce.html#send-a-message/,
+    "message headers": /guides\/produce.html#message-headers/,
+    "how do I retry a failed message": /guides\/(listeners.html#retries|retry-topics)/,
+    "linger.ms": /configs-producer.html#lingerms/,
+  };
+  const input = page.locator("#localsearch-input");
+  const results = page.locator("a.result");
+  await openSearch(page);
+
+  for (const [question, answer] of Object.entries(answers)) {
+    await input.clear();
+    await results.first().waitFor({ state: "detached" });
+    await input.fill(question);
+    const links = await Promise.all(
+      [0, 1, 2].map((index) => results.nth(index).getAttribute("href")),
+    );
+    assert.match(links.join(" "), answer);
+  }
+}
+
+/** Runs in the browser. Returns the pages that are wider than their column or scroll sideways. */
+const FIND_OVERFLOWS = `(pages) => pages.flatMap(({ name, html }) => {
+  const main = document.querySelector("main");
+  main.innerHTML = html;
+  const boxes = [main, ...main.querySelectorAll("table, pre")];
+  return boxes.some((box) => box.scrollWidth > box.clientWidth + 1) ? [name] : [];
+})`;
+
+/** Puts each page's content into one loaded page, because loading them all would take minutes. */
+async function checkLayout(page: Page): Promise<void> {
+  const names = fs.globSync("**/*.html", { cwd: siteDirectory, exclude: ["404.html"] });
+  const pages = names.map((name) => {
+    const text = fs.readFileSync(path.join(siteDirectory, name), "utf8");
+    return { name, html: /<main[^>]*>(.*)<\/main>/s.exec(text)![1] };
+  });
+  const control = { name: "too wide", html: `<p style="width: 1360px">text</p>` };
+
+  await page.goto(`${SITE_URL}docs/guides/produce.html`);
+  await page.waitForFunction(`${IS_MOUNTED} && document.fonts.status === "loaded"`);
+  const found = await page.evaluate(`(${FIND_OVERFLOWS})(${JSON.stringify([...pages, control])})`);
+  assert.deepEqual(found, [control.name]);
 }
 
 async function checkDiagrams(page: Page): Promise<void> {

@@ -2,6 +2,7 @@ import { globSync } from "node:fs";
 import { slug } from "github-slugger";
 import { defineConfig } from "vitepress";
 import settings from "../pages/settings.json" with { type: "json" };
+import { miniSearch } from "./search.mjs";
 
 const { base, version, description, repositoryUrl, sidebar } = settings;
 const entryPoints = globSync("api/naru/**/index.md", { cwd: "pages", exclude: ["**/namespaces"] })
@@ -19,9 +20,6 @@ function diagrams(markdown) {
   };
 }
 
-/** Ranks the manual above other pages. Runs in the browser, so it can use no other variable. */
-const manualFirst = (url) => (/\/docs\/(?!decisions|internals)/.test(url) ? 2 : 1);
-
 export default defineConfig({
   title: "Naru",
   description,
@@ -29,10 +27,6 @@ export default defineConfig({
   srcDir: "pages",
   outDir: "../../../site",
   metaChunk: true,
-  transformPageData({ relativePath, frontmatter }) {
-    // Configuration tables need the width of the page outline.
-    if (relativePath.startsWith("docs/reference/configs-")) frontmatter.aside = false;
-  },
   // `localhost` addresses are examples. check-links.mjs checks all other links and their anchors.
   ignoreDeadLinks: "localhostLinks",
   markdown: {
@@ -49,10 +43,10 @@ export default defineConfig({
       ...(repositoryUrl === undefined ? [] : [{ text: "Source", link: repositoryUrl }]),
     ],
     sidebar: { "/": sidebar, "/api/": [{ text: "Entry points", items: entryPoints }] },
-    search: {
-      provider: "local",
-      options: { miniSearch: { searchOptions: { boostDocument: manualFirst } } },
-    },
+    // Tables and code need the full width, so style.css shows the outline as a menu instead.
+    aside: false,
+    outline: [2, 3],
+    search: { provider: "local", options: { miniSearch } },
   },
   // The search index is a large chunk, which loads only when a search starts.
   vite: { build: { chunkSizeWarningLimit: 4_000 } },
