@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, type Admin } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
-import { Admin as ToolAdmin, planOffsetReset, type ResetTarget } from "@naru/client/tools";
+import { ToolAdmin, planOffsetReset, type ResetTarget } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import { startCluster, type Cluster } from "@naru/testing";
 

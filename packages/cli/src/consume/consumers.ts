@@ -1,4 +1,4 @@
-import { Admin, Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
+import { ToolAdmin, Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { noTopic } from "../topic/no-topic.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
@@ -57,7 +57,7 @@ async function memberOfGroup(
   if (begin !== undefined && begin !== "earliest" && begin !== "latest") {
     return `--offset: found '${begin}', expected earliest or latest with --group.`;
   }
-  const [view] = await new Admin(cluster).describeTopics([topic]);
+  const [view] = await new ToolAdmin(cluster).describeTopics([topic]);
   if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
   const autoOffsetReset = begin ?? settings.autoOffsetReset;
   return new Consumer(cluster, { ...settings, autoOffsetReset, topics: [topic] });

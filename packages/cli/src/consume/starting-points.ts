@@ -1,4 +1,4 @@
-import { Admin, type Cluster, type TopicPartition, type TopicView } from "@naru/client/tools";
+import { ToolAdmin, type Cluster, type TopicPartition, type TopicView } from "@naru/client/tools";
 import { timeMs } from "../group/times.ts";
 import type { ConsumeOptions } from "./consume-options.ts";
 import { tailOffset } from "./tail-offset.ts";
@@ -23,7 +23,7 @@ export async function planOf(
   options: ConsumeOptions,
   isolationLevel: IsolationLevel = "read_uncommitted",
 ): Promise<Plan | string> {
-  const admin = new Admin(cluster);
+  const admin = new ToolAdmin(cluster);
   const [view] = await admin.describeTopics([options.topic]);
   if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") {
     return noTopic(options.topic);
@@ -99,7 +99,7 @@ async function startOffsets(
       `or a time with the year first, such as 2026-01-31T12:00:00Z.`
     );
   }
-  const found = await new Admin(cluster).listOffsets(topic, { timestampMs });
+  const found = await new ToolAdmin(cluster).listOffsets(topic, { timestampMs });
   return (partition, { end }) => {
     const at = found.get(partition) ?? -1;
     // No record has a timestamp that late, so start at the end offset.

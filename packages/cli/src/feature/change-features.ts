@@ -1,5 +1,5 @@
 import { METADATA_VERSION, metadataVersions } from "@naru/broker/tools";
-import { Admin, type FeatureUpdate } from "@naru/client/tools";
+import { ToolAdmin, type FeatureUpdate } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import type { DowngradeOptions, UpgradeOptions } from "./feature-options.ts";
@@ -59,7 +59,7 @@ async function changeLevels(
   const updates = wanted.map((level) => ({ ...level, type }));
   try {
     await withCluster(services, options, (cluster) =>
-      new Admin(cluster).updateFeatures(updates, { validateOnly: options.dryRun }),
+      new ToolAdmin(cluster).updateFeatures(updates, { validateOnly: options.dryRun }),
     );
   } catch (error) {
     const isRefused =

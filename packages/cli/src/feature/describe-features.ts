@@ -1,5 +1,5 @@
 import { METADATA_VERSION, metadataVersionName } from "@naru/broker/tools";
-import { Admin, type FeatureDescription } from "@naru/client/tools";
+import { ToolAdmin, type FeatureDescription } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -19,7 +19,7 @@ export async function describeFeatures(
   io: Io,
 ): Promise<number> {
   const { features, epoch } = await withCluster(services, options, (cluster) =>
-    new Admin(cluster).describeFeatures(),
+    new ToolAdmin(cluster).describeFeatures(),
   );
   if (options.json) io.out(JSON.stringify({ epoch, features }));
   else for (const line of table(columns, features)) io.out(line);

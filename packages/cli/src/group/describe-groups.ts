@@ -1,4 +1,4 @@
-import { Admin, type GroupDescription } from "@naru/client/tools";
+import { ToolAdmin, type GroupDescription } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -31,7 +31,7 @@ export async function describeGroups(
   io: Io,
 ): Promise<number> {
   const found = await withCluster(services, options, async (cluster) => {
-    const admin = new Admin(cluster);
+    const admin = new ToolAdmin(cluster);
     return Promise.all(options.names.map((name) => describe(admin, name)));
   });
   for (const problem of found.filter((each) => typeof each === "string")) io.err(problem);
@@ -41,7 +41,7 @@ export async function describeGroups(
   return descriptions.length === found.length ? 0 : 1;
 }
 
-async function describe(admin: Admin, name: string): Promise<Description | string> {
+async function describe(admin: ToolAdmin, name: string): Promise<Description | string> {
   const group = await findGroup(admin, name);
   if (group === undefined) return noGroup(name);
   const rows = group.protocolType === "share" ? shareLagRows(admin, name) : lagRows(admin, group);

@@ -1,8 +1,11 @@
-import type { Admin, GroupDescription } from "@naru/client/tools";
+import type { ToolAdmin, GroupDescription } from "@naru/client/tools";
 import { noGroupError } from "./known-errors.ts";
 
 /** Returns the consumer group or share group of that name, or undefined if there is none. */
-export async function findGroup(admin: Admin, name: string): Promise<GroupDescription | undefined> {
+export async function findGroup(
+  admin: ToolAdmin,
+  name: string,
+): Promise<GroupDescription | undefined> {
   try {
     const [group] = await admin.describeGroups([name]);
     return group;
@@ -12,7 +15,10 @@ export async function findGroup(admin: Admin, name: string): Promise<GroupDescri
   }
 }
 
-async function findShareGroup(admin: Admin, name: string): Promise<GroupDescription | undefined> {
+async function findShareGroup(
+  admin: ToolAdmin,
+  name: string,
+): Promise<GroupDescription | undefined> {
   const group = await admin.findShareGroup(name);
   if (group === undefined) return undefined;
   return {

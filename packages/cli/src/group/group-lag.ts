@@ -1,6 +1,6 @@
 import {
   comparePartitions,
-  type Admin,
+  type ToolAdmin,
   type GroupDescription,
   type GroupMember,
   type GroupOffset,
@@ -30,7 +30,7 @@ export interface LagRow {
  * assigned partitions come first, starting with the member that has the most. End offsets include
  * uncommitted transactional records.
  */
-export async function lagRows(admin: Admin, group: GroupDescription): Promise<LagRow[]> {
+export async function lagRows(admin: ToolAdmin, group: GroupDescription): Promise<LagRow[]> {
   const offsets = new Map<string, GroupOffset>();
   for (const offset of await admin.listGroupOffsets(group.groupId)) {
     offsets.set(nameOf(offset), offset);
@@ -65,7 +65,7 @@ export async function lagRows(admin: Admin, group: GroupDescription): Promise<La
 }
 
 /** Returns a share group's start offsets and lag. No single member owns a partition. */
-export async function shareLagRows(admin: Admin, group: string): Promise<LagRow[]> {
+export async function shareLagRows(admin: ToolAdmin, group: string): Promise<LagRow[]> {
   const offsets = await admin.listShareGroupOffsets(group);
   const ends = await endOffsets(
     admin,
@@ -89,7 +89,7 @@ export function partitionCount({ assignment }: Pick<GroupMember, "assignment">):
 
 /** Returns end offsets by topic and partition. Deleted topics are omitted. */
 async function endOffsets(
-  admin: Admin,
+  admin: ToolAdmin,
   topics: readonly string[],
 ): Promise<Map<string, Map<number, number>>> {
   const ends = new Map<string, Map<number, number>>();

@@ -1,4 +1,4 @@
-import { Admin, type GroupMember } from "@naru/client/tools";
+import { ToolAdmin, type GroupMember } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -24,7 +24,7 @@ export async function groupMembers(
   io: Io,
 ): Promise<number> {
   const group = await withCluster(services, options, (cluster) =>
-    findGroup(new Admin(cluster), options.name),
+    findGroup(new ToolAdmin(cluster), options.name),
   );
   if (group === undefined) {
     io.err(noGroup(options.name));

@@ -1,5 +1,5 @@
 import {
-  Admin,
+  ToolAdmin,
   NothingToShiftError,
   planOffsetReset,
   type Cluster,
@@ -61,7 +61,7 @@ async function reset(
   { options, target }: Call,
   io: Io,
 ): Promise<readonly NewOffset[] | string> {
-  const admin = new Admin(cluster);
+  const admin = new ToolAdmin(cluster);
   const { name, topic: topics, dryRun } = options;
   const group = await findGroup(admin, name);
   if (group !== undefined && group.state !== "Empty") {
@@ -92,7 +92,7 @@ async function reset(
 }
 
 async function partitionsOf(
-  admin: Admin,
+  admin: ToolAdmin,
   { name, isShareGroup }: { readonly name: string; readonly isShareGroup: boolean },
   words: readonly string[],
 ): Promise<readonly TopicPartition[] | string> {

@@ -1,4 +1,4 @@
-import { Admin, type Outcome } from "@naru/client/tools";
+import { ToolAdmin, type Outcome } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../io.ts";
 import { withCluster, withKafka, type Services } from "../services.ts";
@@ -54,7 +54,7 @@ async function alterInPlace(options: AlterOptions, services: Services, io: Io): 
   const hasChanges = Object.keys(configs.pairs).length + deleteConfig.length > 0;
   try {
     await withCluster(services, options, async (cluster) => {
-      const admin = new Admin(cluster);
+      const admin = new ToolAdmin(cluster);
       if (hasChanges) {
         const changes = { set: configs.pairs, delete: deleteConfig };
         throwIfFailed(await admin.alterConfigs({ type: "topic", name, ...changes }));

@@ -1,4 +1,4 @@
-import { Admin } from "@naru/client/tools";
+import { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { keyValues } from "./key-values.ts";
@@ -23,7 +23,7 @@ export async function createTopics(
     ...(replicationFactor === undefined ? {} : { replicationFactor }),
   }));
   const outcomes = await withCluster(services, options, (cluster) =>
-    new Admin(cluster).createTopics(topics),
+    new ToolAdmin(cluster).createTopics(topics),
   );
   let exitCode = 0;
   for (const { name, error, message } of outcomes) {

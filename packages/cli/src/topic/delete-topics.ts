@@ -1,4 +1,4 @@
-import { Admin } from "@naru/client/tools";
+import { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import type { DeleteOptions } from "./topic-options.ts";
@@ -11,7 +11,7 @@ export async function deleteTopics(
   io: Io,
 ): Promise<number> {
   const outcomes = await withCluster(services, options, (cluster) =>
-    new Admin(cluster).deleteTopics(options.names),
+    new ToolAdmin(cluster).deleteTopics(options.names),
   );
   let exitCode = 0;
   for (const { name, error, message } of outcomes) {

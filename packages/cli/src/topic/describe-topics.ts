@@ -1,4 +1,4 @@
-import { Admin, type TopicView } from "@naru/client/tools";
+import { ToolAdmin, type TopicView } from "@naru/client/tools";
 import { ZERO_UUID } from "@naru/protocol";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
@@ -40,7 +40,7 @@ export async function describeTopics(
   io: Io,
 ): Promise<number> {
   const found = await withCluster(services, options, async (cluster) => {
-    const admin = new Admin(cluster);
+    const admin = new ToolAdmin(cluster);
     const topics = await admin.describeTopics(options.names);
     return Promise.all(topics.map((topic) => describe(admin, topic)));
   });
@@ -51,7 +51,7 @@ export async function describeTopics(
   return descriptions.length === found.length ? 0 : 1;
 }
 
-async function describe(admin: Admin, topic: TopicView): Promise<Description | string> {
+async function describe(admin: ToolAdmin, topic: TopicView): Promise<Description | string> {
   const { name, topicId, error } = topic;
   if (error === "UNKNOWN_TOPIC_OR_PARTITION") {
     return noTopic(name);

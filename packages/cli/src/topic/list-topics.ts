@@ -1,4 +1,4 @@
-import { Admin, type TopicView } from "@naru/client/tools";
+import { ToolAdmin, type TopicView } from "@naru/client/tools";
 import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import { table, type Column } from "../table.ts";
@@ -20,7 +20,9 @@ export async function listTopics(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const all = await withCluster(services, options, (cluster) => new Admin(cluster).listTopics());
+  const all = await withCluster(services, options, (cluster) =>
+    new ToolAdmin(cluster).listTopics(),
+  );
   const topics = all.filter(({ isInternal }) => options.internal || !isInternal);
   if (options.json) {
     io.out(JSON.stringify(topics.map(jsonOf)));

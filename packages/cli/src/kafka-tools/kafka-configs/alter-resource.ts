@@ -1,4 +1,4 @@
-import type { Admin } from "@naru/client/tools";
+import type { ToolAdmin } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import { javaMessage } from "../framework/java-exception.ts";
 import type { ChangedConfigs } from "./changed-configs.ts";
@@ -6,7 +6,7 @@ import { configsOf, resourceTypes, type ResourceType } from "./resources.ts";
 
 /** Runs --alter for a resource. The broker validates the keys and values. */
 export async function alterResource(
-  admin: Admin,
+  admin: ToolAdmin,
   { type, name }: { readonly type: ResourceType; readonly name: string },
   { added, deleted }: ChangedConfigs,
 ): Promise<void> {
@@ -22,7 +22,7 @@ export async function alterResource(
 
 /** Rejects unknown loggers before anything is changed. */
 async function checkLoggers(
-  admin: Admin,
+  admin: ToolAdmin,
   broker: string,
   { added, deleted }: ChangedConfigs,
 ): Promise<void> {

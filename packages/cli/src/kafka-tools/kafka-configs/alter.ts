@@ -1,4 +1,4 @@
-import type { Admin } from "@naru/client/tools";
+import type { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { scalaOrder, SMALL_SET } from "../framework/scala-order.ts";
 import { alterResource } from "./alter-resource.ts";
@@ -9,7 +9,7 @@ import { alterScram, isScram } from "./scram.ts";
 
 /** Runs --alter for one entity, or for one client of a user. */
 export async function alter(
-  admin: Admin,
+  admin: ToolAdmin,
   { types, names }: QuotaOwner,
   { changes, io }: { readonly changes: ChangedConfigs; readonly io: Io },
 ): Promise<void> {
@@ -35,7 +35,7 @@ export async function alter(
 
 /** Alters either the quotas of users and clients, or a user's credentials. */
 async function alterUserOrClient(
-  admin: Admin,
+  admin: ToolAdmin,
   { types, names }: QuotaOwner,
   changes: ChangedConfigs,
 ): Promise<void> {

@@ -1,4 +1,4 @@
-import { withFallback, type Admin, type Cluster } from "@naru/client/tools";
+import { withFallback, type ToolAdmin, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { stringKeyOrder } from "@naru/protocol";
 import { scalaOrder } from "../framework/scala-order.ts";
@@ -13,7 +13,7 @@ interface DescribeRequest {
 }
 
 interface DescribeContext {
-  readonly admin: Admin;
+  readonly admin: ToolAdmin;
   readonly cluster: Cluster;
   readonly io: Io;
 }
@@ -54,7 +54,7 @@ function text(value: string | null): string {
 async function exists(
   type: ResourceType,
   name: string,
-  from: { readonly admin: Admin; readonly cluster: Cluster },
+  from: { readonly admin: ToolAdmin; readonly cluster: Cluster },
 ): Promise<boolean> {
   if (type === "topics") await checkTopicName(name);
   // The default entity ("") always exists. A broker logger exists if its broker does.
@@ -64,7 +64,7 @@ async function exists(
 /** Returns the resource names of a type, in the order of Kafka's tool. */
 async function namesOf(
   type: ResourceType,
-  { admin, cluster }: { readonly admin: Admin; readonly cluster: Cluster },
+  { admin, cluster }: { readonly admin: ToolAdmin; readonly cluster: Cluster },
 ): Promise<readonly string[]> {
   switch (type) {
     case "topics":

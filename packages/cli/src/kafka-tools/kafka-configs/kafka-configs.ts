@@ -1,4 +1,4 @@
-import { Admin, type Cluster } from "@naru/client/tools";
+import { ToolAdmin, type Cluster } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/given-flags.ts";
@@ -75,7 +75,8 @@ async function act(request: ConfigCommand, { given, services, io }: Call): Promi
   );
   try {
     await withApiName("Metadata", cluster.refresh([]));
-    if (changes !== undefined) await alter(new Admin(cluster), { types, names }, { changes, io });
+    if (changes !== undefined)
+      await alter(new ToolAdmin(cluster), { types, names }, { changes, io });
     else await describe(request, { cluster, isAll: given.has("all"), io });
   } finally {
     cluster.close();
@@ -86,7 +87,7 @@ async function describe(
   { types, names }: ConfigCommand,
   { cluster, isAll, io }: { readonly cluster: Cluster; readonly isAll: boolean; readonly io: Io },
 ): Promise<void> {
-  const admin = new Admin(cluster);
+  const admin = new ToolAdmin(cluster);
   const [type = "topics"] = types;
   if (type === "users" || type === "clients" || type === "ips") {
     await describeQuotas(admin, { types, names }, io);

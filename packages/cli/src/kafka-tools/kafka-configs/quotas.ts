@@ -1,4 +1,4 @@
-import type { Admin, ClientQuota, ClientQuotaEntity } from "@naru/client/tools";
+import type { ToolAdmin, ClientQuota, ClientQuotaEntity } from "@naru/client/tools";
 import { hashMapOrder, javaStringHash } from "@naru/protocol";
 import { formatDouble } from "@naru/config";
 import type { Io } from "../../io.ts";
@@ -39,7 +39,7 @@ export function isIpQuota(key: string): boolean {
 }
 
 /** Runs --describe for users, clients and ips. Prints a line for each entity with quotas. */
-export async function describeQuotas(admin: Admin, owner: QuotaOwner, io: Io): Promise<void> {
+export async function describeQuotas(admin: ToolAdmin, owner: QuotaOwner, io: Io): Promise<void> {
   for (const { entity, quotas } of await quotasOf(admin, owner)) {
     const who = titles.flatMap(([part, title]) => {
       const name = entity[part];
@@ -54,7 +54,7 @@ export async function describeQuotas(admin: Admin, owner: QuotaOwner, io: Io): P
 
 /** Runs --alter for quotas. A quota that is not set cannot be deleted. */
 export async function alterQuotas(
-  admin: Admin,
+  admin: ToolAdmin,
   { types, names }: QuotaOwner,
   { added, deleted }: ChangedConfigs,
 ): Promise<void> {
@@ -71,7 +71,7 @@ export async function alterQuotas(
 }
 
 async function quotasOf(
-  admin: Admin,
+  admin: ToolAdmin,
   { types, names }: QuotaOwner,
 ): Promise<readonly ClientQuota[]> {
   if (names.length > types.length) throw new Error("More entity names specified than entity types");

@@ -1,4 +1,4 @@
-import type { Admin, ConfigResource, ResourceConfigs } from "@naru/client/tools";
+import type { ToolAdmin, ConfigResource, ResourceConfigs } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import { javaMessage } from "../framework/java-exception.ts";
 import type { EntityType } from "./entities.ts";
@@ -30,7 +30,7 @@ type Configs = ResourceConfigs["configs"];
 
 /** Returns a resource's configuration by key: its own overrides, or all keys. */
 export async function configsOf(
-  admin: Admin,
+  admin: ToolAdmin,
   type: ResourceType,
   { name, isAll }: { readonly name: string; readonly isAll: boolean },
 ): Promise<Configs> {

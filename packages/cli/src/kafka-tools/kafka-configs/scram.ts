@@ -1,6 +1,6 @@
 import {
   scramMechanisms,
-  type Admin,
+  type ToolAdmin,
   type UserScramCredentialAlteration,
 } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
@@ -20,7 +20,11 @@ export function isScram(key: string): key is ScramMechanism {
 }
 
 /** Runs --describe for these users, or for all users with SCRAM credentials. */
-export async function describeScram(admin: Admin, users: readonly string[], io: Io): Promise<void> {
+export async function describeScram(
+  admin: ToolAdmin,
+  users: readonly string[],
+  io: Io,
+): Promise<void> {
   const request = admin.describeScramCredentials(users.length === 0 ? undefined : users);
   const described = await withApiName("DescribeUserScramCredentials", request);
   for (const { name, error, message, credentials } of described) {
@@ -42,7 +46,7 @@ export async function describeScram(admin: Admin, users: readonly string[], io: 
 
 /** Runs --alter for a user's credentials. The password is salted locally and never sent. */
 export async function alterScram(
-  admin: Admin,
+  admin: ToolAdmin,
   user: string,
   { added, deleted }: ChangedConfigs,
 ): Promise<void> {

@@ -1,6 +1,6 @@
 import {
   comparePartitions,
-  type Admin,
+  type ToolAdmin,
   type PartitionOutcome,
   type TopicPartition,
 } from "@naru/client/tools";
@@ -12,7 +12,7 @@ import type { Given } from "./flags.ts";
 import { topicArgument } from "./topic-argument.ts";
 
 /** Runs --delete-offsets, and prints the outcome for each partition. */
-export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function deleteOffsets(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
   const groupId = given.text("group") ?? "";
   const { partitions, unknown } = await placesOf(admin, given.all("topic"));
   let outcomes: PartitionOutcome[];
@@ -50,7 +50,7 @@ interface Places {
   readonly unknown: readonly PartitionOutcome[];
 }
 
-async function placesOf(admin: Admin, words: readonly string[]): Promise<Places> {
+async function placesOf(admin: ToolAdmin, words: readonly string[]): Promise<Places> {
   const partitions: TopicPartition[] = [];
   const unknown: PartitionOutcome[] = [];
   for (const { topic, partitions: named } of words.map(topicArgument)) {

@@ -1,4 +1,4 @@
-import type { Admin, GroupDescription, GroupMember } from "@naru/client/tools";
+import type { ToolAdmin, GroupDescription, GroupMember } from "@naru/client/tools";
 import { lagRows, partitionCount, type LagRow } from "../../group/group-lag.ts";
 import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
@@ -6,7 +6,7 @@ import type { Given } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
 /** Runs --describe. Prints the offsets, members or state of each group, sorted by group ID. */
-export async function describe(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function describe(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
   const groupIds = given.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : given.all("group");

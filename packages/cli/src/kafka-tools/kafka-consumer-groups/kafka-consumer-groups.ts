@@ -1,4 +1,4 @@
-import { Admin } from "@naru/client/tools";
+import { ToolAdmin } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { UsageError } from "../framework/given-flags.ts";
@@ -73,7 +73,7 @@ async function act(
     ...settings,
     ...(timeoutMs === undefined ? {} : { requestTimeoutMs: timeoutMs }),
   });
-  const admin = new Admin(cluster);
+  const admin = new ToolAdmin(cluster);
   try {
     switch (action) {
       case "list":

@@ -1,4 +1,4 @@
-import type { Admin, ListedGroup } from "@naru/client/tools";
+import type { ToolAdmin, ListedGroup } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
 import { withUsage } from "../framework/tool.ts";
@@ -16,7 +16,7 @@ const STATES = [
 const TYPES = ["Consumer", "Classic"];
 
 /** Runs --list. Prints names, or columns if states or types were requested. */
-export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function list(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
   const states = named(given.text("state"), STATES, { list: "state list", all: "states" });
   const types = named(given.text("type"), TYPES, { list: "types list", all: "types" });
   const groups = await consumerGroups(admin, { states, types });
@@ -41,7 +41,7 @@ export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
 
 /** Returns the consumer groups, including those that only commit offsets. */
 export async function consumerGroups(
-  admin: Admin,
+  admin: ToolAdmin,
   options: { readonly states?: readonly string[]; readonly types?: readonly string[] } = {},
 ): Promise<ListedGroup[]> {
   const groups = await admin.listGroups(options);

@@ -1,7 +1,7 @@
 import {
   NothingToShiftError,
   planOffsetReset,
-  type Admin,
+  type ToolAdmin,
   type Cluster,
   type NewOffset,
   type ResetPlan,
@@ -29,7 +29,7 @@ interface Call {
 }
 
 /** Runs --reset-offsets: prints a plan for each group, and applies it with --execute. */
-export async function resetOffsets(admin: Admin, call: Call, io: Io): Promise<void> {
+export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promise<void> {
   const { given } = call;
   const groupIds = given.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
@@ -60,7 +60,7 @@ export async function resetOffsets(admin: Admin, call: Call, io: Io): Promise<vo
 }
 
 /** Returns a group's state. A missing group can be reset like an empty one. */
-async function stateOf(admin: Admin, groupId: string): Promise<string> {
+async function stateOf(admin: ToolAdmin, groupId: string): Promise<string> {
   try {
     const [group] = await admin.describeGroups([groupId]);
     return group?.state ?? "Empty";
@@ -71,7 +71,7 @@ async function stateOf(admin: Admin, groupId: string): Promise<string> {
 }
 
 async function resetGroup(
-  admin: Admin,
+  admin: ToolAdmin,
   { cluster, given, services, groupId }: Call & { readonly groupId: string },
   io: Io,
 ): Promise<readonly NewOffset[]> {
@@ -108,7 +108,7 @@ async function planned(cluster: Cluster, request: ResetRequest): Promise<ResetPl
 }
 
 async function partitionsOf(
-  admin: Admin,
+  admin: ToolAdmin,
   groupId: string,
   given: Given,
 ): Promise<readonly TopicPartition[]> {

@@ -1,10 +1,10 @@
-import { comparePartitions, type Admin, type TopicPartition } from "@naru/client/tools";
+import { comparePartitions, type ToolAdmin, type TopicPartition } from "@naru/client/tools";
 import { javaException, javaMessage } from "../framework/java-exception.ts";
 import { withUsage } from "../framework/tool.ts";
 
 /** Resolves --topic arguments to partitions: all for `orders`, or two for `orders:0,1`. */
 export async function namedPartitions(
-  admin: Admin,
+  admin: ToolAdmin,
   words: readonly string[],
 ): Promise<TopicPartition[]> {
   const named = words.map(topicArgument);

@@ -1,4 +1,4 @@
-import { Admin, type Cluster, type OffsetSpec } from "@naru/client/tools";
+import { ToolAdmin, type Cluster, type OffsetSpec } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
@@ -48,7 +48,7 @@ async function lines(
   cluster: Cluster,
   { given, spec, isWanted }: OffsetQuery,
 ): Promise<readonly string[]> {
-  const admin = new Admin(cluster);
+  const admin = new ToolAdmin(cluster);
   const places = (await admin.listTopics())
     .filter(({ isInternal }) => !(isInternal && given.has("exclude-internal-topics")))
     .map(({ name, partitions }) => ({

@@ -1,4 +1,4 @@
-import { Admin, type Cluster, type ElectionType } from "@naru/client/tools";
+import { ToolAdmin, type Cluster, type ElectionType } from "@naru/client/tools";
 import type { ErrorName } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { javaException } from "../framework/java-exception.ts";
@@ -71,10 +71,10 @@ function electionType(word: string): ElectionType {
 
 async function elect(
   cluster: Cluster,
-  asked: Parameters<Admin["electLeaders"]>[0],
+  asked: Parameters<ToolAdmin["electLeaders"]>[0],
   io: Io,
 ): Promise<number> {
-  const outcomes = await new Admin(cluster).electLeaders(asked);
+  const outcomes = await new ToolAdmin(cluster).electLeaders(asked);
   const type = asked.type.toUpperCase();
   const namesOf = (error: ErrorName): string =>
     outcomes

@@ -1,4 +1,4 @@
-import { ItemError, type Admin, type ListedGroup } from "@naru/client/tools";
+import { ItemError, type ToolAdmin, type ListedGroup } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
 import { javaException, javaMessage } from "../framework/java-exception.ts";
@@ -7,7 +7,7 @@ import type { Given } from "../kafka-consumer-groups/flags.ts";
 import { selectedGroups } from "./describe.ts";
 
 /** Runs --delete. It never deletes a group of another type. */
-export async function deleteGroups(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function deleteGroups(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
   const shareGroups = await admin.listGroups({ types: ["share"] });
   const deletions = (await selectedGroups(admin, given)).map(async (name) => ({
     name,
@@ -18,7 +18,7 @@ export async function deleteGroups(admin: Admin, given: Given, io: Io): Promise<
 
 /** Returns the exception that Kafka's tool prints, or undefined if the group was deleted. */
 async function deleteGroup(
-  admin: Admin,
+  admin: ToolAdmin,
   name: string,
   shareGroups: readonly ListedGroup[],
 ): Promise<string | undefined> {
@@ -32,7 +32,7 @@ async function deleteGroup(
 }
 
 /** Runs --delete-offsets, and prints the outcome for each topic. */
-export async function deleteOffsets(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function deleteOffsets(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
   const rows = [["TOPIC", "STATUS"]];
   let groupFailure: string[] = [];
   for (const topic of [...new Set(given.all("topic"))].sort()) {

@@ -1,4 +1,4 @@
-import type { Admin, ShareGroupDescription } from "@naru/client/tools";
+import type { ToolAdmin, ShareGroupDescription } from "@naru/client/tools";
 import { partitionCount } from "../../group/group-lag.ts";
 import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
@@ -13,7 +13,7 @@ type Column<Row> = readonly [
 ];
 
 /** Runs --list. */
-export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function list(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
   const states = named(given.text("state"), ["Stable", "Dead", "Empty"], {
     list: "state list",
     all: "states",
@@ -27,7 +27,7 @@ export async function list(admin: Admin, given: Given, io: Io): Promise<void> {
 }
 
 /** Returns the sorted group IDs that --group or --all-groups selects. */
-export async function selectedGroups(admin: Admin, given: Given): Promise<string[]> {
+export async function selectedGroups(admin: ToolAdmin, given: Given): Promise<string[]> {
   const groupIds = given.has("all-groups")
     ? (await admin.listGroups({ types: ["share"] })).map(({ groupId }) => groupId)
     : given.all("group");
@@ -35,7 +35,7 @@ export async function selectedGroups(admin: Admin, given: Given): Promise<string
 }
 
 /** Runs --describe, which prints the offsets, --members or --state of each group. */
-export async function describe(admin: Admin, given: Given, io: Io): Promise<void> {
+export async function describe(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
   const groupIds = await selectedGroups(admin, given);
   for (const group of await Promise.all(groupIds.map((id) => admin.describeShareGroup(id)))) {
     const view = given.has("members") ? memberLines : given.has("state") ? stateLines : undefined;
@@ -46,7 +46,7 @@ export async function describe(admin: Admin, given: Given, io: Io): Promise<void
   }
 }
 
-async function offsetLines(admin: Admin, groupId: string, given: Given): Promise<string[]> {
+async function offsetLines(admin: ToolAdmin, groupId: string, given: Given): Promise<string[]> {
   const offsets = await admin.listShareGroupOffsets(groupId);
   if (offsets.length === 0) return [`Share group '${groupId}' has no offset information.`];
   return table(offsets, given, [

@@ -1,4 +1,4 @@
-import { Admin, ItemError, planOffsetReset, type Cluster } from "@naru/client/tools";
+import { ToolAdmin, ItemError, planOffsetReset, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { UsageError } from "../framework/given-flags.ts";
@@ -51,14 +51,14 @@ async function run(given: Given, services: Services, io: Io): Promise<void> {
   });
   try {
     if (action === "reset-offsets") await resetOffsets(cluster, given, io);
-    else await actions[action](new Admin(cluster), given, io);
+    else await actions[action](new ToolAdmin(cluster), given, io);
   } finally {
     cluster.close();
   }
 }
 
 async function resetOffsets(cluster: Cluster, given: Given, io: Io): Promise<void> {
-  const admin = new Admin(cluster);
+  const admin = new ToolAdmin(cluster);
   const groupId = given.text("group")!;
   const group = await admin.findShareGroup(groupId);
   if (group !== undefined && group.groupState !== "Empty")

@@ -1,11 +1,11 @@
-import type { Admin } from "@naru/client/tools";
+import type { ToolAdmin } from "@naru/client/tools";
 import { outcomeError } from "./outcome-error.ts";
 import type { GivenTopicFlags } from "./flags.ts";
 import { replicaAssignment } from "./replica-assignment.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
 /** Runs --alter: adds partitions to every matching topic. Prints nothing on success. */
-export async function alter(admin: Admin, given: GivenTopicFlags): Promise<void> {
+export async function alter(admin: ToolAdmin, given: GivenTopicFlags): Promise<void> {
   const topics = await matchingTopics(admin, given);
   mustExist(topics, given);
   if (topics.length === 0) return;

@@ -1,11 +1,11 @@
-import type { Admin, NewTopic } from "@naru/client/tools";
+import type { ToolAdmin, NewTopic } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { outcomeError } from "./outcome-error.ts";
 import type { GivenTopicFlags } from "./flags.ts";
 import { replicaAssignment } from "./replica-assignment.ts";
 
 /** Runs --create for one topic. */
-export async function create(admin: Admin, given: GivenTopicFlags, io: Io): Promise<void> {
+export async function create(admin: ToolAdmin, given: GivenTopicFlags, io: Io): Promise<void> {
   const topic = newTopic(given);
   const problem = problemOf(topic);
   const [outcome] = problem === undefined ? await admin.createTopics([topic]) : [];

@@ -1,10 +1,10 @@
-import type { Admin } from "@naru/client/tools";
+import type { ToolAdmin } from "@naru/client/tools";
 import { outcomeError } from "./outcome-error.ts";
 import type { GivenTopicFlags } from "./flags.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
 /** Runs --delete for every matching topic. Prints nothing on success. */
-export async function deleteMatching(admin: Admin, given: GivenTopicFlags): Promise<void> {
+export async function deleteMatching(admin: ToolAdmin, given: GivenTopicFlags): Promise<void> {
   const topics = await matchingTopics(admin, given);
   mustExist(topics, given);
   if (topics.length === 0) return;

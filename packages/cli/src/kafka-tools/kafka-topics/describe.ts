@@ -1,6 +1,6 @@
 import {
   withFallback,
-  type Admin,
+  type ToolAdmin,
   type Cluster,
   type PartitionDescription,
   type PartitionReassignment,
@@ -43,7 +43,7 @@ interface PartitionContext {
 
 /** Runs --describe. Prints a line for each topic, followed by a line for each partition. */
 export async function describe(
-  { admin, cluster }: { admin: Admin; cluster: Cluster },
+  { admin, cluster }: { admin: ToolAdmin; cluster: Cluster },
   given: GivenTopicFlags,
   io: Io,
 ): Promise<void> {
@@ -85,7 +85,7 @@ function describeTopic(
 }
 
 async function describedTopics(
-  { admin, cluster }: { admin: Admin; cluster: Cluster },
+  { admin, cluster }: { admin: ToolAdmin; cluster: Cluster },
   given: GivenTopicFlags,
 ): Promise<readonly Described[]> {
   const topicId = given.text("topic-id");

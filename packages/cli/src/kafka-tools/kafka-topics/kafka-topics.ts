@@ -1,4 +1,4 @@
-import { Admin, type Cluster } from "@naru/client/tools";
+import { ToolAdmin, type Cluster } from "@naru/client/tools";
 import { printText, type Io } from "../../io.ts";
 import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
@@ -41,7 +41,7 @@ async function act(
   action: Action,
   { given, cluster, io }: { given: GivenTopicFlags; cluster: Cluster; io: Io },
 ): Promise<void> {
-  const admin = new Admin(cluster);
+  const admin = new ToolAdmin(cluster);
   try {
     switch (action) {
       case "create":
@@ -60,7 +60,7 @@ async function act(
   }
 }
 
-async function list(admin: Admin, given: GivenTopicFlags, io: Io): Promise<void> {
+async function list(admin: ToolAdmin, given: GivenTopicFlags, io: Io): Promise<void> {
   const topics = await matchingTopics(admin, given);
   // As in Kafka's tool, this prints an empty line if no topic matches.
   printText(io, topics.map(({ name }) => name).join("\n"));

@@ -1,8 +1,11 @@
-import type { Admin, TopicView } from "@naru/client/tools";
+import type { ToolAdmin, TopicView } from "@naru/client/tools";
 import type { GivenTopicFlags } from "./flags.ts";
 
 /** Returns the sorted topics that --topic names or matches, or all topics without it. */
-export async function matchingTopics(admin: Admin, given: GivenTopicFlags): Promise<TopicView[]> {
+export async function matchingTopics(
+  admin: ToolAdmin,
+  given: GivenTopicFlags,
+): Promise<TopicView[]> {
   const pattern = given.text("topic");
   const isWanted = pattern === undefined ? () => true : topicFilter(pattern);
   const topics = await admin.listTopics();
