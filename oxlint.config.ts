@@ -2,7 +2,7 @@
 // tools/tidy/import-rules.ts defines each directory's allowed imports and access to the clock.
 import { defineConfig } from "oxlint";
 import { importOverrides, takeRuntime } from "./tools/lint-imports.ts";
-import { clockPlaces, nodeFolders, realTestSuffixes } from "./tools/tidy/import-rules.ts";
+import { clockPaths, nodeDirectories, realTestSuffixes } from "./tools/tidy/import-rules.ts";
 
 const clockGlobals = ["Date", "performance", "setTimeout", "setInterval", "setImmediate"];
 const chanceGlobals = ["crypto"];
@@ -95,14 +95,14 @@ export default defineConfig({
       },
     },
     {
-      files: nodeFolders.map(inside),
+      files: nodeDirectories.map(inside),
       rules: {
         "eslint/no-restricted-globals": restrict(...clockAndChance),
         "eslint/no-console": "off",
       },
     },
     {
-      files: [...clockPlaces.map(inside), ...realTests],
+      files: [...clockPaths.map(inside), ...realTests],
       rules: {
         "eslint/no-restricted-globals": "off",
         "eslint/no-restricted-properties": "off",

@@ -1,9 +1,9 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 
-/** Returns esbuild options for bundling the sources of the package in `folder` as CommonJS. */
-export function commonJsOptions(folder) {
-  const { engines } = JSON.parse(fs.readFileSync(path.join(folder, "package.json"), "utf8"));
+/** Returns esbuild options for bundling the sources of the package in `directory` as CommonJS. */
+export function commonJsOptions(directory) {
+  const { engines } = JSON.parse(fs.readFileSync(path.join(directory, "package.json"), "utf8"));
   return {
     absWorkingDir: path.dirname(import.meta.dirname),
     bundle: true,

@@ -19,32 +19,32 @@ const root = path.dirname(import.meta.dirname);
 const manifests = manifestsOf(readTree(root));
 
 async function bundle(manifest, parts) {
-  const folder = path.join(root, manifest.folder);
-  const outFolder = path.dirname(path.join(folder, manifest.commonJsEntries[0].file));
+  const directory = path.join(root, manifest.directory);
+  const outDirectory = path.dirname(path.join(directory, manifest.commonJsEntries[0].file));
   const bundled = new Set(parts.map(({ name }) => name));
   const needed = [manifest, ...parts].flatMap((part) =>
     Object.keys({ ...part.dependencies, ...part.optionalDependencies, ...part.peerDependencies }),
   );
   const entries = manifest.commonJsEntries.map(({ source, file }) => [
     path.basename(file, ".js"),
-    path.join(folder, source),
+    path.join(directory, source),
   ]);
   const files = [manifest, ...parts].flatMap((part) =>
-    sourceFiles(path.join(root, part.folder, "src")),
+    sourceFiles(path.join(root, part.directory, "src")),
   );
-  fs.rmSync(outFolder, { recursive: true, force: true });
+  fs.rmSync(outDirectory, { recursive: true, force: true });
   await build({
-    ...commonJsOptions(folder),
+    ...commonJsOptions(directory),
     entryPoints: { ...Object.fromEntries(entries), ...jobEntries(files) },
-    outdir: outFolder,
+    outdir: outDirectory,
     external: needed.filter((name) => !bundled.has(name)),
   });
   // Overrides `"type": "module"` of the enclosing package.
-  fs.writeFileSync(path.join(outFolder, "package.json"), `{ "type": "commonjs" }\n`);
+  fs.writeFileSync(path.join(outDirectory, "package.json"), `{ "type": "commonjs" }\n`);
 }
 
 for (const name of process.argv.slice(2)) {
-  const manifest = manifests.find(({ folder }) => folder === `packages/${name}`);
+  const manifest = manifests.find(({ directory }) => directory === `packages/${name}`);
   if (manifest === undefined || manifest.commonJsEntries.length === 0) {
     throw new Error(`packages/${name}: its package.json names nothing under 'require'.`);
   }
@@ -52,7 +52,7 @@ for (const name of process.argv.slice(2)) {
   await bundle(manifest, parts);
   for (const entry of manifest.commonJsEntries) {
     // Rolled up into one file, because CommonJS types cannot import the ES modules in `dist`.
-    const untrimmedFilePath = path.join(root, manifest.folder, entry.types);
+    const untrimmedFilePath = path.join(root, manifest.directory, entry.types);
     const outputs = { dtsRollup: { enabled: true, untrimmedFilePath } };
     extractTypes({ manifest, entry, parts, outputs });
   }

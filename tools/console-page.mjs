@@ -5,8 +5,8 @@ import * as path from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
-const folder = fileURLToPath(new URL("../packages/console", import.meta.url));
-const sources = path.join(folder, "page");
+const directory = fileURLToPath(new URL("../packages/console", import.meta.url));
+const sources = path.join(directory, "page");
 
 export function pageSources() {
   return fs
@@ -15,9 +15,12 @@ export function pageSources() {
 }
 
 function bundlePage() {
-  const diffLicense = fs.readFileSync(path.join(folder, "../../node_modules/diff/LICENSE"), "utf8");
+  const diffLicense = fs.readFileSync(
+    path.join(directory, "../../node_modules/diff/LICENSE"),
+    "utf8",
+  );
   return build({
-    absWorkingDir: folder,
+    absWorkingDir: directory,
     metafile: true,
     entryPoints: ["main.tsx", "main.css", "index.html", "icon.svg"].map((name) =>
       path.join(sources, name),
@@ -50,5 +53,5 @@ export async function writePage(outDir) {
   const { outputFiles, metafile } = await bundlePage();
   for (const { path: file, text } of outputFiles)
     fs.writeFileSync(path.join(outDir, path.basename(file)), text);
-  return Object.keys(metafile.inputs).map((file) => path.resolve(folder, file));
+  return Object.keys(metafile.inputs).map((file) => path.resolve(directory, file));
 }

@@ -9,15 +9,15 @@ const root = path.dirname(import.meta.dirname);
  * configuration.
  */
 export function extractTypes({ manifest, entry, parts, outputs }) {
-  const folder = path.join(root, manifest.folder);
+  const directory = path.join(root, manifest.directory);
   const compiled = entry.source.replace(/^\.\/src\//, "dist/").replace(/\.ts$/, ".d.ts");
   const off = { default: { logLevel: "none" } };
   const config = ExtractorConfig.prepare({
     configObjectFullPath: undefined,
-    packageJsonFullPath: path.join(folder, "package.json"),
+    packageJsonFullPath: path.join(directory, "package.json"),
     configObject: {
-      projectFolder: folder,
-      mainEntryPointFilePath: path.join(folder, compiled),
+      projectFolder: directory,
+      mainEntryPointFilePath: path.join(directory, compiled),
       bundledPackages: parts.map(({ name }) => name),
       newlineKind: "lf",
       compiler: {
@@ -28,7 +28,7 @@ export function extractTypes({ manifest, entry, parts, outputs }) {
             types: ["node"],
             typeRoots: [path.join(root, "node_modules/@types")],
           },
-          files: [path.join(folder, compiled)],
+          files: [path.join(directory, compiled)],
         },
       },
       apiReport: { enabled: false },

@@ -8,8 +8,8 @@ import * as path from "node:path";
 import { build } from "esbuild";
 import { commonJsOptions } from "./commonjs-options.mjs";
 
-const folder = path.join(path.dirname(import.meta.dirname), "packages/kafkajs");
-const bundle = path.join(folder, "dist/bundle.js");
+const directory = path.join(path.dirname(import.meta.dirname), "packages/kafkajs");
+const bundle = path.join(directory, "dist/bundle.js");
 
 // The package has no dependencies, and must not load native modules relative to its own file,
 // because `__filename` is undefined when an application bundles it into an ES module.
@@ -23,10 +23,10 @@ const withoutNativeModules = {
 };
 
 await build({
-  ...commonJsOptions(folder),
+  ...commonJsOptions(directory),
   banner: { js: `"use strict";` },
   plugins: [withoutNativeModules],
-  entryPoints: [path.join(folder, "src/index.ts")],
+  entryPoints: [path.join(directory, "src/index.ts")],
   outfile: bundle,
 });
 
@@ -35,10 +35,10 @@ const names = Object.keys(createRequire(import.meta.url)(bundle)).filter(
 );
 
 // Datadog replaces the export of src/index.js. Sentry and New Relic instrument these files.
-const hooks = path.join(folder, "tracer-hooks");
-fs.cpSync(hooks, path.join(folder, "src"), { recursive: true });
+const hooks = path.join(directory, "tracer-hooks");
+fs.cpSync(hooks, path.join(directory, "src"), { recursive: true });
 fs.appendFileSync(
-  path.join(folder, "src/index.js"),
+  path.join(directory, "src/index.js"),
   `\nmodule.exports = require("./nested.js")() ?? module.exports;\n`,
 );
 
@@ -49,14 +49,16 @@ const lines = [
   `exports.Kafka = require("./src/index.js");`,
   ...names.map((name) => `exports.${name} = bundle.${name};`),
 ];
-fs.writeFileSync(path.join(folder, "index.js"), `${lines.join("\n")}\n`);
+fs.writeFileSync(path.join(directory, "index.js"), `${lines.join("\n")}\n`);
 
 // Writes the copy that tracer-hooks/nested.js loads. Tracers read the version from its manifest.
-const nested = path.join(folder, "dist/node_modules/kafkajs");
-const { name, version, license } = JSON.parse(fs.readFileSync(path.join(folder, "package.json")));
+const nested = path.join(directory, "dist/node_modules/kafkajs");
+const { name, version, license } = JSON.parse(
+  fs.readFileSync(path.join(directory, "package.json")),
+);
 const filter = (file) => path.basename(file) !== "nested.js";
 fs.cpSync(hooks, path.join(nested, "src"), { recursive: true, filter });
-fs.copyFileSync(path.join(folder, "index.js"), path.join(nested, "index.js"));
+fs.copyFileSync(path.join(directory, "index.js"), path.join(nested, "index.js"));
 fs.writeFileSync(path.join(nested, "package.json"), JSON.stringify({ name, version, license }));
 fs.mkdirSync(path.join(nested, "dist"), { recursive: true });
 fs.writeFileSync(

@@ -42,14 +42,14 @@ interface Output {
   readonly words: readonly string[];
 }
 
-let folder = "";
+let directory = "";
 
 beforeEach(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-launch-"));
+  directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-launch-"));
   for (const name of copied) {
-    fs.cpSync(path.join(root, name), path.join(folder, name), { recursive: true });
+    fs.cpSync(path.join(root, name), path.join(directory, name), { recursive: true });
   }
-  fs.symlinkSync(path.join(root, "node_modules"), path.join(folder, "node_modules"), "junction");
+  fs.symlinkSync(path.join(root, "node_modules"), path.join(directory, "node_modules"), "junction");
   for (const name of ["main.tsx", "main.css", "index.html", "icon.svg"]) {
     write(`packages/console/page/${name}`, "");
   }
@@ -60,35 +60,35 @@ beforeEach(() => {
 });
 
 afterEach(() => {
-  fs.rmSync(folder, { recursive: true, force: true });
+  fs.rmSync(directory, { recursive: true, force: true });
 });
 
 function write(name: string, text: string): void {
-  fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-  fs.writeFileSync(path.join(folder, name), text);
+  fs.mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+  fs.writeFileSync(path.join(directory, name), text);
 }
 
 /** Backdates a file, so that a later change is newer even within the clock's resolution. */
 function age(name: string): void {
   const past = new Date(Date.now() - 60_000);
-  fs.utimesSync(path.join(folder, name), past, past);
+  fs.utimesSync(path.join(directory, name), past, past);
 }
 
 function run(
   name: string,
   ...words: string[]
 ): { output: Output; stderr: string; status: number | null } {
-  const result = spawnSync(path.join(folder, name), words, {
+  const result = spawnSync(path.join(directory, name), words, {
     encoding: "utf8",
     timeout: 60_000,
-    env: { ...process.env, NODE_COMPILE_CACHE: path.join(folder, "cache") },
+    env: { ...process.env, NODE_COMPILE_CACHE: path.join(directory, "cache") },
   });
   const output: Output = JSON.parse(result.stdout === "" ? "{}" : result.stdout);
   return { output, stderr: result.stderr, status: result.status };
 }
 
 function bundle(): string {
-  const words = [path.join(folder, "tools/bundle.mjs")];
+  const words = [path.join(directory, "tools/bundle.mjs")];
   const result = spawnSync(process.execPath, words, { encoding: "utf8", timeout: 60_000 });
   return result.stderr;
 }
@@ -111,7 +111,7 @@ testSh("kafka-topics.sh runs the kafka-topics command", () => {
 testSh("--max-semi-space-size in NODE_OPTIONS overrides the launcher's default", () => {
   write("packages/cli/src/main.ts", "console.log(process.execArgv.join());");
   const optionsWith = (NODE_OPTIONS: string): string =>
-    spawnSync(path.join(folder, "bin/naru"), {
+    spawnSync(path.join(directory, "bin/naru"), {
       encoding: "utf8",
       env: { ...process.env, NODE_OPTIONS },
     }).stdout;
@@ -131,7 +131,7 @@ testSh("runs the bundle only while it is newer than the sources", () => {
 });
 
 testSh("the launcher execs the command, so the PID is the same and signals reach it", async () => {
-  const child = spawn(path.join(folder, "bin/naru"), ["wait"], {
+  const child = spawn(path.join(directory, "bin/naru"), ["wait"], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const [line]: string[] = await once(child.stdout.setEncoding("utf8"), "data");
@@ -143,7 +143,7 @@ testSh("the launcher execs the command, so the PID is the same and signals reach
 });
 
 testSh("without node_modules, the launcher fails and suggests npm install", () => {
-  fs.rmSync(path.join(folder, "node_modules"));
+  fs.rmSync(path.join(directory, "node_modules"));
   const { stderr, status } = run("bin/naru");
   assert.match(stderr, /was not found, expected the project's own Node\. Run 'npm install'/);
   assert.equal(status, 1);
@@ -153,8 +153,8 @@ testSh(
   "in an installed package, which has no sources, the launcher uses the Node on the PATH",
   () => {
     bundle();
-    fs.rmSync(path.join(folder, "node_modules"));
-    fs.rmSync(path.join(folder, "packages/cli/src"), { recursive: true });
+    fs.rmSync(path.join(directory, "node_modules"));
+    fs.rmSync(path.join(directory, "packages/cli/src"), { recursive: true });
     assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.words, ["kafka-topics", "--list"]);
   },
 );
@@ -162,7 +162,7 @@ testSh(
 test("a worker-thread job is bundled into a separate file", () => {
   write("packages/broker/src/inflate.job.ts", "export const inflate = (n: number): number => n;\n");
   assert.equal(bundle(), "");
-  assert.ok(fs.existsSync(path.join(folder, "dist/inflate.job.cjs")));
+  assert.ok(fs.existsSync(path.join(directory, "dist/inflate.job.cjs")));
 });
 
 test("bundling rejects two jobs with the same file name", () => {
@@ -175,11 +175,11 @@ testSh("adding a test file neither rebuilds the bundle nor makes it stale", () =
   bundle();
   const built = "dist/naru.cjs";
   age(built);
-  const before = fs.statSync(path.join(folder, built)).mtimeMs;
+  const before = fs.statSync(path.join(directory, built)).mtimeMs;
   age("dist/.stamp");
   write("packages/cli/src/main.test.ts", "export {};\n");
   bundle();
-  assert.equal(fs.statSync(path.join(folder, built)).mtimeMs, before);
+  assert.equal(fs.statSync(path.join(directory, built)).mtimeMs, before);
   write("packages/cli/src/lazy.ts", 'export const made: string = "second";\n');
   age("packages/cli/src/lazy.ts");
   assert.equal(run("bin/naru").output.made, "first", "expected the bundle to run");
@@ -208,7 +208,7 @@ testSh(
 testSh("naru start uses its compile cache, unless the cache is corrupt", () => {
   bundle();
   run("bin/naru", "start", "keep");
-  const [file = ""] = fs.globSync(path.join(folder, "cache/*/naru-*"));
+  const [file = ""] = fs.globSync(path.join(directory, "cache/*/naru-*"));
   const bytes = fs.readFileSync(file);
   bytes.write("start FIRST", bytes.indexOf("start first"));
   fs.writeFileSync(file, bytes);

@@ -3,7 +3,7 @@ import { builtinModules } from "node:module";
 import {
   brokerLayers,
   isInTestDirectory,
-  nodeFolders,
+  nodeDirectories,
   packageLayers,
   realTestSuffixes,
   testModules,
@@ -48,15 +48,15 @@ function packageBan(name: string): Ban {
   };
 }
 
-/** Forbids every sibling directory in broker/src that `folder` may not import. */
-function folderBan(folder: string): Ban {
-  const allowed = brokerLayers[folder] ?? [];
+/** Forbids every sibling directory in broker/src that `directory` may not import. */
+function directoryBan(directory: string): Ban {
+  const allowed = brokerLayers[directory] ?? [];
   const forbidden = Object.keys(brokerLayers).filter(
-    (other) => other !== folder && !allowed.includes(other),
+    (other) => other !== directory && !allowed.includes(other),
   );
   return {
     regex: `^(\\.\\./)+(${forbidden.join("|")})/`,
-    message: `broker/src/${folder} may import only: ${allowed.join(", ") || "no other folder"}.`,
+    message: `broker/src/${directory} may import only: ${allowed.join(", ") || "no other folder"}.`,
   };
 }
 
@@ -67,23 +67,23 @@ function override(files: string[], patterns: Ban[]): Override {
 /**
  * The last matching override replaces the rule's whole list, so each one repeats the layer bans.
  */
-function overridesOf(folder: string, layers: Ban[]): Override[] {
-  const real = realTestSuffixes.map((suffix) => `${folder}/**/*${suffix}`);
+function overridesOf(directory: string, layers: Ban[]): Override[] {
+  const real = realTestSuffixes.map((suffix) => `${directory}/**/*${suffix}`);
   return [
-    override([`${folder}/**`], [...layers, bans.node]),
-    override([`${folder}/**/*.{test,fixture}.ts`], [...layers, bans.nodeInTests]),
+    override([`${directory}/**`], [...layers, bans.node]),
+    override([`${directory}/**/*.{test,fixture}.ts`], [...layers, bans.nodeInTests]),
     override(real, layers),
   ];
 }
 
-function packageFolder(name: string): string {
+function packageDirectory(name: string): string {
   return `packages/${name === "naru" ? "cli" : name.slice("@naru/".length)}`;
 }
 
-function layersOf(folder: string): Ban[] {
-  if (isInTestDirectory(folder)) return [];
+function layersOf(directory: string): Ban[] {
+  if (isInTestDirectory(directory)) return [];
   const name = Object.keys(packageLayers).find((each) =>
-    folder.startsWith(`${packageFolder(each)}/`),
+    directory.startsWith(`${packageDirectory(each)}/`),
   );
   return name === undefined ? [] : [packageBan(name)];
 }
@@ -91,10 +91,13 @@ function layersOf(folder: string): Ban[] {
 /** The import overrides, ordered from general to specific, because the last match wins. */
 export const importOverrides: Override[] = [
   ...Object.keys(packageLayers).flatMap((name) =>
-    overridesOf(packageFolder(name), [packageBan(name)]),
+    overridesOf(packageDirectory(name), [packageBan(name)]),
   ),
-  ...Object.keys(brokerLayers).flatMap((folder) =>
-    overridesOf(`packages/broker/src/${folder}`, [packageBan("@naru/broker"), folderBan(folder)]),
+  ...Object.keys(brokerLayers).flatMap((directory) =>
+    overridesOf(`packages/broker/src/${directory}`, [
+      packageBan("@naru/broker"),
+      directoryBan(directory),
+    ]),
   ),
   // Tests in a package's `test` directory may import other packages; tidy checks its manifest.
   override(["packages/*/test/**"], [bans.nodeInTests]),
@@ -102,6 +105,6 @@ export const importOverrides: Override[] = [
     realTestSuffixes.map((suffix) => `packages/*/test/**/*${suffix}`),
     [],
   ),
-  ...nodeFolders.map((folder) => override([`${folder}/**`], layersOf(`${folder}/`))),
+  ...nodeDirectories.map((directory) => override([`${directory}/**`], layersOf(`${directory}/`))),
   override(["packages/{cli,console}/test/**"], []),
 ];

@@ -37,26 +37,26 @@ const fixtures: Readonly<Record<string, string>> = {
     'test("floats by design", () => {\n  assert.ok(true);\n});\n',
 };
 
-let folder = "";
+let directory = "";
 let findings: { filename: string; code: string }[] = [];
 
 before(() => {
-  folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lint-"));
+  directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lint-"));
   for (const name of ["oxlint.config.ts", "package.json"]) {
-    fs.copyFileSync(path.join(root, name), path.join(folder, name));
+    fs.copyFileSync(path.join(root, name), path.join(directory, name));
   }
   for (const name of ["tools", "node_modules"]) {
-    fs.symlinkSync(path.join(root, name), path.join(folder, name), "junction");
+    fs.symlinkSync(path.join(root, name), path.join(directory, name), "junction");
   }
-  fs.writeFileSync(path.join(folder, "tsconfig.json"), '{"compilerOptions":{"strict":true}}');
+  fs.writeFileSync(path.join(directory, "tsconfig.json"), '{"compilerOptions":{"strict":true}}');
   for (const [name, text] of Object.entries(fixtures)) {
-    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    fs.writeFileSync(path.join(folder, name), text);
+    fs.mkdirSync(path.dirname(path.join(directory, name)), { recursive: true });
+    fs.writeFileSync(path.join(directory, name), text);
   }
   const oxlint = path.join(root, "node_modules/oxlint/bin/oxlint");
   const words = [oxlint, "--config", "oxlint.config.ts", "--format", "json", "packages"];
   const run = spawnSync(process.execPath, words, {
-    cwd: folder,
+    cwd: directory,
     encoding: "utf8",
     timeout: 60_000,
   });
@@ -65,7 +65,7 @@ before(() => {
 });
 
 after(() => {
-  fs.rmSync(folder, { recursive: true, force: true });
+  fs.rmSync(directory, { recursive: true, force: true });
 });
 
 const expected: readonly (readonly [file: string, rule: string])[] = [

@@ -16,7 +16,7 @@ const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: { to: { type: "string", default: path.join(root, "packed") } },
 });
-const directory = path.resolve(values.to);
+const destination = path.resolve(values.to);
 const [naru, ...workspaces] = manifestsOf(
   fs
     .globSync(["package.json", "packages/*/package.json"], { cwd: root })
@@ -27,24 +27,24 @@ const [naru, ...workspaces] = manifestsOf(
     })),
 );
 const scoped = workspaces.filter(
-  ({ name, folder }) => name === folder.replace("packages", "@naru"),
+  ({ name, directory }) => name === directory.replace("packages", "@naru"),
 );
 
 function manifestNamed(name) {
   if (name === "naru" || name === "cli") return naru;
   const found = scoped.find((each) => each.name === name || each.name === `@naru/${name}`);
   if (found !== undefined) return found;
-  const known = scoped.map(({ folder }) => path.basename(folder)).join(", ");
+  const known = scoped.map(({ directory }) => path.basename(directory)).join(", ");
   console.error(`pack: there is no package '${name}'. Choose from: naru, ${known}.`);
   return process.exit(2);
 }
 
 function tarballs() {
-  return fs.readdirSync(directory).filter((name) => /^naru-.*\.tgz$/.test(name));
+  return fs.readdirSync(destination).filter((name) => /^naru-.*\.tgz$/.test(name));
 }
 
 function npmPack(...selection) {
-  runNpm(["pack", "--silent", "--pack-destination", directory, ...selection], root);
+  runNpm(["pack", "--silent", "--pack-destination", destination, ...selection], root);
 }
 
 const packed = new Set(positionals.length > 0 ? positionals.map(manifestNamed) : [naru, ...scoped]);
@@ -53,8 +53,8 @@ for (const { dependencies } of packed) {
   for (const each of scoped) if (each.name in dependencies) packed.add(each);
 }
 
-fs.mkdirSync(directory, { recursive: true });
-for (const name of tarballs()) fs.rmSync(path.join(directory, name));
+fs.mkdirSync(destination, { recursive: true });
+for (const name of tarballs()) fs.rmSync(path.join(destination, name));
 if (packed.delete(naru)) npmPack();
-if (packed.size > 0) npmPack(...[...packed].flatMap(({ folder }) => ["-w", folder]));
-for (const name of tarballs()) console.log(path.join(directory, name));
+if (packed.size > 0) npmPack(...[...packed].flatMap(({ directory }) => ["-w", directory]));
+for (const name of tarballs()) console.log(path.join(destination, name));

@@ -31,16 +31,16 @@ const nestOptions = {
   exclude: [],
 };
 
-let folder = "";
+let directory = "";
 
 before(() => {
   // Inside node_modules, so that imports resolve as they do in a user's project.
   fs.mkdirSync(path.join(root, "node_modules/.cache"), { recursive: true });
-  folder = fs.mkdtempSync(path.join(root, "node_modules/.cache/naru-snippets-"));
+  directory = fs.mkdtempSync(path.join(root, "node_modules/.cache/naru-snippets-"));
 });
 
 after(() => {
-  fs.rmSync(folder, { recursive: true, force: true });
+  fs.rmSync(directory, { recursive: true, force: true });
 });
 
 /** Splits a page's code blocks into modules. Each block with an import starts a new module. */
@@ -67,11 +67,11 @@ function writeSnippets(): number {
       text,
     })),
   );
-  for (const { name, text } of snippets) fs.writeFileSync(path.join(folder, name), text);
+  for (const { name, text } of snippets) fs.writeFileSync(path.join(directory, name), text);
   // Without its own manifest, `naru` would resolve to the root package, whose types are not built.
-  fs.writeFileSync(path.join(folder, "package.json"), JSON.stringify({ type: "module" }));
-  fs.writeFileSync(path.join(folder, "tsconfig.json"), JSON.stringify(options));
-  fs.writeFileSync(path.join(folder, "nestjs.json"), JSON.stringify(nestOptions));
+  fs.writeFileSync(path.join(directory, "package.json"), JSON.stringify({ type: "module" }));
+  fs.writeFileSync(path.join(directory, "tsconfig.json"), JSON.stringify(options));
+  fs.writeFileSync(path.join(directory, "nestjs.json"), JSON.stringify(nestOptions));
   return snippets.length;
 }
 
@@ -79,7 +79,7 @@ test("every TypeScript block of the documentation compiles", () => {
   assert.ok(writeSnippets() > 0, "found no TypeScript blocks, not even in the README.");
   const tsc = path.join(root, "node_modules/typescript/bin/tsc");
   for (const name of ["tsconfig.json", "nestjs.json"]) {
-    const words = [tsc, "-p", path.join(folder, name)];
+    const words = [tsc, "-p", path.join(directory, name)];
     const run = spawnSync(process.execPath, words, { encoding: "utf8" });
     assert.equal(run.stdout, "");
     assert.equal(run.status, 0);

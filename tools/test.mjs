@@ -16,7 +16,7 @@ import * as path from "node:path";
 import { parseArgs } from "node:util";
 
 const root = path.dirname(import.meta.dirname);
-const defaultFolders = [
+const defaultDirectories = [
   "packages",
   "tools",
   "harness",
@@ -51,16 +51,16 @@ function kindOf(file) {
   return file.endsWith(".test.ts") ? "quick" : undefined;
 }
 
-function* filesBelow(folder) {
-  if (!fs.existsSync(folder)) return;
-  if (fs.statSync(folder).isFile()) {
-    yield folder;
+function* filesBelow(directory) {
+  if (!fs.existsSync(directory)) return;
+  if (fs.statSync(directory).isFile()) {
+    yield directory;
     return;
   }
 
-  for (const entry of fs.readdirSync(folder, { withFileTypes: true })) {
+  for (const entry of fs.readdirSync(directory, { withFileTypes: true })) {
     if (entry.name === "node_modules" || entry.name === "dist") continue;
-    const file = path.join(folder, entry.name);
+    const file = path.join(directory, entry.name);
     if (entry.isDirectory()) yield* filesBelow(file);
     else yield file;
   }
@@ -123,7 +123,7 @@ function rejectUsage(message) {
 if (kinds.length === 0 || kinds.some((kind) => timeoutsMs[kind] === undefined))
   rejectUsage(`the kinds are '${kinds.join(" ")}', expected quick, cluster or slow.`);
 
-const paths = values.only === undefined ? defaultFolders : [values.only];
+const paths = values.only === undefined ? defaultDirectories : [values.only];
 const selected = paths
   .flatMap((each) => [...filesBelow(each)])
   .filter((file) => kinds.includes(kindOf(file)));

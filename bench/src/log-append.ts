@@ -54,11 +54,11 @@ const cases: readonly Case[] = [
 ];
 
 for (const each of cases) {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-log-append-"));
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-log-append-"));
   try {
-    await measure(each, folder);
+    await measure(each, directory);
   } finally {
-    fs.rmSync(folder, { recursive: true, force: true });
+    fs.rmSync(directory, { recursive: true, force: true });
   }
 }
 await runtime.workers.close();
@@ -67,7 +67,7 @@ async function measure(each: Case, parent: string): Promise<void> {
   const log = await Log.open({
     runtime,
     logger: silentLogger,
-    folder: `${parent}/bench-0`,
+    directory: `${parent}/bench-0`,
     topic: "bench",
     partition: 0,
     topicId: "f5XKxW2bQMq5MayxYx2wnw",

@@ -1,7 +1,7 @@
 /** Command-line entry point of the benchmarks. */
 import * as fs from "node:fs";
 import { parseArgs } from "node:util";
-import { removeAllFolders } from "@naru/harness/temp-directories";
+import { removeAllDirectories } from "@naru/harness/temp-directories";
 import { endAllProcesses } from "@naru/harness/processes";
 import { Report } from "./measure/report.ts";
 import type { Benchmark } from "./benchmark.ts";
@@ -120,7 +120,7 @@ function readOrExit(): ReturnType<typeof commandLine> {
 
 process.on("exit", () => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 });
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(1));
 const line = readOrExit();

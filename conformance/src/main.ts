@@ -11,8 +11,8 @@ import { kafkaTarget } from "@naru/harness/apache-kafka/server";
 import { naruTarget } from "@naru/harness/brokers/naru";
 import type { Target } from "@naru/harness/brokers/target";
 import { endAllProcesses } from "@naru/harness/processes";
-import { removeAllFolders } from "@naru/harness/temp-directories";
-import { makeFolders } from "./storage/write-golden-directories.ts";
+import { removeAllDirectories } from "@naru/harness/temp-directories";
+import { makeDirectories } from "./storage/write-golden-directories.ts";
 import { clients } from "./consumer-groups/members/clients.ts";
 import { selectCompileCache } from "./runner/compile-cache.ts";
 import { runInJobs, serveAsJob } from "./runner/jobs.ts";
@@ -72,7 +72,7 @@ async function main(): Promise<number> {
     return 0;
   }
   if (values["make-golden"]) {
-    await makeFolders();
+    await makeDirectories();
     return 0;
   }
   if (values.list) {
@@ -182,7 +182,7 @@ async function runBeside(chosen: readonly Suite[], jobCount: number): Promise<Ma
 
 function cleanUp(): void {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 }
 
 process.on("exit", cleanUp);

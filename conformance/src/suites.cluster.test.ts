@@ -5,14 +5,14 @@ import * as path from "node:path";
 import { after, describe, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { repository } from "@naru/harness/brokers/naru";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import type { Suite } from "./runner/suite.ts";
 import { shards, suites } from "./suites.ts";
 
 /** These need root and emulators. `npm run platforms` runs them. */
 const PLATFORM_SUITES = ["arm64", "image", "wine"];
 
-after(removeAllFolders);
+after(removeAllDirectories);
 
 test("every suite is in exactly one shard", async () => {
   const omitted: string[] = [];
@@ -28,7 +28,7 @@ test("every suite is in exactly one shard", async () => {
 
 /** Runs a copy of .ci/run with stub commands. A stub fails if its arguments contain `failing`. */
 function runCi(args: readonly string[], failing = "nothing") {
-  const root = newFolder("ci");
+  const root = newDirectory("ci");
   const bin = path.join(root, "node_modules/.bin");
   const stub = `#!/bin/sh\necho "ran \${0##*/} $*"\ncase "$*" in *${failing}*) exit 1 ;; esac\n`;
   fs.cpSync(path.join(repository, ".ci"), path.join(root, ".ci"), { recursive: true });

@@ -114,8 +114,8 @@ import { cleanStop } from "./storage/clean-stop.suite.ts";
 import { compaction } from "./storage/compaction.suite.ts";
 import { diskFull } from "./storage/disk-full.suite.ts";
 import { dumpLog } from "./storage/dump-log.suite.ts";
-import { filledFolder } from "./storage/filled-folder.suite.ts";
-import { folderSwap } from "./storage/folder-swap.suite.ts";
+import { filledDirectory } from "./storage/filled-directory.suite.ts";
+import { directorySwap } from "./storage/directory-swap.suite.ts";
 import { journalHandover } from "./storage/journal-handover.suite.ts";
 import { golden } from "./storage/golden.suite.ts";
 import { kill } from "./storage/kill.suite.ts";
@@ -214,9 +214,9 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     bugReports,
   ],
   broker: [
-    filledFolder,
+    filledDirectory,
     sameOutput,
-    folderSwap,
+    directorySwap,
     consoleToolParity,
     exactlyOnce,
     compaction,

@@ -21,15 +21,15 @@ export async function importCompiled(file: URL, kind: keyof typeof flagsOf): Pro
   // The output is inside the repository, so that its imports resolve.
   const cache = path.join(root, "node_modules/.cache");
   fs.mkdirSync(cache, { recursive: true });
-  const folder = fs.mkdtempSync(path.join(cache, "decorators-"));
+  const directory = fs.mkdtempSync(path.join(cache, "decorators-"));
   try {
     const source = fileURLToPath(file);
-    const directories = ["--rootDir", path.dirname(source), "--outDir", folder];
+    const directories = ["--rootDir", path.dirname(source), "--outDir", directory];
     const words = [source, ...options.split(" "), ...flagsOf[kind], ...directories];
     execFileSync(process.execPath, [tsc, ...words], { stdio: "inherit" });
-    const compiled = path.join(folder, path.basename(source, ".ts"));
+    const compiled = path.join(directory, path.basename(source, ".ts"));
     return await import(pathToFileURL(`${compiled}.js`).href);
   } finally {
-    fs.rmSync(folder, { recursive: true });
+    fs.rmSync(directory, { recursive: true });
   }
 }

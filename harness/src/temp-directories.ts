@@ -4,21 +4,21 @@ import * as path from "node:path";
 
 const made = new Set<string>();
 
-/** Creates a temporary directory, which `removeAllFolders` deletes. */
-export function newFolder(name: string): string {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), `naru-conformance-${name}-`));
-  made.add(folder);
-  return folder;
+/** Creates a temporary directory, which `removeAllDirectories` deletes. */
+export function newDirectory(name: string): string {
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), `naru-conformance-${name}-`));
+  made.add(directory);
+  return directory;
 }
 
-/** Deletes a directory that `newFolder` created. */
-export function removeFolder(folder: string): void {
+/** Deletes a directory that `newDirectory` created. */
+export function removeFolder(directory: string): void {
   // A process that was just killed may still write into it.
-  fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  made.delete(folder);
+  fs.rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
+  made.delete(directory);
 }
 
 /** Deletes all remaining temporary directories. */
-export function removeAllFolders(): void {
-  for (const folder of made) removeFolder(folder);
+export function removeAllDirectories(): void {
+  for (const directory of made) removeFolder(directory);
 }

@@ -54,9 +54,10 @@ export class ElectableReplicas {
 
   #has(brokerId: number, record: Read): boolean {
     const disk = this.#cluster.disk(`b${brokerId}`);
-    const folder = `/data/${this.#topic}-${record.partition}`;
+    const directory = `/data/${this.#topic}-${record.partition}`;
     return (
-      holds(disk.syncedFiles(folder, SEGMENTS), record) || holds(journaled(disk, folder), record)
+      holds(disk.syncedFiles(directory, SEGMENTS), record) ||
+      holds(journaled(disk, directory), record)
     );
   }
 }
@@ -72,9 +73,9 @@ function holds(files: readonly Uint8Array[], { offset, value }: Read): boolean {
 }
 
 /** Returns the batches that replaying the synced part of the journal would restore to a log. */
-function journaled(disk: SimulatedDisk, folder: string): Uint8Array[] {
-  if (disk.stat(folder) === undefined) return [];
-  const [marker] = disk.list(folder).flatMap(({ name }) => parseMarkerName(name) ?? []);
+function journaled(disk: SimulatedDisk, directory: string): Uint8Array[] {
+  if (disk.stat(directory) === undefined) return [];
+  const [marker] = disk.list(directory).flatMap(({ name }) => parseMarkerName(name) ?? []);
   const [bytes = new Uint8Array()] = disk.syncedFiles("/data", JOURNAL);
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const header = decodeHeader(file);

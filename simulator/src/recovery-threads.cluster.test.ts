@@ -30,9 +30,9 @@ async function fill(dataDir: string): Promise<void> {
 }
 
 test("worker threads recover large logs to the same files as the event loop", async (context) => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-recovery-`);
-  context.after(() => fs.rmSync(folder, { recursive: true }));
-  const [onThreads, onLoop] = [`${folder}/threads`, `${folder}/loop`];
+  const directory = fs.mkdtempSync(`${os.tmpdir()}/naru-recovery-`);
+  context.after(() => fs.rmSync(directory, { recursive: true }));
+  const [onThreads, onLoop] = [`${directory}/threads`, `${directory}/loop`];
   await fill(onThreads);
   for (const name of [".kafka_cleanshutdown", "recovery-point-offset-checkpoint"])
     fs.rmSync(`${onThreads}/${name}`);

@@ -25,8 +25,8 @@ export async function differingReplicas(
 function differences(cluster: SimulatedCluster, topic: string): Findings {
   const findings: Findings = [];
   for (const partition of PARTITIONS) {
-    const folder = `/data/${topic}-${partition}`;
-    const logs = BROKERS.map((name) => storedBatches(cluster.disk(name), folder));
+    const directory = `/data/${topic}-${partition}`;
+    const logs = BROKERS.map((name) => storedBatches(cluster.disk(name), directory));
     const isCompacted = isInternalTopic(topic) && logs.some(hasOffsetGaps);
 
     const [first, ...others] = logs.map(isCompacted ? latestValuesOf : bytesOf);
@@ -77,9 +77,9 @@ function base64(bytes: Uint8Array): string {
 }
 
 /** Returns the batches in the segment files of a partition directory. */
-export function storedBatches(disk: SimulatedDisk, folder: string): RecordBatch[] {
-  const segments = disk.list(folder).filter(({ name }) => name.endsWith(".log"));
+export function storedBatches(disk: SimulatedDisk, directory: string): RecordBatch[] {
+  const segments = disk.list(directory).filter(({ name }) => name.endsWith(".log"));
   return segments.flatMap(({ name }) => [
-    ...batchesIn(disk.readWhole(`${folder}/${name}`, Number.MAX_SAFE_INTEGER)),
+    ...batchesIn(disk.readWhole(`${directory}/${name}`, Number.MAX_SAFE_INTEGER)),
   ]);
 }

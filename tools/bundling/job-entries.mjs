@@ -2,14 +2,14 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 
 /** Returns the source files under a directory, excluding tests and test data. */
-export function sourceFiles(folder) {
-  if (!fs.existsSync(folder)) return [];
+export function sourceFiles(directory) {
+  if (!fs.existsSync(directory)) return [];
   return fs
-    .readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .readdirSync(directory, { recursive: true, encoding: "utf8" })
     .filter(
       (name) => name.endsWith(".ts") && !/\.(test|fixture)\.ts$|(^|[\\/])testdata[\\/]/.test(name),
     )
-    .map((name) => path.join(folder, name));
+    .map((name) => path.join(directory, name));
 }
 
 /**

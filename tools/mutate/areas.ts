@@ -48,7 +48,7 @@ export const areas: Readonly<Record<string, readonly string[]>> = {
     "packages/broker/src/apis/{delete-records,delete-topics}.ts",
     "packages/broker/src/server/{housekeeping,logs,log-settings}.ts",
     "packages/broker/src/server/{offset-checkpoints,metadata-publisher}.ts",
-    "packages/broker/src/server/data-folder/{stopped-logs,partition-folders,set-aside}.ts",
+    "packages/broker/src/server/data-directory/{stopped-logs,partition-directories,set-aside}.ts",
     "packages/broker/src/server/metadata-log/{metadata-snapshots,metadata-segments}.ts",
     "packages/broker/src/server/remote-controller/metadata-copy.ts",
   ],

@@ -48,8 +48,8 @@ test("the lock file matches the manifests, and other packages are unchanged", ()
   const before = JSON.parse(textOf(repository, "package-lock.json")).packages;
   const { packages, version } = JSON.parse(textOf(released, "package-lock.json"));
   assert.equal(version, "91.2.3");
-  for (const manifest of manifestsOf(released).filter(({ folder }) => folder in packages)) {
-    const { version, dependencies = {}, devDependencies = {} } = packages[manifest.folder];
+  for (const manifest of manifestsOf(released).filter(({ directory }) => directory in packages)) {
+    const { version, dependencies = {}, devDependencies = {} } = packages[manifest.directory];
     assert.equal(version, manifest.version);
     assert.deepEqual(dependencies, manifest.dependencies);
     assert.deepEqual(devDependencies, manifest.devDependencies);

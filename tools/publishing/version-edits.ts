@@ -44,11 +44,11 @@ export function versionEdits(tree: Tree, release: Release): TreeFile[] {
   );
 
   const newText = ({ path, text }: TreeFile): string => {
-    const manifest = manifests.find(({ folder }) => path === manifestPath(folder));
+    const manifest = manifests.find(({ directory }) => path === manifestPath(directory));
     if (manifest !== undefined) {
       const json: PackageJson = JSON.parse(renameTarballs(text, versions));
       setVersions(json, versions.get(manifest.name)!, versions);
-      if (url !== undefined && json.private !== true) setRepository(json, url, manifest.folder);
+      if (url !== undefined && json.private !== true) setRepository(json, url, manifest.directory);
       return stringify(json);
     }
     if (path === "package-lock.json") return newLockFile(tree, text, versions);
@@ -114,8 +114,8 @@ function setRepository(json: PackageJson, url: string, directory: string): void 
 function newLockFile(tree: Tree, text: string, versions: Versions): string {
   const lock: { version: string; packages: Record<string, PackageJson> } = JSON.parse(text);
   lock.version = versions.get("naru")!;
-  for (const { folder, name } of manifestsOf(tree)) {
-    const entry = lock.packages[folder];
+  for (const { directory, name } of manifestsOf(tree)) {
+    const entry = lock.packages[directory];
     if (entry !== undefined) setVersions(entry, versions.get(name)!, versions);
   }
   return stringify(lock);

@@ -4,7 +4,7 @@ import { type Import, importsOf, packageNameOf } from "./imports.ts";
 import { bundledInto, type Manifest, manifestFor, manifestsOf } from "./manifests.ts";
 import {
   isInTestDirectory,
-  nodeFolders,
+  nodeDirectories,
   onDemandTools,
   packageLayers,
   realTestSuffixes,
@@ -21,7 +21,7 @@ import { isInside, isSource, isTest, type Tree, type TreeFile } from "./tree.ts"
 export function checkDependencies(tree: Tree): Finding[] {
   const manifests = manifestsOf(tree);
   const imports = tree
-    .filter((file) => !onDemandTools.some((folder) => isInside(file.path, folder)))
+    .filter((file) => !onDemandTools.some((directory) => isInside(file.path, directory)))
     .filter((file) => isSource(file) || file.path.includes("/generated/"))
     .flatMap((file) => importsOf(file.text).flatMap((found) => undeclared(file, found, manifests)));
   return [
@@ -35,7 +35,7 @@ export function checkDependencies(tree: Tree): Finding[] {
 export function checkNodeImports(tree: Tree): Finding[] {
   return tree
     .filter((file) => isSource(file) && /^(packages|simulator)\//.test(file.path))
-    .filter((file) => !nodeFolders.some((folder) => isInside(file.path, folder)))
+    .filter((file) => !nodeDirectories.some((directory) => isInside(file.path, directory)))
     .filter((file) => !realTestSuffixes.some((suffix) => file.path.endsWith(suffix)))
     .flatMap((file) =>
       importsOf(file.text)
@@ -85,7 +85,7 @@ function undeclared(file: TreeFile, found: Import, manifests: readonly Manifest[
 
 /** Checks that workspace packages share one version, and depend only on allowed layers. */
 function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Finding[] {
-  const file = manifest.folder === "" ? "package.json" : `${manifest.folder}/package.json`;
+  const file = manifest.directory === "" ? "package.json" : `${manifest.directory}/package.json`;
   const version = manifests[0]?.version;
   const findings: Finding[] = [];
   if (manifest.version !== version && !dropInPackages.includes(manifest.name)) {
@@ -110,7 +110,7 @@ function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Findin
 /** Checks that a CommonJS build declares the npm dependencies of the packages bundled into it. */
 function unbundled(manifest: Manifest, manifests: readonly Manifest[]): Finding[] {
   if (manifest.commonJsEntries.length === 0) return [];
-  const file = `${manifest.folder}/package.json`;
+  const file = `${manifest.directory}/package.json`;
   return bundledInto(manifest, manifests).flatMap((part) =>
     (["dependencies", "optionalDependencies"] as const).flatMap((kind) =>
       Object.entries(part[kind])

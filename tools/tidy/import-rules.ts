@@ -68,7 +68,7 @@ export const selfContained: readonly string[] = ["@naru/client", "@naru/kafkajs"
 export const onDemandTools: readonly string[] = ["tools/site/generator"];
 
 /** Private directories at the root. They are not published and may import any package. */
-export const freeFolders: readonly string[] = [
+export const freeDirectories: readonly string[] = [
   "harness",
   "conformance",
   "simulator",
@@ -128,7 +128,7 @@ export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Directories that perform I/O directly. They may import `node:*` and use `process`. */
-export const nodeFolders: readonly string[] = [
+export const nodeDirectories: readonly string[] = [
   "packages/runtime/src/node",
   "packages/protocol/src/compression",
   "packages/protocol/codegen",
@@ -143,16 +143,16 @@ export const nodeFolders: readonly string[] = [
   "packages/kafkajs/types",
   "packages/console",
   "packages/cli",
-  ...freeFolders,
+  ...freeDirectories,
 ];
 
 /**
  * Paths that may use the system clock and timers. The rest of `runtime/src/node` imports them from
  * `real-time.ts`, which fake timers do not affect. All other code uses a `Runtime`.
  */
-export const clockPlaces: readonly string[] = [
+export const clockPaths: readonly string[] = [
   "packages/runtime/src/node/real-time.ts",
-  ...freeFolders,
+  ...freeDirectories,
 ];
 
 /** Suffixes of tests that may use real files, sockets and processes, unlike quick tests. */

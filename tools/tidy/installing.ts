@@ -26,9 +26,9 @@ export function checkOptionalPeers(tree: Tree): Finding[] {
 /** Checks that the README of an `@naru/*` package imports only Naru packages that it installs. */
 export function checkReadmeImports(tree: Tree): Finding[] {
   return manifestsOf(tree)
-    .filter(({ folder, name }) => folder.startsWith("packages/") && name.startsWith("@naru/"))
-    .flatMap(({ folder, name, dependencies }) => {
-      const file = `${folder}/README.md`;
+    .filter(({ directory, name }) => directory.startsWith("packages/") && name.startsWith("@naru/"))
+    .flatMap(({ directory, name, dependencies }) => {
+      const file = `${directory}/README.md`;
       const installed = [name, ...Object.keys(dependencies)];
       return importsOf(tree.find(({ path }) => path === file)?.text ?? "")
         .filter(({ specifier }) => /^@?naru(\/|$)/.test(specifier))

@@ -13,7 +13,7 @@ export function checkLayers(tree: Tree): Finding[] {
     importsOf(file.text).flatMap((found) => [
       ...packageFinding(file, found),
       ...escapeFinding(file, found),
-      ...folderFinding(file, found),
+      ...directoryFinding(file, found),
     ]),
   );
 }
@@ -51,10 +51,10 @@ function escapeFinding(file: TreeFile, found: Import): Finding[] {
   ];
 }
 
-function folderFinding(file: TreeFile, found: Import): Finding[] {
-  const from = brokerFolderOf(file.path);
+function directoryFinding(file: TreeFile, found: Import): Finding[] {
+  const from = brokerDirectoryOf(file.path);
   if (from === undefined || !found.specifier.startsWith(".")) return [];
-  const to = brokerFolderOf(resolve(file, found));
+  const to = brokerDirectoryOf(resolve(file, found));
   if (to === from) return [];
   const allowed = brokerLayers[from];
   if (allowed === undefined) return [missingRow(file, `broker/src/${from}`)];
@@ -77,11 +77,11 @@ function missingRow(file: TreeFile, name: string): Finding {
 }
 
 function packageOf(name: string): string {
-  const folder = name.split("/")[1] ?? "";
-  return folder === "cli" ? "naru" : `@naru/${folder}`;
+  const directory = name.split("/")[1] ?? "";
+  return directory === "cli" ? "naru" : `@naru/${directory}`;
 }
 
-function brokerFolderOf(name: string): string | undefined {
+function brokerDirectoryOf(name: string): string | undefined {
   if (!name.startsWith(brokerSource)) return undefined;
   const words = name.slice(brokerSource.length).split("/");
   return words.length > 1 ? words[0] : undefined;

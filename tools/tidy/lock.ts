@@ -56,14 +56,14 @@ function isLocked(
   place: string,
   name: string,
 ): boolean {
-  for (let folder = place; ; folder = parentOf(folder)) {
-    if (packages[`${folder === "" ? "" : `${folder}/`}node_modules/${name}`] !== undefined)
+  for (let directory = place; ; directory = parentOf(directory)) {
+    if (packages[`${directory === "" ? "" : `${directory}/`}node_modules/${name}`] !== undefined)
       return true;
-    if (folder === "") return false;
+    if (directory === "") return false;
   }
 }
 
-function parentOf(folder: string): string {
-  const at = folder.lastIndexOf("/");
-  return at === -1 ? "" : folder.slice(0, at);
+function parentOf(directory: string): string {
+  const at = directory.lastIndexOf("/");
+  return at === -1 ? "" : directory.slice(0, at);
 }

@@ -3,7 +3,7 @@ import type { Tree } from "./tree.ts";
 
 /** The fields of a package.json that the checks use. */
 export interface Manifest {
-  readonly folder: string;
+  readonly directory: string;
   readonly name: string;
   readonly version: string;
   readonly dependencies: Readonly<Record<string, string>>;
@@ -36,14 +36,16 @@ interface PackageJson {
   exports?: Record<string, string | ExportTarget>;
 }
 
-/** Returns all package.json files of the tree. The root's is first, and has an empty `folder`. */
+/**
+ * Returns all package.json files of the tree. The root's is first, and has an empty `directory`.
+ */
 export function manifestsOf(tree: Tree): Manifest[] {
   return tree
     .filter((file) => /^((packages|examples)\/[^/]+\/|[^/]+\/)?package\.json$/.test(file.path))
     .map((file) => {
       const json: PackageJson = JSON.parse(file.text);
       return {
-        folder: file.path.slice(0, -"package.json".length).replace(/\/$/, ""),
+        directory: file.path.slice(0, -"package.json".length).replace(/\/$/, ""),
         name: json.name,
         version: json.version,
         dependencies: json.dependencies ?? {},
@@ -53,13 +55,13 @@ export function manifestsOf(tree: Tree): Manifest[] {
         commonJsEntries: Object.values(json.exports ?? {}).flatMap(commonJsEntry),
       };
     })
-    .toSorted((left, right) => left.folder.length - right.folder.length);
+    .toSorted((left, right) => left.directory.length - right.directory.length);
 }
 
 /** Returns the manifest of the nearest directory that contains the file. */
 export function manifestFor(manifests: readonly Manifest[], name: string): Manifest | undefined {
   return manifests.findLast(
-    (manifest) => manifest.folder === "" || name.startsWith(`${manifest.folder}/`),
+    (manifest) => manifest.directory === "" || name.startsWith(`${manifest.directory}/`),
   );
 }
 

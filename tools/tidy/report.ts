@@ -13,7 +13,7 @@ export interface Report {
 }
 
 // The directories that most need explanatory comments. The target is 15 to 30 percent.
-const commentedFolders = ["log", "metadata", "controller", "coordinator"];
+const commentedDirectories = ["log", "metadata", "controller", "coordinator"];
 
 /** Computes metrics of the non-generated sources. Tests count only towards the file sizes. */
 export function report(tree: Tree): Report {
@@ -29,9 +29,9 @@ export function report(tree: Tree): Report {
     p90Lines: at(0.9),
     longest: longest === undefined ? "none" : `${longest.path} (${longest.lines})`,
     commentShares: Object.fromEntries(
-      commentedFolders.map((folder) => [
-        folder,
-        commentShare(sources, `packages/broker/src/${folder}`),
+      commentedDirectories.map((directory) => [
+        directory,
+        commentShare(sources, `packages/broker/src/${directory}`),
       ]),
     ),
     untested: untested(tree),
@@ -41,9 +41,9 @@ export function report(tree: Tree): Report {
 /** Configuration tables are excluded, because their documentation is in strings, not comments. */
 const isTable = (name: string): boolean => /\/broker-configs\/|\/topic-configs\.ts$/.test(name);
 
-function commentShare(sources: readonly TreeFile[], folder: string): number {
+function commentShare(sources: readonly TreeFile[], directory: string): number {
   const lines = sources
-    .filter(({ path }) => isInside(path, folder) && !isTest(path) && !isTable(path))
+    .filter(({ path }) => isInside(path, directory) && !isTest(path) && !isTable(path))
     .flatMap((file) => linesOf(file.text))
     .filter((line) => line.trim() !== "");
   const comments = lines.filter((line) => /^\s*(\/\/|\/\*|\*)/.test(line));

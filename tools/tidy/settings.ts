@@ -55,7 +55,7 @@ export function checkSettings(tree: Tree, tables: SettingTables): Finding[] {
   const isRead = readerOf(
     sources
       .filter(({ path }) => !isInside(path, CONFIG) || resolvers.includes(path))
-      .filter(({ path }) => !definitions.some((folder) => isInside(path, folder))),
+      .filter(({ path }) => !definitions.some((directory) => isInside(path, directory))),
   );
   const read = Object.entries({ ...tables.topic, ...tables.group }).filter(([key]) => isRead(key));
   const throughOthers = new Set(read.map(([, { brokerKey }]) => brokerKey));

@@ -58,9 +58,9 @@ export function isTest(name: string): boolean {
   return /\.(test|fixture)\.ts$/.test(name);
 }
 
-/** Returns whether `name` is `folder` or a path inside it. */
-export function isInside(name: string, folder: string): boolean {
-  return name === folder || name.startsWith(`${folder}/`);
+/** Returns whether `name` is `directory` or a path inside it. */
+export function isInside(name: string, directory: string): boolean {
+  return name === directory || name.startsWith(`${directory}/`);
 }
 
 /** Splits text into lines. A trailing newline does not add an empty line. */

@@ -14,9 +14,10 @@ const isCode = (name: string): boolean => /\.(tsx?|mts|mjs|sh)$/.test(name);
 // The CLI is exempt, because it runs in its own process with one copy of each class.
 const isLibrary = (name: string): boolean =>
   /^packages\/(?!cli\/).*\/src\/.*\.ts$/.test(name) && !isTest(name);
-const recordFolders = ["log", "partition", "network", "apis"];
+const recordDirectories = ["log", "partition", "network", "apis"];
 const isRecordPath = (name: string): boolean =>
-  recordFolders.some((folder) => isInside(name, `packages/broker/src/${folder}`)) && !isTest(name);
+  recordDirectories.some((directory) => isInside(name, `packages/broker/src/${directory}`)) &&
+  !isTest(name);
 
 // Each banned word below contains a tilde, so that the check does not flag this file.
 function whole(text: string): string {

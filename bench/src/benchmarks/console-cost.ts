@@ -1,6 +1,6 @@
 import { Kafka } from "@naru/client";
 import { naruCommand } from "@naru/harness/brokers/naru";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { freePort } from "@naru/harness/ports";
 import { until } from "@naru/harness/waiting";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
@@ -46,18 +46,18 @@ export const consoleCostBenchmark: Benchmark = {
 
 /** Starts a broker that acknowledges from the page cache, since fsync would hide the overhead. */
 async function start(flags: readonly string[]): Promise<MeasuredBroker> {
-  const [folder, port] = [newFolder("bench-naru"), await freePort()];
+  const [directory, port] = [newDirectory("bench-naru"), await freePort()];
   const words = [
     "start",
-    `--data-dir=${folder}/data`,
+    `--data-dir=${directory}/data`,
     `--port=${port}`,
     "--set=naru.acks.all.flush=page-cache",
     "--set=log.segment.delete.delay.ms=0",
   ];
   return spawnBroker([naruCommand, ...words, ...flags], {
     port,
-    folder,
-    env: { XDG_STATE_HOME: folder },
+    directory,
+    env: { XDG_STATE_HOME: directory },
   });
 }
 

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { startBroker, type Broker } from "@naru/broker";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { untilAcknowledged } from "../load/serving.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
@@ -18,7 +18,9 @@ export const inProcessBenchmark: Benchmark = {
       for (const kind of kinds) {
         for (let count = 0; count < BROKERS; count += 1) {
           const startMs = performance.now();
-          const broker = await startBroker(kind === "memory" ? {} : { dataDir: newFolder("in") });
+          const broker = await startBroker(
+            kind === "memory" ? {} : { dataDir: newDirectory("in") },
+          );
           const startedMs = performance.now();
           await untilAcknowledged(addressOf(broker), "first");
           const acknowledgedMs = performance.now();

@@ -5,7 +5,7 @@ import { agentProcesses } from "@naru/lab/node";
 import { GB, layeredSettings, SpeedBench, type Agents } from "@naru/lab/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { output } from "@naru/harness/processes";
-import { toolWords } from "../brokers/apache-kafka.ts";
+import { toolArgs } from "../brokers/apache-kafka.ts";
 import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import type { ClientFigures } from "../load/clients/client-load.ts";
@@ -43,8 +43,8 @@ export const labBenchmark: Benchmark = {
     };
     const { broker } = (await startAll([naruInPageCache], settings))[0]!;
     using agents = agentProcesses(runtime.clock, 1);
-    using folder = fs.mkdtempDisposableSync(path.join(os.tmpdir(), "naru-bench-"));
-    const payloadFile = path.join(folder.path, "payloads.txt");
+    using directory = fs.mkdtempDisposableSync(path.join(os.tmpdir(), "naru-bench-"));
+    const payloadFile = path.join(directory.path, "payloads.txt");
     fs.writeFileSync(payloadFile, "x".repeat(1_024));
     const trials = trialsOn(broker, agents, {
       payloadFile,
@@ -165,5 +165,5 @@ function perfTool(
   const script = `../../../bin/kafka-${side.toLowerCase()}-perf-test.sh`;
   return whose === "ours"
     ? output(path.join(import.meta.dirname, script), words, limits)
-    : output("java", toolWords(`org.apache.kafka.tools.${side}Performance`, words), limits);
+    : output("java", toolArgs(`org.apache.kafka.tools.${side}Performance`, words), limits);
 }

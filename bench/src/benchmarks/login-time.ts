@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { nodeRuntime } from "@naru/runtime/node";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { startSecured } from "@naru/harness/security/secured-broker";
 import { RawSession } from "@naru/harness/security/raw-session";
 import { TestKeys } from "@naru/harness/security/test-keys";
@@ -18,7 +18,7 @@ export const loginTimeBenchmark: Benchmark = {
   about: "Microseconds to reject a wrong password, for existing and unknown users",
   async run(report, { rounds }) {
     await using secured = await startSecured("naru", {
-      keys: await TestKeys.make(newFolder("bench-keys")),
+      keys: await TestKeys.make(newDirectory("bench-keys")),
       users: names.slice(0, 2),
       settings: { "connection.failed.authentication.delay.ms": "0" },
     });

@@ -1,7 +1,7 @@
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { untilServing } from "@naru/harness/wire/readiness";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
@@ -86,7 +86,7 @@ async function measureScrapes(report: Report): Promise<void> {
   const flags = [
     `--port=${address.port}`,
     `--metrics-port=${metricsPort}`,
-    `--data-dir=${newFolder("metrics")}`,
+    `--data-dir=${newDirectory("metrics")}`,
   ];
   const env = {
     NODE_OPTIONS: `--import=${import.meta.resolve("../measure/longest-turn.mjs")}`,

@@ -3,7 +3,7 @@ import { Kafka } from "@naru/client";
 import { createManyTopics } from "@naru/harness/console/sample-data";
 import { serve, type Served } from "@naru/harness/http-process";
 import { naruCommand, startNaruInMemory } from "@naru/harness/brokers/naru";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { bundle } from "../brokers/naru.ts";
 import { cpuSecondsOf, memoryOf } from "../measure/process-usage.ts";
 import { Spreads } from "../measure/spread.ts";
@@ -31,7 +31,7 @@ export const monitorBenchmark: Benchmark = {
     const words = [
       "monitor",
       `--bootstrap-server=${broker.bootstrap}`,
-      `--history=${newFolder("bench")}/history`,
+      `--history=${newDirectory("bench")}/history`,
       "--listen",
     ];
     await using monitor = await serve("env", [probe, naruCommand, ...words], "/burrow/admin/ready");

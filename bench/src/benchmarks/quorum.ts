@@ -6,7 +6,7 @@ import {
   createEverywhere,
   untilMetadataArrived,
 } from "@naru/harness/brokers/mixed-nodes";
-import { apacheKafka, serverWords } from "../brokers/apache-kafka.ts";
+import { apacheKafka, serverArgs } from "../brokers/apache-kafka.ts";
 import { cpuSecondsOf, memoryOf } from "../measure/process-usage.ts";
 import type { Report } from "../measure/report.ts";
 import { percentile, Spreads } from "../measure/spread.ts";
@@ -103,7 +103,7 @@ async function withBrokers(
     controllers: 1,
     brokers: 2 * count,
     settings,
-    server: serverWords,
+    server: serverArgs,
   });
   const kindOf = (id: number): Kind => (id <= count ? "java" : "naru");
   await Promise.all(nodes.brokerIds.map((id) => nodes.start(id, kindOf(id))));

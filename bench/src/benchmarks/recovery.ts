@@ -26,7 +26,7 @@ export const recoveryBenchmark: Benchmark = {
       for (const threads of round % 2 === 0 ? THREADS : THREADS.toReversed()) {
         const startMs = performance.now();
         const settings = { "num.recovery.threads.per.data.dir": threads };
-        const broker = await naruOnDisk.spawn({ folder: first.folder, settings });
+        const broker = await naruOnDisk.spawn({ directory: first.directory, settings });
         await untilServing(broker);
         if (round > 0) {
           spreads.of(threads, "s").add((performance.now() - startMs) / 1000);

@@ -1,6 +1,6 @@
 import { startBroker, type BrokerOptions, type TestSecurity } from "@naru/broker";
 import { naruCommand } from "@naru/harness/brokers/naru";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { RunningProcess } from "@naru/harness/processes";
 import { cpuSecondsOf } from "../measure/process-usage.ts";
 import { Spreads } from "../measure/spread.ts";
@@ -44,7 +44,7 @@ export const secureStartBenchmark: Benchmark = {
 type Times = readonly [ms: number, cpuMs: number];
 
 function ofCommand(flags: readonly string[]): () => Promise<Times> {
-  const cwd = newFolder("bench-start");
+  const cwd = newDirectory("bench-start");
   return async () => {
     const beganMs = performance.now();
     const child = new RunningProcess(naruCommand, ["start", "--port", "0", ...flags], { cwd });

@@ -2,7 +2,7 @@ import path from "node:path";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { naruCommand } from "@naru/harness/brokers/naru";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { freePort } from "@naru/harness/ports";
 import { until } from "@naru/harness/waiting";
 import { grant } from "@naru/harness/security/secured-broker";
@@ -51,7 +51,7 @@ export const securityBenchmark: Benchmark = {
   name: "security",
   about: "Cost of 10,000 ACLs per single-record Produce request, and of TLS per MB received",
   async run(report, { rounds }) {
-    const keys = await TestKeys.make(newFolder("bench-keys"));
+    const keys = await TestKeys.make(newDirectory("bench-keys"));
     const sides = await startSides(keys);
     report.line(`A round has ${TRIALS_PER_ROUND} turns; the figures are those of all turns.`);
     for (const { name, address } of sides) if (name.startsWith(KAFKA)) await warmUp(address);
@@ -89,7 +89,7 @@ async function startBare(keys: TestKeys): Promise<Side> {
   const [port, tlsPort] = [await freePort(), await freePort()];
   const script = path.join(import.meta.dirname, "../brokers/bare-tls-server.mjs");
   const words = [script, String(port), String(tlsPort), keys.fileOf("server.pem")];
-  const broker = spawnBroker([process.execPath, ...words], { port, folder: "" });
+  const broker = spawnBroker([process.execPath, ...words], { port, directory: "" });
   await untilListening(broker);
   return { name: BARE, broker, address: broker, tlsPort };
 }
@@ -102,21 +102,21 @@ async function start(name: string, command?: string, keys?: TestKeys): Promise<S
     keys && (await freePort()),
   ];
   const listeners = `PLAINTEXT://127.0.0.1:${port}${keys === undefined ? "" : `,SSL://127.0.0.1:${tlsPort}`}`;
-  const folder = newFolder("bench-security");
+  const directory = newDirectory("bench-security");
   const settings = {
     listeners: `${listeners},CONTROLLER://127.0.0.1:${controllerPort}`,
     "advertised.listeners": listeners,
     "listener.security.protocol.map": "PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT",
     "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
-    "log.dirs": folder,
+    "log.dirs": directory,
     "log.segment.delete.delay.ms": "0",
     ...(keys && { ...keys.settings, ...authorizer }),
   };
   const words = Object.entries(settings).flatMap((pair) => ["--set", pair.join("=")]);
   const broker =
     command === undefined
-      ? await apacheKafka.spawn({ folder, settings })
-      : spawnBroker([command, "start", ...words], { port, folder });
+      ? await apacheKafka.spawn({ directory, settings })
+      : spawnBroker([command, "start", ...words], { port, directory });
   await using kafka = new Kafka({ bootstrapServers: `127.0.0.1:${port}`, logger: silentLogger });
   await until(name, 120_000, () => kafka.admin().describeCluster());
   // A tenth of these ACLs match the measured topic by prefix, but for other users.

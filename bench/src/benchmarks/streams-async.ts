@@ -1,6 +1,6 @@
 import * as timers from "node:timers/promises";
 import { Kafka, serdes, topic } from "@naru/client";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { KafkaStreams, StreamsBuilder, type StreamsOptions } from "@naru/streams";
 import type { Benchmark } from "../benchmark.ts";
 import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
@@ -70,7 +70,7 @@ async function rateOf(kafka: Kafka, concurrency: number, options: StreamsOptions
 
   await using streams = new KafkaStreams(kafka, builder, {
     ...options,
-    stateDir: newFolder("bench-streams"),
+    stateDir: newDirectory("bench-streams"),
   });
   await streams.start();
   await timers.setTimeout(WARM_UP_MS);

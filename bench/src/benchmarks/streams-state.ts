@@ -4,7 +4,7 @@ import { Kafka } from "@naru/client";
 import { compiledProgram, javaStreams } from "@naru/harness/kafka-streams/java-programs";
 import { RunningProcess } from "@naru/harness/processes";
 import { SeededRandom } from "@naru/harness/seeded-random";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
 import type { Benchmark } from "../benchmark.ts";
 import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
@@ -74,7 +74,7 @@ async function compare(report: Report, workload: Workload): Promise<void> {
   if (missing !== undefined) return report.line(`Not measured: ${missing}.`);
   const commands = {
     naru: [process.execPath, await compiled("streams-state", [mergeWalJob])],
-    java: ["java", ...(await compiledProgram("Stateful", newFolder("bench-classes")))],
+    java: ["java", ...(await compiledProgram("Stateful", newDirectory("bench-classes")))],
   };
   const cases = workload.operators.flatMap((operator) =>
     Object.entries(commands).map(([who, command]) => ({
@@ -108,7 +108,7 @@ async function measure(report: Report, workload: Workload, command: string[]): P
   await kafka.producer().sendAll(workload.records());
   await kafka.producer().send({ topic: "left", key: "last", value: "" });
 
-  const words = [...command.slice(1), broker.bootstrap, "app", newFolder("bench-streams")];
+  const words = [...command.slice(1), broker.bootstrap, "app", newDirectory("bench-streams")];
   const program = new RunningProcess(command[0]!, words);
   while (program.stdout === "") {
     if (!program.isRunning) throw new Error(`The application exited.\n${program.output}`);

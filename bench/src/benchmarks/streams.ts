@@ -1,7 +1,7 @@
 import * as timers from "node:timers/promises";
 import { Kafka, serdes, topic } from "@naru/client";
 import { SeededRandom } from "@naru/harness/seeded-random";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { RunningProcess } from "@naru/harness/processes";
 import { compiledProgram, javaStreams } from "@naru/harness/kafka-streams/java-programs";
 import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
@@ -25,7 +25,7 @@ export const streamsBenchmark: Benchmark = {
   async run(report, { rounds }) {
     const missing = await javaStreams.missing();
     if (missing !== undefined) return report.line(`Not measured: ${missing}.`);
-    const java = await compiledProgram("Shop", newFolder("bench-classes"));
+    const java = await compiledProgram("Shop", newDirectory("bench-classes"));
     await using bench = await WordCountBench.start(report);
     const dice = new SeededRandom(1);
     await bench.write(LINES, () => `w${dice.below(WORDS)} w${dice.below(WORDS)}`);
@@ -129,7 +129,7 @@ export const streamsRestartBenchmark: Benchmark = {
 
 /** A broker with the word count topics, and a client that produces lines and consumes counts. */
 class WordCountBench implements AsyncDisposable {
-  readonly stateDir = newFolder("bench-streams");
+  readonly stateDir = newDirectory("bench-streams");
   readonly bootstrap: string;
   readonly #program: string;
   readonly #stop: () => Promise<void>;

@@ -2,11 +2,11 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import {
   apacheKafkaMissing,
-  javaWords,
+  javaArgs,
   kafkaVersion,
 } from "@naru/harness/apache-kafka/installation";
 import { formatStorage, kafkaNodeArguments, randomUuid } from "@naru/harness/apache-kafka/launcher";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { freePort } from "@naru/harness/ports";
 import { output } from "@naru/harness/processes";
 import type { Contestant, MeasuredBroker, StartOptions } from "./measured-broker.ts";
@@ -29,8 +29,8 @@ const TOOL_LIMIT_MS = 240_000;
 const CLUSTER_ID = randomUuid();
 
 /** Returns the `java` arguments that run one of Kafka's tools. */
-export function toolWords(className: string, words: readonly string[]): string[] {
-  return javaWords([className, ...words], { heap: TOOL_HEAP, tuning: tuning() });
+export function toolArgs(className: string, words: readonly string[]): string[] {
+  return javaArgs([className, ...words], { heap: TOOL_HEAP, tuning: tuning() });
 }
 
 /** Runs one of Kafka's tools and returns its output. */
@@ -38,16 +38,16 @@ export type RunTool = (className: string, words: readonly string[]) => Promise<s
 
 /** Runs the tool in a new JVM, as Kafka's scripts do. */
 export const runTool: RunTool = (className, words) =>
-  output("java", toolWords(className, words), { limitMs: TOOL_LIMIT_MS });
+  output("java", toolArgs(className, words), { limitMs: TOOL_LIMIT_MS });
 
 /** Returns the `java` arguments that start a Kafka node from a properties file. */
-export function serverWords(properties: string): string[] {
+export function serverArgs(properties: string): string[] {
   return kafkaNodeArguments(properties, { heap: SERVER_HEAP, tuning: tuning() });
 }
 
 function tuning(): string[] {
   // A killed JVM leaves its native libraries and performance counters in the temporary directory.
-  return [...JVM_FLAGS, `-Djava.io.tmpdir=${newFolder("bench-java")}`, "-XX:-UsePerfData"];
+  return [...JVM_FLAGS, `-Djava.io.tmpdir=${newDirectory("bench-java")}`, "-XX:-UsePerfData"];
 }
 
 /** A single KRaft node in combined mode (broker and controller). */
@@ -59,21 +59,21 @@ export const apacheKafka: Contestant = {
 };
 
 async function spawnKafka(options: StartOptions = {}): Promise<MeasuredBroker> {
-  const { folder = newFolder("bench-kafka"), port = await freePort() } = options;
-  const properties = path.join(newFolder("bench-properties"), "server.properties");
-  const settings = { ...serverSettings(folder, port, await freePort()), ...options.settings };
+  const { directory = newDirectory("bench-kafka"), port = await freePort() } = options;
+  const properties = path.join(newDirectory("bench-properties"), "server.properties");
+  const settings = { ...serverSettings(directory, port, await freePort()), ...options.settings };
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   fs.writeFileSync(properties, lines.join(""));
-  if (!fs.existsSync(path.join(folder, "meta.properties"))) {
+  if (!fs.existsSync(path.join(directory, "meta.properties"))) {
     const flags = settings["process.roles"] === "broker" ? [] : ["--standalone"];
     await formatStorage(properties, { clusterId: CLUSTER_ID, flags });
   }
-  const words = serverWords(properties);
-  return spawnBroker(["java", ...words], { port, folder });
+  const words = serverArgs(properties);
+  return spawnBroker(["java", ...words], { port, directory });
 }
 
 function serverSettings(
-  folder: string,
+  directory: string,
   port: number,
   controllerPort: number,
 ): Record<string, string> {
@@ -84,7 +84,7 @@ function serverSettings(
     "advertised.listeners": `PLAINTEXT://127.0.0.1:${port}`,
     "controller.listener.names": "CONTROLLER",
     "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
-    "log.dirs": folder,
+    "log.dirs": directory,
     "offsets.topic.replication.factor": "1",
     "transaction.state.log.replication.factor": "1",
     "transaction.state.log.min.isr": "1",

@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { freePort } from "@naru/harness/ports";
 import type { Contestant } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
@@ -9,11 +9,11 @@ export const limit: Contestant = {
   name: "the limit",
   version: "the limit: a bare Node server (bench/src/brokers/limit-server.mjs)",
   missing: async () => undefined,
-  async spawn({ folder = newFolder("bench-limit"), port } = {}) {
+  async spawn({ directory = newDirectory("bench-limit"), port } = {}) {
     const script = path.join(import.meta.dirname, "limit-server.mjs");
-    const place = { folder, port: port ?? (await freePort()) };
+    const place = { directory, port: port ?? (await freePort()) };
     // The script loads CRC32C from the sources, and a fresh clone has no compiled packages.
-    const args = ["--conditions=@naru/source", script, String(place.port), folder];
+    const args = ["--conditions=@naru/source", script, String(place.port), directory];
     return spawnBroker([process.execPath, ...args], place);
   },
 };

@@ -2,7 +2,7 @@ import type { Address } from "@naru/harness/wire/connection";
 
 export interface StartOptions {
   /** The data directory. Defaults to a new temporary directory. */
-  readonly folder?: string;
+  readonly directory?: string;
   /** Defaults to a free port. */
   readonly port?: number;
   readonly settings?: Readonly<Record<string, string>>;
@@ -14,7 +14,7 @@ export interface StartOptions {
 export interface MeasuredBroker extends Address {
   readonly pid: number;
   readonly bootstrap: string;
-  readonly folder: string;
+  readonly directory: string;
   stop(): Promise<void>;
   kill(): Promise<void>;
 }

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import * as path from "node:path";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { freePort } from "@naru/harness/ports";
 import type { Contestant } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
@@ -21,13 +21,13 @@ export function naru(
     missing: async () => undefined,
     async spawn(options = {}) {
       bundle(checkout);
-      const folder = options.folder ?? newFolder("bench-naru");
+      const directory = options.directory ?? newDirectory("bench-naru");
       const port = options.port ?? (await freePort());
-      const words = ["start", "--data-dir", folder, "--port", String(port)];
+      const words = ["start", "--data-dir", directory, "--port", String(port)];
       for (const [key, value] of Object.entries({ ...settings, ...options.settings })) {
         words.push("--set", `${key}=${value}`);
       }
-      const place = { port, folder, env: options.env ?? {} };
+      const place = { port, directory, env: options.env ?? {} };
       return spawnBroker([path.join(checkout, "bin", "naru"), ...words], place);
     },
   };

@@ -7,9 +7,9 @@ const STOP_LIMIT_MS = 60_000;
 /** Spawns a command that starts a broker on the given loopback port. */
 export function spawnBroker(
   command: readonly [string, ...string[]],
-  options: { port: number; folder: string; env?: Readonly<Record<string, string>> },
+  options: { port: number; directory: string; env?: Readonly<Record<string, string>> },
 ): MeasuredBroker {
-  const { port, folder, env } = options;
+  const { port, directory, env } = options;
   const [program, ...words] = command;
   const child = new RunningProcess(program, words, env === undefined ? {} : { env });
   const end = async (signal: NodeJS.Signals): Promise<void> => {
@@ -20,7 +20,7 @@ export function spawnBroker(
     host: "127.0.0.1",
     port,
     bootstrap: `127.0.0.1:${port}`,
-    folder,
+    directory,
     pid: child.pid,
     stop: () => end("SIGTERM"),
     kill: () => end("SIGKILL"),

@@ -1,6 +1,6 @@
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { freePort } from "@naru/harness/ports";
 import { until } from "@naru/harness/waiting";
 import { apacheKafka } from "./apache-kafka.ts";
@@ -53,7 +53,7 @@ async function placesOf(contestant: Contestant): Promise<StartOptions[]> {
         : { listeners, "process.roles": "broker" };
     places.push({
       port,
-      folder: newFolder("bench-node"),
+      directory: newDirectory("bench-node"),
       settings: { ...common, ...role, "node.id": nodeId },
     });
   }

@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka } from "@naru/client";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { silentLogger } from "@naru/runtime";
 import type { MeasuredBroker, StartOptions } from "../brokers/measured-broker.ts";
@@ -29,7 +29,7 @@ export class GrowingBroker implements AsyncDisposable {
   readonly costs: Map<string, Cost> = new Map();
   process!: MeasuredBroker;
   kafka!: Kafka;
-  readonly #stallFile = `${newFolder("bench-stall")}/longest`;
+  readonly #stallFile = `${newDirectory("bench-stall")}/longest`;
 
   async start(): Promise<void> {
     await this.#spawn({});
@@ -44,9 +44,9 @@ export class GrowingBroker implements AsyncDisposable {
 
   /** Stops the broker cleanly, and measures its startup until `untilReady` resolves. */
   async restart(settings = {}, untilReady = async (): Promise<void> => {}): Promise<void> {
-    const { folder, port } = this.process;
+    const { directory, port } = this.process;
     await this.process.stop();
-    await this.#spawn({ folder, port, settings });
+    await this.#spawn({ directory, port, settings });
     await this.#measure("restart", async () => {
       await until("the restart", STEP_LIMIT_MS, () => untilServing(this.process).then(() => true));
       await untilReady();
@@ -56,7 +56,7 @@ export class GrowingBroker implements AsyncDisposable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.kafka.close({ timeoutMs: 0 });
     await this.process.kill();
-    fs.rmSync(this.process.folder, { recursive: true });
+    fs.rmSync(this.process.directory, { recursive: true });
   }
 
   async #spawn(options: StartOptions): Promise<void> {

@@ -151,7 +151,7 @@ async function expire(
   const file = `${String(baseOffset).padStart(20, "0")}.log`;
   for (const name of names) {
     for (const index of range(numPartitions)) {
-      const path = `${process.folder}/${name}-${index}/${file}`;
+      const path = `${process.directory}/${name}-${index}/${file}`;
       await until("retention", STEP_LIMIT_MS, () => !fs.existsSync(path) || undefined);
     }
   }

@@ -24,14 +24,14 @@ function packagesOf(checkout: string | undefined): Plugin {
  * if it is given.
  */
 export async function compiled(
-  folder: string,
+  directory: string,
   jobs: readonly { moduleUrl: string }[] = [],
   checkout?: string,
 ): Promise<string> {
-  const outdir = path.join(import.meta.dirname, "../../dist", checkout ? "before" : "", folder);
+  const outdir = path.join(import.meta.dirname, "../../dist", checkout ? "before" : "", directory);
   await build({
     entryPoints: [
-      path.join(import.meta.dirname, folder, "run.ts"),
+      path.join(import.meta.dirname, directory, "run.ts"),
       ...jobs.map(({ moduleUrl }) => fileURLToPath(moduleUrl)),
     ],
     entryNames: "[name]",

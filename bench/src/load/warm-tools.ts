@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import { lastLines, RunningProcess } from "@naru/harness/processes";
 import { within } from "@naru/harness/waiting";
-import { toolWords } from "../brokers/apache-kafka.ts";
+import { toolArgs } from "../brokers/apache-kafka.ts";
 
 const LIMIT_MS = 120_000;
 
@@ -11,7 +11,7 @@ export class WarmTools {
   #lineIndex = 0;
 
   constructor(source = "WarmTools.java") {
-    this.#java = new RunningProcess("java", toolWords(path.join(import.meta.dirname, source), []));
+    this.#java = new RunningProcess("java", toolArgs(path.join(import.meta.dirname, source), []));
   }
 
   get pid(): number {

@@ -1,13 +1,13 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 
 const LIMIT_MS = 10_000;
 
 /** Measures the event-loop delay of a Node process that was started with `env`. */
 export class LoopDelay {
-  readonly #file = path.join(newFolder("bench-loop"), "longest");
+  readonly #file = path.join(newDirectory("bench-loop"), "longest");
   readonly env = {
     LOOP_DELAY_FILE: this.#file,
     NODE_OPTIONS: `--import=${import.meta.resolve("./loop-delay.mjs")}`,

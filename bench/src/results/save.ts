@@ -5,7 +5,7 @@ import * as path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { confluentVersion } from "../load/clients/confluent.ts";
 import { peerClientVersions } from "../load/clients/versions.ts";
 import { machineCpuSeconds } from "../measure/process-usage.ts";
@@ -89,7 +89,7 @@ async function untilIdle(): Promise<void> {
 
 /** Runs the command that the page shows, in its own process. */
 function measure(run: string): Figures {
-  const file = path.join(newFolder("bench-figures"), "report.json");
+  const file = path.join(newDirectory("bench-figures"), "report.json");
   const main = path.join(import.meta.dirname, "../main.ts");
   const args = [...process.execArgv, main, ...run.split(" "), "--json", file];
   execFileSync(process.execPath, args, { stdio: "inherit" });

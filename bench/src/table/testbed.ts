@@ -146,5 +146,5 @@ async function runTrial(load: Load, target: Target, measured: Measured): Promise
 /** Kills a broker and deletes its data directory. */
 export async function remove(broker: MeasuredBroker): Promise<void> {
   await broker.kill();
-  removeFolder(broker.folder);
+  removeFolder(broker.directory);
 }

@@ -65,13 +65,13 @@ export const brokerIncidents: IncidentContext = {
   },
   // AutoMQ/automq#718
   "a broker with the id of a running one exits without disturbing it": async (nodes) => {
-    const folder = `${nodes.dataDir(4)}-twin`;
+    const directory = `${nodes.dataDir(4)}-twin`;
     const meta = fs.readFileSync(`${nodes.dataDir(4)}/meta.properties`, "utf8");
-    fs.mkdirSync(folder);
-    fs.writeFileSync(`${folder}/meta.properties`, meta.replace("node.id=4", "node.id=3"));
+    fs.mkdirSync(directory);
+    fs.writeFileSync(`${directory}/meta.properties`, meta.replace("node.id=4", "node.id=3"));
     const set = {
       "node.id": 3,
-      "log.dirs": folder,
+      "log.dirs": directory,
       "initial.broker.registration.timeout.ms": 3_000,
     };
     nodes.configure(4, { set });

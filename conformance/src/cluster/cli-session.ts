@@ -3,32 +3,32 @@ import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import * as net from "node:net";
 import * as path from "node:path";
-import { javaWords, librariesFolder } from "@naru/harness/apache-kafka/installation";
+import { javaArgs, librariesDirectory } from "@naru/harness/apache-kafka/installation";
 import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { lastLines, output, run, RunningProcess, type RunOptions } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { HopelessError, until } from "@naru/harness/waiting";
 
 /** Returns environment variables that point `naru` at Apache Kafka and speed up JVM startup. */
 export function kafkaHomeVariables(
   version?: string,
 ): Record<"KAFKA_HOME" | "KAFKA_JVM_PERFORMANCE_OPTS", string> {
-  const tuning = javaWords([], { version }).filter((word) => word.startsWith("-X"));
+  const tuning = javaArgs([], { version }).filter((word) => word.startsWith("-X"));
   return {
-    KAFKA_HOME: path.dirname(librariesFolder(version)),
+    KAFKA_HOME: path.dirname(librariesDirectory(version)),
     KAFKA_JVM_PERFORMANCE_OPTS: tuning.join(" "),
   };
 }
 
 /** Runs `naru` command lines in one working directory, with KAFKA_HOME set. */
 export class CliSession implements AsyncDisposable {
-  readonly folder = newFolder("terminals");
+  readonly directory = newDirectory("terminals");
   readonly #running: RunningProcess[] = [];
   readonly #options: RunOptions;
 
   constructor(kafkaVersion?: string) {
-    this.#options = { cwd: this.folder, env: kafkaHomeVariables(kafkaVersion) };
+    this.#options = { cwd: this.directory, env: kafkaHomeVariables(kafkaVersion) };
   }
 
   /** Runs a command that must succeed, and returns its standard output. */

@@ -34,13 +34,13 @@ export const clusterKills: Suite = {
   limitMs: LIMIT_MS.all,
   checkLimitMs: LIMIT_MS.all,
   async run(context) {
-    const { check, folder, isLong, note } = context;
+    const { check, directory, isLong, note } = context;
     const size = isLong ? "all" : "some";
     const seed = seedOfRun();
     note(`seed ${seed}`);
     using links = new NetworkProxy();
     await using cluster = await RestartableCluster.start({
-      folder: path.join(folder, "cluster"),
+      directory: path.join(directory, "cluster"),
       settings,
       links,
     });

@@ -26,9 +26,9 @@ export const combinedNodes: Suite = {
     await check("without Java and Kafka the error says what to install", async () => {
       await using naru = new CliSession();
       const line = "start --voters 127.0.0.1,127.0.0.2,127.0.0.3 --node-id 1";
-      const error = await naru.refused(line, { KAFKA_HOME: "", JAVA_HOME: naru.folder });
+      const error = await naru.refused(line, { KAFKA_HOME: "", JAVA_HOME: naru.directory });
       assert.match(error, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
-      assert.deepEqual(fs.readdirSync(naru.folder), []);
+      assert.deepEqual(fs.readdirSync(naru.directory), []);
     });
     await check("a secure cluster survives the loss of each node and of a disk", () =>
       survivesFailures(context),

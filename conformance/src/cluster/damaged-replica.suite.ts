@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import {
   eventually,
   MixedNodes,
@@ -41,7 +41,7 @@ export const damagedReplica: Suite = {
       const saved = fs.readdirSync(nodes.dataDir(1)).find((name) => name.endsWith(".damaged.log"));
       const files = ["--print-data-log", "--files", path.join(nodes.dataDir(1), saved!)];
       assert.match(
-        await output("java", javaWords(["org.apache.kafka.tools.DumpLogSegments", ...files])),
+        await output("java", javaArgs(["org.apache.kafka.tools.DumpLogSegments", ...files])),
         /payload: b/,
       );
       await nodes.end(1, "SIGTERM");

@@ -6,9 +6,9 @@ import { eventually, untilInSync, type MixedNodes } from "@naru/harness/brokers/
 
 /** Returns the segment files of a replica, oldest first. */
 export function segmentsOf(nodes: MixedNodes, id: number, partition: string): string[] {
-  const folder = path.join(nodes.dataDir(id), partition);
-  const names = fs.readdirSync(folder).filter((name) => name.endsWith(".log"));
-  return names.toSorted().map((name) => path.join(folder, name));
+  const directory = path.join(nodes.dataDir(id), partition);
+  const names = fs.readdirSync(directory).filter((name) => name.endsWith(".log"));
+  return names.toSorted().map((name) => path.join(directory, name));
 }
 
 /** Waits until all replicas of these topics have the same batches, byte for byte. */

@@ -8,27 +8,29 @@ const FILL_MS_MAX = 60_000;
 
 /** A small ext4 file system on a loop device. Mounting it requires root. */
 export class Ext4Volume implements AsyncDisposable {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #foreignFile: string;
 
-  /** Creates `folder`, and mounts a new volume there. Skips the suite if that is not possible. */
-  static async mount(folder: string, sizeMib: number): Promise<Ext4Volume> {
-    const image = `${folder}.ext4`;
-    fs.mkdirSync(folder);
+  /**
+   * Creates `directory`, and mounts a new volume there. Skips the suite if that is not possible.
+   */
+  static async mount(directory: string, sizeMib: number): Promise<Ext4Volume> {
+    const image = `${directory}.ext4`;
+    fs.mkdirSync(directory);
     await output("mkfs.ext4", ["-q", "-m0", "-b4096", image, `${sizeMib}M`]);
 
-    const { code, stderr } = await run("mount", ["-o", "loop", image, folder]);
-    if (code === 0) return new Ext4Volume(folder);
+    const { code, stderr } = await run("mount", ["-o", "loop", image, directory]);
+    if (code === 0) return new Ext4Volume(directory);
     throw new SkipError(`no loop device can be mounted: ${lastLines(stderr, 1).trim()}`);
   }
 
-  private constructor(folder: string) {
-    this.#folder = folder;
-    this.#foreignFile = path.join(folder, "foreign-file");
+  private constructor(directory: string) {
+    this.#directory = directory;
+    this.#foreignFile = path.join(directory, "foreign-file");
   }
 
   get freeBytes(): number {
-    const { bavail, bsize } = fs.statfsSync(this.#folder);
+    const { bavail, bsize } = fs.statfsSync(this.#directory);
     return bavail * bsize;
   }
 
@@ -47,6 +49,6 @@ export class Ext4Volume implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await run("umount", ["-l", this.#folder]);
+    await run("umount", ["-l", this.#directory]);
   }
 }

@@ -22,9 +22,12 @@ export const intoTheQuorum: Suite = {
     const { check, isLong, note } = context;
     await check("quorum start reports that both Java and Kafka are missing", async () => {
       await using naru = new CliSession();
-      const said = await naru.refused("quorum start", { KAFKA_HOME: "", JAVA_HOME: naru.folder });
+      const said = await naru.refused("quorum start", {
+        KAFKA_HOME: "",
+        JAVA_HOME: naru.directory,
+      });
       assert.match(said, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
-      assert.deepEqual(fs.readdirSync(naru.folder), []);
+      assert.deepEqual(fs.readdirSync(naru.directory), []);
     });
     await check("a single node becomes a cluster, and loses nothing", () => fromOneNode(context));
     await check("the quorum enforces the ACLs and defaults of the migrated node", keepsSettings);
@@ -57,7 +60,7 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
   await interrupt(node);
   assert.match(await naru.refused(`${alone} ${controllers}`), /naru quorum start --from/);
   const quorum = await naru.start(move);
-  assert.ok(fs.existsSync(path.join(naru.folder, "naru-quorum", METADATA)));
+  assert.ok(fs.existsSync(path.join(naru.directory, "naru-quorum", METADATA)));
   assert.match(await naru.refused(alone), /naru start --controllers/);
   const first = await naru.start(`${alone} ${controllers}`);
   await load.waitForProgress();
@@ -105,7 +108,7 @@ async function keepsSettings(): Promise<void> {
   await naru.start(`${alone} --controllers localhost:${port}`);
   assert.match(await naru.refused(`topic alter orders --config retention.ms=1 ${at}`), /authoriz/i);
   await naru.run(`topic create later --replication-factor 1 ${at}`);
-  assert.ok(fs.existsSync(path.join(naru.folder, "naru-data/later-3")));
+  assert.ok(fs.existsSync(path.join(naru.directory, "naru-data/later-3")));
   const join = `quorum start --join localhost:${port} --port ${port + 100} --data-dir ./second`;
   assert.match(await naru.refused(join), /has an authorizer, but this controller has none/);
   await interrupt(quorum);
@@ -127,9 +130,9 @@ async function killedAtEachStep(): Promise<void> {
   const port = await quorumPort();
   const [alone, at] = [`start --port ${port - 1}`, `--bootstrap-server localhost:${port - 1}`];
   const move = `quorum start --from ./naru-data --port ${port}`;
-  const has = (name: string): boolean => fs.existsSync(path.join(naru.folder, name));
+  const has = (name: string): boolean => fs.existsSync(path.join(naru.directory, name));
   const plan = (): string =>
-    fs.readFileSync(path.join(naru.folder, "naru-quorum/quorum.json"), "utf8");
+    fs.readFileSync(path.join(naru.directory, "naru-quorum/quorum.json"), "utf8");
   const steps = [
     () => has("naru-quorum/quorum.json"),
     () => has(`naru-quorum/${METADATA}`),

@@ -3,10 +3,10 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { eventually, PATIENCE_MS, writeProperties } from "@naru/harness/brokers/mixed-nodes";
 import { RunningProcess } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 
 /** A JSON output line of Kafka's verifiable producer or consumer. */
 interface Event {
@@ -39,7 +39,7 @@ export class JavaLoad implements Disposable {
     this.#commandConfig = commandConfig;
     this.#bootstrap = bootstrap;
     this.#topic = topic;
-    const file = writeProperties(path.join(newFolder("load"), "producer.properties"), {
+    const file = writeProperties(path.join(newDirectory("load"), "producer.properties"), {
       "enable.idempotence": "true",
       retries: 1_000_000,
       "delivery.timeout.ms": 3 * PATIENCE_MS,
@@ -124,7 +124,7 @@ export class JavaLoad implements Disposable {
 
   #run(tool: string, flags: string, onEvent: (event: Event) => void): RunningProcess {
     const main = `org.apache.kafka.tools.${tool} --bootstrap-server ${this.#bootstrap} --topic ${this.#topic} ${flags}`;
-    return new RunningProcess("java", javaWords(main.split(" "), { logLevel: "ERROR" }), {
+    return new RunningProcess("java", javaArgs(main.split(" "), { logLevel: "ERROR" }), {
       onLine: (line, stream) => {
         if (stream === "stdout" && line.startsWith("{")) onEvent(JSON.parse(line) as Event);
       },

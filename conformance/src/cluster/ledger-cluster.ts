@@ -69,7 +69,10 @@ export class LedgerCluster implements AsyncDisposable {
   /** Copies the ledger of a stopped cluster, and its directories as `kubectl cp` does. */
   restore(original: LedgerCluster): void {
     for (const id of NODE_IDS)
-      copyLikeKubectl({ from: original.machines.on(id).folder, to: this.machines.on(id).folder });
+      copyLikeKubectl({
+        from: original.machines.on(id).directory,
+        to: this.machines.on(id).directory,
+      });
     fs.appendFileSync(
       this.machines.file(1, ADMIN),
       `\nbootstrap.servers=${this.machines.bootstrap}\n`,

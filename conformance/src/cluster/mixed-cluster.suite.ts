@@ -10,7 +10,7 @@ import { startNaru } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
 import { enableShareGroups, ShareQueue, shareQueueSettings } from "../storage/share-queue.ts";
@@ -46,7 +46,7 @@ export const mixedCluster: Suite = {
       "process.roles": "broker",
       "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
     };
-    const ours = { settings, folder: newFolder("naru"), port: await freePort() };
+    const ours = { settings, directory: newDirectory("naru"), port: await freePort() };
     const starts = [() => startNaru(ours), await formatTheirs(controller)];
     await using running = new AsyncDisposableStack();
     const brokers = await Promise.all(starts.map(async (start) => running.use(await start())));
@@ -97,8 +97,8 @@ export const mixedCluster: Suite = {
         const [end] = await admin.listOffsets([{ topic: "orders", partition }]);
         assert.equal(end?.offset, (3 * RECORDS) / 2);
         const segment = `orders-${partition}/00000000000000000000.log`;
-        const [one, other] = brokers.map(({ folder }) =>
-          fs.readFileSync(path.join(folder, segment)),
+        const [one, other] = brokers.map(({ directory }) =>
+          fs.readFileSync(path.join(directory, segment)),
         );
         assert.ok(one!.equals(other!), segment);
       }
@@ -133,9 +133,9 @@ async function formatTheirs({
   port: controllerPort,
   clusterId,
 }: Controller): Promise<() => Promise<RunningBroker>> {
-  const folder = newFolder("apache-kafka");
+  const directory = newDirectory("apache-kafka");
   const port = await freePort();
-  const properties = path.join(newFolder("properties"), "server.properties");
+  const properties = path.join(newDirectory("properties"), "server.properties");
   const settings = {
     ...coordinatorSettings,
     "process.roles": "broker",
@@ -144,11 +144,11 @@ async function formatTheirs({
     "advertised.listeners": `PLAINTEXT://127.0.0.1:${port}`,
     "controller.listener.names": "CONTROLLER",
     "controller.quorum.bootstrap.servers": `${host}:${controllerPort}`,
-    "log.dirs": folder,
+    "log.dirs": directory,
   };
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   fs.writeFileSync(properties, lines.join(""));
   await formatStorage(properties, { clusterId });
   const start = kafkaNodeArguments(properties, { heap: "-Xms256M -Xmx1G" });
-  return () => startBrokerProcess({ command: "java", words: start, port, folder });
+  return () => startBrokerProcess({ command: "java", words: start, port, directory });
 }

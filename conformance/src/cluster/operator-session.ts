@@ -9,7 +9,7 @@ import {
   untilMetadataArrived,
 } from "@naru/harness/brokers/mixed-nodes";
 import type { Finished } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { sortLines, withoutNumbers } from "../kafka-tools/output/normalize-output.ts";
 
 export type RunTool = (tool: ToolName, words: readonly string[]) => Promise<Finished>;
@@ -70,12 +70,12 @@ const afterwards: readonly Step[] = [
  * Reassigns a partition from broker 1 to broker 3 with the admin tools, and returns their output.
  */
 export async function operatorSession(nodes: MixedNodes, run: RunTool): Promise<string[]> {
-  const folder = writePlans(nodes);
+  const directory = writePlans(nodes);
   const printed: string[] = [];
   const ask = async ([tool, line, plain = (text) => text]: Step): Promise<void> => {
     const words = line
       .split(" ")
-      .map((word) => (word.endsWith(".json") ? path.join(folder, word) : word));
+      .map((word) => (word.endsWith(".json") ? path.join(directory, word) : word));
     const server = ["--bootstrap-server", nodes.address(1)];
     const { code, stdout, stderr } = await run(
       tool,
@@ -114,10 +114,10 @@ function writePlans(nodes: MixedNodes): string {
     beyond: to([1], { partition: 5 }),
     empty: {},
   };
-  const folder = newFolder("plans");
+  const directory = newDirectory("plans");
   for (const [name, data] of Object.entries(files))
-    fs.writeFileSync(path.join(folder, `${name}.json`), JSON.stringify(data));
-  return folder;
+    fs.writeFileSync(path.join(directory, `${name}.json`), JSON.stringify(data));
+  return directory;
 }
 
 /** Extracts the nonzero finalized levels, because the supported ranges differ by implementation. */

@@ -4,7 +4,7 @@ import { naruCommand } from "@naru/harness/brokers/naru";
 import type { RunningBroker, StartOptions, Target } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import type { NetworkProxy } from "./network-proxy.ts";
 
 export const BROKERS = [1, 2, 3];
@@ -20,7 +20,7 @@ export interface ClusterOptions extends StartOptions {
 /** The port, data directory and arguments of a node, which are reused on every restart. */
 interface Place {
   readonly port: number;
-  readonly folder: string;
+  readonly directory: string;
   readonly words: readonly string[];
 }
 
@@ -41,7 +41,7 @@ export class RestartableCluster implements AsyncDisposable {
 
   /** Starts the cluster. `options.port` is the client port of broker 1. */
   static async start(options: ClusterOptions = {}): Promise<RestartableCluster> {
-    const { folder = newFolder("cluster"), links } = options;
+    const { directory = newDirectory("cluster"), links } = options;
     const place = async (
       nodeId: number,
       name: string,
@@ -56,7 +56,7 @@ export class RestartableCluster implements AsyncDisposable {
         ...options.settings,
         ...own,
         "node.id": String(nodeId),
-        "log.dirs": path.join(folder, `node-${nodeId}`),
+        "log.dirs": path.join(directory, `node-${nodeId}`),
         listeners: `${forClients}${name}://127.0.0.1:${inner}`,
         "advertised.listeners": `${forClients}${name}://${reached}`,
         "listener.security.protocol.map":
@@ -66,7 +66,7 @@ export class RestartableCluster implements AsyncDisposable {
         "--set",
         `${key}=${value}`,
       ]);
-      return { port, reached, folder: settings["log.dirs"], words: ["start", ...words] };
+      return { port, reached, directory: settings["log.dirs"], words: ["start", ...words] };
     };
     const controller = await place(CONTROLLER, "CONTROLLER", { "process.roles": "controller" });
     const ofBrokers = {
@@ -120,12 +120,12 @@ export const clusterTarget: Target = {
   name: "naru",
   brokerIds: BROKERS,
   async start(options = {}) {
-    const { folder = newFolder("cluster") } = options;
-    const cluster = await RestartableCluster.start({ ...options, folder });
+    const { directory = newDirectory("cluster") } = options;
+    const cluster = await RestartableCluster.start({ ...options, directory });
     const kill = (): Promise<void> => cluster.end("kill");
     return {
       ...cluster.broker(1),
-      folder,
+      directory,
       stop: () => cluster.end("stop"),
       kill,
       [Symbol.asyncDispose]: kill,

@@ -16,11 +16,11 @@ export const startBrokers: Suite = {
     "naru start --brokers 3: a broker kill and restart, preferred leaders, and a lost controller",
   targets: ["naru"],
   needs: [],
-  async run({ check, folder }) {
+  async run({ check, directory }) {
     const port = await freePortsInARow(5);
-    const file = path.join(folder, "server.properties");
+    const file = path.join(directory, "server.properties");
     fs.writeFileSync(file, "num.partitions=3\n");
-    const words = ["start", "--brokers", "3", ...placeOf(port, folder), "--config", file];
+    const words = ["start", "--brokers", "3", ...placeOf(port, directory), "--config", file];
     const tool = (name: string, line: string, input = ""): Promise<string> =>
       output(
         path.join(repository, "bin", name),
@@ -68,13 +68,13 @@ export const startBrokers: Suite = {
       for (const pid of pids) assert.throws(() => process.kill(pid, 0), { code: "ESRCH" });
     });
     await check("two brokers serve when the third cannot start, and the printed repair works", () =>
-      repairThird(words, folder, () => untilDescribed("--under-replicated-partitions", /^$/)),
+      repairThird(words, directory, () => untilDescribed("--under-replicated-partitions", /^$/)),
     );
     await check(
       "a lost controller is restored from the brokers' metadata, and no record is lost",
       async () => {
-        fs.rmSync(`${folder}/controller`, { recursive: true });
-        await restoreController(port + 1, folder);
+        fs.rmSync(`${directory}/controller`, { recursive: true });
+        await restoreController(port + 1, directory);
         const again = new RunningProcess(naruCommand, words);
         await pidsOf(again);
         assert.equal(
@@ -93,17 +93,17 @@ async function assertRefused(words: readonly string[]): Promise<void> {
 
 async function repairThird(
   words: readonly string[],
-  folder: string,
+  directory: string,
   untilInSync: () => Promise<unknown>,
 ): Promise<void> {
-  fs.writeFileSync(`${folder}/broker-3/meta.properties`, "damaged");
+  fs.writeFileSync(`${directory}/broker-3/meta.properties`, "damaged");
   const rest = new RunningProcess(naruCommand, words);
   assert.equal((await pidsOf(rest)).length, 3);
   const [, line] = await untilOutput(
     rest,
     /broker-3 did not start.*\nTo start it again:\n\s+\S+ (.*)\n/,
   );
-  fs.renameSync(`${folder}/broker-3`, `${folder}/damaged`);
+  fs.renameSync(`${directory}/broker-3`, `${directory}/damaged`);
   const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
   await untilOutput(again, /listens on/);
   await untilInSync();
@@ -111,13 +111,13 @@ async function repairThird(
   await stop(rest);
 }
 
-function placeOf(port: number, folder: string): string[] {
-  return ["--port", String(port), "--data-dir", folder];
+function placeOf(port: number, directory: string): string[] {
+  return ["--port", String(port), "--data-dir", directory];
 }
 
-async function restoreController(port: number, folder: string): Promise<void> {
-  const from = [1, 2, 3].flatMap((id) => ["--restore-from", `${folder}/broker-${id}`]);
-  const words = ["start", "--role", "controller", ...placeOf(port, `${folder}/controller`)];
+async function restoreController(port: number, directory: string): Promise<void> {
+  const from = [1, 2, 3].flatMap((id) => ["--restore-from", `${directory}/broker-${id}`]);
+  const words = ["start", "--role", "controller", ...placeOf(port, `${directory}/controller`)];
   const restored = new RunningProcess(naruCommand, [...words, ...from]);
   await untilOutput(restored, /listens on/);
   await stop(restored);

@@ -40,7 +40,7 @@ export class ThreeMachines implements AsyncDisposable {
   }
 
   file(id: number, name: string): string {
-    return path.join(this.on(id).folder, name);
+    return path.join(this.on(id).directory, name);
   }
 
   controller(id: number): string {

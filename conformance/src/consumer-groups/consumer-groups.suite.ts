@@ -32,8 +32,8 @@ export const consumerGroups: Suite = {
   limitMs: 400_000,
   checkLimitMs: 90_000,
   async run(context) {
-    const data = `${context.folder}/data`;
-    const broker = await context.target.start({ folder: data, settings: QUICK });
+    const data = `${context.directory}/data`;
+    const broker = await context.target.start({ directory: data, settings: QUICK });
     const setting: Setting = { ...context, broker, data };
     try {
       await fill(broker);
@@ -126,7 +126,7 @@ async function checkKafkaJs(setting: Setting): Promise<void> {
   });
   await check("KafkaJS: offsets survive a broker restart, and the group resumes", async () => {
     await setting.broker.stop();
-    setting.broker = await target.start({ folder: setting.data, settings: QUICK });
+    setting.broker = await target.start({ directory: setting.data, settings: QUICK });
     const kafka = kafkaOf(setting);
     const admin = kafka.admin();
     await admin.connect();

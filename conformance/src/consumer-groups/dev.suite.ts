@@ -3,7 +3,7 @@ import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { output, run, RunningProcess } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { SkipError, type Suite } from "../runner/suite.ts";
 import {
@@ -130,7 +130,7 @@ async function besideContainer(): Promise<void> {
     ]);
 
   await shell(host, `ip link set eth0 netns ${container.pid}`, 'echo host | "$0" produce t');
-  const hosts = path.join(newFolder("dev"), "hosts");
+  const hosts = path.join(newDirectory("dev"), "hosts");
   await shell(
     container,
     "ip link set lo up; ip address add 172.17.0.2/16 dev eth0; ip link set eth0 up",

@@ -54,7 +54,7 @@ async function transcriptAcrossBrokers(first: Target, second: Target): Promise<s
   await session.begin();
   await brokerHandover.before(session);
   await before.stop();
-  await using after = await second.start({ settings, folder: before.folder });
+  await using after = await second.start({ settings, directory: before.directory });
   using next = await WireConnection.open(after);
   await session.moveTo(next);
   await brokerHandover.after(session);

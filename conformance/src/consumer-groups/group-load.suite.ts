@@ -43,9 +43,12 @@ export const groupLoad: Suite = {
   limitMs: 240_000,
   checkLimitMs: 120_000,
   async run(context) {
-    const data = path.join(context.folder, "data");
+    const data = path.join(context.directory, "data");
     const start = (isCleaning: boolean): Promise<RunningBroker> =>
-      startNaru({ folder: data, settings: { ...settings, "log.cleaner.enable": `${isCleaning}` } });
+      startNaru({
+        directory: data,
+        settings: { ...settings, "log.cleaner.enable": `${isCleaning}` },
+      });
     await context.check("a million commits of five groups are accepted", async () => {
       await using broker = await start(false);
       await commitAll(broker);
@@ -94,11 +97,11 @@ async function checkLoads(
   data: string,
   start: (isCleaning: boolean) => Promise<RunningBroker>,
 ): Promise<void> {
-  const folder = path.join(data, "__consumer_offsets-0");
+  const directory = path.join(data, "__consumer_offsets-0");
   await check("a restart loads the latest offsets", async () => {
     await using broker = await start(false);
     const { records, ms } = await loaded(broker);
-    note(`${records} records of ${megabytes(folder)} MB were loaded in ${ms} ms.`);
+    note(`${records} records of ${megabytes(directory)} MB were loaded in ${ms} ms.`);
     assert.ok(records >= KEYS * ROUNDS);
     await broker.stop();
   });
@@ -109,21 +112,21 @@ async function checkLoads(
       const file = path.join(data, "cleaner-offset-checkpoint");
       const text = fs.existsSync(file) ? fs.readFileSync(file, "utf8") : "";
       const cleaned = /^__consumer_offsets 0 (\d+)$/m.exec(text)?.[1];
-      const active = segmentsIn(folder).at(-1)!;
+      const active = segmentsIn(directory).at(-1)!;
       return Number(cleaned ?? 0) >= Number.parseInt(active, 10) ? true : undefined;
     });
     await broker.stop();
-    const keys = segmentsIn(folder)
+    const keys = segmentsIn(directory)
       .slice(0, -1)
-      .flatMap((name) => keysIn(path.join(folder, name)));
+      .flatMap((name) => keysIn(path.join(directory, name)));
     assert.equal(new Set(keys).size, keys.length);
     assert.equal(keys.length, KEYS);
   });
   await check("the compacted log loads in bounded time, with the same offsets", async () => {
     await using broker = await start(true);
     const { records, ms } = await loaded(broker);
-    note(`${records} records of ${megabytes(folder)} MB were loaded in ${ms} ms.`);
-    const active = keysIn(path.join(folder, segmentsIn(folder).at(-1)!)).length;
+    note(`${records} records of ${megabytes(directory)} MB were loaded in ${ms} ms.`);
+    const active = keysIn(path.join(directory, segmentsIn(directory).at(-1)!)).length;
     assert.ok(records <= KEYS + active, `${records} records, expected ${KEYS} and ${active}`);
     assert.ok(ms <= LOAD_MS_MAX, `${ms} ms, expected at most ${LOAD_MS_MAX}`);
   });
@@ -150,9 +153,9 @@ async function loaded(broker: RunningBroker): Promise<{ records: number; ms: num
   return { records: Number(said[1]), ms: Number(said[2]) };
 }
 
-function segmentsIn(folder: string): string[] {
+function segmentsIn(directory: string): string[] {
   return fs
-    .readdirSync(folder)
+    .readdirSync(directory)
     .filter((name) => name.endsWith(".log"))
     .toSorted();
 }
@@ -166,7 +169,7 @@ function keysIn(file: string): string[] {
   return keys;
 }
 
-function megabytes(folder: string): number {
-  const bytes = segmentsIn(folder).map((name) => fs.statSync(path.join(folder, name)).size);
+function megabytes(directory: string): number {
+  const bytes = segmentsIn(directory).map((name) => fs.statSync(path.join(directory, name)).size);
   return Math.round(bytes.reduce((sum, each) => sum + each, 0) / 1_000_000);
 }

@@ -24,8 +24,8 @@ export const groupSwap: Suite = {
   targets: ["naru"],
   needs: [apacheKafka],
   checkLimitMs: 90_000,
-  async run({ check, folder }) {
-    const data = `${folder}/data`;
+  async run({ check, directory }) {
+    const data = `${directory}/data`;
     const lives: readonly (readonly [string, Start])[] = [
       ["Naru", startNaru],
       ["Apache Kafka on its folder", startKafka],
@@ -33,7 +33,7 @@ export const groupSwap: Suite = {
     ];
     for (const [index, [name, start]] of lives.entries()) {
       await check(`${name}: reads the new records once, and commits`, async () => {
-        await using broker = await start({ folder: data, settings });
+        await using broker = await start({ directory: data, settings });
         using connection = await WireConnection.open(broker);
         if (index === 0) await createTopic(connection, TOPIC);
         const values = Array.from({ length: ROUND_RECORDS }, (_, i) => `${index}:${i}`);

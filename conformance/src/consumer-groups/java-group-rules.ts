@@ -1,4 +1,4 @@
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
 import { groupRulesFile } from "../runner/java-programs.ts";
 
@@ -12,7 +12,7 @@ export async function askKafka(
   program: string = groupRulesFile,
 ): Promise<unknown[]> {
   const input = questions.map((question) => `${JSON.stringify(question)}\n`).join("");
-  const responses = await output("java", javaWords([program], { logLevel: "ERROR" }), {
+  const responses = await output("java", javaArgs([program], { logLevel: "ERROR" }), {
     input,
     limitMs: LIMIT_MS,
   });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import kafkaJs from "kafkajs";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
@@ -149,7 +149,7 @@ class Members implements Disposable {
       `--bootstrap-server ${this.#broker.bootstrap} --topic ${TOPIC} --group ${this.#group} ` +
       `--from-beginning --command-property group.protocol=${protocol}`;
     const main = ["org.apache.kafka.tools.consumer.ConsoleConsumer", ...words.split(" ")];
-    const process = new RunningProcess("java", javaWords(main, { logLevel: "ERROR" }));
+    const process = new RunningProcess("java", javaArgs(main, { logLevel: "ERROR" }));
     this.#processes.set(name, process);
   }
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import { repository } from "@naru/harness/brokers/naru";
 import { apacheKafka } from "@naru/harness/prerequisites";
@@ -74,7 +74,7 @@ export const adminToolParity: Suite = {
 };
 
 async function checkExceptionClasses(): Promise<void> {
-  const printed = await output("java", javaWords([exceptionsFile]), { limitMs: 30_000 });
+  const printed = await output("java", javaArgs([exceptionsFile]), { limitMs: 30_000 });
   for (const line of printed.trim().split("\n")) {
     const [code, className] = line.split(" ");
     assert.equal(javaException(errorByCode(Number(code)), "message"), `${className}: message`);

@@ -122,7 +122,7 @@ export async function checkFeatures(
     await checkLevels(broker, tools, raised);
     await broker.stop();
     for (const start of [startKafka, startNaru]) {
-      await using again = await start({ folder: broker.folder });
+      await using again = await start({ directory: broker.directory });
       await checkLevels(again, tools, raised);
       await again.stop();
     }

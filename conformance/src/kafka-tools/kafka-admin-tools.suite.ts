@@ -33,7 +33,7 @@ export const kafkaAdminTools: Suite = {
     const toolContext = { check, tools, server: ["--bootstrap-server", broker.bootstrap] };
     await checkTopicConfigs(toolContext);
     await checkBrokerConfigs(toolContext);
-    await checkCluster(toolContext, broker.folder);
+    await checkCluster(toolContext, broker.directory);
     await checkApiVersions(toolContext);
     await checkFeatures(broker, { tools, check });
   },
@@ -167,7 +167,10 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
   });
 }
 
-async function checkCluster({ check, tools, server }: ToolContext, folder: string): Promise<void> {
+async function checkCluster(
+  { check, tools, server }: ToolContext,
+  directory: string,
+): Promise<void> {
   await check("kafka-log-dirs shows the directory and the size of each partition", async () => {
     const text = await tools.output("kafka-log-dirs", [
       ...server,
@@ -187,14 +190,14 @@ async function checkCluster({ check, tools, server }: ToolContext, folder: strin
       }[];
     };
     const [dir] = told.brokers[0]!.logDirs;
-    assert.equal(dir!.logDir, folder);
+    assert.equal(dir!.logDir, directory);
     const sizes = new Map(dir!.partitions.map(({ partition, size }) => [partition, size]));
     assert.deepEqual([...sizes.keys()].toSorted(), ["orders-0", "orders-1"]);
     assert.ok(sizes.get("orders-0")! > 1000);
     assert.equal(sizes.get("orders-1"), 0);
   });
   await check("kafka-cluster prints the directory's cluster id", async () => {
-    const properties = fs.readFileSync(path.join(folder, "meta.properties"), "utf8");
+    const properties = fs.readFileSync(path.join(directory, "meta.properties"), "utf8");
     const id = /cluster\.id=(\S+)/.exec(properties)?.[1];
     assert.equal(
       await tools.output("kafka-cluster", ["cluster-id", ...server]),

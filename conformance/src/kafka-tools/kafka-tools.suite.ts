@@ -14,7 +14,7 @@ interface ToolContext {
   readonly check: Check;
   readonly tools: KafkaTools;
   readonly server: readonly string[];
-  readonly folder: string;
+  readonly directory: string;
 }
 
 /** Runs Kafka's topic, producer and consumer tools against the target, and checks their output. */
@@ -23,11 +23,11 @@ export const kafkaTools: Suite = {
   about: "Apache Kafka's own tools for topics, producers, consumers and offsets",
   targets: bothTargets,
   needs: [apacheKafka],
-  async run({ target, check, folder }) {
+  async run({ target, check, directory }) {
     await using broker = await target.start();
     using tools = new KafkaTools();
     const server = ["--bootstrap-server", broker.bootstrap];
-    const toolContext = { check, tools, server, folder };
+    const toolContext = { check, tools, server, directory };
     await checkTopics(toolContext);
     await checkRefusals(toolContext);
     await checkRecords(toolContext, broker);
@@ -126,7 +126,7 @@ async function checkRefusals({ check, tools, server }: ToolContext): Promise<voi
 }
 
 async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Promise<void> {
-  const { check, tools, server, folder } = toolContext;
+  const { check, tools, server, directory } = toolContext;
   using connection = await WireConnection.open(broker);
   await createTopic(connection, "headed");
   await check("the console producer and consumer keep keys, headers and nulls", async () => {
@@ -153,7 +153,7 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
       async () => {
         const topic = `lines-${codec}`;
         await createTopic(connection, topic, { partitions: 2 });
-        const config = path.join(folder, "producer.properties");
+        const config = path.join(directory, "producer.properties");
         fs.writeFileSync(config, `compression.type=${codec}\nlinger.ms=5\n`);
         const words = ["--topic", topic, "--max-messages", "500", "--command-config", config];
         const told = await tools.runAlone("kafka-verifiable-producer", [...server, ...words]);
@@ -284,9 +284,9 @@ async function checkOffsets({ check, tools, server }: ToolContext): Promise<void
   });
 }
 
-async function checkDeleting({ check, tools, server, folder }: ToolContext): Promise<void> {
+async function checkDeleting({ check, tools, server, directory }: ToolContext): Promise<void> {
   await check("kafka-delete-records advances the log start offset", async () => {
-    const file = path.join(folder, "offsets.json");
+    const file = path.join(directory, "offsets.json");
     const partitions = [{ topic: "timed", partition: 0, offset: 2 }];
     fs.writeFileSync(file, JSON.stringify({ partitions, version: 1 }));
     const told = await tools.output("kafka-delete-records", [

@@ -2,14 +2,14 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import {
   apacheKafkaMissing,
-  cacheFolder,
-  javaWords,
+  cacheDirectory,
+  javaArgs,
   kafkaVersion,
 } from "@naru/harness/apache-kafka/installation";
 import type { Need } from "@naru/harness/prerequisites";
 import { lastLines, run, RunningProcess } from "@naru/harness/processes";
 
-const jars = path.join(cacheFolder, kafkaVersion, "mirror");
+const jars = path.join(cacheDirectory, kafkaVersion, "mirror");
 const names = ["connect-mirror", "connect-mirror-client"] as const;
 const COPY_LIMIT_MS = 120_000;
 
@@ -43,5 +43,5 @@ async function missing(): Promise<string | undefined> {
 export function startMirrorMaker(properties: string): RunningProcess {
   const main = ["org.apache.kafka.connect.mirror.MirrorMaker", properties];
   const classes = names.map((name) => path.join(jars, `${name}-${kafkaVersion}.jar`)).join(":");
-  return new RunningProcess("java", javaWords(main, { classes }));
+  return new RunningProcess("java", javaArgs(main, { classes }));
 }

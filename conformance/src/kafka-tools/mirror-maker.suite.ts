@@ -20,7 +20,7 @@ export const mirrorMakerSuite: Suite = {
   about: "MirrorMaker 2 copies topics and a group's offsets, and logs no error",
   targets: bothTargets,
   needs: [mirrorMaker],
-  async run({ target, check, folder }) {
+  async run({ target, check, directory }) {
     await using from = await target.start();
     await using to = await target.start();
     using source = await WireConnection.open(from);
@@ -34,7 +34,7 @@ export const mirrorMakerSuite: Suite = {
     );
     await commit(source, RECORDS);
 
-    const properties = path.join(folder, "mirror.properties");
+    const properties = path.join(directory, "mirror.properties");
     fs.writeFileSync(properties, settings(from, to));
     const mirror = startMirrorMaker(properties);
     await check("the topic is mirrored with its records and settings", async () => {

@@ -29,10 +29,10 @@ export const perfToolParity: Suite = {
   needs: [apacheKafka],
   limitMs: 400_000,
   checkLimitMs: 90_000,
-  async run({ target, check, folder }) {
+  async run({ target, check, directory }) {
     await using broker = await target.start({ settings });
     using both = new BothTools(broker);
-    const payloads = path.join(folder, "payloads.txt");
+    const payloads = path.join(directory, "payloads.txt");
     fs.writeFileSync(payloads, "one\ntwo\nthree\n");
     const send = "--topic load --num-records 50 --throughput -1 --reporting-interval 900000";
     const questions = {
@@ -52,7 +52,7 @@ export const perfToolParity: Suite = {
     } as const;
     for (const tool of ["kafka-producer-perf-test", "kafka-consumer-perf-test"] as const) {
       for (const line of questions[tool]) {
-        await check(`${tool} ${line.replace(folder, ".")}`, () =>
+        await check(`${tool} ${line.replace(directory, ".")}`, () =>
           both.same(tool, line.split(" "), { plain }),
         );
       }

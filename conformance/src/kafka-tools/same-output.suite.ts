@@ -62,18 +62,18 @@ export const sameOutput: Suite = {
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 400_000,
-  async run({ target, check, folder }) {
+  async run({ target, check, directory }) {
     await using naru = await target.start({ settings });
     await using kafka = await kafkaTarget.start({ settings });
     using open = new DisposableStack();
     await check("both brokers have the same topics, groups and transactions", async () => {
       for (const made of await Promise.all([naru, kafka].map(fill))) open.use(made);
-      writeFiles(folder);
+      writeFiles(directory);
     });
     using ways = new OutputComparison(naru, kafka);
     for (const [tool, words, options] of questions) {
       await check(`${tool} ${words}`, () =>
-        ways.ask(tool, split(words.replace("FOLDER", folder)), options),
+        ways.ask(tool, split(words.replace("FOLDER", directory)), options),
       );
     }
     await checkDumps({ naru, kafka }, check);
@@ -87,14 +87,14 @@ async function fill(broker: RunningBroker): Promise<Disposable> {
   return groups;
 }
 
-function writeFiles(folder: string): void {
+function writeFiles(directory: string): void {
   const partitions = [{ topic: "k-second", partition: 0, offset: 1 }];
-  fs.writeFileSync(path.join(folder, "delete.json"), JSON.stringify({ partitions, version: 1 }));
+  fs.writeFileSync(path.join(directory, "delete.json"), JSON.stringify({ partitions, version: 1 }));
   for (const tool of ["k", "n"]) {
     const lines = [0, 1, 2].map((partition) => `${tool}-simple.orders,${partition},5\n`);
-    fs.writeFileSync(path.join(folder, `${tool}-plan.csv`), lines.join(""));
+    fs.writeFileSync(path.join(directory, `${tool}-plan.csv`), lines.join(""));
     const ofGroup = lines.map((line) => `${tool}-simple,${line}`);
-    fs.writeFileSync(path.join(folder, `${tool}-plans.csv`), ofGroup.join(""));
+    fs.writeFileSync(path.join(directory, `${tool}-plans.csv`), ofGroup.join(""));
   }
 }
 

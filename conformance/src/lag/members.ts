@@ -3,7 +3,7 @@
  * which reads JSON lines: a `StartCommand`, or `{ "id": ..., "stop": true }`.
  */
 import * as path from "node:path";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { RunningProcess } from "@naru/harness/processes";
 import { pythonCommand } from "../runner/toolchains.ts";
 
@@ -39,7 +39,7 @@ const programs = path.join(import.meta.dirname, "../../programs/lag-members");
 /** Starts a client's process, and resolves when it accepts commands. */
 export async function startClient(client: Client): Promise<RunningProcess> {
   const [command, ...words] = {
-    java: ["java", ...javaWords([path.join(programs, "LagMembers.java")], { logLevel: "ERROR" })],
+    java: ["java", ...javaArgs([path.join(programs, "LagMembers.java")], { logLevel: "ERROR" })],
     librdkafka: [pythonCommand, path.join(programs, "lag_members.py")],
     kafkajs: [process.execPath, path.join(import.meta.dirname, "kafkajs-members.ts")],
   }[client];

@@ -7,7 +7,7 @@ import { Kafka } from "@naru/client";
 import { apacheKafkaMissing } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
 import { endAllProcesses } from "@naru/harness/processes";
-import { removeAllFolders } from "@naru/harness/temp-directories";
+import { removeAllDirectories } from "@naru/harness/temp-directories";
 import { confluentKafka } from "../runner/toolchains.ts";
 import { clients, startClient } from "./members.ts";
 import { Recorder } from "./recorder.ts";
@@ -19,7 +19,7 @@ const SAMPLE_INTERVAL_MS = 1_000;
 
 process.on("exit", () => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 });
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 

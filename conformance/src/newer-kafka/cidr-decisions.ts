@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
-import { javaWords, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { javaArgs, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
 import { seedOfRun } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
@@ -26,7 +26,7 @@ export const writeOrders = {
 export async function compareCidrDecisions(): Promise<number> {
   const steps = [...decisionSteps()];
   const input = steps.map(({ words }) => `${words.join("\t")}\n`).join("");
-  const java = javaWords([program], { logLevel: "ERROR", version: newerKafkaVersion });
+  const java = javaArgs([program], { logLevel: "ERROR", version: newerKafkaVersion });
   const theirs = (await output("java", java, { input, limitMs: 120_000 })).split("\n");
   const different = steps.filter(({ ours }, index) => ours !== theirs[index]);
   assert.deepEqual(different.slice(0, 5), []);

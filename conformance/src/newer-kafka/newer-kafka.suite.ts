@@ -35,16 +35,16 @@ export const newerKafka: Suite = {
   needs: [apacheKafka, newerApacheKafka],
   limitMs: 6 * PATIENCE_MS,
   checkLimitMs: 2 * PATIENCE_MS,
-  async run({ check, folder, isLong, note }) {
+  async run({ check, directory, isLong, note }) {
     for (const each of [kafkaVersion, version]) {
       await check(`joining a ${each} quorum needs naru.allow.streams.version`, () => join(each));
     }
     await check("a used Kafka directory with default features moves to Naru and back", () =>
-      moveUsedDirectory(path.join(folder, "used")),
+      moveUsedDirectory(path.join(directory, "used")),
     );
     await check("Naru opens a newly formatted directory, dynamic or static", async () => {
-      await openNewDirectory(path.join(folder, "dynamic"), "dynamic");
-      await openNewDirectory(path.join(folder, "static"), "static");
+      await openNewDirectory(path.join(directory, "dynamic"), "dynamic");
+      await openNewDirectory(path.join(directory, "static"), "static");
     });
     await check("CreateAcls and the new API versions respond as Kafka does", async () => {
       await using kafka = await startKafka({ version, settings: withAcls });
@@ -77,13 +77,13 @@ async function join(quorumVersion: string): Promise<void> {
   await assert.rejects(nodes.admin.unregisterController(7), { code });
 }
 
-async function openNewDirectory(folder: string, quorum: "dynamic" | "static"): Promise<void> {
-  const file = writeProperties(`${folder}.properties`, {
+async function openNewDirectory(directory: string, quorum: "dynamic" | "static"): Promise<void> {
+  const file = writeProperties(`${directory}.properties`, {
     "process.roles": "broker,controller",
     "node.id": 1,
     listeners: "PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093",
     "controller.listener.names": "CONTROLLER",
-    "log.dirs": folder,
+    "log.dirs": directory,
     ...(quorum === "static"
       ? { "controller.quorum.voters": "1@localhost:9093" }
       : { "controller.quorum.bootstrap.servers": "localhost:9093" }),
@@ -91,7 +91,7 @@ async function openNewDirectory(folder: string, quorum: "dynamic" | "static"): P
   const user = ["--add-scram", "SCRAM-SHA-512=[name=admin,password=secret]"];
   const flags = quorum === "static" ? user : [...user, "--standalone"];
   await formatStorage(file, { clusterId: randomUuid(), flags, version });
-  await using broker = await startNaru({ folder });
+  await using broker = await startNaru({ directory });
   await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
   const { features } = await kafka.admin().describeFeatures();
   const levelOf = (name: string) => features.find((each) => each.name === name)?.finalizedLevel;

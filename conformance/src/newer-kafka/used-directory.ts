@@ -17,8 +17,8 @@ const settings = {
 };
 
 /** Runs Kafka, Naru and Kafka again on a directory with Kafka's default format. */
-export async function moveUsedDirectory(folder: string): Promise<void> {
-  const options = { folder, settings, version: newerKafkaVersion, format: [] };
+export async function moveUsedDirectory(directory: string): Promise<void> {
+  const options = { directory, settings, version: newerKafkaVersion, format: [] };
   for (const [turn, start] of [startKafka, startNaru, startKafka].entries()) {
     await using broker = await start(options);
     {

@@ -31,10 +31,10 @@ export const imitatedReleases: Suite = {
   needs: [],
   limitMs: 600_000,
   checkLimitMs: 180_000,
-  async run({ check, folder }) {
+  async run({ check, directory }) {
     const upgrades = RESTARTS.map((steps) =>
       check(`clients keep running from Kafka ${steps.join(" to ")}`, () =>
-        upgradeUnderClients(steps, path.join(folder, steps.join("-"))),
+        upgradeUnderClients(steps, path.join(directory, steps.join("-"))),
       ),
     );
 

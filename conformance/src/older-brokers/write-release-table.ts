@@ -1,7 +1,7 @@
 // Writes packages/connection/src/kafka-releases.ts from the kafka-clients jars on Maven Central.
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
 import { apiByKey } from "@naru/protocol";
 
@@ -14,7 +14,7 @@ const tableFile = path.join(root, "packages/connection/src/kafka-releases.ts");
 
 /** Downloads a jar unless it is cached, and returns its path. */
 async function jar(group: string, name: string, version: string): Promise<string> {
-  const directory = path.join(cacheFolder, "kafka-clients");
+  const directory = path.join(cacheDirectory, "kafka-clients");
   const file = path.join(directory, `${name}-${version}.jar`);
   const copy = [`-Dartifact=${group}:${name}:${version}`, `-DoutputDirectory=${directory}`];
   if (!fs.existsSync(file)) await output("mvn", ["-q", "dependency:copy", ...copy]);

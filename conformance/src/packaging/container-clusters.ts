@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { eventually } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
 import { output, type RunningProcess } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { HopelessError } from "@naru/harness/waiting";
 import { parse, parseAllDocuments } from "yaml";
 import { kafkaHomeVariables, quorumPort } from "../cluster/cli-session.ts";
@@ -115,7 +115,7 @@ class LoopbackContainers implements AsyncDisposable {
           own.map(([name, value]) => [name, this.#moved(String(value), index)]),
         ),
         KAFKA_JVM_PERFORMANCE_OPTS: kafkaHomeVariables().KAFKA_JVM_PERFORMANCE_OPTS,
-        KAFKA_LOG_DIRS: newFolder("volume"),
+        KAFKA_LOG_DIRS: newDirectory("volume"),
       };
       this.#running.push({ env, child: this.#image.start(env) });
     }

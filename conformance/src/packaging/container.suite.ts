@@ -18,8 +18,8 @@ export const container: Suite = {
   needs: [apacheKafka, command("kcat")],
   limitMs: 1_200_000,
   checkLimitMs: 900_000,
-  async run({ check, folder, isLong }) {
-    const image = new ScriptedImage(folder);
+  async run({ check, directory, isLong }) {
+    const image = new ScriptedImage(directory);
     await check("the Dockerfile's steps succeed", async () => {
       const built = image.relocate("/opt/build");
       if (isLong) await image.runStage(0);
@@ -28,7 +28,7 @@ export const container: Suite = {
     });
     await check("apache/kafka's single-node variables start a broker for kcat", async () => {
       const port = await freePort();
-      const env = { ...(await singleNodeVariables(port)), KAFKA_LOG_DIRS: `${folder}/logs` };
+      const env = { ...(await singleNodeVariables(port)), KAFKA_LOG_DIRS: `${directory}/logs` };
       assert.equal(await image.isHealthy(env), false);
       assert.match(await useBroker(image, env, port), /of cluster AAECAwQFBgcICQoLDA0ODw/);
     });
@@ -51,11 +51,11 @@ export const container: Suite = {
       "a mounted file overrides the image's defaults, and variables override it",
       async () => {
         const port = await freePort();
-        const directory = image.relocate("/mnt/shared/config");
-        fs.mkdirSync(directory, { recursive: true });
+        const mounted = image.relocate("/mnt/shared/config");
+        fs.mkdirSync(mounted, { recursive: true });
         fs.writeFileSync(
-          `${directory}/server.properties`,
-          `listeners = PLAINTEXT://127.0.0.1:${port}\nlog.dir=${folder}/own\nnode.id=4`,
+          `${mounted}/server.properties`,
+          `listeners = PLAINTEXT://127.0.0.1:${port}\nlog.dir=${directory}/own\nnode.id=4`,
         );
         assert.match(
           await useBroker(image, { KAFKA_NODE_ID_COMMAND: "echo $((2 + 3))" }, port),

@@ -30,10 +30,10 @@ export const install: Suite = {
   limitMs: 1_800_000,
   checkLimitMs: 600_000,
   async run(context) {
-    const { folder, check } = context;
+    const { directory, check } = context;
     const packed = await packedProject();
     const tarball = packed.tarballOf("naru");
-    const installed = path.join(packed.folder, "node_modules/naru");
+    const installed = path.join(packed.directory, "node_modules/naru");
     await check("the links of the README and the manual stay within the package", () =>
       assert.deepEqual(brokenLinks(installed), []),
     );
@@ -53,7 +53,7 @@ export const install: Suite = {
       }
     }
 
-    const project = new UserProject(path.join(folder, "pnpm"), 20);
+    const project = new UserProject(path.join(directory, "pnpm"), 20);
     await check("pnpm installs the tarball", async () => {
       await project.run([otherProgram("pnpm"), "add", tarball]);
       await useLibraries(project);
@@ -64,15 +64,15 @@ export const install: Suite = {
     );
     for (const format of ["cjs", "esm"] as const) {
       await check(`a program runs after esbuild has bundled it to ${format}`, () =>
-        runBundled(project, new UserProject(path.join(folder, format), 20), format),
+        runBundled(project, new UserProject(path.join(directory, format), 20), format),
       );
     }
     await check("naru/* and @naru/* accept each other's objects, errors and types", () =>
-      runMixed(packed.folder),
+      runMixed(packed.directory),
     );
     if (!context.isLong) return;
     await check("examples/flights runs against the installed package", () =>
-      runFlights(new UserProject(path.join(folder, "flights"), 24), tarball),
+      runFlights(new UserProject(path.join(directory, "flights"), 24), tarball),
     );
   },
 };
@@ -106,13 +106,13 @@ function checkThirdPartyFiles(root: string): void {
 }
 
 async function checkNpmInstall(
-  { folder, check, note }: SuiteContext,
+  { directory, check, note }: SuiteContext,
   { nodeMajor, npmMajor }: (typeof environments)[number],
   source: string,
   args: readonly string[],
 ): Promise<void> {
   const title = `Node ${nodeMajor}, npm ${npmMajor}, ${source}`;
-  const project = new UserProject(path.join(folder, title.replaceAll(/\W+/g, "-")), nodeMajor);
+  const project = new UserProject(path.join(directory, title.replaceAll(/\W+/g, "-")), nodeMajor);
   const npm = ["node", npmProgram(npmMajor)];
   await check(`${title}: installs without an install script`, async () => {
     await project.run([...npm, "install", "--engine-strict", "--no-audit", "--no-fund", ...args]);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { build } from "esbuild";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
 import dependents from "../../programs/kafkajs-dependents/package.json" with { type: "json" };
 import type { Suite, SuiteContext } from "../runner/suite.ts";
@@ -25,7 +25,7 @@ const programs = path.join(import.meta.dirname, "../../programs");
 const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.partitions": "1" };
 
 /** The tracers and webpack are installed once, and each project installs only the drop-in. */
-const toolsDirectory = path.join(cacheFolder, "kafkajs-layouts");
+const toolsDirectory = path.join(cacheDirectory, "kafkajs-layouts");
 const toolModules = path.join(toolsDirectory, "node_modules");
 const tracerVersions = Object.entries(dependents.dependencies).filter(([name]) =>
   /^(@opentelemetry\/|dd-trace$)/.test(name),
@@ -61,16 +61,16 @@ export const kafkajsLayouts: Suite = {
   limitMs: 1_200_000,
   checkLimitMs: LIMIT_MS,
   async run(context) {
-    const { check, folder } = context;
+    const { check, directory } = context;
     const tarball = await packedTarball("@naru/kafkajs");
-    await using registry = await startNpmRegistry(path.join(folder, "registry"));
+    await using registry = await startNpmRegistry(path.join(directory, "registry"));
     const publish = ["publish", tarball, `--registry=${registry.url}`];
-    await output("npm", publish, { cwd: folder, env: registry.env, limitMs: LIMIT_MS });
+    await output("npm", publish, { cwd: directory, env: registry.env, limitMs: LIMIT_MS });
 
     const url = `${registry.url}@naru/kafkajs/-/${path.basename(tarball).replace("naru-", "")}`;
     for (const [index, layout] of layoutsOf(url, context).entries()) {
       const { manager } = layout;
-      const project = { ...layout, directory: path.join(folder, `project-${index}`) };
+      const project = { ...layout, directory: path.join(directory, `project-${index}`) };
       await check(`${manager.name}: deep imports resolve to the same class`, async () => {
         await install(project, registry.url);
         await node(project, ["imports.cjs"]);

@@ -1,31 +1,31 @@
 /** Installs the runtimes and package managers listed in `node-versions/package.json`. */
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import type { Need } from "@naru/harness/prerequisites";
 import { once } from "../runner/toolchains.ts";
 import { npmProject } from "./npm-project.ts";
 
 /** Directory of the version list and of the client program that runs on each version. */
 export const nodeVersionsSource = path.join(import.meta.dirname, "../../programs/node-versions");
-const folder = path.join(cacheFolder, "node-versions");
+const directory = path.join(cacheDirectory, "node-versions");
 
 export const nodeVersions: Need = once(async () => {
   if (process.platform !== "linux" || process.arch !== "x64") {
     return `the versions of Node are for linux-x64, this is ${process.platform}-${process.arch}`;
   }
   const wanted = fs.readFileSync(path.join(nodeVersionsSource, "package.json"), "utf8");
-  return npmProject(folder, wanted).missing();
+  return npmProject(directory, wanted).missing();
 });
 
 export function nodeProgram(major: number): string {
-  return path.join(folder, "node_modules", `node-${major}`, "bin", "node");
+  return path.join(directory, "node_modules", `node-${major}`, "bin", "node");
 }
 
 export function npmProgram(major: number): string {
-  return path.join(folder, "node_modules", `npm-${major}`, "bin", "npm-cli.js");
+  return path.join(directory, "node_modules", `npm-${major}`, "bin", "npm-cli.js");
 }
 
 export function otherProgram(name: "bun" | "deno" | "pnpm"): string {
-  return path.join(folder, "node_modules", name, name === "bun" ? "bin" : "", name);
+  return path.join(directory, "node_modules", name, name === "bun" ? "bin" : "", name);
 }

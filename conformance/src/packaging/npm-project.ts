@@ -20,14 +20,14 @@ export const npmInstallFlags = [
 /**
  * Installs a manifest's dependencies into a directory, which is cached until the manifest changes.
  */
-export function npmProject(folder: string, manifest: string): Need {
+export function npmProject(directory: string, manifest: string): Need {
   return once(async () => {
-    const complete = path.join(folder, "complete");
+    const complete = path.join(directory, "complete");
     if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === manifest) return undefined;
-    fs.rmSync(folder, { recursive: true, force: true });
-    fs.mkdirSync(folder, { recursive: true });
-    fs.writeFileSync(path.join(folder, "package.json"), manifest);
-    const fault = await step("npm", ["install", ...npmInstallFlags], folder);
+    fs.rmSync(directory, { recursive: true, force: true });
+    fs.mkdirSync(directory, { recursive: true });
+    fs.writeFileSync(path.join(directory, "package.json"), manifest);
+    const fault = await step("npm", ["install", ...npmInstallFlags], directory);
     if (fault === undefined) fs.writeFileSync(complete, manifest);
     return fault;
   });

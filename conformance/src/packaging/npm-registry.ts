@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { freePort } from "@naru/harness/ports";
 import type { Need } from "@naru/harness/prerequisites";
 import { output, RunningProcess } from "@naru/harness/processes";
@@ -9,7 +9,7 @@ import { npmProject } from "./npm-project.ts";
 
 const START_LIMIT_MS = 60_000;
 const manifest = path.join(import.meta.dirname, "../../programs/npm-registry/package.json");
-const installation = path.join(cacheFolder, "npm-registry");
+const installation = path.join(cacheDirectory, "npm-registry");
 
 export const verdaccio: Need = npmProject(installation, fs.readFileSync(manifest, "utf8"));
 

@@ -1,6 +1,6 @@
 /** The package managers and `node_modules` layouts that users install Naru with. */
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import type { Need } from "@naru/harness/prerequisites";
 import { otherProgram } from "./node-versions.ts";
 import { npmProject } from "./npm-project.ts";
@@ -15,7 +15,7 @@ export interface PackageManager {
   readonly files: (registry: string) => Readonly<Record<string, string>>;
 }
 
-const directory = path.join(cacheFolder, "package-managers");
+const directory = path.join(cacheDirectory, "package-managers");
 const dependencies = { "@yarnpkg/cli-dist": "4.19.0", yarn: "1.22.22" };
 const node = [process.execPath];
 

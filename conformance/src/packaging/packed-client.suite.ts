@@ -23,7 +23,7 @@ export const packedClient: Suite = {
   needs: [nodeVersions],
   limitMs: 1_800_000,
   checkLimitMs: 600_000,
-  async run({ target, check, folder, note }) {
+  async run({ target, check, directory, note }) {
     const tarball = await packedTarball("@naru/client");
     await check("the client is a single tarball", async () => {
       const manifest = JSON.parse(await output("tar", ["-xzOf", tarball, "package/package.json"]));
@@ -34,7 +34,10 @@ export const packedClient: Suite = {
     for (const [npmMajor, nodeMajor] of Object.entries(npmVersions)) {
       for (const flags of [[], withoutOptional]) {
         const title = ["npm", npmMajor, ...flags].join(" ");
-        const project = new UserProject(path.join(folder, title.replaceAll(" ", "-")), nodeMajor);
+        const project = new UserProject(
+          path.join(directory, title.replaceAll(" ", "-")),
+          nodeMajor,
+        );
         project.write("client.mjs", program);
         await check(`${title} stays within the limits for package count and size`, async () => {
           const npm = ["node", npmProgram(Number(npmMajor))];

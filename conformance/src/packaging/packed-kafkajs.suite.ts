@@ -5,7 +5,7 @@ import { build } from "esbuild";
 import example from "../../../examples/nestjs-kafkajs/package.json" with { type: "json" };
 import { scriptedMsk } from "../clients/kafkajs-drop-in/scripted-msk.ts";
 import { writeTypePrograms } from "../clients/kafkajs-drop-in/type-programs.ts";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { nodeProgram, nodeVersions } from "./node-versions.ts";
 import { npmProject, npmInstallFlags } from "./npm-project.ts";
@@ -15,11 +15,11 @@ import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
 
 const LIMIT_MS = 180_000;
 const source = path.join(repository, "conformance/programs/kafkajs-dependents");
-const exampleFolder = path.join(repository, "examples/nestjs-kafkajs");
+const exampleDirectory = path.join(repository, "examples/nestjs-kafkajs");
 /** A CommonJS project with NestJS 11, TypeScript 4.9 and libraries that depend on KafkaJS. */
-const older = path.join(cacheFolder, "kafkajs-company");
+const older = path.join(cacheDirectory, "kafkajs-company");
 /** An ES module project with the example's dependencies, including NestJS 12. */
-const newer = path.join(cacheFolder, "kafkajs-nestjs");
+const newer = path.join(cacheDirectory, "kafkajs-nestjs");
 const tsc7 = [
   path.join(repository, "node_modules/typescript/bin/tsc"),
   "--typeRoots",
@@ -53,7 +53,7 @@ export const packedKafkajs: Suite = {
   checkLimitMs: 2 * LIMIT_MS,
   async run(context) {
     // The projects are cached, and npm may keep a package that it installed from the same path.
-    const tarball = path.join(context.folder, "naru-kafkajs.tgz");
+    const tarball = path.join(context.directory, "naru-kafkajs.tgz");
     fs.copyFileSync(await packedTarball("@naru/kafkajs"), tarball);
     for (const cwd of [older, newer]) {
       await output(
@@ -169,7 +169,9 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
       `NestJS ${title}: three clients and three servers survive failures and a rebalance`,
       async () => {
         for (const file of ["src", "tsconfig.json"])
-          fs.cpSync(path.join(exampleFolder, file), path.join(project, file), { recursive: true });
+          fs.cpSync(path.join(exampleDirectory, file), path.join(project, file), {
+            recursive: true,
+          });
         await node(project, [...tsc7, "-p", "."]);
         await using broker = await target.start({ settings });
         await node(project, words, { BROKER: broker.bootstrap });
@@ -179,7 +181,7 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
   await check("examples/nestjs-kafkajs prints the output in its header comment", async () => {
     await using broker = await target.start({ settings });
     const promised = fs
-      .readFileSync(path.join(exampleFolder, "src/main.ts"), "utf8")
+      .readFileSync(path.join(exampleDirectory, "src/main.ts"), "utf8")
       .match(/(?<=^\/\/ {3}).*/gm);
     assert.deepEqual(
       (await node(newer, ["dist/main.js", broker.bootstrap])).trimEnd().split("\n"),

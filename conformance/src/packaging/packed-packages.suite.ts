@@ -49,7 +49,7 @@ export const packedPackages: Suite = {
   limitMs: 900_000,
   checkLimitMs: 600_000,
   async run({ check }) {
-    const { folder, packages, tarballOf } = await packedProject();
+    const { directory, packages, tarballOf } = await packedProject();
     for (const name of packages) {
       const tarball = tarballOf(name);
       await check(`publint finds nothing in ${name}`, async () => {
@@ -71,14 +71,14 @@ export const packedPackages: Suite = {
     await check("the ESM and CommonJS types compile without skipLibCheck", async () => {
       const consumers = Object.entries(consumerTexts).flatMap(([stem, text]) =>
         [".mts", ".cts"].map((ending) => {
-          fs.writeFileSync(path.join(folder, stem + ending), text);
+          fs.writeFileSync(path.join(directory, stem + ending), text);
           return stem + ending;
         }),
       );
       const options =
         "--noEmit --strict --module node16 --target es2022 --lib es2024,esnext.disposable";
       const words = [toolFile("typescript/bin/tsc"), ...options.split(" "), "--types", "node"];
-      await output(process.execPath, [...words, ...consumers], { cwd: folder });
+      await output(process.execPath, [...words, ...consumers], { cwd: directory });
     });
   },
 };

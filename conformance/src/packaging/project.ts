@@ -5,10 +5,10 @@ import * as path from "node:path";
 import conformance from "../../package.json" with { type: "json" };
 import { manifestsOf } from "../../../tools/tidy/manifests.ts";
 import { readTree } from "../../../tools/tidy/tree.ts";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
 import type { Need } from "@naru/harness/prerequisites";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { npmProject, npmInstallFlags } from "./npm-project.ts";
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
@@ -16,24 +16,24 @@ const toolsManifest = path.join(root, "conformance/programs/test-runners/package
 /**
  * Projects are nested in this directory, so Node resolves the tools but npm does not prune them.
  */
-const toolsFolder = path.join(cacheFolder, "test-runners");
+const toolsDirectory = path.join(cacheDirectory, "test-runners");
 /** Checkouts share the cache, and must not replace each other's tarballs and projects. */
-const projectsFolder = path.join(toolsFolder, hash("sha256", root).slice(0, 8));
+const projectsDirectory = path.join(toolsDirectory, hash("sha256", root).slice(0, 8));
 const PACK_LIMIT_MS = 600_000;
 
 /**
  * Jest, vitest, publint and are-the-types-wrong, at the versions in `test-runners/package.json`.
  */
-export const testRunners: Need = npmProject(toolsFolder, fs.readFileSync(toolsManifest, "utf8"));
+export const testRunners: Need = npmProject(toolsDirectory, fs.readFileSync(toolsManifest, "utf8"));
 
 /** Returns the path of a file in a tool that `testRunners` installed. */
 export function toolFile(file: string): string {
-  return path.join(toolsFolder, "node_modules", file);
+  return path.join(toolsDirectory, "node_modules", file);
 }
 
 /** A project that contains only the packed packages and their dependencies and peers. */
 export interface PackedProject {
-  readonly folder: string;
+  readonly directory: string;
   /** Paths of the tarballs. */
   readonly files: readonly string[];
   /** The names of the packages that `require` can load. */
@@ -60,8 +60,8 @@ export function packedProject(): Promise<PackedProject> {
 }
 
 /** Packs the named packages, or all of them by default, and returns the tarball paths. */
-async function pack(folder: string, names: readonly string[] = []): Promise<string[]> {
-  const words = [path.join(root, "tools/pack.mjs"), "--to", folder, ...names];
+async function pack(directory: string, names: readonly string[] = []): Promise<string[]> {
+  const words = [path.join(root, "tools/pack.mjs"), "--to", directory, ...names];
   const files = await output(process.execPath, words, { cwd: root, limitMs: PACK_LIMIT_MS });
   return files.trim().split("\n");
 }
@@ -77,7 +77,7 @@ export async function packedTarball(
 ): Promise<string> {
   if (made !== undefined) return (await made).tarballOf(name);
 
-  if (!packedAlone.has(name)) packedAlone.set(name, pack(newFolder("tarball"), [name]));
+  if (!packedAlone.has(name)) packedAlone.set(name, pack(newDirectory("tarball"), [name]));
   return findTarball(await packedAlone.get(name)!, name);
 }
 
@@ -90,20 +90,20 @@ function findTarball(files: readonly string[], name: string): string {
 
 /** Creates a project and installs packages into it, each given as a tarball or `name@version`. */
 export async function install(name: string, packages: readonly string[]): Promise<string> {
-  const folder = path.join(projectsFolder, name);
-  fs.rmSync(folder, { recursive: true, force: true });
-  fs.mkdirSync(folder, { recursive: true });
-  fs.writeFileSync(path.join(folder, "package.json"), `{ "private": true }\n`);
+  const directory = path.join(projectsDirectory, name);
+  fs.rmSync(directory, { recursive: true, force: true });
+  fs.mkdirSync(directory, { recursive: true });
+  fs.writeFileSync(path.join(directory, "package.json"), `{ "private": true }\n`);
   const words = ["install", ...npmInstallFlags, ...packages];
-  await output("npm", words, { cwd: folder, limitMs: PACK_LIMIT_MS });
-  return folder;
+  await output("npm", words, { cwd: directory, limitMs: PACK_LIMIT_MS });
+  return directory;
 }
 
 async function make(): Promise<PackedProject> {
-  const tarballs = path.join(projectsFolder, "tarballs");
+  const tarballs = path.join(projectsDirectory, "tarballs");
   const files = await pack(tarballs);
-  const folder = await install("project", [...files, ...nestPackages(ownNestVersion)]);
+  const directory = await install("project", [...files, ...nestPackages(ownNestVersion)]);
   const required = manifestsOf(readTree(root)).filter((each) => each.commonJsEntries.length > 0);
   const tarballOf = (name: string): string => findTarball(files, name);
-  return { folder, files, packages: required.map(({ name }) => name), tarballOf };
+  return { directory, files, packages: required.map(({ name }) => name), tarballOf };
 }

@@ -36,16 +36,16 @@ export const publishing: Suite = {
   needs: [verdaccio, testRunners],
   limitMs: 1_800_000,
   checkLimitMs: LIMIT_MS,
-  async run({ check, folder, isLong, note }) {
+  async run({ check, directory, isLong, note }) {
     if (!isLong) note("--all adds: set-version in a fresh clone");
     const release = isLong
-      ? await packNewVersion(path.join(folder, "clone"))
+      ? await packNewVersion(path.join(directory, "clone"))
       : await packCheckout();
     const tarballs = fs.readdirSync(release.directory);
-    await using registry = await startNpmRegistry(path.join(folder, "registry"));
+    await using registry = await startNpmRegistry(path.join(directory, "registry"));
     const emptyDirectory = (name: string): Shell => {
-      fs.mkdirSync(path.join(folder, name));
-      return { cwd: path.join(folder, name), env: registry.env, limitMs: LIMIT_MS };
+      fs.mkdirSync(path.join(directory, name));
+      return { cwd: path.join(directory, name), env: registry.env, limitMs: LIMIT_MS };
     };
 
     await check("a second run publishes the packages that the first run did not", async () => {

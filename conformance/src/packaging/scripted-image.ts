@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { librariesFolder } from "@naru/harness/apache-kafka/installation";
+import { librariesDirectory } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { output, RunningProcess } from "@naru/harness/processes";
 
@@ -65,7 +65,7 @@ export class ScriptedImage {
     const java = await this.#shell('readlink -f "$(command -v java)"');
     fs.mkdirSync(path.dirname(target), { recursive: true });
     fs.symlinkSync(
-      image.includes("kafka") ? librariesFolder() : path.resolve(java, "../.."),
+      image.includes("kafka") ? librariesDirectory() : path.resolve(java, "../.."),
       target,
     );
   }

@@ -25,14 +25,14 @@ export const site: Suite = {
   needs: [command("chromium")],
   limitMs: 1_800_000,
   checkLimitMs: LIMIT_MS,
-  async run({ check, folder }) {
+  async run({ check, directory }) {
     await check("the site builds with no broken link", async () => {
       const options = { cwd: repository, limitMs: LIMIT_MS };
       const log = await output("npm", ["run", "docs", "--", `--base=${BASE}`], options);
       assert.match(log, /checked \d{3,} pages, and found 0 broken links/);
     });
     await check("the link check finds a missing page, anchor and image", () =>
-      checkBrokenLinks(folder),
+      checkBrokenLinks(directory),
     );
 
     await using browser = await launchChromium();

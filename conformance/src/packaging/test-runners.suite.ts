@@ -29,12 +29,12 @@ export const testRunners: Suite = {
   limitMs: 1_200_000,
   checkLimitMs: RUN_LIMIT_MS,
   async run({ check }) {
-    const { folder } = await packedProject();
-    writeServices(folder);
+    const { directory } = await packedProject();
+    writeServices(directory);
     const runTest = async ({ name, text, runner }: TestFile): Promise<void> => {
-      fs.writeFileSync(path.join(folder, name), text);
+      fs.writeFileSync(path.join(directory, name), text);
       const words = runner.words(name);
-      await output(process.execPath, words, { cwd: folder, env, limitMs: RUN_LIMIT_MS });
+      await output(process.execPath, words, { cwd: directory, env, limitMs: RUN_LIMIT_MS });
     };
     for (const runner of testRunnerKinds) {
       await check(`the README's example runs under ${runner.name}`, () =>
@@ -51,7 +51,7 @@ export const testRunners: Suite = {
       await check(`the guide's ${test.name} passes`, () => runTest(test));
     }
     await check("the tests that moved from Testcontainers pass", async () => {
-      const cwd = path.join(folder, "migrated");
+      const cwd = path.join(directory, "migrated");
       writeMigratedProject(cwd);
       await output(process.execPath, vitest.words(vitest.ending), {
         cwd,

@@ -24,7 +24,7 @@ export const toolchains: Suite = {
   needs: [testRunners],
   limitMs: 1_200_000,
   checkLimitMs: LIMIT_MS,
-  async run({ check, folder }) {
+  async run({ check, directory }) {
     const { files, tarballOf } = await packedProject();
     const dropIn = files.filter((file) => path.basename(file).startsWith("naru-kafkajs"));
     const project = await install("toolchains", [tarballOf("naru"), ...dropIn, ...tools]);
@@ -60,7 +60,7 @@ export const toolchains: Suite = {
     });
     await check("a broker uses a data directory under Yarn Plug'n'Play", () =>
       runWithYarn(path.join(project, "node_modules/@yarnpkg/cli-dist/bin/yarn.js"), {
-        cwd: path.join(folder, "yarn"),
+        cwd: path.join(directory, "yarn"),
         tarball: tarballOf("naru"),
       }),
     );

@@ -13,10 +13,10 @@ export const arm64: Suite = {
   needs: [debianHost],
   limitMs: 2 * STEP_LIMIT_MS,
   checkLimitMs: STEP_LIMIT_MS,
-  async run({ folder, check }) {
+  async run({ directory, check }) {
     await aptInstall("qemu-user", "libstdc++6-arm64-cross");
-    const node = await emulatedNode(folder);
-    const project = await installNaru(folder, ["--cpu=arm64"]);
+    const node = await emulatedNode(directory);
+    const project = await installNaru(directory, ["--cpu=arm64"]);
 
     await check("the native lz4 codec loads", async () => {
       const script = 'require("lz4-napi"); process.arch';

@@ -1,11 +1,11 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { hasCommand, run } from "@naru/harness/processes";
 import { once } from "../runner/toolchains.ts";
 import { execute } from "./smoke-project.ts";
 
-const cache = path.join(cacheFolder, "platforms");
+const cache = path.join(cacheDirectory, "platforms");
 const APT_INSTALL = ["apt-get", "install", "--yes", "--no-install-recommends"];
 
 /** Requires root on Debian or a derivative, to install packages and to create namespaces. */

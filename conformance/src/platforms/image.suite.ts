@@ -23,24 +23,28 @@ export const image: Suite = {
   needs: [debianHost, nodeVersions],
   limitMs: 2 * STEP_LIMIT_MS,
   checkLimitMs: STEP_LIMIT_MS,
-  async run({ folder, check }) {
+  async run({ directory, check }) {
     await aptInstall("buildah", "iproute2");
-    const storage = [`--root=${folder}/images`, `--runroot=${folder}/run`, "--storage-driver=vfs"];
+    const storage = [
+      `--root=${directory}/images`,
+      `--runroot=${directory}/run`,
+      "--storage-driver=vfs",
+    ];
     const buildah = ["buildah", ...storage];
     await createBaseImages(buildah);
 
     await check("the image builds", async () => {
-      await copyCheckout(`${folder}/context`);
+      await copyCheckout(`${directory}/context`);
       const flags = ["--isolation=chroot", "--pull=never", "--format=docker", "--tag=naru"];
-      await execute([...buildah, "build", ...flags, `${folder}/context`]);
+      await execute([...buildah, "build", ...flags, `${directory}/context`]);
       await execute([...buildah, "from", "--pull=never", "--name=broker", "naru"]);
     });
 
     const isolated = ["unshare", "--net", "sh", "-c", 'ip link set lo up && exec "$@"', "sh"];
     const run = [...isolated, ...buildah, "run", "--isolation=chroot"];
     await check("the broker becomes healthy, stops cleanly and reopens its volume", async () => {
-      await execute(["install", "--directory", "--owner=1000", `${folder}/volume`]);
-      const volume = `--volume=${folder}/volume:/var/lib/kafka/data`;
+      await execute(["install", "--directory", "--owner=1000", `${directory}/volume`]);
+      const volume = `--volume=${directory}/volume:/var/lib/kafka/data`;
       for (const count of [1, 2]) {
         const records = await execute([...run, volume, "broker", "sh", "-ec", SESSION]);
         assert.equal(records, "user 1000\n".repeat(count));

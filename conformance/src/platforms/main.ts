@@ -6,7 +6,7 @@
  */
 import { naruTarget } from "@naru/harness/brokers/naru";
 import { endAllProcesses } from "@naru/harness/processes";
-import { removeAllFolders } from "@naru/harness/temp-directories";
+import { removeAllDirectories } from "@naru/harness/temp-directories";
 import { runSuite } from "../runner/runner.ts";
 import type { Suite } from "../runner/suite.ts";
 import { arm64 } from "./arm64.suite.ts";
@@ -22,9 +22,9 @@ const host: Suite = {
   needs: [],
   limitMs: STEP_LIMIT_MS,
   checkLimitMs: STEP_LIMIT_MS,
-  run: ({ folder, check }) =>
+  run: ({ directory, check }) =>
     check("the smoke test", async () =>
-      runSmokeTest(await installNaru(folder), [process.execPath]),
+      runSmokeTest(await installNaru(directory), [process.execPath]),
     ),
 };
 // `runtimes` needs iproute2, which the suites before it install.
@@ -46,6 +46,6 @@ async function main(names: readonly string[]): Promise<number> {
   return incomplete.length === 0 ? 0 : 1;
 }
 
-process.on("exit", endAllProcesses).on("exit", removeAllFolders);
+process.on("exit", endAllProcesses).on("exit", removeAllDirectories);
 process.on("SIGINT", () => process.exit(130)).on("SIGTERM", () => process.exit(143));
 process.exit(await main(process.argv.slice(2)));

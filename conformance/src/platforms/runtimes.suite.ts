@@ -22,14 +22,14 @@ export const runtimes: Suite = {
   needs: [nodeVersions],
   limitMs: STEP_LIMIT_MS,
   checkLimitMs: 600_000,
-  async run({ folder, check }) {
-    const project = await installNaru(folder);
+  async run({ directory, check }) {
+    const project = await installNaru(directory);
     for (const [name, command] of Object.entries(commands)) {
       await check(name, () => runSmokeTest(project, command));
     }
 
     await check("Node 24, where localhost is ::1 and 127.0.0.1", async () => {
-      const node = [...(await withBothAddresses(folder)), nodeProgram(24)];
+      const node = [...(await withBothAddresses(directory)), nodeProgram(24)];
       const lookup = 'dns.promises.lookup("localhost", { all: true }).then(console.log)';
       assert.match(await execute([...node, "-e", lookup]), /::1[^]*127\.0\.0\.1/);
       await runSmokeTest(project, node);
@@ -41,7 +41,9 @@ export const runtimes: Suite = {
         project,
       );
     });
-    await check("the documented serverless producer", () => runServerlessProducer(project, folder));
+    await check("the documented serverless producer", () =>
+      runServerlessProducer(project, directory),
+    );
   },
 };
 

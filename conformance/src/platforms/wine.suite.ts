@@ -29,14 +29,14 @@ export const wine: Suite = {
   needs: [debianHost, nodeVersions],
   limitMs: 4 * STEP_LIMIT_MS,
   checkLimitMs: STEP_LIMIT_MS,
-  async run({ folder, check, note }) {
+  async run({ directory, check, note }) {
     await aptInstall("iproute2");
     // Node 24 does not start on the Wine 8 of Debian 12.
     const root = await debianRoot("wine", "wine64");
-    const windows = [path.join(repository, "conformance/programs/wine/run.sh"), root, folder];
-    await execute([...windows, "wineboot", "--init"], folder);
+    const windows = [path.join(repository, "conformance/programs/wine/run.sh"), root, directory];
+    await execute([...windows, "wineboot", "--init"], directory);
 
-    const drive = path.join(folder, "drive_c");
+    const drive = path.join(directory, "drive_c");
     const checkout = await installCheckout(drive);
     const cmd = (line: string): Promise<string> =>
       execute(["env", `NODE_OPTIONS=${nodeOptions()}`, ...windows, "cmd", "/c", line], checkout);

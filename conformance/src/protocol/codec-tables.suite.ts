@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { librariesFolder, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { librariesDirectory, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { apacheKafka, newerApacheKafka } from "@naru/harness/prerequisites";
 import {
   compareWithKafka,
@@ -28,7 +28,7 @@ export const codecTables: Suite = {
 /** Returns the newer Kafka's definitions, but the default version's for streams groups. */
 function expectedDefinitions(): Map<string, string> {
   const isStreams = ([file]: readonly [string, string]): boolean => file.includes("/StreamsGroup");
-  const newer = [...readKafkaDefinitions(librariesFolder(newerKafkaVersion))]
+  const newer = [...readKafkaDefinitions(librariesDirectory(newerKafkaVersion))]
     // AbortedTxn is an entry of the transaction index, which the log reads without a schema.
     .filter((entry) => !isStreams(entry) && !entry[0].endsWith("/AbortedTxn.json"))
     .map(([file, text]): [string, string] => [
@@ -38,5 +38,5 @@ function expectedDefinitions(): Map<string, string> {
         ? text.replace("GenerationIdOrMemberEpoch", "GenerationId")
         : text,
     ]);
-  return new Map([...newer, ...[...readKafkaDefinitions(librariesFolder())].filter(isStreams)]);
+  return new Map([...newer, ...[...readKafkaDefinitions(librariesDirectory())].filter(isStreams)]);
 }

@@ -19,7 +19,7 @@ export const shareOptions = {
   topics: ["jobs"],
   shareAcknowledgementMode: "explicit",
 } as const;
-export const shareWords: string[] = ["--set=share.coordinator.state.topic.num.partitions=2"];
+export const shareArgs: string[] = ["--set=share.coordinator.state.topic.num.partitions=2"];
 
 type Packages = Pick<typeof Client, "serdes" | "topic"> &
   Pick<typeof Streams, "KafkaStreams" | "StreamsBuilder">;

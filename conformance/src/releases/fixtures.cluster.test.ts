@@ -15,7 +15,7 @@ import { SchemaRegistryClient, avro, jsonSchema, protobuf } from "@naru/schema-r
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { repository } from "@naru/harness/brokers/naru";
 import { endAllProcesses, output } from "@naru/harness/processes";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { copyLikeKubectl } from "../storage/kubectl-copy.ts";
 import {
@@ -24,7 +24,7 @@ import {
   foreignKeyJoin,
   jobOptions,
   shareOptions,
-  shareWords,
+  shareArgs,
   taggedState,
   taggedValue,
   unfinishedJobs,
@@ -40,7 +40,7 @@ import {
 } from "./cluster-contents.ts";
 import { COMBINED_FIXTURES } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
-import { authorizerWords, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
+import { authorizerArgs, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { startNaru } from "./started-naru.ts";
 
@@ -61,16 +61,16 @@ const fixtures: Record<
   applications: { checks: [keepsMonitorHistory, resumesStreams, resumesListener] },
   journal: { checks: [appendsAfterOldRecords] },
   registry: { checks: [servesSchemas] },
-  "share-group": { words: shareWords, checks: [resumesShareGroup] },
+  "share-group": { words: shareArgs, checks: [resumesShareGroup] },
   "tagged-state": { checks: [readsTaggedState] },
   "windowed-state": { checks: [keepsWindowsWithNewSettings] },
   "saved-records": {
     words: ["--brokers=3", `--set=naru.saved.records.retention.ms=${Number.MAX_SAFE_INTEGER}`],
     checks: [appendsAfterOldRecords, keepsSavedRecords],
   },
-  "metadata-31": { words: authorizerWords, checks: [hasLevel(31)] },
-  "metadata-32": { words: authorizerWords, checks: [hasLevel(32), appliesCidrAcls] },
-  "metadata-33": { words: authorizerWords, checks: [hasLevel(33), appliesCidrAcls] },
+  "metadata-31": { words: authorizerArgs, checks: [hasLevel(31)] },
+  "metadata-32": { words: authorizerArgs, checks: [hasLevel(32), appliesCidrAcls] },
+  "metadata-33": { words: authorizerArgs, checks: [hasLevel(33), appliesCidrAcls] },
   "log-start-marker": { checks: [appendsAfterOldRecords] },
   "restored-controller": { words: ["--brokers=2"], checks: [inheritsControllerSettings] },
   "detached-segments": {
@@ -82,7 +82,7 @@ const fixtures: Record<
 
 after(() => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 });
 
 const testdata = path.join(import.meta.dirname, "testdata");
@@ -144,7 +144,7 @@ test("extracting a fixture of 68c72ddd recreates the hard links between its topi
 
 for (const name of ["stopped", "journal", "cluster"]) {
   test(`a kubectl cp copy of the fixture "${name}" of 68c72ddd opens with its data intact`, async () => {
-    const directory = newFolder("copy");
+    const directory = newDirectory("copy");
     copyLikeKubectl({ from: await extract(`68c72ddd/${name}.tar.gz`), to: directory });
     const files = fs.globSync(path.join(directory, "**/partition.metadata"));
     assert.ok(files.some((file) => fs.statSync(file).size === 0));
@@ -178,7 +178,7 @@ function linkCounts(directory: string, topicGlob: string): number[] {
 }
 
 async function extract(archive: string): Promise<string> {
-  const directory = newFolder(path.basename(archive, ".tar.gz"));
+  const directory = newDirectory(path.basename(archive, ".tar.gz"));
   // GNU tar would take the drive letter of a Windows path for a host name.
   const input = fs.readFileSync(path.join(testdata, archive));
   await output("tar", ["-xzf", "-"], { cwd: directory, input });
@@ -289,7 +289,7 @@ async function resumesShareGroup({ kafka }: Opened) {
 
 async function readsTaggedState({ kafka, directory }: Opened) {
   // The second directory is empty, so its state is restored from the changelog.
-  for (const [restoredCount, place] of [directory, newFolder("restored")].entries()) {
+  for (const [restoredCount, place] of [directory, newDirectory("restored")].entries()) {
     const application = taggedState({ serdes, topic, KafkaStreams, StreamsBuilder }, kafka, place);
     await using streams = application.streams;
     await streams.start();
@@ -333,7 +333,7 @@ async function keepsDetachedSegment({ kafka, directory }: Opened) {
 /** An item's update reaches a purchase only through the subscription that the release stored. */
 async function resumesForeignKeyJoin({ kafka, directory }: Opened) {
   const packages = { serdes, topic, KafkaStreams, StreamsBuilder };
-  const places = { "from files": directory, "from changelogs": newFolder("restored") };
+  const places = { "from files": directory, "from changelogs": newDirectory("restored") };
 
   for (const [value, place] of Object.entries(places)) {
     const { streams, titles } = foreignKeyJoin(packages, kafka, place);

@@ -1,7 +1,7 @@
 import type { Kafka } from "@naru/client";
 
 /** Arguments of `naru start` that enable ACLs, and allow access to resources without any. */
-export const authorizerWords = [
+export const authorizerArgs = [
   "--set=authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
   "--set=allow.everyone.if.no.acl.found=true",
 ];

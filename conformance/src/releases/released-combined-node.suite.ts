@@ -6,7 +6,7 @@ import { eventually, PATIENCE_MS, untilInSync } from "@naru/harness/brokers/mixe
 import { repository } from "@naru/harness/brokers/naru";
 import { newerApacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import type { Suite } from "../runner/suite.ts";
 import { clientOf, contentsOf } from "./cluster-contents.ts";
 import {
@@ -53,7 +53,7 @@ async function opensIntact(
   archive: string,
   { optionsOf, verify }: (typeof fixtures)[FixtureName],
 ): Promise<void> {
-  const directory = newFolder("combined-node");
+  const directory = newDirectory("combined-node");
   await output("tar", ["-xzf", path.join(testdata, archive)], { cwd: directory });
   await using naru = await startNaru({ sources: repository, directory, ...optionsOf(directory) });
   await using kafka = clientOf(directory, naru.bootstrapServers);

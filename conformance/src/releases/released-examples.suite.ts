@@ -82,7 +82,7 @@ export const releasedExamples: Suite = {
         "--all adds: the releases between the first and the last, and unchanged examples",
       );
     for (const [commit, examples] of context.isLong ? all : [all[0]!, all.at(-1)!]) {
-      const directory = await extractExamples(commit, path.join(context.folder, commit));
+      const directory = await extractExamples(commit, path.join(context.directory, commit));
       assert.deepEqual(fs.readdirSync(directory).toSorted(), Object.keys(examples).toSorted());
       for (const [name, { words = [], prints }] of Object.entries(examples)) {
         // Other suites run the current examples.

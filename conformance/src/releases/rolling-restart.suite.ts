@@ -3,7 +3,7 @@ import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { silentLogger } from "@naru/runtime";
 import { checkOut } from "../../../tools/releases/checkout.ts";
 import { interrupt, kafkaHomeVariables, kill, quorumPort } from "../cluster/cli-session.ts";
@@ -64,10 +64,10 @@ export const rollingRestart: Suite = {
 
 async function upgrade({ lines, bootstrapServers }: Layout, { note }: SuiteContext): Promise<void> {
   using release = checkOut(LAST_RELEASE);
-  const folder = newFolder("rolling-restart");
+  const directory = newDirectory("rolling-restart");
   const nodes: RunningProcess[] = [];
   const start = async (index: number, sources: string): Promise<void> => {
-    const flags = [...lines[index]!.split(" "), "--data-dir", `${folder}/node-${index}`];
+    const flags = [...lines[index]!.split(" "), "--data-dir", `${directory}/node-${index}`];
     nodes[index] = new RunningProcess(process.execPath, [...cliOf(sources), "start", ...flags], {
       env: kafkaHomeVariables(),
     });

@@ -12,7 +12,7 @@ import type * as Registry from "@naru/schema-registry";
 import type * as Serdes from "@naru/schema-registry/serdes";
 import type * as Streams from "@naru/streams";
 import { endAllProcesses, output } from "@naru/harness/processes";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { checkOut } from "../../../tools/releases/checkout.ts";
 import {
   CLICK_MS,
@@ -21,7 +21,7 @@ import {
   jobOptions,
   keptForever,
   shareOptions,
-  shareWords,
+  shareArgs,
   taggedState,
   unfinishedJobs,
   windowedState,
@@ -43,7 +43,7 @@ import {
   withMetadataDirectory,
 } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
-import { authorizerWords, cidrAcls } from "./metadata-levels.ts";
+import { authorizerArgs, cidrAcls } from "./metadata-levels.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { cliOf, startNaru, type StartOptions } from "./started-naru.ts";
 
@@ -54,7 +54,7 @@ const checkout = checkOut(commit);
 const sources = checkout.directory;
 process.on("exit", () => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
   checkout[Symbol.dispose]();
 });
 
@@ -74,7 +74,7 @@ interface FixtureOptions extends Omit<StartOptions, "sources" | "directory"> {
 async function writeFixture(name: string, fill: Fill, options: FixtureOptions = {}): Promise<void> {
   const archive = path.join(import.meta.dirname, "testdata", commit!, `${name}.tar.gz`);
   if (fs.existsSync(archive)) return;
-  const directory = options.directory ?? newFolder(name);
+  const directory = options.directory ?? newDirectory(name);
   await options.beforeStart?.(directory);
   {
     await using naru = await startNaru({ ...options, sources, directory });
@@ -225,7 +225,7 @@ async function divergeOneBroker(directory: string): Promise<void> {
     await work(kafka);
   };
   await run(directory, fillBroker);
-  const copy = newFolder("diverged");
+  const copy = newDirectory("diverged");
   fs.cpSync(directory, copy, { recursive: true });
   const record = { topic: "orders", partition: 1, value: TRUNCATED_VALUE };
   await run(copy, (kafka) => kafka.producer().send(record));
@@ -367,7 +367,7 @@ const fillCombinedNode: Fill = async (kafka, { directory }) => {
 
   const others = await Promise.all(
     REMOVED_NODE_IDS.map((id) =>
-      startNaru({ sources, directory: newFolder("voter"), ...combinedNode(id) }),
+      startNaru({ sources, directory: newDirectory("voter"), ...combinedNode(id) }),
     ),
   );
   for (const [index, id] of REMOVED_NODE_IDS.entries()) {
@@ -401,7 +401,7 @@ async function rebuildAfterStop(directory: string): Promise<void> {
 
 /** A new combined node would wait for the other two, but a rebuilt one starts alone. */
 function soleVoter(): FixtureOptions {
-  const directory = newFolder("sole-voter");
+  const directory = newDirectory("sole-voter");
   const node = withMetadataDirectory(directory);
   const oneReplica = ["default", "offsets.topic", "transaction.state.log"].map(
     (prefix) => `--set=${prefix}.replication.factor=1`,
@@ -446,7 +446,7 @@ if (has("streams")) await writeFixture("windowed-state", fillWindowedState);
 if (has("broker/src/log/journal")) {
   await writeFixture("journal", fillJournal, { isKilled: true, afterStop: loseUnsyncedBytes });
   await writeFixture("registry", fillRegistry);
-  await writeFixture("share-group", fillShareGroup, { words: shareWords });
+  await writeFixture("share-group", fillShareGroup, { words: shareArgs });
   await writeFixture("tagged-state", fillTaggedState);
   await writeFixture("saved-records", awaitTruncation, {
     words: ["--brokers=3"],
@@ -455,7 +455,7 @@ if (has("broker/src/log/journal")) {
 }
 if (has("broker/src/server/combined-node")) {
   for (const level of [31, 32, 33])
-    await writeFixture(`metadata-${level}`, fillAtLevel(level), { words: authorizerWords });
+    await writeFixture(`metadata-${level}`, fillAtLevel(level), { words: authorizerArgs });
   await writeFixture("log-start-marker", deleteRecordsOnFullDisk, {
     env: { NODE_OPTIONS: `--import=${import.meta.resolve("./full-checkpoint-disk.ts")}` },
     isKilled: true,

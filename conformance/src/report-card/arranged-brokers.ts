@@ -9,7 +9,7 @@ import type { RunningBroker, TargetName } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
 import { TestKeys } from "@naru/harness/security/test-keys";
-import { newFolder, removeFolder } from "@naru/harness/temp-directories";
+import { newDirectory, removeFolder } from "@naru/harness/temp-directories";
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
 type Protocol = "PLAINTEXT" | "SSL" | "SASL_PLAINTEXT" | "SASL_SSL";
@@ -46,7 +46,7 @@ const MODULES = "org.apache.kafka.common.security";
 export class ArrangedBrokers implements AsyncDisposable {
   readonly kind: TargetName;
   /** Directory for the brokers' data and the tests' files. */
-  readonly folder: string;
+  readonly directory: string;
   readonly keys: TestKeys;
   readonly #arrangement: Arrangement;
   /** Ports by listener name and node id. */
@@ -57,12 +57,12 @@ export class ArrangedBrokers implements AsyncDisposable {
   private constructor(kind: TargetName, arrangement: Arrangement, keys: TestKeys) {
     this.kind = kind;
     this.keys = keys;
-    this.folder = keys.fileOf("");
+    this.directory = keys.fileOf("");
     this.#arrangement = arrangement;
   }
 
   static async start(kind: TargetName, arrangement: Arrangement): Promise<ArrangedBrokers> {
-    const brokers = new ArrangedBrokers(kind, arrangement, await TestKeys.make(newFolder(kind)));
+    const brokers = new ArrangedBrokers(kind, arrangement, await TestKeys.make(newDirectory(kind)));
     try {
       await brokers.#choosePorts();
       await brokers.#startAll();
@@ -91,7 +91,7 @@ export class ArrangedBrokers implements AsyncDisposable {
   /** Starts a broker, and resolves when it responds to requests. */
   async startBroker(nodeId: number): Promise<void> {
     const [command, ...words] = this.#commandOf(nodeId);
-    const place = { port: this.#ports.get(`NODES ${nodeId}`)!, folder: this.#dataDir(nodeId) };
+    const place = { port: this.#ports.get(`NODES ${nodeId}`)!, directory: this.#dataDir(nodeId) };
     this.#running.set(nodeId, await startBrokerProcess({ command, words, ...place }));
   }
 
@@ -99,7 +99,7 @@ export class ArrangedBrokers implements AsyncDisposable {
     this.#controller?.signal("SIGKILL");
     await Promise.all([...this.#running.values()].map((broker) => broker.kill()));
     await this.#controller?.exited;
-    removeFolder(this.folder);
+    removeFolder(this.directory);
   }
 
   async #choosePorts(): Promise<void> {
@@ -148,7 +148,7 @@ export class ArrangedBrokers implements AsyncDisposable {
   }
 
   #dataDir(nodeId: number): string {
-    return path.join(this.folder, `node-${nodeId}`);
+    return path.join(this.directory, `node-${nodeId}`);
   }
 
   #settingsOf(nodeId: number): Settings {

@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
 import type { Need } from "@naru/harness/prerequisites";
 import { hasCommand, output, type RunOptions } from "@naru/harness/processes";
@@ -9,36 +9,36 @@ import { once } from "../runner/toolchains.ts";
 const BUILD_LIMIT_MS = 900_000;
 
 /** Directory of the report card's results and support files. */
-export const cardFolder = path.join(import.meta.dirname, "..", "..", "report-card");
+export const cardDirectory = path.join(import.meta.dirname, "..", "..", "report-card");
 
 /** A dependency that is downloaded or built once into a cache directory. */
 export interface Brought extends Need {
-  readonly folder: string;
+  readonly directory: string;
 }
 
 /** Defines a cached dependency. `name` is the cache key, so it must include the version. */
 export function brought(
   name: string,
   tool: string,
-  bring: (folder: string) => Promise<void>,
+  bring: (directory: string) => Promise<void>,
 ): Brought {
-  const folder = path.join(cacheFolder, "report-card", name);
-  const complete = path.join(folder, "complete");
+  const directory = path.join(cacheDirectory, "report-card", name);
+  const complete = path.join(directory, "complete");
   const need = once(async () => {
     if (fs.existsSync(complete)) return undefined;
     if (!(await hasCommand(tool))) return `there is no ${tool} to bring ${name}`;
-    console.log(`  bringing ${name} to ${folder}`);
-    fs.rmSync(folder, { recursive: true, force: true });
-    fs.mkdirSync(folder, { recursive: true });
+    console.log(`  bringing ${name} to ${directory}`);
+    fs.rmSync(directory, { recursive: true, force: true });
+    fs.mkdirSync(directory, { recursive: true });
     try {
-      await bring(folder);
+      await bring(directory);
     } catch (error) {
       return `${name} could not be brought: ${(error as Error).message}`;
     }
     fs.writeFileSync(complete, "");
     return undefined;
   });
-  return { folder, ...need };
+  return { directory, ...need };
 }
 
 /** Runs a step of a download or build, which must succeed. Returns its standard output. */
@@ -51,19 +51,19 @@ export function build(
 }
 
 /** Creates a Python virtual environment with these packages, and returns its interpreter. */
-export async function makePython(folder: string, packages: readonly string[]): Promise<string> {
-  await build("python3", ["-m", "venv", path.join(folder, "python")]);
-  await build(pythonIn(folder), ["-m", "pip", "install", "-q", ...packages]);
-  return pythonIn(folder);
+export async function makePython(directory: string, packages: readonly string[]): Promise<string> {
+  await build("python3", ["-m", "venv", path.join(directory, "python")]);
+  await build(pythonIn(directory), ["-m", "pip", "install", "-q", ...packages]);
+  return pythonIn(directory);
 }
 
-export function pythonIn(folder: string): string {
-  return path.join(folder, "python", "bin", "python");
+export function pythonIn(directory: string): string {
+  return path.join(directory, "python", "bin", "python");
 }
 
 /** Defines the jars listed by the pom.xml in a subdirectory of the report card. */
 export function broughtJars(name: string): Brought {
-  const libraries = path.join(cacheFolder, "report-card", name, "libs");
-  const pom = path.join(cardFolder, name, "pom.xml");
-  return { folder: libraries, ...once(() => downloadJars({ name, pom, libraries })) };
+  const libraries = path.join(cacheDirectory, "report-card", name, "libs");
+  const pom = path.join(cardDirectory, name, "pom.xml");
+  return { directory: libraries, ...once(() => downloadJars({ name, pom, libraries })) };
 }

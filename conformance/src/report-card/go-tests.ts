@@ -31,17 +31,17 @@ export class GoTests implements Need {
   constructor(options: GoTestsOptions) {
     const { module, version, packages, tags = "" } = options;
     this.#options = options;
-    this.#brought = brought(`${path.basename(module)}-${version}`, "go", async (folder) => {
+    this.#brought = brought(`${path.basename(module)}-${version}`, "go", async (directory) => {
       const download = ["mod", "download", "-json", `${module}@v${version}`];
-      const { Dir: cwd } = JSON.parse(await build("go", download, { cwd: folder })) as {
+      const { Dir: cwd } = JSON.parse(await build("go", download, { cwd: directory })) as {
         Dir: string;
       };
-      fs.symlinkSync(cwd, path.join(folder, "module"));
+      fs.symlinkSync(cwd, path.join(directory, "module"));
       // Copy these files, because Go may update them and the module cache is read-only.
       for (const name of ["go.mod", "go.sum"]) {
-        fs.writeFileSync(path.join(folder, name), fs.readFileSync(path.join(cwd, name)));
+        fs.writeFileSync(path.join(directory, name), fs.readFileSync(path.join(cwd, name)));
       }
-      const compile = ["test", "-c", "-vet=off", "-mod=mod", `-modfile=${folder}/go.mod`];
+      const compile = ["test", "-c", "-vet=off", "-mod=mod", `-modfile=${directory}/go.mod`];
       for (const name of packages) {
         const words = [...compile, `-tags=${tags}`, "-o", this.#programOf(name), `./${name}`];
         await build("go", words, { cwd });
@@ -81,11 +81,11 @@ export class GoTests implements Need {
   }
 
   #sourcesOf(name: string): string {
-    return path.join(this.#brought.folder, "module", name);
+    return path.join(this.#brought.directory, "module", name);
   }
 
   #programOf(name: string): string {
-    return path.join(this.#brought.folder, `${this.#options.packages.indexOf(name)}.test`);
+    return path.join(this.#brought.directory, `${this.#options.packages.indexOf(name)}.test`);
   }
 }
 

@@ -2,12 +2,12 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { parseArgs } from "node:util";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { repository } from "@naru/harness/brokers/naru";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import type { Need } from "@naru/harness/prerequisites";
 import { endAllProcesses } from "@naru/harness/processes";
-import { removeAllFolders } from "@naru/harness/temp-directories";
+import { removeAllDirectories } from "@naru/harness/temp-directories";
 import type { ForeignSuite } from "./foreign-suite.ts";
 import {
   type ClientResult,
@@ -88,8 +88,8 @@ function sumUp(): number {
 async function judgeSuite(suite: ForeignSuite, { only, resumes, isStrict }: Choice): Promise<void> {
   if (await isSkipped(suite.name, [apacheKafka, ...suite.needs])) return;
   const tests = (await suite.listTests()).filter((test) => only?.test(test) ?? true);
-  const folder = path.join(cacheFolder, "report-card", "runs", suite.name);
-  const now = await runForeignSuite(suite, tests, new Progress(folder, { resumes }));
+  const directory = path.join(cacheDirectory, "report-card", "runs", suite.name);
+  const now = await runForeignSuite(suite, tests, new Progress(directory, { resumes }));
   const { passed, skipped, ...others } = now;
   console.log(`  ${passed.length} passed on Naru, ${skipped.length} skipped themselves;`, others);
   tally.passed += passed.length + (isStrict ? 0 : now.wavering.length);
@@ -141,7 +141,7 @@ function commandLine(): ReturnType<typeof parsed> {
 
 process.on("exit", () => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 });
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(130));
 await judgeAll(commandLine());

@@ -13,7 +13,7 @@ import { RunningProcess } from "@naru/harness/processes";
 import { within } from "@naru/harness/waiting";
 import { clientScenarios } from "../clients/naru/scenarios.ts";
 import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
-import { brought, build, cardFolder } from "./brought.ts";
+import { brought, build, cardDirectory } from "./brought.ts";
 
 const SCENARIO_LIMIT_MS = 20_000;
 const TRIES_MAX = 10;
@@ -47,7 +47,7 @@ export interface ClientResult {
 
 /** Requires a build of kfake, the fake broker of franz-go. */
 export const kfake = brought(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
-  fs.cpSync(path.join(cardFolder, "kfake"), cwd, { recursive: true });
+  fs.cpSync(path.join(cardDirectory, "kfake"), cwd, { recursive: true });
   await build("go", ["mod", "init", "brokers"], { cwd });
   // kfake's go.mod requires a franz-go version that is too old to build it.
   const franzGo = "github.com/twmb/franz-go";
@@ -86,7 +86,7 @@ async function startProgram(command: string, words: readonly string[] = []): Pro
 
 /** Starts three kfake brokers. */
 export function startKfake(): Promise<Started> {
-  return startProgram(path.join(kfake.folder, "brokers"));
+  return startProgram(path.join(kfake.directory, "brokers"));
 }
 
 export const otherBrokers: readonly OtherBroker[] = [
@@ -117,7 +117,7 @@ export const otherBrokers: readonly OtherBroker[] = [
       "": "The scenario needs a controller or admin requests, which it lacks.",
     },
     start: () =>
-      startProgram(pythonCommand, [path.join(cardFolder, "librdkafka-mock", "brokers.py")]),
+      startProgram(pythonCommand, [path.join(cardDirectory, "librdkafka-mock", "brokers.py")]),
   },
 ];
 

@@ -17,12 +17,15 @@ export async function runCase(name: string, body: () => Promise<void> | void): P
 }
 
 /** Runs a conformance suite on the same broker implementation. Each check is one case. */
-export async function runChecks(suite: Suite, { kind, folder }: ArrangedBrokers): Promise<TestRun> {
+export async function runChecks(
+  suite: Suite,
+  { kind, directory }: ArrangedBrokers,
+): Promise<TestRun> {
   const runs: TestRun[] = [];
   const whole = await runCase(suite.name, () =>
     suite.run({
       target: kind === "naru" ? naruTarget : kafkaTarget,
-      folder,
+      directory,
       isLong: false,
       note() {},
       check: async (name, body) => void runs.push(await runCase(name, body)),

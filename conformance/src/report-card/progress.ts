@@ -7,20 +7,20 @@ import type { Round, Runs } from "./verdicts.ts";
  * The runs of a suite so far. They are stored on disk, so that an interrupted command can resume.
  */
 export class Progress {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #file: string;
   readonly #tests: Record<string, Runs> = {};
 
   /** Loads an unfinished run if `resumes` is set and one exists. Otherwise starts empty. */
-  constructor(folder: string, { resumes }: { resumes: boolean }) {
-    this.#folder = folder;
-    this.#file = path.join(folder, "unfinished.json");
+  constructor(directory: string, { resumes }: { resumes: boolean }) {
+    this.#directory = directory;
+    this.#file = path.join(directory, "unfinished.json");
     if (resumes && fs.existsSync(this.#file)) {
       this.#tests = JSON.parse(fs.readFileSync(this.#file, "utf8")) as Record<string, Runs>;
       return;
     }
-    fs.rmSync(folder, { recursive: true, force: true });
-    fs.mkdirSync(folder, { recursive: true });
+    fs.rmSync(directory, { recursive: true, force: true });
+    fs.mkdirSync(directory, { recursive: true });
   }
 
   of(test: string): Runs {
@@ -33,7 +33,7 @@ export class Progress {
     fs.writeFileSync(`${this.#file}.part`, JSON.stringify(this.#tests));
     fs.renameSync(`${this.#file}.part`, this.#file);
     if (!Object.values(cases).includes("failed")) return undefined;
-    const file = path.join(this.#folder, `${test.replaceAll(/\W+/g, "-")}.${round}.txt`);
+    const file = path.join(this.#directory, `${test.replaceAll(/\W+/g, "-")}.${round}.txt`);
     fs.writeFileSync(file, output);
     return file;
   }

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { after, test } from "node:test";
-import { removeAllFolders } from "@naru/harness/temp-directories";
+import { removeAllDirectories } from "@naru/harness/temp-directories";
 import { runInJobs } from "./jobs.ts";
 
 const program = [path.join(import.meta.dirname, "testdata/job.ts")] as const;
-after(removeAllFolders);
+after(removeAllDirectories);
 
 test("suites that build the packages share one job, and other suites run in another", async () => {
   const suites = [

@@ -5,7 +5,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import type { Tally } from "./runner.ts";
 import type { Suite } from "./suite.ts";
 
@@ -60,7 +60,7 @@ export function serveAsJob(run: (name: string) => Promise<Tally>): Promise<void>
 
 class Job {
   isRunning = true;
-  readonly #outputFile = path.join(newFolder("job"), "output.txt");
+  readonly #outputFile = path.join(newDirectory("job"), "output.txt");
   readonly #child: ChildProcess;
 
   constructor([file, ...words]: JobsOptions["program"]) {

@@ -1,6 +1,6 @@
 import type { Target } from "@naru/harness/brokers/target";
 import { endAllProcesses } from "@naru/harness/processes";
-import { newFolder, removeFolder } from "@naru/harness/temp-directories";
+import { newDirectory, removeFolder } from "@naru/harness/temp-directories";
 import { within } from "@naru/harness/waiting";
 import { maySkip } from "./allowed-skips.ts";
 import { type Check, SkipError, type Suite } from "./suite.ts";
@@ -35,12 +35,12 @@ export async function runSuite(
     }
   }
   const startMs = performance.now();
-  const folder = newFolder(suite.name);
+  const directory = newDirectory(suite.name);
   const run = new SuiteRun(suite, tally);
   const context = {
     target,
     check: run.check,
-    folder,
+    directory,
     note: (text: string) => console.log(`  ${text}`),
     isLong,
   };
@@ -53,7 +53,7 @@ export async function runSuite(
   } finally {
     run.end();
     endAllProcesses();
-    removeFolder(folder);
+    removeFolder(directory);
   }
   tally.durationMs = performance.now() - startMs;
   console.log(`  ${suite.name}: ${secondsSince(startMs)} s`);

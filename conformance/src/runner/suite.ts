@@ -8,7 +8,7 @@ export interface SuiteContext {
   readonly target: Target;
   readonly check: Check;
   /** A temporary directory that is removed when the suite ends. */
-  readonly folder: string;
+  readonly directory: string;
   /** Prints an informational line, such as a measurement. */
   readonly note: (text: string) => void;
   /** Whether to run the suite's long form (`--all`). */

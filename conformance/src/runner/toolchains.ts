@@ -5,8 +5,8 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import {
   apacheKafkaMissing,
-  cacheFolder,
-  librariesFolder,
+  cacheDirectory,
+  librariesDirectory,
 } from "@naru/harness/apache-kafka/installation";
 import type { Need } from "@naru/harness/prerequisites";
 import { hasCommand, lastLines, run } from "@naru/harness/processes";
@@ -16,14 +16,14 @@ const here = path.join(import.meta.dirname, "../../programs/group-members");
 const BUILD_LIMIT_MS = 600_000;
 
 /** Path of the binary built from `programs/group-members/franz-go`. */
-export const franzGoProgram = path.join(cacheFolder, "franz-go-member");
-const pythonFolder = path.join(cacheFolder, "python");
+export const franzGoProgram = path.join(cacheDirectory, "franz-go-member");
+const pythonDirectory = path.join(cacheDirectory, "python");
 /** The Python interpreter that has confluent-kafka installed. */
-export const pythonCommand = commandIn(pythonFolder);
+export const pythonCommand = commandIn(pythonDirectory);
 /** The group member program for confluent-kafka. */
 export const pythonProgram = path.join(here, "member.py");
 /** Output directory of the compiled Member.java. */
-export const javaClasses = path.join(cacheFolder, "members");
+export const javaClasses = path.join(cacheDirectory, "members");
 
 /** Runs a build step. Returns undefined on success, or a description of the failure. */
 export async function step(
@@ -58,43 +58,43 @@ export const franzGo: Need = once(async () => {
   return buildGoProgram(franzGoProgram, path.join(here, "franz-go"));
 });
 
-/** Installs space-separated requirements into a virtual environment in `folder`. */
-function pythonWith(requirement: string, folder: string): Need {
+/** Installs space-separated requirements into a virtual environment in `directory`. */
+function pythonWith(requirement: string, directory: string): Need {
   return once(async () => {
     if (!(await hasCommand("python3"))) return `there is no python3 to bring ${requirement}`;
     const stamp = `${requirement}\n`;
-    const complete = path.join(folder, "complete");
+    const complete = path.join(directory, "complete");
     if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === stamp) return undefined;
     const fault =
-      (await step("python3", ["-m", "venv", "--clear", folder])) ??
-      (await step(commandIn(folder), ["-m", "pip", "install", "-q", ...requirement.split(" ")]));
+      (await step("python3", ["-m", "venv", "--clear", directory])) ??
+      (await step(commandIn(directory), ["-m", "pip", "install", "-q", ...requirement.split(" ")]));
     if (fault === undefined) fs.writeFileSync(complete, stamp);
     return fault;
   });
 }
 
-function commandIn(folder: string): string {
-  return path.join(folder, "bin", "python");
+function commandIn(directory: string): string {
+  return path.join(directory, "bin", "python");
 }
 
 /** Installs confluent-kafka in a virtual environment. */
-export const confluentKafka = pythonWith("confluent-kafka==2.16.1", pythonFolder);
+export const confluentKafka = pythonWith("confluent-kafka==2.16.1", pythonDirectory);
 
-const registryFolder = path.join(cacheFolder, "python-schema-registry");
+const registryDirectory = path.join(cacheDirectory, "python-schema-registry");
 /** Python with confluent-kafka's schema registry client and serializers, and with protoc. */
 export const pythonWithSchemaRegistry = {
-  command: commandIn(registryFolder),
+  command: commandIn(registryDirectory),
   need: pythonWith(
     "confluent-kafka[schemaregistry,avro,protobuf,json]==2.16.2 grpcio-tools==1.76.0",
-    registryFolder,
+    registryDirectory,
   ),
 };
 
-const otlpFolder = path.join(cacheFolder, "opentelemetry-proto");
+const otlpDirectory = path.join(cacheDirectory, "opentelemetry-proto");
 /** A Python environment with OpenTelemetry's protobuf definitions. */
 export const openTelemetryProto = {
-  command: commandIn(otlpFolder),
-  need: pythonWith("opentelemetry-proto==1.38.0", otlpFolder),
+  command: commandIn(otlpDirectory),
+  need: pythonWith("opentelemetry-proto==1.38.0", otlpDirectory),
 };
 
 /** A Python environment with one version of kafka-python. */
@@ -105,9 +105,9 @@ export interface KafkaPython {
 }
 
 export function kafkaPython(version: string): KafkaPython {
-  const folder = path.join(cacheFolder, `kafka-python-${version}`);
-  const need = pythonWith(`kafka-python==${version}`, folder);
-  return { version, command: commandIn(folder), need };
+  const directory = path.join(cacheDirectory, `kafka-python-${version}`);
+  const need = pythonWith(`kafka-python==${version}`, directory);
+  return { version, command: commandIn(directory), need };
 }
 
 /** Member.java, compiled against Apache Kafka's jars. */
@@ -115,6 +115,6 @@ export const javaMember: Need = once(async () => {
   const missing = await apacheKafkaMissing();
   if (missing !== undefined) return missing;
   if (!(await hasCommand("javac"))) return "there is no javac to compile Member.java";
-  const words = ["-d", javaClasses, "-cp", path.join(librariesFolder(), "*"), "Member.java"];
+  const words = ["-d", javaClasses, "-cp", path.join(librariesDirectory(), "*"), "Member.java"];
   return step("javac", words);
 });

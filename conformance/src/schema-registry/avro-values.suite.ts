@@ -50,7 +50,7 @@ export const avroValues: Suite = {
     context.check("Naru and Apache Avro read each other's values", () => compare(context)),
 };
 
-async function compare({ folder, note, isLong }: SuiteContext): Promise<void> {
+async function compare({ directory, note, isLong }: SuiteContext): Promise<void> {
   await using broker = await startBroker({ memory: true });
   await using server = await startSchemaRegistry({ bootstrapServers: broker.bootstrapServers });
   const registry = new SchemaRegistryClient({ url: server.url, avroFailOnTrailingData: true });
@@ -59,12 +59,12 @@ async function compare({ folder, note, isLong }: SuiteContext): Promise<void> {
     const [writer, reader] = random.some(evolvedAvro(random), 2) as [string, string];
     return { writer, reader, seed: random.below(2 ** 32) };
   });
-  const javaOfJava = await runJava(folder, cases);
+  const javaOfJava = await runJava(directory, cases);
   const naru: { ofJava: Reading; ofNaru: Reading }[] = [];
   for (const [index, each] of cases.entries())
     naru.push(await runNaru(registry, { ...each, topic: `t${index}` }, javaOfJava[index]!));
   const javaOfNaru = await runJava(
-    folder,
+    directory,
     cases.map((each, index) => ({ ...each, hex: naru[index]!.ofNaru.hex })),
   );
   const results = cases.map((each, index) => {
@@ -104,8 +104,11 @@ async function compare({ folder, note, isLong }: SuiteContext): Promise<void> {
   assert.ok(rejectedCount > 0 && rejectedCount < cases.length / 2);
 }
 
-async function runJava(folder: string, cases: readonly Case[]): Promise<Reading[]> {
-  const [input, results] = [path.join(folder, "cases.json"), path.join(folder, "results.json")];
+async function runJava(directory: string, cases: readonly Case[]): Promise<Reading[]> {
+  const [input, results] = [
+    path.join(directory, "cases.json"),
+    path.join(directory, "results.json"),
+  ];
   fs.writeFileSync(input, JSON.stringify(cases));
   await output("java", ["-cp", avroClassPath, "AvroValues.java", input, results], {
     cwd: registryPrograms,

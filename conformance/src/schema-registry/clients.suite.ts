@@ -1,12 +1,12 @@
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { hasCommand, output } from "@naru/harness/processes";
 import { bothTargets, type Suite } from "../runner/suite.ts";
 import { buildGoProgram, once, pythonWithSchemaRegistry as python } from "../runner/toolchains.ts";
 import { javaScriptClients, registryPrograms, startRegistryProcess } from "./registry-process.ts";
 
 const LIMIT_MS = 120_000;
-const goClient = path.join(cacheFolder, "franz-go-sr");
+const goClient = path.join(cacheDirectory, "franz-go-sr");
 const goBuild = once(async () =>
   (await hasCommand("go"))
     ? buildGoProgram(goClient, path.join(registryPrograms, "franz-go"))

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
 import { output } from "@naru/harness/processes";
 import { seedOfRun } from "@naru/harness/seed";
@@ -14,7 +14,7 @@ import { registryPrograms } from "./registry-process.ts";
 
 const PAIR_COUNT = 10_000;
 const LIMIT_MS = 180_000;
-const libraries = path.join(cacheFolder, "avro", "libs");
+const libraries = path.join(cacheDirectory, "avro", "libs");
 /** The class path of Apache Avro. `avroJars` downloads the jars. */
 export const avroClassPath = path.join(libraries, "*");
 export const avroJars = once(() =>
@@ -38,7 +38,7 @@ export const schemaFormats: Suite = {
   },
 };
 
-async function compareAvro({ folder, note }: SuiteContext): Promise<void> {
+async function compareAvro({ directory, note }: SuiteContext): Promise<void> {
   const avro = await loadFormat("AVRO");
   const random = new SeededRandom(seedOfRun());
   const results = new Map<string, string>();
@@ -59,7 +59,7 @@ async function compareAvro({ folder, note }: SuiteContext): Promise<void> {
       counts.INVALID += 1;
     }
   }
-  const [input, verdicts] = [path.join(folder, "pairs"), path.join(folder, "verdicts")];
+  const [input, verdicts] = [path.join(directory, "pairs"), path.join(directory, "verdicts")];
   fs.writeFileSync(input, [...results.keys()].join("\n"));
   await output("java", ["-cp", avroClassPath, "AvroOracle.java", input, verdicts], {
     cwd: registryPrograms,

@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { RunningProcess } from "@naru/harness/processes";
 import { npmProject } from "../packaging/npm-project.ts";
@@ -8,7 +8,7 @@ import { npmProject } from "../packaging/npm-project.ts";
 /** The directory of the third-party programs that test the registry. */
 export const registryPrograms = path.join(import.meta.dirname, "../../programs/schema-registry");
 
-const directory = path.join(cacheFolder, "schema-registry-clients");
+const directory = path.join(cacheDirectory, "schema-registry-clients");
 /** An npm project with the third-party JavaScript clients. */
 export const javaScriptClients = {
   directory,

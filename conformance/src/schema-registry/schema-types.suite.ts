@@ -69,7 +69,7 @@ export const schemaTypes: Suite = {
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run(context) {
-    fs.symlinkSync(nodeModules, path.join(context.folder, "node_modules"));
+    fs.symlinkSync(nodeModules, path.join(context.directory, "node_modules"));
     for (const type of ["AVRO", "PROTOBUF", "JSON"] as const)
       await context.check(`${type} values compile`, () => compileValues(type, context));
   },
@@ -77,7 +77,7 @@ export const schemaTypes: Suite = {
 
 async function compileValues(
   schemaType: SchemaType,
-  { folder, isLong, note }: SuiteContext,
+  { directory, isLong, note }: SuiteContext,
 ): Promise<void> {
   await using broker = await startBroker({ memory: true });
   await using server = await startSchemaRegistry({ bootstrapServers: broker.bootstrapServers });
@@ -118,13 +118,13 @@ async function compileValues(
     "--schema-registry",
     server.url,
   ]);
-  fs.writeFileSync(path.join(folder, "generated.mts"), generated);
-  fs.writeFileSync(path.join(folder, "values.mts"), lines.join("\n"));
+  fs.writeFileSync(path.join(directory, "generated.mts"), generated);
+  fs.writeFileSync(path.join(directory, "values.mts"), lines.join("\n"));
   const flags =
     "--strict --noEmit --skipLibCheck --module nodenext --target esnext --types node " +
     "--allowImportingTsExtensions --customConditions @naru/source --exactOptionalPropertyTypes";
   const tsc = path.join(nodeModules, "typescript/bin/tsc");
-  await output(process.execPath, [tsc, ...flags.split(" "), "values.mts"], { cwd: folder });
+  await output(process.execPath, [tsc, ...flags.split(" "), "values.mts"], { cwd: directory });
   note(`${schemaType}: ${valueCount} values of ${names.length} schemas`);
 }
 

@@ -89,7 +89,7 @@ export const schemaSerdes: Suite = {
   targets: bothTargets,
   needs: [python.need],
   checkLimitMs: LIMIT_MS,
-  async run({ target, check, folder }) {
+  async run({ target, check, directory }) {
     await using broker = await target.start();
     const connection = { bootstrapServers: broker.bootstrap, logger: silentLogger };
     await using server = await startSchemaRegistry(connection);
@@ -102,7 +102,7 @@ export const schemaSerdes: Suite = {
           value,
         })),
       );
-      await output(python.command, ["exchange.py", broker.bootstrap, server.url, folder], {
+      await output(python.command, ["exchange.py", broker.bootstrap, server.url, directory], {
         cwd: programs,
         limitMs: LIMIT_MS,
       });

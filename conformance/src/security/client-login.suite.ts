@@ -32,11 +32,11 @@ export const clientLogin: Suite = {
     "Naru's client authenticates to Apache Kafka with TLS and each SASL mechanism, or reports why not",
   targets: ["naru"],
   needs: [apacheKafka, command("keytool")],
-  async run({ check, folder }) {
-    await using kafka = await startSecuredKafka(folder);
+  async run({ check, directory }) {
+    await using kafka = await startSecuredKafka(directory);
     await checkMechanisms(check, kafka);
     await checkClient(check, kafka);
-    await checkTools(check, kafka, folder);
+    await checkTools(check, kafka, directory);
     await checkTls(check, kafka);
     await check("an expiring session reauthenticates on its connection, busy or idle", () =>
       renewUnderLoad(kafka),
@@ -110,11 +110,11 @@ async function checkClient(check: Check, { ca, saslSslPort }: SecuredKafka): Pro
 }
 
 /** Checks that Kafka's tools and Naru's accept the same properties file. */
-async function checkTools(check: Check, kafka: SecuredKafka, folder: string): Promise<void> {
+async function checkTools(check: Check, kafka: SecuredKafka, directory: string): Promise<void> {
   const [file, wrong] = ["client.properties", "wrong.properties"].map((name) =>
-    path.join(folder, name),
+    path.join(directory, name),
   ) as [string, string];
-  const trustStore = path.join(folder, "ca.pem");
+  const trustStore = path.join(directory, "ca.pem");
   fs.writeFileSync(trustStore, kafka.ca);
   fs.writeFileSync(file, javaSettings(trustStore, alice.password));
   fs.writeFileSync(wrong, javaSettings(trustStore, "hunter2"));

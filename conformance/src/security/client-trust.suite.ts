@@ -45,8 +45,8 @@ export const clientTrust: Suite = {
   needs: [apacheKafka, command("keytool"), command("openssl")],
   limitMs: 600_000,
   checkLimitMs: 120_000,
-  async run({ check, folder }) {
-    const stores = new OpensslStores(folder);
+  async run({ check, directory }) {
+    const stores = new OpensslStores(directory);
     using clients = new Clients(stores);
     const keyStores = {
       PEM: stores.pemKeyStore("client", "team-ca", "clients-ca"),

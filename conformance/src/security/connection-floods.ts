@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
 import { residentBytes } from "@naru/harness/processes";
-import { PASSWORD, placeOf, type SecuredBroker } from "@naru/harness/security/secured-broker";
+import {
+  PASSWORD,
+  loopbackAddressOf,
+  type SecuredBroker,
+} from "@naru/harness/security/secured-broker";
 import type { TestKeys } from "@naru/harness/security/test-keys";
 import { WireConnection } from "@naru/harness/wire/connection";
 import type { SuiteContext } from "../runner/suite.ts";
@@ -31,7 +35,7 @@ export async function checkFloods(
       for (let wave = 0; wave < (isLong ? 40 : 2); wave += 1) {
         const strangers = [];
         for (let opened = 0; opened < count; opened += 1) {
-          strangers.push(await WireConnection.open(placeOf(address)));
+          strangers.push(await WireConnection.open(loopbackAddressOf(address)));
           strangers.at(-1)!.send(bytes);
         }
         const sasl = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;

@@ -11,10 +11,10 @@ export const STORE_PASSWORD = "secret1";
  *   clients-ca -> team-ca -> client, impostor
  */
 export class OpensslStores {
-  readonly #folder: string;
+  readonly #directory: string;
 
-  constructor(folder: string) {
-    this.#folder = folder;
+  constructor(directory: string) {
+    this.#directory = directory;
     this.#issue("namesake-ca", { subject: "root-ca" });
     for (const chain of [
       ["root-ca", "issuing-ca", "server"],
@@ -25,7 +25,7 @@ export class OpensslStores {
   }
 
   pathOf(file: string): string {
-    return path.join(this.#folder, file);
+    return path.join(this.#directory, file);
   }
 
   /** Returns the certificates with these names as PEM. */
@@ -79,7 +79,7 @@ export class OpensslStores {
   /** Runs a command in the directory, and returns its output. */
   run(line: string): string {
     const [command, ...words] = line.split(" ");
-    return execFileSync(command!, words, { cwd: this.#folder, stdio: "pipe", encoding: "utf8" });
+    return execFileSync(command!, words, { cwd: this.#directory, stdio: "pipe", encoding: "utf8" });
   }
 
   #issue(

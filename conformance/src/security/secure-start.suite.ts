@@ -14,10 +14,10 @@ import { ConsoleClient } from "@naru/harness/console/console-client";
 import { freePort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output, RunningProcess, lastLines } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { HopelessError, until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
-import { SecureFolder } from "../../../packages/cli/src/secure/secure-directory.ts";
+import { SecureDirectory } from "../../../packages/cli/src/secure/secure-directory.ts";
 import type { Suite } from "../runner/suite.ts";
 
 const LIMIT_MS = 120_000;
@@ -33,8 +33,8 @@ export const secureStart: Suite = {
   needs: [apacheKafka],
   limitMs: 450_000,
   checkLimitMs: 200_000,
-  async run({ check, folder }) {
-    const site = await Site.make(folder);
+  async run({ check, directory }) {
+    const site = await Site.make(directory);
     await check("the startup instructions create a user that can write with KafkaJS", () =>
       followGreeting(site),
     );
@@ -66,19 +66,23 @@ export const secureStart: Suite = {
 
 /** A working directory that contains `naru-secure` and `naru-data`. */
 class Site {
-  readonly folder: string;
+  readonly directory: string;
   readonly properties: string;
 
-  private constructor(folder: string) {
-    this.folder = folder;
-    this.properties = path.join(folder, "naru-secure", "server.properties");
+  private constructor(directory: string) {
+    this.directory = directory;
+    this.properties = path.join(directory, "naru-secure", "server.properties");
   }
 
   /** Prepares the directory with free ports, because other suites may use 9093 and 9094. */
-  static async make(folder: string): Promise<Site> {
-    const site = new Site(folder);
-    const request = { hosts: [], port: await freePort(), dataDir: path.join(folder, "naru-data") };
-    await new SecureFolder(nodeRuntime(), path.dirname(site.properties)).prepare(request);
+  static async make(directory: string): Promise<Site> {
+    const site = new Site(directory);
+    const request = {
+      hosts: [],
+      port: await freePort(),
+      dataDir: path.join(directory, "naru-data"),
+    };
+    await new SecureDirectory(nodeRuntime(), path.dirname(site.properties)).prepare(request);
     let text = fs.readFileSync(site.properties, "utf8");
     for (const port of new Set(text.match(/:9\d{3}\b/g)))
       text = text.replaceAll(port, `:${await freePort()}`);
@@ -88,7 +92,7 @@ class Site {
 
   naru(line: string, input = ""): Promise<string> {
     return output(naruCommand, line.split(" "), {
-      cwd: this.folder,
+      cwd: this.directory,
       input,
       env: { NARU_COMMAND_CONFIG: "naru-secure/admin.properties" },
     });
@@ -96,8 +100,8 @@ class Site {
 
   start(flags: string): Promise<Started> {
     const child = new RunningProcess(naruCommand, ["start", ...flags.split(" ")], {
-      cwd: this.folder,
-      env: { XDG_STATE_HOME: this.folder },
+      cwd: this.directory,
+      env: { XDG_STATE_HOME: this.directory },
     });
     return started(child, async () => child.stdout.includes("Try in another terminal"));
   }
@@ -114,7 +118,7 @@ class Site {
 
   client(user: string): Kafka {
     const text = fs.readFileSync(
-      path.join(this.folder, "naru-secure", `${user}.properties`),
+      path.join(this.directory, "naru-secure", `${user}.properties`),
       "utf8",
     );
     return new Kafka({ ...fromProperties(text), logger: silentLogger });
@@ -156,7 +160,7 @@ async function followGreeting(site: Site): Promise<void> {
     env: { KAFKA_PASSWORD: password.trim() },
   });
   fs.writeFileSync(
-    path.join(site.folder, "naru-secure", "alice.properties"),
+    path.join(site.directory, "naru-secure", "alice.properties"),
     await site.naru("user settings alice --password-file -", password),
   );
   await site.naru("user alter alice --produce-rate 10MB");
@@ -198,21 +202,25 @@ async function visitConsole(site: Site, { child }: Started): Promise<void> {
 async function joinJava(site: Site): Promise<void> {
   await using kafka = site.client("admin");
   const admin = kafka.admin();
-  const [folder, port, internal] = [newFolder("java-broker"), await freePort(), await freePort()];
+  const [directory, port, internal] = [
+    newDirectory("java-broker"),
+    await freePort(),
+    await freePort(),
+  ];
   const { clusterId } = await admin.describeCluster();
   fs.writeFileSync(
-    path.join(folder, "meta.properties"),
+    path.join(directory, "meta.properties"),
     `version=1\nnode.id=2\ncluster.id=${clusterId}\n`,
   );
   const listeners = `listeners=SASL_SSL://localhost:${port},INTERNAL://localhost:${internal}`;
   const own = [
     "process.roles=broker",
     "node.id=2",
-    `log.dirs=${folder}`,
+    `log.dirs=${directory}`,
     listeners,
     `advertised.${listeners}`,
   ];
-  const file = path.join(site.folder, "java.properties");
+  const file = path.join(site.directory, "java.properties");
   fs.writeFileSync(file, fs.readFileSync(site.properties, "utf8") + own.join("\n"));
   await using _java = await site.startKafka(file, 2);
   await admin.createTopic({
@@ -225,7 +233,7 @@ async function joinJava(site: Site): Promise<void> {
     .producer()
     .send([0, 1].map((partition) => ({ topic: "both", partition, value: "twice" })));
   const { ssl, sasl } = fromProperties(
-    fs.readFileSync(path.join(site.folder, "naru-secure", "alice.properties"), "utf8"),
+    fs.readFileSync(path.join(site.directory, "naru-secure", "alice.properties"), "utf8"),
   );
   const options = {
     runtime: nodeRuntime(),

@@ -29,8 +29,8 @@ const KEYTOOL_LIMIT_MS = 20_000;
 const security = "org.apache.kafka.common.security";
 
 /** Starts the broker with a certificate for localhost and 127.0.0.1. */
-export async function startSecuredKafka(folder: string): Promise<SecuredKafka> {
-  const store = path.join(folder, "broker.p12");
+export async function startSecuredKafka(directory: string): Promise<SecuredKafka> {
+  const store = path.join(directory, "broker.p12");
   const ca = await makeCertificate(store);
   const [port, controllerPort, saslSslPort, sslPort] = [
     await freePort(),

@@ -60,14 +60,14 @@ export const securityAnswers: Suite = {
   needs: [apacheKafka],
   limitMs: 450_000,
   checkLimitMs: 200_000,
-  async run({ check, folder, note, isLong }) {
+  async run({ check, directory, note, isLong }) {
     const settings = {
       "listener.name.sasl_plaintext.plain.connections.max.reauth.ms": "3600000",
       "connection.failed.authentication.delay.ms": "0",
       "log.retention.ms": "-1",
       ...shareQueueSettings,
     };
-    const options = { keys: await TestKeys.make(folder), users, settings };
+    const options = { keys: await TestKeys.make(directory), users, settings };
     await using naru = await startSecured("naru", options);
     await using kafka = await startSecured("apache-kafka", options);
     await check("every API responds to seven users as Kafka does", async () => {

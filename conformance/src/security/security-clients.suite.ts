@@ -9,7 +9,7 @@ import { procFiles } from "@naru/harness/prerequisites";
 import {
   grant,
   PASSWORD,
-  placeOf,
+  loopbackAddressOf,
   startSecured,
   type SecuredBroker,
 } from "@naru/harness/security/secured-broker";
@@ -37,8 +37,8 @@ export const securityClients: Suite = {
   needs: [],
   limitMs: 450_000,
   checkLimitMs: 200_000,
-  async run({ check, folder, note, isLong }) {
-    const keys = await TestKeys.make(folder);
+  async run({ check, directory, note, isLong }) {
+    const keys = await TestKeys.make(directory);
     keys.write("alice.pem", await keys.identity("CN=alice"));
     const clients: LoginClient[] = [];
     for (const client of loginClients) {
@@ -135,7 +135,7 @@ async function logInBare({ addresses }: SecuredBroker): Promise<void> {
     decodeSaslHandshakeResponse,
   );
   for (const password of [PASSWORD, "guess"]) {
-    using connection = await WireConnection.open(placeOf(addresses.SASL_PLAINTEXT));
+    using connection = await WireConnection.open(loopbackAddressOf(addresses.SASL_PLAINTEXT));
     await connection.response(handshake, 0, { mechanism: "PLAIN" });
     const message = Buffer.from(`\0alice\0${password}`);
     connection.send(Buffer.concat([Buffer.of(0, 0, 0, message.length), message]));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import path from "node:path";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import { seedOfRun } from "@naru/harness/seed";
@@ -26,7 +26,7 @@ export const securityDecisions: Suite = {
     const names = Array.from({ length: 1_000 }, () => nameSteps(dice)).flat();
     const input = [...questions, ...names].map(({ words }) => `${words.join("\t")}\n`).join("");
     const answers = (
-      await output("java", javaWords([program], { logLevel: "ERROR" }), { input, limitMs: 240_000 })
+      await output("java", javaArgs([program], { logLevel: "ERROR" }), { input, limitMs: 240_000 })
     ).split("\n");
     await check("100,000 authorization decisions match Kafka and a reference model", () =>
       compare(questions, answers),

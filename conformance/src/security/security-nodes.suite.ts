@@ -12,7 +12,7 @@ import { freePort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import { TestKeys } from "@naru/harness/security/test-keys";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import type { Suite } from "../runner/suite.ts";
 
 const MODULES = "org.apache.kafka.common.security";
@@ -44,8 +44,8 @@ export const securityNodes: Suite = {
   needs: [apacheKafka],
   limitMs: 600_000,
   checkLimitMs: 150_000,
-  async run({ check, folder, isLong }) {
-    const keys = await TestKeys.make(folder);
+  async run({ check, directory, isLong }) {
+    const keys = await TestKeys.make(directory);
     keys.write("token", keys.token({ sub: "node" }));
     const pairs = (Object.keys(logins) as Mechanism[]).flatMap((mechanism) =>
       (["naru", "apache-kafka"] as const).map((controller) => ({ keys, mechanism, controller })),
@@ -73,14 +73,14 @@ async function replicate(pair: BrokerPair): Promise<void> {
 }
 
 async function startNode(target: TargetName, pair: BrokerPair): Promise<RunningBroker> {
-  const [folder, port] = [newFolder(target), await freePort()];
+  const [directory, port] = [newDirectory(target), await freePort()];
   const hasController = target === pair.controller;
   const controller = `127.0.0.1:${pair.controllerPort}`;
   const listeners = `PLAINTEXT://127.0.0.1:${port},INTERNAL://127.0.0.1:${await freePort()}`;
   const settings = {
     "process.roles": hasController ? "broker,controller" : "broker",
     "node.id": hasController ? "1" : "2",
-    "log.dirs": folder,
+    "log.dirs": directory,
     listeners: hasController ? `${listeners},CONTROLLER://${controller}` : listeners,
     "controller.quorum.bootstrap.servers": controller,
     ...securityOf(pair),
@@ -102,7 +102,7 @@ async function startNode(target: TargetName, pair: BrokerPair): Promise<RunningB
       command: naruCommand,
       words: ["start", "--config", file],
       port,
-      folder,
+      directory,
     });
   const urls = ["jwks.json", "token"].map((name) => pathToFileURL(pair.keys.fileOf(name)).href);
   const allowed = `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${urls.join()}`;
@@ -110,7 +110,7 @@ async function startNode(target: TargetName, pair: BrokerPair): Promise<RunningB
     command: "java",
     words: kafkaNodeArguments(file, { jvmFlags: [allowed] }),
     port,
-    folder,
+    directory,
   });
 }
 

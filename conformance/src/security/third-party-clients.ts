@@ -6,7 +6,7 @@ import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import * as platformatic from "@platformatic/kafka";
 import kafkajs from "kafkajs";
-import { cacheFolder, javaWords } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory, javaArgs } from "@naru/harness/apache-kafka/installation";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
 import type { Need } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
@@ -21,14 +21,14 @@ export interface LoginClient {
   readonly isKcat?: true;
 }
 
-const goProgram = path.join(cacheFolder, "franz-go-login");
+const goProgram = path.join(cacheDirectory, "franz-go-login");
 
 export const loginClients: readonly LoginClient[] = [
   {
     name: "Java",
     need: apacheKafka,
     run: inProgram("java", () =>
-      javaWords([path.join(import.meta.dirname, "../../programs/authentication/Login.java")], {
+      javaArgs([path.join(import.meta.dirname, "../../programs/authentication/Login.java")], {
         logLevel: "OFF",
       }),
     ),

@@ -9,7 +9,7 @@ import { repository } from "@naru/harness/brokers/naru";
 import { run, type Finished } from "@naru/harness/processes";
 import { RawSession } from "@naru/harness/security/raw-session";
 import type { SecuredBroker } from "@naru/harness/security/secured-broker";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import type { Check } from "../runner/suite.ts";
 
@@ -85,7 +85,7 @@ export async function checkSameTools(
     assert.equal(await formatAndStart(ours), withoutKeys);
   });
   await check("kafka-storage formats several directories, with initial controllers", async () =>
-    assert.deepEqual(await quorumFolders(ours), await quorumFolders(theirs)),
+    assert.deepEqual(await quorumDirectories(ours), await quorumDirectories(theirs)),
   );
 }
 
@@ -115,8 +115,8 @@ const FORMAT = "format -t MkU3OEVBNTcwNTJENDM2Qk";
  * Formats a directory and returns the tool's output. Checks that its user can authenticate on Naru.
  */
 async function formatAndStart(runTool: RunTool): Promise<string> {
-  const folder = newFolder("storage");
-  const said = await runStorage(runTool, { folder, names: ["data"] }, [
+  const directory = newDirectory("storage");
+  const said = await runStorage(runTool, { directory, names: ["data"] }, [
     "info",
     FORMAT,
     `${FORMAT} -s -S SCRAM-SHA-256=[name=first,password=pw]`,
@@ -124,39 +124,39 @@ async function formatAndStart(runTool: RunTool): Promise<string> {
     `${FORMAT} -s`,
     `${FORMAT} -s -g`,
   ]);
-  await using broker = await startBroker({ dataDir: path.join(folder, "data"), security: {} });
+  await using broker = await startBroker({ dataDir: path.join(directory, "data"), security: {} });
   using session = await RawSession.open(nodeRuntime().network, broker.bootstrapServers);
   assert.equal((await session.scram("first", "pw")).outcome, "in");
   return said.replace(/directory\.id=[\w-]+/, "");
 }
 
 /** Formats two directories, and returns the tool's output and the voters that it wrote. */
-async function quorumFolders(runTool: RunTool): Promise<unknown> {
-  const folder = newFolder("storage");
+async function quorumDirectories(runTool: RunTool): Promise<unknown> {
+  const directory = newDirectory("storage");
   const voters = "1@localhost:9093:JEXY6aqzQY-32P5TStzaFg,2@other:9094:MvDxzVmcRsaTz33bUuRU6A";
-  const said = await runStorage(runTool, { folder, names: ["a", "b"] }, [
+  const said = await runStorage(runTool, { directory, names: ["a", "b"] }, [
     "info",
     `${FORMAT} -s -f own=1`,
     `${FORMAT} -r 4.1 -f kraft.version=1 -I ${voters}`,
     "info",
   ]);
   // Kafka formats the directories in hash order.
-  return [said.split("\n").toSorted(), await readNodes(nodeRuntime(), path.join(folder, "a"))];
+  return [said.split("\n").toSorted(), await readNodes(nodeRuntime(), path.join(directory, "a"))];
 }
 
 async function runStorage(
   runTool: RunTool,
-  { folder, names }: { folder: string; names: readonly string[] },
+  { directory, names }: { directory: string; names: readonly string[] },
   commands: readonly string[],
 ): Promise<string> {
-  const file = path.join(folder, "server.properties");
+  const file = path.join(directory, "server.properties");
   const settings = [
     "process.roles=broker,controller",
     "node.id=1",
     "controller.listener.names=CONTROLLER",
     "listeners=PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093",
     "controller.quorum.bootstrap.servers=localhost:9093",
-    `log.dirs=${names.map((name) => path.join(folder, name)).join()}`,
+    `log.dirs=${names.map((name) => path.join(directory, name)).join()}`,
   ];
   fs.writeFileSync(file, settings.join("\n"));
   let said = "";
@@ -165,5 +165,5 @@ async function runStorage(
     const { code, stdout, stderr } = await runTool("kafka-storage", words);
     said += `${line}: ${code}\n${stdout}${stderr}`;
   }
-  return said.replaceAll(folder, "");
+  return said.replaceAll(directory, "");
 }

@@ -21,10 +21,10 @@ export const cleanStop: Suite = {
     "SIGTERM under load writes the clean shutdown marker, and the next start needs no recovery",
   targets: bothTargets,
   needs: [],
-  async run({ target, check, folder }) {
-    const data = path.join(folder, "data");
+  async run({ target, check, directory }) {
+    const data = path.join(directory, "data");
     const marker = path.join(data, ".kafka_cleanshutdown");
-    let broker: RunningBroker | undefined = await target.start({ folder: data });
+    let broker: RunningBroker | undefined = await target.start({ directory: data });
     {
       using connection = await WireConnection.open(broker);
       await createTopic(connection, "numbers", { partitions: 2 });
@@ -43,7 +43,7 @@ export const cleanStop: Suite = {
         broker = undefined;
         await stopped.stop();
         assert.ok(fs.existsSync(marker), "the marker of a clean stop was not written");
-        broker = await target.start({ folder: data });
+        broker = await target.start({ directory: data });
         assert.ok(!fs.existsSync(marker), "the marker outlived the next start");
         if (target.name === "naru")
           assert.doesNotMatch(broker.output(), /verified|recover|unclean/);

@@ -30,9 +30,9 @@ export const compaction: Suite = {
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 240_000,
-  async run({ check, folder }) {
+  async run({ check, directory }) {
     using tools = new KafkaTools();
-    const data = path.join(folder, "data");
+    const data = path.join(directory, "data");
     const balances = new Balances(tools, data);
     for (const [number, start] of [startNaru, startKafka, startNaru, startKafka].entries()) {
       const who = start === startNaru ? "Naru" : "Apache Kafka";
@@ -44,8 +44,8 @@ export const compaction: Suite = {
       );
     }
     await check("kafka-dump-log reads every segment", async () => {
-      const logs = fs.readdirSync(balances.folder).filter((name) => name.endsWith(".log"));
-      const files = logs.map((name) => path.join(balances.folder, name)).join(",");
+      const logs = fs.readdirSync(balances.directory).filter((name) => name.endsWith(".log"));
+      const files = logs.map((name) => path.join(balances.directory, name)).join(",");
       const output = await tools.output("kafka-dump-log", ["--deep-iteration", "--files", files]);
       assert.match(output, /isvalid: true/);
       assert.doesNotMatch(output, /isvalid: false|invalid bytes/);
@@ -54,7 +54,7 @@ export const compaction: Suite = {
 };
 
 class Balances {
-  readonly folder: string;
+  readonly directory: string;
   readonly #data: string;
   readonly #tools: KafkaTools;
   readonly #expected = new Map<string, string>();
@@ -63,7 +63,7 @@ class Balances {
   constructor(tools: KafkaTools, data: string) {
     this.#tools = tools;
     this.#data = data;
-    this.folder = path.join(data, "balances-0");
+    this.directory = path.join(data, "balances-0");
   }
 
   /**
@@ -73,7 +73,7 @@ class Balances {
     start: (options: StartOptions) => Promise<RunningBroker>,
     { isFirst }: { isFirst: boolean },
   ): Promise<void> {
-    await using broker = await start({ folder: this.#data, settings });
+    await using broker = await start({ directory: this.#data, settings });
     const at = ["--bootstrap-server", broker.bootstrap];
     if (isFirst) {
       const words = Object.entries(configs).flatMap(([key, value]) => [

@@ -26,8 +26,8 @@ export const diskFull: Suite = {
     "a full disk returns error 56, keeps the log, serves reads, and later accepts writes again",
   targets: ["naru"],
   needs: [root],
-  async run({ target, check, folder }) {
-    const disk = path.join(folder, "disk");
+  async run({ target, check, directory }) {
+    const disk = path.join(directory, "disk");
     fs.mkdirSync(disk);
     const mounted = await run("mount", ["-t", "tmpfs", "-o", `size=${DISK}`, "naru", disk]);
     if (mounted.code !== 0) {
@@ -37,7 +37,7 @@ export const diskFull: Suite = {
       const ballast = path.join(disk, "ballast");
       fs.writeFileSync(ballast, new Uint8Array(BALLAST_BYTES));
       const data = path.join(disk, "data");
-      await using broker = await target.start({ folder: data });
+      await using broker = await target.start({ directory: data });
       using connection = await WireConnection.open(broker);
       await createTopic(connection, at.topic);
       let acknowledged = 0;
@@ -67,7 +67,7 @@ export const diskFull: Suite = {
       });
       await check("all records are present after a restart", async () => {
         await broker.stop();
-        await using again = await target.start({ folder: data });
+        await using again = await target.start({ directory: data });
         using reader = await WireConnection.open(again);
         assert.equal((await readAll(reader, at)).length, acknowledged + 1);
         await again.stop();

@@ -10,9 +10,9 @@ import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
 import { fill } from "./sample-batches.ts";
 
 /** Returns the files with a suffix, searching the directory recursively. */
-function filesEnding(folder: string, ending: string): string[] {
-  const names = fs.readdirSync(folder, { recursive: true, encoding: "utf8" });
-  return names.filter((name) => name.endsWith(ending)).map((name) => path.join(folder, name));
+function filesEnding(directory: string, ending: string): string[] {
+  const names = fs.readdirSync(directory, { recursive: true, encoding: "utf8" });
+  return names.filter((name) => name.endsWith(ending)).map((name) => path.join(directory, name));
 }
 
 /** Checks that kafka-dump-log can read the data directory after a clean shutdown. */
@@ -21,9 +21,9 @@ export const dumpLog: Suite = {
   about: "kafka-dump-log reads segments, indexes, snapshots and the metadata log",
   targets: bothTargets,
   needs: [apacheKafka],
-  async run({ target, check, folder }) {
-    const data = path.join(folder, "data");
-    await fillFolder(target, data);
+  async run({ target, check, directory }) {
+    const data = path.join(directory, "data");
+    await fillDirectory(target, data);
     using tools = new KafkaTools();
     const dump = async (files: readonly string[], ...words: string[]): Promise<string> => {
       assert.notEqual(files.length, 0, "there are no such files");
@@ -42,9 +42,9 @@ export const dumpLog: Suite = {
 
 type Dump = (files: readonly string[], ...words: string[]) => Promise<string>;
 
-async function fillFolder(target: Target, data: string): Promise<void> {
+async function fillDirectory(target: Target, data: string): Promise<void> {
   const settings = { "log.index.interval.bytes": "1024" };
-  await using broker = await target.start({ folder: data, settings });
+  await using broker = await target.start({ directory: data, settings });
   using connection = await WireConnection.open(broker);
   await fill(connection);
   // Fill several minimum-size segments, each with index entries.

@@ -2,7 +2,7 @@ import * as path from "node:path";
 import { oldestFormat } from "@naru/harness/apache-kafka/server";
 
 /** A data directory written by Apache Kafka, with a text file that lists its contents. */
-export interface GoldenFolder {
+export interface GoldenDirectory {
   readonly name: string;
   readonly about: string;
   /** Arguments for `kafka-storage format`. */
@@ -14,7 +14,7 @@ export interface GoldenFolder {
 
 const closed = ["commit:5", "abort:3", "commit:2", "abort:1"];
 
-export const goldenFolders: readonly GoldenFolder[] = [
+export const goldenDirectories: readonly GoldenDirectory[] = [
   {
     name: "metadata-25-stopped",
     about: "metadata.version 25, stopped cleanly",
@@ -41,11 +41,11 @@ export const goldenFolders: readonly GoldenFolder[] = [
 const home = path.join(import.meta.dirname, "..", "..", "golden");
 
 /** Returns the path of the committed directory. */
-export function pathOf(folder: GoldenFolder): string {
-  return path.join(home, folder.name);
+export function pathOf(directory: GoldenDirectory): string {
+  return path.join(home, directory.name);
 }
 
 /** Returns the path of the file that lists the directory's expected contents. */
-export function expectedFileOf(folder: GoldenFolder): string {
-  return path.join(home, `${folder.name}.txt`);
+export function expectedFileOf(directory: GoldenDirectory): string {
+  return path.join(home, `${directory.name}.txt`);
 }

@@ -18,8 +18,8 @@ export const journalHandover: Suite = {
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 180_000,
-  async run({ check, folder }) {
-    const data = path.join(folder, "data");
+  async run({ check, directory }) {
+    const data = path.join(directory, "data");
     const values: string[] = [];
     const journalFiles = (): string[] =>
       fs
@@ -27,28 +27,28 @@ export const journalHandover: Suite = {
         .filter((name) => name.includes("naru-journal"));
 
     await check("Naru restores lost segment data from its journal", async () => {
-      await using first = await startNaru({ folder: data });
+      await using first = await startNaru({ directory: data });
       await produce(first, values);
       await first.kill();
       for (const partition of PARTITIONS) {
         const segment = path.join(data, `${TOPIC}-${partition}`, `${"0".repeat(20)}.log`);
         fs.truncateSync(segment, fs.statSync(segment).size - 100);
       }
-      await using second = await startNaru({ folder: data });
+      await using second = await startNaru({ directory: data });
       assert.deepEqual(await consume(second), values.toSorted());
       await produce(second, values);
       await second.kill();
       assert.equal(journalFiles().length, PARTITIONS.length + 1);
     });
     await check("after a kill, Kafka has all records and removes Naru's marker files", async () => {
-      await using kafka = await startKafka({ folder: data });
+      await using kafka = await startKafka({ directory: data });
       assert.deepEqual(await consume(kafka), values.toSorted());
       assert.deepEqual(journalFiles(), ["naru-journal"]);
       await produce(kafka, values);
       await kafka.kill();
     });
     await check("Naru renames its outdated journal to .stale, and has every record", async () => {
-      await using naru = await startNaru({ folder: data });
+      await using naru = await startNaru({ directory: data });
       assert.deepEqual(await consume(naru), values.toSorted());
       await produce(naru, values);
       await naru.stop();

@@ -28,9 +28,9 @@ export const kill: Suite = {
   limitMs: 240_000,
   checkLimitMs: 120_000,
   async run(context) {
-    const { target, check, folder } = context;
-    const data = path.join(folder, "data");
-    let broker: RunningBroker | undefined = await target.start({ folder: data });
+    const { target, check, directory } = context;
+    const data = path.join(directory, "data");
+    let broker: RunningBroker | undefined = await target.start({ directory: data });
     {
       using connection = await WireConnection.open(broker);
       await createTopic(connection, "numbers", { partitions: PARTITIONS });
@@ -46,7 +46,7 @@ export const kill: Suite = {
         const killed = broker!;
         broker = undefined;
         await killed.kill();
-        broker = await target.start({ folder: data });
+        broker = await target.start({ directory: data });
         assert.ok(
           writers.every(({ count }, i) => count > before[i]!),
           `${before.join()} to ${writers.map(({ count }) => count).join()}`,
@@ -67,27 +67,30 @@ export const kill: Suite = {
 };
 
 async function checkCrashLoop(
-  { check, target, folder }: SuiteContext,
+  { check, target, directory }: SuiteContext,
   data: string,
   writers: readonly NumberWriter[],
 ): Promise<void> {
   await check(`${CRASH_LOOP_ROUNDS} kills during startup leave the data intact`, async () => {
     const files = countFiles(data);
     for (let round = 0; round < CRASH_LOOP_ROUNDS; round += 1) {
-      const child = await spawnNaru({ folder: data });
+      const child = await spawnNaru({ directory: data });
       await timers.setTimeout(Math.random() * CRASH_LOOP_MS_MAX);
       child.signal("SIGKILL");
       await child.exited;
     }
-    await using broker = await target.start({ folder: data });
+    await using broker = await target.start({ directory: data });
     using connection = await WireConnection.open(broker);
     for (const writer of writers) await writer.check(connection);
     await broker.stop();
     const after = countFiles(data);
-    assert.ok(after <= files + CRASH_LOOP_ROUNDS, `${files} files grew to ${after} in ${folder}`);
+    assert.ok(
+      after <= files + CRASH_LOOP_ROUNDS,
+      `${files} files grew to ${after} in ${directory}`,
+    );
   });
 }
 
-function countFiles(folder: string): number {
-  return fs.readdirSync(folder, { recursive: true }).length;
+function countFiles(directory: string): number {
+  return fs.readdirSync(directory, { recursive: true }).length;
 }

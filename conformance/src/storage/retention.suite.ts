@@ -47,7 +47,7 @@ export const retention: Suite = {
       const full = await write(broker, { forMs: FULL_MS, perSecond: Infinity });
       const perSecond = full.count / 2 / (FULL_MS / 1000);
       note(`half of the load: ${Math.round(perSecond)} batches of ${BATCH_RECORDS} a second.`);
-      const segmentWatch = new SegmentWatch(path.join(broker.folder, "expiring-0"));
+      const segmentWatch = new SegmentWatch(path.join(broker.directory, "expiring-0"));
       const watching = segmentWatch.run();
       const half = await write(broker, { forMs: HALF_MS, perSecond });
       segmentWatch.stop();
@@ -62,7 +62,7 @@ export const retention: Suite = {
       );
     });
     await check("the cleaner kept compacting during the load", () => {
-      const file = path.join(broker.folder, "cleaner-offset-checkpoint");
+      const file = path.join(broker.directory, "cleaner-offset-checkpoint");
       assert.match(fs.readFileSync(file, "utf8"), /^compacted 0 [1-9]\d{3,}$/m);
     });
   },
@@ -120,14 +120,14 @@ function someRecords(timestamp: number): Uint8Array {
 
 /** Polls a partition directory to record when its closed segments are deleted. */
 class SegmentWatch {
-  readonly #folder: string;
+  readonly #directory: string;
   /** The end offset of each closed segment and when it was last seen, by base offset. */
   readonly #closed = new Map<number, { readonly end: number; seenAt: number }>();
   #present = new Set<number>();
   #isOver = false;
 
-  constructor(folder: string) {
-    this.#folder = folder;
+  constructor(directory: string) {
+    this.#directory = directory;
   }
 
   get goneCount(): number {
@@ -140,7 +140,7 @@ class SegmentWatch {
 
   async run(): Promise<void> {
     while (!this.#isOver) {
-      const names = fs.readdirSync(this.#folder).filter((name) => name.endsWith(".log"));
+      const names = fs.readdirSync(this.#directory).filter((name) => name.endsWith(".log"));
       const bases = names.map((name) => Number.parseInt(name, 10)).toSorted((a, b) => a - b);
       const seenAt = Date.now();
       for (const [index, base] of bases.slice(0, -1).entries()) {

@@ -1,34 +1,39 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { apacheKafkaMissing, javaWords } from "@naru/harness/apache-kafka/installation";
+import { apacheKafkaMissing, javaArgs } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
 import { output } from "@naru/harness/processes";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, createTopic, produce, textRecord } from "@naru/harness/wire/topic";
 import { transactionsFile } from "../runner/java-programs.ts";
 import { fill } from "./sample-batches.ts";
 import { contentsOf } from "./directory-contents.ts";
-import { expectedFileOf, goldenFolders, type GoldenFolder, pathOf } from "./golden-directories.ts";
+import {
+  expectedFileOf,
+  goldenDirectories,
+  type GoldenDirectory,
+  pathOf,
+} from "./golden-directories.ts";
 
 /** Bytes of trailing zeros to keep in an index file, which Kafka preallocates to 10 MiB. */
 const ZEROS_KEPT = 1_200;
 
 /** Regenerates the committed directories with the default Apache Kafka version. */
-export async function makeFolders(): Promise<void> {
+export async function makeDirectories(): Promise<void> {
   const missing = await apacheKafkaMissing();
   if (missing !== undefined) throw new Error(`golden folders: ${missing}.`);
-  for (const folder of goldenFolders) {
-    const lines = await make(folder);
-    console.log(`${pathOf(folder)}: ${lines} lines`);
+  for (const directory of goldenDirectories) {
+    const lines = await make(directory);
+    console.log(`${pathOf(directory)}: ${lines} lines`);
   }
 }
 
-async function make(folder: GoldenFolder): Promise<number> {
-  const data = newFolder("golden");
-  await using broker = await startKafka({ folder: data, format: folder.format });
+async function make(directory: GoldenDirectory): Promise<number> {
+  const data = newDirectory("golden");
+  await using broker = await startKafka({ directory: data, format: directory.format });
   using connection = await WireConnection.open(broker);
-  await fill(connection, { deletesRecords: folder.end === "stop" });
+  await fill(connection, { deletesRecords: directory.end === "stop" });
   await createTopic(connection, "compacted", { configs: { "cleanup.policy": "compact" } });
   for (let i = 0; i < 4; i += 1) {
     const records = [0, 1, 2].map((j) =>
@@ -39,16 +44,16 @@ async function make(folder: GoldenFolder): Promise<number> {
   }
   // Disable retention, because this topic's records have timestamps in 2023.
   await createTopic(connection, "paid", { configs: { "retention.ms": "-1" } });
-  const words = [transactionsFile, broker.bootstrap, "paid", ...folder.transactions];
-  await output("java", javaWords(words));
+  const words = [transactionsFile, broker.bootstrap, "paid", ...directory.transactions];
+  await output("java", javaArgs(words));
   const lines = await contentsOf(connection);
-  await broker[folder.end]();
-  fs.rmSync(pathOf(folder), { recursive: true, force: true });
-  fs.cpSync(data, pathOf(folder), { recursive: true });
-  for (const name of fs.readdirSync(pathOf(folder), { recursive: true, encoding: "utf8" })) {
-    if (/\.(time|txn)?index$/.test(name)) cutZeros(path.join(pathOf(folder), name));
+  await broker[directory.end]();
+  fs.rmSync(pathOf(directory), { recursive: true, force: true });
+  fs.cpSync(data, pathOf(directory), { recursive: true });
+  for (const name of fs.readdirSync(pathOf(directory), { recursive: true, encoding: "utf8" })) {
+    if (/\.(time|txn)?index$/.test(name)) cutZeros(path.join(pathOf(directory), name));
   }
-  fs.writeFileSync(expectedFileOf(folder), `${lines.join("\n")}\n`);
+  fs.writeFileSync(expectedFileOf(directory), `${lines.join("\n")}\n`);
   return lines.length;
 }
 

@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { lastLines, RunningProcess } from "@naru/harness/processes";
 import { pythonCommand } from "../runner/toolchains.ts";
 
@@ -88,7 +88,7 @@ export function javaCopier(work: CopyWork, partition: number): Copier {
   };
   const words = Object.entries(options).flatMap(([key, value]) => [`--${key}`, String(value)]);
   const main = ["org.apache.kafka.tools.TransactionalMessageCopier", ...words];
-  const all = javaWords([...main, "--enable-random-aborts", "--use-group-metadata"], {
+  const all = javaArgs([...main, "--enable-random-aborts", "--use-group-metadata"], {
     heap: "-Xmx128M",
     logLevel: "ERROR",
   });

@@ -33,12 +33,12 @@ export const exactlyOnce: Suite = {
   limitMs: LIMIT_MS.all,
   checkLimitMs: LIMIT_MS.all,
   async run(context) {
-    const { check, folder, isLong, note, target } = context;
+    const { check, directory, isLong, note, target } = context;
     const records = recordsOf[isLong ? "all" : "some"];
     const seed = seedOfRun();
     note(`seed ${seed}`);
     await using broker = await RestartableBroker.start(target, {
-      folder: path.join(folder, "data"),
+      directory: path.join(directory, "data"),
       settings,
     });
     await makeNumbers(broker, records);

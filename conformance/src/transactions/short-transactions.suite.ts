@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { startNaruInMemory } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { apacheKafka } from "@naru/harness/prerequisites";
@@ -48,7 +48,7 @@ async function runProducer(
   for (const words of [`abort:${aborts}`, `commit:${commits}`]) {
     await check(`${where}: transactions ${words.replace(":", " ")} times in a row`, async () => {
       const all = [program, broker.bootstrap, "paid", words];
-      note((await output("java", javaWords(all), { limitMs: LONG_LIMIT_MS })).trim());
+      note((await output("java", javaArgs(all), { limitMs: LONG_LIMIT_MS })).trim());
     });
   }
   await check(`${where}: the broker shuts down on request`, () => broker.stop());

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { apacheKafka } from "@naru/harness/prerequisites";
@@ -36,7 +36,7 @@ const clients = {
   java: (words: readonly string[]) =>
     output(
       "java",
-      javaWords([
+      javaArgs([
         path.join(import.meta.dirname, "../../programs/transactions/Session.java"),
         ...words,
       ]),
@@ -52,10 +52,10 @@ export const transactionRecords: Suite = {
   about: "a session with transactions writes the records that Apache Kafka writes, in its batches",
   targets: bothTargets,
   needs: [apacheKafka, confluentKafka],
-  async run({ target, check, folder }) {
+  async run({ target, check, directory }) {
     using tools = new KafkaTools();
-    const data = path.join(folder, "data");
-    await using broker = await target.start({ folder: data, settings });
+    const data = path.join(directory, "data");
+    await using broker = await target.start({ directory: data, settings });
     using connection = await WireConnection.open(broker);
     await createTopic(connection, paid.topic);
     for (const client of ["librdkafka", "java"] as const) {

@@ -38,8 +38,8 @@ export const transactionSwap: Suite = {
   needs: [apacheKafka, command("kcat")],
   limitMs: 400_000,
   checkLimitMs: 120_000,
-  async run({ check, folder }) {
-    const data = path.join(folder, "data");
+  async run({ check, directory }) {
+    const data = path.join(directory, "data");
     const lives: readonly (readonly [string, Start])[] = [
       ["Naru", startNaru],
       ["Apache Kafka on its directory", startKafka],
@@ -48,7 +48,7 @@ export const transactionSwap: Suite = {
     ];
     for (const [index, [name, start]] of lives.entries()) {
       await check(`${name}: ends inherited transactions, and leaves new ones open`, async () => {
-        await using broker = await start({ folder: data, settings });
+        await using broker = await start({ directory: data, settings });
         using connection = await WireConnection.open(broker);
         if (index > 0) await checkLeft(broker, connection, index - 1);
         await leave(connection, index);

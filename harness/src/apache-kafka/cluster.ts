@@ -13,35 +13,35 @@ const HEAP = "-Xms128M -Xmx384M";
  */
 export class KafkaCluster implements AsyncDisposable {
   readonly #properties: readonly string[];
-  readonly #folders: readonly string[];
+  readonly #directories: readonly string[];
   readonly #ports: readonly number[];
   readonly #nodes: (RunningBroker | undefined)[] = [];
 
-  private constructor(at: { properties: string[]; folders: string[]; ports: number[] }) {
+  private constructor(at: { properties: string[]; directories: string[]; ports: number[] }) {
     this.#properties = at.properties;
-    this.#folders = at.folders;
+    this.#directories = at.directories;
     this.#ports = at.ports;
   }
 
-  /** Starts three nodes with data directories under `folder`. `settings` apply to every node. */
+  /** Starts three nodes with data directories under `directory`. `settings` apply to every node. */
   static async start(
-    folder: string,
+    directory: string,
     settings: Readonly<Record<string, string>> = {},
   ): Promise<KafkaCluster> {
     const clusterId = randomUuid();
     const controllerPort = await freePort();
-    const at = { properties: [] as string[], folders: [] as string[], ports: [] as number[] };
+    const at = { properties: [] as string[], directories: [] as string[], ports: [] as number[] };
     for (const nodeId of [1, 2, 3]) {
       const port = await freePort();
-      const data = path.join(folder, `node-${nodeId}`);
-      const file = path.join(folder, `node-${nodeId}.properties`);
+      const data = path.join(directory, `node-${nodeId}`);
+      const file = path.join(directory, `node-${nodeId}.properties`);
       const all = { ...nodeSettings(nodeId, port, controllerPort), "log.dirs": data, ...settings };
       const lines = Object.entries(all).map(([key, value]) => `${key}=${value}\n`);
       fs.writeFileSync(file, lines.join(""));
       const kind = nodeId === 1 ? "--standalone" : "--no-initial-controllers";
       await formatStorage(file, { clusterId, flags: [kind] });
       at.properties.push(file);
-      at.folders.push(data);
+      at.directories.push(data);
       at.ports.push(port);
     }
     const cluster = new KafkaCluster(at);
@@ -56,8 +56,8 @@ export class KafkaCluster implements AsyncDisposable {
   async startNode(nodeId: number): Promise<void> {
     const index = nodeId - 1;
     const words = kafkaNodeArguments(this.#properties[index]!, { heap: HEAP });
-    const [port, folder] = [this.#ports[index]!, this.#folders[index]!];
-    this.#nodes[index] = await startBrokerProcess({ command: "java", words, port, folder });
+    const [port, directory] = [this.#ports[index]!, this.#directories[index]!];
+    this.#nodes[index] = await startBrokerProcess({ command: "java", words, port, directory });
   }
 
   /** Kills a node with SIGKILL. */

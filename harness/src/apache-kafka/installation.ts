@@ -25,16 +25,16 @@ export const olderKafkaVersion = "3.9.1";
 export const newerKafkaVersion = "4.4.0";
 
 /** Directory for downloads and builds. NARU_CONFORMANCE_CACHE overrides it. */
-export const cacheFolder =
+export const cacheDirectory =
   process.env["NARU_CONFORMANCE_CACHE"] ?? path.join(os.homedir(), ".cache", "naru-conformance");
 
 /** Returns the directory of a version's jars. */
-export function librariesFolder(version = kafkaVersion): string {
-  return path.join(cacheFolder, version, "libs");
+export function librariesDirectory(version = kafkaVersion): string {
+  return path.join(cacheDirectory, version, "libs");
 }
 
 /** Stored with the jars, so that it is deleted with them. */
-const classArchive = path.join(librariesFolder(), "classes.jsa");
+const classArchive = path.join(librariesDirectory(), "classes.jsa");
 const ARCHIVE_LIMIT_MS = 180_000;
 
 const responses = new Map<string, Promise<string | undefined>>();
@@ -47,7 +47,7 @@ export function apacheKafkaMissing(version = kafkaVersion): Promise<string | und
 }
 
 async function install(version: string): Promise<string | undefined> {
-  const libraries = librariesFolder(version);
+  const libraries = librariesDirectory(version);
   // Excludes the 3.x logging binding. The POM declares the 4.x binding, and SLF4J allows only one.
   const options = [`-Dkafka.version=${version}`, "-DexcludeArtifactIds=slf4j-reload4j"];
   const missing = await downloadJars({ name: `Apache Kafka ${version}`, pom, libraries, options });
@@ -61,10 +61,13 @@ async function install(version: string): Promise<string | undefined> {
  */
 async function archiveClasses(): Promise<void> {
   if (fs.existsSync(classArchive)) return;
-  const folder = fs.mkdtempSync(`${classArchive}-`);
-  const [list, archive] = [path.join(folder, "classes.txt"), path.join(folder, "classes.jsa")];
+  const directory = fs.mkdtempSync(`${classArchive}-`);
+  const [list, archive] = [
+    path.join(directory, "classes.txt"),
+    path.join(directory, "classes.jsa"),
+  ];
   const ports = [await freePort(), await freePort()].map(String);
-  const program = javaWords([path.join(here, "UsualClasses.java"), folder, ...ports]);
+  const program = javaArgs([path.join(here, "UsualClasses.java"), directory, ...ports]);
   const limit = { limitMs: ARCHIVE_LIMIT_MS };
   await run("java", [`-XX:DumpLoadedClassList=${list}`, ...program], limit);
   const dump = [
@@ -72,12 +75,12 @@ async function archiveClasses(): Promise<void> {
     `-XX:SharedClassListFile=${list}`,
     `-XX:SharedArchiveFile=${archive}`,
   ];
-  if ((await run("java", javaWords(dump), limit)).code === 0) fs.renameSync(archive, classArchive);
-  fs.rmSync(folder, { recursive: true });
+  if ((await run("java", javaArgs(dump), limit)).code === 0) fs.renameSync(archive, classArchive);
+  fs.rmSync(directory, { recursive: true });
 }
 
 /** Returns the arguments of `java` that run a class or source file with Kafka's classpath. */
-export function javaWords(
+export function javaArgs(
   main: readonly string[],
   options: {
     heap?: string;
@@ -104,7 +107,7 @@ export function javaWords(
     `-Dlog4j2.configurationFile=${loggingFile}`,
     "-cp",
     [
-      path.join(librariesFolder(options.version), "*"),
+      path.join(librariesDirectory(options.version), "*"),
       ...(options.classes === undefined ? [] : [options.classes]),
     ].join(":"),
     ...main,

@@ -1,7 +1,7 @@
 // Formats and launches Apache Kafka nodes. Every test and benchmark with a Java node uses this.
 import { randomBytes } from "node:crypto";
 import { output } from "../processes.ts";
-import { javaWords } from "./installation.ts";
+import { javaArgs } from "./installation.ts";
 
 const FORMAT_LIMIT_MS = 60_000;
 
@@ -21,7 +21,7 @@ export function kafkaNodeArguments(
   propertiesFile: string,
   { jvmFlags = [], ...options }: LaunchOptions = {},
 ): string[] {
-  return javaWords([...jvmFlags, "kafka.Kafka", propertiesFile], options);
+  return javaArgs([...jvmFlags, "kafka.Kafka", propertiesFile], options);
 }
 
 export interface FormatOptions extends Pick<LaunchOptions, "version"> {
@@ -37,7 +37,7 @@ export async function formatStorage(
 ): Promise<void> {
   // The flag and its value are one argument, because an id can start with a hyphen.
   const format = ["format", `--cluster-id=${clusterId}`, "--config", propertiesFile, ...flags];
-  await output("java", javaWords(["kafka.tools.StorageTool", ...format], { version }), {
+  await output("java", javaArgs(["kafka.tools.StorageTool", ...format], { version }), {
     limitMs: FORMAT_LIMIT_MS,
   });
 }

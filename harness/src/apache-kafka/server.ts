@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { newFolder } from "../temp-directories.ts";
+import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import { startBrokerProcess } from "../brokers/broker-process.ts";
 import type { RunningBroker, StartOptions, Target } from "../brokers/target.ts";
@@ -20,17 +20,17 @@ export const oldestFormat = ["--release-version", "4.0-IV3"];
 
 /** Starts one Apache Kafka node that is both broker and controller. */
 export async function startKafka(options: KafkaStartOptions = {}): Promise<RunningBroker> {
-  const folder = options.folder ?? newFolder("apache-kafka");
+  const directory = options.directory ?? newDirectory("apache-kafka");
   const port = options.port ?? (await freePort());
-  const properties = path.join(newFolder("properties"), "server.properties");
-  const settings = { ...kafkaSettings(folder, port, await freePort()), ...options.settings };
+  const properties = path.join(newDirectory("properties"), "server.properties");
+  const settings = { ...kafkaSettings(directory, port, await freePort()), ...options.settings };
   fs.writeFileSync(
     properties,
     Object.entries(settings)
       .map(([key, value]) => `${key}=${value}\n`)
       .join(""),
   );
-  if (!fs.existsSync(path.join(folder, "meta.properties"))) {
+  if (!fs.existsSync(path.join(directory, "meta.properties"))) {
     const { format = oldestFormat, version } = options;
     const flags = ["--standalone", ...format];
     await formatStorage(properties, { clusterId: randomUuid(), flags, version });
@@ -40,11 +40,11 @@ export async function startKafka(options: KafkaStartOptions = {}): Promise<Runni
     version: options.version,
     jvmFlags: options.jvmFlags ?? [],
   });
-  return startBrokerProcess({ command: "java", words, port, folder });
+  return startBrokerProcess({ command: "java", words, port, directory });
 }
 
 function kafkaSettings(
-  folder: string,
+  directory: string,
   port: number,
   controllerPort: number,
 ): Record<string, string> {
@@ -55,7 +55,7 @@ function kafkaSettings(
     "advertised.listeners": `PLAINTEXT://127.0.0.1:${port}`,
     "controller.listener.names": "CONTROLLER",
     "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
-    "log.dirs": folder,
+    "log.dirs": directory,
     "offsets.topic.num.partitions": "1",
     "offsets.topic.replication.factor": "1",
     "transaction.state.log.num.partitions": "1",

@@ -1,6 +1,6 @@
 import { type Finished, run, RunningProcess } from "../processes.ts";
 import { within } from "../waiting.ts";
-import { driverFile, javaWords } from "./installation.ts";
+import { driverFile, javaArgs } from "./installation.ts";
 
 /** Main classes of Kafka's command-line tools, by script name. */
 const toolClasses = {
@@ -52,7 +52,7 @@ export class KafkaTools implements Disposable {
 
   /** Runs a tool in a separate Java process, for tools that call System.exit. */
   async runAlone(tool: ToolName, words: readonly string[]): Promise<Finished> {
-    return run("java", javaWords([toolClasses[tool], ...words], { logLevel: "ERROR" }));
+    return run("java", javaArgs([toolClasses[tool], ...words], { logLevel: "ERROR" }));
   }
 
   /** Runs any class that has a main method. */
@@ -86,7 +86,7 @@ export class KafkaTools implements Disposable {
 
   #ensureDriver(): RunningProcess {
     if (this.#driver?.isRunning !== true) {
-      this.#driver = new RunningProcess("java", javaWords([driverFile], { logLevel: "ERROR" }));
+      this.#driver = new RunningProcess("java", javaArgs([driverFile], { logLevel: "ERROR" }));
       this.#responsesRead = 0;
     }
     return this.#driver;

@@ -5,11 +5,11 @@ import type { RunningBroker } from "../brokers/target.ts";
 import { freePort } from "../ports.ts";
 import type { Need } from "../prerequisites.ts";
 import { RunningProcess } from "../processes.ts";
-import { newFolder } from "../temp-directories.ts";
+import { newDirectory } from "../temp-directories.ts";
 import { until } from "../waiting.ts";
 import { calls } from "../wire/calls.ts";
 import { WireConnection } from "../wire/connection.ts";
-import { javaWords, librariesFolder } from "./installation.ts";
+import { javaArgs, librariesDirectory } from "./installation.ts";
 import { kafkaNodeArguments } from "./launcher.ts";
 import { downloadJars } from "./maven.ts";
 
@@ -25,7 +25,7 @@ export function zooKeeperKafka(version: string): Need {
   const jars = {
     name: `Apache Kafka ${version}`,
     pom: path.join(resources, "pom.xml"),
-    libraries: librariesFolder(version),
+    libraries: librariesDirectory(version),
     options: [`-Dkafka.version=${version}`],
   };
   return { missing: () => downloadJars(jars) };
@@ -52,14 +52,14 @@ export async function startZooKeeperCluster(
 
 function startZooKeeper(version: string, port: number): RunningProcess {
   const properties = propertiesFile({
-    dataDir: newFolder("zookeeper"),
+    dataDir: newDirectory("zookeeper"),
     clientPortAddress: "127.0.0.1",
     clientPort: port,
     forceSync: "no",
     "admin.enableServer": "false",
   });
   const main = [LOGGING, "org.apache.zookeeper.server.ZooKeeperServerMain", properties];
-  return new RunningProcess("java", javaWords(main, { version }));
+  return new RunningProcess("java", javaArgs(main, { version }));
 }
 
 async function startBroker(
@@ -67,16 +67,16 @@ async function startBroker(
   id: number,
   settings: Settings,
 ): Promise<RunningBroker> {
-  const [port, folder] = [await freePort(), newFolder("apache-kafka")];
+  const [port, directory] = [await freePort(), newDirectory("apache-kafka")];
   const properties = propertiesFile({
     "broker.id": id,
     listeners: `PLAINTEXT://127.0.0.1:${port}`,
-    "log.dirs": folder,
+    "log.dirs": directory,
     "zookeeper.session.timeout.ms": TIMEOUT_MS,
     ...settings,
   });
   const words = kafkaNodeArguments(properties, { version, jvmFlags: [LOGGING] });
-  return startBrokerProcess({ command: "java", words, port, folder });
+  return startBrokerProcess({ command: "java", words, port, directory });
 }
 
 /** Waits until a broker's metadata has all brokers and a controller. Returns the controller ID. */
@@ -89,7 +89,7 @@ function untilComplete(broker: RunningBroker): Promise<number> {
 }
 
 function propertiesFile(settings: Settings): string {
-  const file = path.join(newFolder("properties"), "server.properties");
+  const file = path.join(newDirectory("properties"), "server.properties");
   const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
   fs.writeFileSync(file, lines.join(""));
   return file;

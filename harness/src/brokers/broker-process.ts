@@ -7,7 +7,7 @@ export interface BrokerProcess {
   readonly command: string;
   readonly words: readonly string[];
   readonly port: number;
-  readonly folder: string;
+  readonly directory: string;
 }
 
 const STOP_LIMIT_MS = 30_000;
@@ -16,7 +16,7 @@ const ENDED_BY_SIGTERM = 143;
 
 /** Starts a broker process and waits until it responds to requests. */
 export async function startBrokerProcess(options: BrokerProcess): Promise<RunningBroker> {
-  const { port, folder } = options;
+  const { port, directory } = options;
   const child = new RunningProcess(options.command, options.words);
   const host = "127.0.0.1";
   await untilServing({ host, port }, child);
@@ -36,7 +36,7 @@ export async function startBrokerProcess(options: BrokerProcess): Promise<Runnin
     host,
     port,
     bootstrap: `${host}:${port}`,
-    folder,
+    directory,
     pid: child.pid,
     output: () => child.output,
     exited: child.exited.then(() => undefined),

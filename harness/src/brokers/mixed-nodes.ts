@@ -5,7 +5,7 @@ import { Kafka, type Admin } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { formatStorage, kafkaNodeArguments, randomUuid } from "../apache-kafka/launcher.ts";
 import { naruCommand } from "./naru.ts";
-import { newFolder } from "../temp-directories.ts";
+import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import { lastLines, RunningProcess } from "../processes.ts";
 import { HopelessError, until, within } from "../waiting.ts";
@@ -51,7 +51,7 @@ export class MixedNodes implements AsyncDisposable {
   readonly brokerIds: readonly number[];
   readonly kinds = new Map<number, Kind>();
   readonly #options: NodesOptions;
-  readonly #folder = newFolder("nodes");
+  readonly #directory = newDirectory("nodes");
   readonly #ports = new Map<number, number>();
   readonly #running = new Map<number, RunningProcess>();
   #kafka: Kafka | undefined;
@@ -97,7 +97,7 @@ export class MixedNodes implements AsyncDisposable {
   }
 
   dataDir(id: number): string {
-    return path.join(this.#folder, `node-${id}`);
+    return path.join(this.#directory, `node-${id}`);
   }
 
   process(id: number): RunningProcess {

@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import { newFolder } from "../temp-directories.ts";
+import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import { startBrokerProcess } from "./broker-process.ts";
 import { RunningProcess } from "../processes.ts";
@@ -13,30 +13,30 @@ export const naruCommand = path.join(repository, "bin", "naru");
 
 /** Runs `naru start` as a child process and waits until it responds to requests. */
 export async function startNaru(options: StartOptions = {}): Promise<RunningBroker> {
-  const folder = options.folder ?? newFolder("naru");
+  const directory = options.directory ?? newDirectory("naru");
   const port = options.port ?? (await freePort());
-  const words = startWords(folder, port, options.settings);
-  return startBrokerProcess({ command: naruCommand, words, port, folder });
+  const words = startWords(directory, port, options.settings);
+  return startBrokerProcess({ command: naruCommand, words, port, directory });
 }
 
 /** Starts Naru as a child process with in-memory storage. */
 export async function startNaruInMemory(): Promise<RunningBroker> {
   const port = await freePort();
   const words = ["start", "--memory", "--port", String(port)];
-  return startBrokerProcess({ command: naruCommand, words, port, folder: "" });
+  return startBrokerProcess({ command: naruCommand, words, port, directory: "" });
 }
 
 /** Runs `naru start` without waiting for it to become ready. */
-export async function spawnNaru(options: { folder: string }): Promise<RunningProcess> {
-  return new RunningProcess(naruCommand, startWords(options.folder, await freePort()));
+export async function spawnNaru(options: { directory: string }): Promise<RunningProcess> {
+  return new RunningProcess(naruCommand, startWords(options.directory, await freePort()));
 }
 
 function startWords(
-  folder: string,
+  directory: string,
   port: number,
   settings: Readonly<Record<string, string>> = {},
 ): string[] {
-  const words = ["start", "--data-dir", folder, "--port", String(port), "--log-level", "info"];
+  const words = ["start", "--data-dir", directory, "--port", String(port), "--log-level", "info"];
   for (const [key, value] of Object.entries(settings)) words.push("--set", `${key}=${value}`);
   return words;
 }

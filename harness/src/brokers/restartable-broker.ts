@@ -4,7 +4,7 @@ import type { RunningBroker, StartOptions, Target } from "./target.ts";
 /** A broker that can be killed and restarted with the same data directory and port. */
 export class RestartableBroker implements AsyncDisposable {
   readonly bootstrap: string;
-  readonly folder: string;
+  readonly directory: string;
   kills = 0;
   readonly #target: Target;
   readonly #options: StartOptions;
@@ -15,12 +15,12 @@ export class RestartableBroker implements AsyncDisposable {
     this.#options = options;
     this.#running = running;
     this.bootstrap = running.bootstrap;
-    this.folder = running.folder;
+    this.directory = running.directory;
   }
 
   static async start(
     target: Target,
-    options: StartOptions & { readonly folder: string },
+    options: StartOptions & { readonly directory: string },
   ): Promise<RestartableBroker> {
     const fixed = { ...options, port: await freePort() };
     return new RestartableBroker(target, fixed, await target.start(fixed));

@@ -3,7 +3,7 @@ export type TargetName = "naru" | "apache-kafka";
 
 export interface StartOptions {
   /** Data directory. Default: a new temporary directory. */
-  readonly folder?: string;
+  readonly directory?: string;
   /** Broker configuration, as in server.properties. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Default: a free port. Set it so that clients can reconnect after a restart. */
@@ -16,7 +16,7 @@ export interface RunningBroker extends AsyncDisposable {
   readonly port: number;
   /** `host:port`. */
   readonly bootstrap: string;
-  readonly folder: string;
+  readonly directory: string;
   readonly pid: number;
   /** Returns the output of the process so far. */
   readonly output: () => string;

@@ -1,11 +1,11 @@
 import * as path from "node:path";
-import { cacheFolder } from "../apache-kafka/installation.ts";
+import { cacheDirectory } from "../apache-kafka/installation.ts";
 import { downloadJars } from "../apache-kafka/maven.ts";
 import { output } from "../processes.ts";
 import type { Need } from "../prerequisites.ts";
 
 const sources = path.join(import.meta.dirname, "..", "..", "kafka-streams");
-const libraries = path.join(cacheFolder, "kafka-streams", "libs");
+const libraries = path.join(cacheDirectory, "kafka-streams", "libs");
 
 /** Requires Kafka Streams and its test driver, which Maven downloads on first use. */
 export const javaStreams: Need = {
@@ -16,15 +16,15 @@ export const javaStreams: Need = {
 /** Compiles a program in `harness/kafka-streams`, and returns the arguments of `java` for it. */
 export async function compiledProgram(
   name: "Topologies" | "Shop" | "Stateful",
-  folder: string,
+  directory: string,
 ): Promise<string[]> {
-  const classPath = [folder, path.join(libraries, "*")].join(path.delimiter);
+  const classPath = [directory, path.join(libraries, "*")].join(path.delimiter);
   const words = [
     "-J-XX:TieredStopAtLevel=1",
     "-cp",
     classPath,
     "-d",
-    folder,
+    directory,
     path.join(sources, `${name}.java`),
   ];
   await output("javac", words, { limitMs: 180_000 });

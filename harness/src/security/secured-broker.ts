@@ -2,7 +2,7 @@ import { Kafka, type AclBinding } from "@naru/client";
 import { startKafka } from "../apache-kafka/server.ts";
 import { naruCommand } from "../brokers/naru.ts";
 import { startBrokerProcess } from "../brokers/broker-process.ts";
-import { newFolder } from "../temp-directories.ts";
+import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import type { RunningBroker, TargetName } from "../brokers/target.ts";
 import type { Address } from "../wire/connection.ts";
@@ -46,16 +46,16 @@ export async function startSecured(
     "controller.quorum.bootstrap.servers": controller,
     ...securitySettings(options),
   };
-  const folder = newFolder(target);
+  const directory = newDirectory(target);
   const words = [
     "start",
     "--data-dir",
-    folder,
+    directory,
     ...Object.entries(settings).flatMap((pair) => ["--set", pair.join("=")]),
   ];
   const broker = await (target === "naru"
-    ? startBrokerProcess({ command: naruCommand, words, port, folder })
-    : startKafka({ port, folder, settings }));
+    ? startBrokerProcess({ command: naruCommand, words, port, directory })
+    : startKafka({ port, directory, settings }));
   const kafka = new Kafka({ bootstrapServers: broker.bootstrap });
   for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
     await kafka
@@ -130,6 +130,6 @@ function securitySettings({ keys, users, settings }: SecuredOptions): Record<str
 }
 
 /** Parses the host and port of a listener address. */
-export function placeOf(address: string): Address {
+export function loopbackAddressOf(address: string): Address {
   return { host: "127.0.0.1", port: Number(address.split(":")[1]) };
 }

@@ -22,16 +22,16 @@ export class TestKeys {
   readonly keySet = JSON.stringify({
     keys: [{ ...this.signer.publicKey.export({ format: "jwk" }), kid: "one" }],
   });
-  readonly #folder: string;
+  readonly #directory: string;
 
-  private constructor(folder: string, authority: CertifiedKey) {
-    this.#folder = folder;
+  private constructor(directory: string, authority: CertifiedKey) {
+    this.#directory = directory;
     this.authority = authority;
   }
 
-  static async make(folder: string): Promise<TestKeys> {
+  static async make(directory: string): Promise<TestKeys> {
     const keys = new TestKeys(
-      folder,
+      directory,
       await makeCertificate({ subject: "CN=Test authority", nowMs: Date.now() }),
     );
     keys.write("ca.crt", keys.authority.certificate);
@@ -54,7 +54,7 @@ export class TestKeys {
   }
 
   fileOf(name: string): string {
-    return path.join(this.#folder, name);
+    return path.join(this.#directory, name);
   }
 
   /** Replaces a file atomically and returns its path. */

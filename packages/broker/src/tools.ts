@@ -21,8 +21,8 @@ export {
   metadataVersionName,
   metadataVersions,
 } from "./metadata/feature-levels.ts";
-export { BOOTSTRAP_CHECKPOINT, formatFolder } from "./server/data-folder/format-folder.ts";
-export { METADATA_FOLDER } from "./server/data-folder/partition-folders.ts";
+export { BOOTSTRAP_CHECKPOINT, formatDirectory } from "./server/data-directory/format-directory.ts";
+export { METADATA_DIRECTORY } from "./server/data-directory/partition-directories.ts";
 export {
   handOverQuorum,
   readControllerSettings,
@@ -30,8 +30,8 @@ export {
   readImage,
   readNodes,
   writeIdentity,
-} from "./server/metadata-log/controller-folder.ts";
-export { LOST_MAJORITY } from "./server/data-folder/data-folder-error.ts";
+} from "./server/metadata-log/controller-directory.ts";
+export { LOST_MAJORITY } from "./server/data-directory/data-folder-error.ts";
 export { rebuildQuorum } from "./server/quorum-rebuild/quorum-rebuild.ts";
 export {
   planRebuild,
@@ -39,7 +39,7 @@ export {
   type RebuildPlan,
 } from "./server/quorum-rebuild/rebuild-plan.ts";
 export type { SurvivingCopy } from "./server/quorum-rebuild/surviving-copies.ts";
-export type { Voter } from "./server/data-folder/format-folder.ts";
+export type { Voter } from "./server/data-directory/format-directory.ts";
 export { brokerConfigs } from "./config/broker-configs.ts";
 export { groupConfigs } from "./config/group-configs.ts";
 export { topicConfigs } from "./config/topic-configs.ts";
@@ -67,7 +67,7 @@ export {
   type Deletion,
   type SetAside,
   type TopicSize,
-} from "./server/data-folder/stopped-logs.ts";
+} from "./server/data-directory/stopped-logs.ts";
 export type {
   BrokerControls,
   HookedBrokerOptions,

@@ -6,9 +6,9 @@ import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
 import { replaceFile } from "../src/log/checkpoint-file.ts";
 import type { ControllerProperties } from "../src/server/combined-node/controller-properties.ts";
-import { readBootstrapRecords } from "../src/server/data-folder/bootstrap-checkpoint.ts";
-import { formatFolder } from "../src/server/data-folder/format-folder.ts";
-import { readIdentity } from "../src/server/metadata-log/controller-folder.ts";
+import { readBootstrapRecords } from "../src/server/data-directory/bootstrap-checkpoint.ts";
+import { formatDirectory } from "../src/server/data-directory/format-directory.ts";
+import { readIdentity } from "../src/server/metadata-log/controller-directory.ts";
 import { votersAt } from "../src/server/metadata-log/logs.fixture.ts";
 import { findLastVoters, rewriteVoters } from "../src/server/metadata-log/rewrite-voters.ts";
 import { readStoredMetadata } from "../src/server/metadata-log/stored-metadata.ts";
@@ -150,7 +150,7 @@ scenario(
     const identity = { clusterId: CLUSTER_ID, nodeId: 1, directoryId: CLUSTER_ID };
     const machine = nodes.machine(1);
     machine.disk.makeFolder("/data");
-    await formatFolder(machine, {
+    await formatDirectory(machine, {
       ...identity,
       path: "/data",
       voterEndpoint: null,

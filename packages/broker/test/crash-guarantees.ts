@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { Logger } from "@naru/runtime";
 import type { SimulatedNode, SimulatedRuntime } from "@naru/runtime/simulated";
 import { connect, nameOf, orders, startAt, type Guarantees } from "./crash-workload.ts";
-import { batchOf, type FetchedLog, type Place, type TestClient } from "./test-client.ts";
+import { batchOf, type FetchedLog, type TopicPartition, type TestClient } from "./test-client.ts";
 
 /**
  * Starts a broker on the post-crash disk, and checks its data against the responses that clients
@@ -38,7 +38,11 @@ export async function checkGuarantees(
   await broker.close();
 }
 
-async function checkLog(client: TestClient, place: Place, guarantees: Guarantees): Promise<void> {
+async function checkLog(
+  client: TestClient,
+  place: TopicPartition,
+  guarantees: Guarantees,
+): Promise<void> {
   const name = nameOf(place);
   const log = await client.fetchAll(place);
   assert.equal(log.error, "NONE", name);

@@ -3,13 +3,13 @@ import type { Logger } from "@naru/runtime";
 import { SimulatedNode, type SimulatedDisk, type SimulatedRuntime } from "@naru/runtime/simulated";
 import { startBroker } from "../src/server/start-broker.ts";
 import type { Broker } from "../src/server/broker.ts";
-import { TestClient, batchOf, type Place } from "./test-client.ts";
+import { TestClient, batchOf, type TopicPartition } from "./test-client.ts";
 
 export const DATA_DIR = "/data";
-export const orders: Place = { topic: "orders", partition: 0 };
-const ordersToo: Place = { topic: "orders", partition: 1 };
-const payments: Place = { topic: "payments", partition: 0 };
-const short: Place = { topic: "short", partition: 0 };
+export const orders: TopicPartition = { topic: "orders", partition: 0 };
+const ordersToo: TopicPartition = { topic: "orders", partition: 1 };
+const payments: TopicPartition = { topic: "payments", partition: 0 };
+const short: TopicPartition = { topic: "short", partition: 0 };
 
 /**
  * The guarantees given by the broker's responses, which must hold after any crash. Also tracks
@@ -33,7 +33,10 @@ export class Guarantees {
   /** Whether the clean shutdown marker may exist on disk. */
   mayBeClean = false;
 
-  keep(place: Place, records: { offset: number; values: readonly string[]; acks: -1 | 1 }): void {
+  keep(
+    place: TopicPartition,
+    records: { offset: number; values: readonly string[]; acks: -1 | 1 },
+  ): void {
     const kinds = records.acks === -1 ? [this.durable, this.written] : [this.written];
     for (const kind of kinds) {
       const known = kind.get(nameOf(place)) ?? new Map<number, string>();
@@ -52,7 +55,7 @@ export interface SentBatch {
   offset: number | undefined;
 }
 
-export function nameOf({ topic, partition }: Place): string {
+export function nameOf({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }
 
@@ -198,7 +201,7 @@ async function remove(client: TestClient, guarantees: Guarantees, name: string):
 async function send(
   client: TestClient,
   guarantees: Guarantees,
-  place: Place,
+  place: TopicPartition,
   records: { values: readonly string[]; timestamp: number; acks?: -1 | 1 },
 ): Promise<void> {
   const { values, timestamp, acks = -1 } = records;

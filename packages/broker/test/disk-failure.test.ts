@@ -131,9 +131,9 @@ describe("a full disk", () => {
   test("a partition whose directory cannot be created comes online once space is free", async () => {
     await inWorld(async (world) => {
       const { client, machine, send, sim } = world;
-      const inFolder = ({ path, kind }: { path: string; kind: string }): boolean =>
+      const inDirectory = ({ path, kind }: { path: string; kind: string }): boolean =>
         path.endsWith("/orders-0") && kind === "makeFolder";
-      const freeSpace = machine.disk.failAt(inFolder, "ENOSPC");
+      const freeSpace = machine.disk.failAt(inDirectory, "ENOSPC");
       assert.equal(await client.createTopic("orders"), "NONE");
       assert.equal((await send(orders, "too early")).error, "NOT_LEADER_OR_FOLLOWER");
       await client.createTopic("payments");

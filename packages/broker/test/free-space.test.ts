@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 import { trimStoppedLog } from "../src/log/trim-stopped-log.ts";
-import { StoppedLogs } from "../src/server/data-folder/stopped-logs.ts";
+import { StoppedLogs } from "../src/server/data-directory/stopped-logs.ts";
 import { connect, machineOf, orders, startAt } from "./crash-workload.ts";
 import { JournalRig } from "./journal.fixture.ts";
 import { loggerInto } from "./crash-guarantees.ts";

@@ -118,7 +118,7 @@ export abstract class GroupMember implements Owner {
   /** Fetches from each owned partition, and commits the new position. */
   async #read(client: TestClient): Promise<void> {
     for (const name of this.owned) {
-      const { topic, partition } = placeOf(this.world, name);
+      const { topic, partition } = topicPartitionOf(this.world, name);
       if (topic !== TOPIC) continue;
       const { world } = this;
       const before = this.#positions.get(name) ?? (await this.#committedOffset(client, partition));
@@ -134,7 +134,7 @@ export abstract class GroupMember implements Owner {
   }
 
   async #commit(client: TestClient, name: string, committedOffset: number): Promise<ErrorName> {
-    const { topic, partition: partitionIndex } = placeOf(this.world, name);
+    const { topic, partition: partitionIndex } = topicPartitionOf(this.world, name);
     const { memberId, epoch } = this.identity;
     const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset }] }];
     const request = { groupId: GROUP, memberId, generationIdOrMemberEpoch: epoch, topics };
@@ -156,7 +156,7 @@ export abstract class GroupMember implements Owner {
   }
 }
 
-export function placeOf(
+export function topicPartitionOf(
   { namesById }: GroupWorld,
   name: string,
 ): { readonly topic: string | undefined; readonly partition: number } {

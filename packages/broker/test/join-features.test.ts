@@ -6,7 +6,7 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { startBroker, startController } from "../src/index.ts";
 import { featuresOfNewControllers } from "../src/metadata/feature-levels.ts";
 import { checkFeatures } from "../src/server/remote-controller/check-cluster.ts";
-import { formatFolder } from "../src/tools.ts";
+import { formatDirectory } from "../src/tools.ts";
 
 test("a broker joins a cluster with streams.version 1 only if naru.allow.streams.version is set", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
@@ -14,7 +14,7 @@ test("a broker joins a cluster with streams.version 1 only if naru.allow.streams
   const config = { "process.roles": "broker", "controller.quorum.voters": "100@localhost:9093" };
   await runtime.run(async () => {
     runtime.disk.makeFolder("/quorum");
-    await formatFolder(runtime, {
+    await formatDirectory(runtime, {
       path: "/quorum",
       clusterId: "AAAAAAAAAAAAAAAAAAACAg",
       nodeId: 100,

@@ -15,7 +15,7 @@ import { Throttle } from "../src/log/cleaner/throttle.ts";
 import { isJournalLost } from "../src/log/journal/replay-journal.ts";
 import { HotTail, WriteTurn, defaultLogConfig, type Log, type LogConfig } from "../src/log/log.ts";
 import { SavedRecords } from "../src/log/saved-records.ts";
-import { DataFolder } from "../src/server/data-folder/data-folder.ts";
+import { DataDirectory } from "../src/server/data-directory/data-directory.ts";
 import { Logs } from "../src/server/logs.ts";
 import { loggerInto } from "./crash-guarantees.ts";
 
@@ -50,7 +50,7 @@ export class JournalRig {
   failures: unknown[] = [];
   logs!: Logs;
   readonly #options: RigOptions;
-  #directory!: DataFolder;
+  #directory!: DataDirectory;
   #runtime!: SimulatedNode;
   #open: Log[] = [];
   #processCount = 0;
@@ -73,7 +73,7 @@ export class JournalRig {
     const logger = loggerInto((this.lines = []));
     const failures: unknown[] = (this.failures = []);
     this.#runtime = runtime;
-    this.#directory = await DataFolder.open({ runtime, logger, path: "/data", nodeId: 1 });
+    this.#directory = await DataDirectory.open({ runtime, logger, path: "/data", nodeId: 1 });
     this.logs = new Logs({
       runtime,
       logger,
@@ -242,8 +242,10 @@ export class JournalRig {
 
   /** Returns the names of the journal, its renamed copies and its markers. */
   journalFiles(): string[] {
-    const folders = ["/data", ...PARTITIONS.map((partition) => `/data/t-${partition}`)];
-    const names = folders.flatMap((folder) => this.disk.list(folder).map(({ name }) => name));
+    const directories = ["/data", ...PARTITIONS.map((partition) => `/data/t-${partition}`)];
+    const names = directories.flatMap((directory) =>
+      this.disk.list(directory).map(({ name }) => name),
+    );
     return names.filter((name) => name.startsWith("naru-journal"));
   }
 

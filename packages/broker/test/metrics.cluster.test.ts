@@ -6,7 +6,7 @@ import { startBroker, startController, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { freePort } from "@naru/harness/ports";
 import { scrape } from "@naru/harness/scrape";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
@@ -22,7 +22,7 @@ const SHARE_PARTITION = "kafka_server_sharepartitionmetrics_";
 const REQUEST = "kafka_network_requestmetrics_";
 const CONTROLLER = "kafka_controller_kafkacontroller_";
 
-after(removeAllFolders);
+after(removeAllDirectories);
 
 async function assertMetrics(
   { metricsUrl }: Pick<Broker, "metricsUrl">,
@@ -43,7 +43,7 @@ async function probe(port: number, path: string): Promise<string> {
 }
 
 test("traffic, errors and syncs are counted, and totals outlive a deleted topic", async () => {
-  await using broker = await startBroker({ config, dataDir: newFolder("metrics") });
+  await using broker = await startBroker({ config, dataDir: newDirectory("metrics") });
   const client = await TestClient.connect(nodeRuntime().network, broker.bootstrapServers);
   await client.createTopic("orders");
   const batch = batchOf(["a", "b", "c"], { timestamp: Date.now() });

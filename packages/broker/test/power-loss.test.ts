@@ -62,10 +62,10 @@ test("a crash loop leaves no extra files", { timeout: 60_000 }, async () => {
 
 function filesOf({ disk }: { disk: ReturnType<typeof machineOf>["disk"] }): string[] {
   const paths: string[] = [];
-  const visit = (folder: string): void => {
-    for (const { name, kind } of disk.list(folder)) {
-      if (kind === "folder") visit(`${folder}/${name}`);
-      else paths.push(`${folder}/${name}`);
+  const visit = (directory: string): void => {
+    for (const { name, kind } of disk.list(directory)) {
+      if (kind === "folder") visit(`${directory}/${name}`);
+      else paths.push(`${directory}/${name}`);
     }
   };
   visit("/data");

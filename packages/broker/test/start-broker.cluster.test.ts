@@ -20,10 +20,10 @@ function send(client: TestClient, value: string): ReturnType<TestClient["produce
   return client.produce(orders, batchOf([value], { timestamp: runtime.clock.nowMs() }));
 }
 
-async function newFolder(context: TestContext): Promise<string> {
-  const folder = await fs.mkdtemp(path.join(os.tmpdir(), "naru-broker-"));
-  context.after(() => fs.rm(folder, { recursive: true, force: true }));
-  return path.join(folder, "data");
+async function newDirectory(context: TestContext): Promise<string> {
+  const directory = await fs.mkdtemp(path.join(os.tmpdir(), "naru-broker-"));
+  context.after(() => fs.rm(directory, { recursive: true, force: true }));
+  return path.join(directory, "data");
 }
 
 describe("an embedded broker", () => {
@@ -55,7 +55,7 @@ describe("an embedded broker", () => {
   test("accepts timestamps years in the future in memory mode, but not with a data directory", async (context) => {
     const timestamp = runtime.clock.nowMs() + 5 * 365 * 24 * 3_600_000;
     const responses: string[] = [];
-    for (const options of [{ memory: true }, { dataDir: await newFolder(context) }]) {
+    for (const options of [{ memory: true }, { dataDir: await newDirectory(context) }]) {
       await using broker = await startBroker(options);
       const client = await connect(broker);
       await client.createTopic("orders");
@@ -66,7 +66,7 @@ describe("an embedded broker", () => {
   });
 
   test("accepts a write right after startup", async (context) => {
-    await using broker = await startBroker({ dataDir: await newFolder(context) });
+    await using broker = await startBroker({ dataDir: await newDirectory(context) });
     const client = await connect(broker);
     await client.createTopic("orders");
     assert.deepEqual(await send(client, "a"), { error: "NONE", baseOffset: 0 });
@@ -74,7 +74,7 @@ describe("an embedded broker", () => {
   });
 
   test("keeps its cluster id and records in the data directory across restarts", async (context) => {
-    const dataDir = await newFolder(context);
+    const dataDir = await newDirectory(context);
     let clusterId: string;
     {
       await using broker = await startBroker({ dataDir });
@@ -118,7 +118,7 @@ describe("an embedded broker", () => {
 
 describe("a failed startup", () => {
   test("on a locked data directory does not affect the running broker", async (context) => {
-    const dataDir = await newFolder(context);
+    const dataDir = await newDirectory(context);
     await using broker = await startBroker({ dataDir });
     await assert.rejects(startBroker({ dataDir }), (error: Error & { code?: string }) => {
       assert.match(error.message, /\.lock/);
@@ -131,7 +131,7 @@ describe("a failed startup", () => {
   });
 
   test("on a port that is in use releases the lock and the other listeners", async (context) => {
-    const dataDir = await newFolder(context);
+    const dataDir = await newDirectory(context);
     const taken = net.createServer().listen(0, "127.0.0.1");
     await new Promise((resolve) => taken.once("listening", resolve));
     const { port } = taken.address() as net.AddressInfo;
@@ -153,7 +153,7 @@ describe("a failed startup", () => {
   });
 
   test("with invalid settings reports all errors, and does not create the data directory", async (context) => {
-    const dataDir = await newFolder(context);
+    const dataDir = await newDirectory(context);
     const options: BrokerOptions = {
       dataDir,
       host: "0.0.0.0",

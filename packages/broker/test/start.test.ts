@@ -105,8 +105,8 @@ test("directories left over from a crash are cleaned up and logged", async () =>
     file.append([Buffer.from("something")]);
     file.close();
     const again = await world.restart();
-    const folders = machine.disk.list("/data").filter(({ kind }) => kind === "folder");
-    const names = folders.map(({ name }) => name.replace(/[0-9a-f]{32}/, "ID"));
+    const directories = machine.disk.list("/data").filter(({ kind }) => kind === "folder");
+    const names = directories.map(({ name }) => name.replace(/[0-9a-f]{32}/, "ID"));
     assert.deepEqual(names, ["__cluster_metadata-0", "orders-0", "stranger-0.ID-stray"]);
     for (const name of [`orders-7.${id}-delete`, "half-made-0", "stranger-0"]) {
       assert.ok(

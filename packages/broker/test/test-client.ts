@@ -30,7 +30,7 @@ const VERSION_WITH_NAMES = 12;
 const TOPIC_RESOURCE = 2;
 const SET = 0;
 
-export interface Place {
+export interface TopicPartition {
   readonly topic: string;
   readonly partition: number;
 }
@@ -79,7 +79,7 @@ export class TestClient {
   }
 
   async produce(
-    { topic: name, partition: index }: Place,
+    { topic: name, partition: index }: TopicPartition,
     records: Uint8Array | null,
     acks: -1 | 1 = -1,
   ): Promise<{ error: ErrorName; baseOffset: number }> {
@@ -92,7 +92,7 @@ export class TestClient {
 
   /** Sends one Fetch request for one partition. */
   async fetch(
-    { topic, partition }: Place,
+    { topic, partition }: TopicPartition,
     fetchOffset: number,
     options: { maxWaitMs?: number; minBytes?: number } = {},
   ): Promise<FetchedLog> {
@@ -127,7 +127,7 @@ export class TestClient {
   }
 
   /** Fetches a whole partition from its log start offset. */
-  async fetchAll(place: Place): Promise<FetchedLog> {
+  async fetchAll(place: TopicPartition): Promise<FetchedLog> {
     const start = await this.offset(place, -2);
     const records = new Map<number, string>();
     for (let at = start; ;) {
@@ -139,7 +139,7 @@ export class TestClient {
   }
 
   /** Sends ListOffsets. Timestamp -2 returns the earliest offset, and -1 the latest. */
-  async offset({ topic: name, partition }: Place, timestamp: number): Promise<number> {
+  async offset({ topic: name, partition }: TopicPartition, timestamp: number): Promise<number> {
     const asked = { partitionIndex: partition, timestamp };
     const response = await this.wire.call(codecs.listOffsets, {
       replicaId: -1,
@@ -148,7 +148,10 @@ export class TestClient {
     return response.topics[0]!.partitions[0]!.offset;
   }
 
-  async deleteRecords({ topic: name, partition }: Place, offset: number): Promise<ErrorName> {
+  async deleteRecords(
+    { topic: name, partition }: TopicPartition,
+    offset: number,
+  ): Promise<ErrorName> {
     const response = await this.wire.call(codecs.deleteRecords, {
       topics: [{ name, partitions: [{ partitionIndex: partition, offset }] }],
       timeoutMs: 0,

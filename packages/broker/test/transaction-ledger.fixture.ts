@@ -1,7 +1,7 @@
 // Tracks the known state of each simulated transaction, and checks what consumers see against it.
 import assert from "node:assert/strict";
 import { nameOf } from "./crash-workload.ts";
-import type { Place } from "./test-client.ts";
+import type { TopicPartition } from "./test-client.ts";
 
 /**
  * open ──> asked to commit ──> committed
@@ -43,7 +43,11 @@ export class TransactionLedger {
     }
   }
 
-  added(entry: LedgerEntry, place: Place, record: { value: string; offset: number }): void {
+  added(
+    entry: LedgerEntry,
+    place: TopicPartition,
+    record: { value: string; offset: number },
+  ): void {
     const name = nameOf(place);
     entry.values.set(name, [...(entry.values.get(name) ?? []), record.value]);
     if (!entry.firstOffsets.has(name)) entry.firstOffsets.set(name, record.offset);
@@ -57,7 +61,7 @@ export class TransactionLedger {
     }
   }
 
-  checkStable(place: Place, lastStableOffset: number): void {
+  checkStable(place: TopicPartition, lastStableOffset: number): void {
     for (const { knowledge, firstOffsets, number } of this.entries) {
       const first = firstOffsets.get(nameOf(place));
       if (knowledge !== "open" || first === undefined) continue;

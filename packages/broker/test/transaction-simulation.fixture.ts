@@ -7,7 +7,7 @@ import type { Broker } from "../src/server/broker.ts";
 import { startBroker } from "../src/server/start-broker.ts";
 import { DATA_DIR, connect, machineOf, nameOf } from "./crash-workload.ts";
 import { GroupClient } from "./group-client.ts";
-import type { Place } from "./test-client.ts";
+import type { TopicPartition } from "./test-client.ts";
 import { TransactionLedger, type LedgerEntry } from "./transaction-ledger.fixture.ts";
 import {
   TransactionalClient,
@@ -26,7 +26,7 @@ const DISK_CALLS = 1_200;
 const READ_EVERY_MS = 3;
 const RETRY_MS = 5;
 const TRIES_MAX = 100;
-const places: readonly Place[] = [
+const places: readonly TopicPartition[] = [
   { topic: "orders", partition: 0 },
   { topic: "orders", partition: 1 },
   { topic: "payments", partition: 0 },

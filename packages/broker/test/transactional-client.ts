@@ -13,7 +13,7 @@ import { endTxnCall } from "@naru/protocol/messages/end-txn";
 import { txnOffsetCommitCall } from "@naru/protocol/messages/txn-offset-commit";
 import { writeTxnMarkersCall } from "@naru/protocol/messages/write-txn-markers";
 import { groupCodecs } from "./group-client.ts";
-import { codecs, type Place } from "./test-client.ts";
+import { codecs, type TopicPartition } from "./test-client.ts";
 import type { WireClient } from "./wire-client.ts";
 
 export const transactionCodecs = {
@@ -70,7 +70,7 @@ export class TransactionalClient {
   }
 
   /** Produces one record in its own batch. With old versions, call `addPartition` first. */
-  async produce(place: Place, value: string): Promise<ErrorName> {
+  async produce(place: TopicPartition, value: string): Promise<ErrorName> {
     const name = `${place.topic}-${place.partition}`;
     const baseSequence = this.#sequences.get(name) ?? 0;
     const records = this.batch([value], { baseSequence });
@@ -102,7 +102,7 @@ export class TransactionalClient {
     return builder.build();
   }
 
-  async addPartition({ topic: name, partition }: Place): Promise<ErrorName> {
+  async addPartition({ topic: name, partition }: TopicPartition): Promise<ErrorName> {
     const response = await this.#untilReady(async () => {
       const { resultsByTopicV3AndBelow } = await this.#wire.call(
         transactionCodecs.addPartitions,
@@ -201,7 +201,7 @@ export interface CommittedRead {
  */
 export async function readCommitted(
   wire: WireClient,
-  { topic, partition }: Place,
+  { topic, partition }: TopicPartition,
   options: { fetchOffset?: number; maxWaitMs?: number } = {},
 ): Promise<CommittedRead> {
   const { fetchOffset = 0, maxWaitMs = 0 } = options;
@@ -222,7 +222,7 @@ export async function readCommitted(
 
 async function fetchCommitted(
   wire: WireClient,
-  { topic, partition }: Place,
+  { topic, partition }: TopicPartition,
   how: { at: number; maxWaitMs: number },
 ): Promise<Omit<CommittedRead, "values"> & { readonly bytes: Uint8Array }> {
   const asked = { partition, fetchOffset: how.at, partitionMaxBytes: 1_048_576 };

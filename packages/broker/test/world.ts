@@ -12,7 +12,7 @@ import type { Broker } from "../src/server/broker.ts";
 import { startBroker } from "../src/server/start-broker.ts";
 import { DATA_DIR, connect, machineOf } from "./crash-workload.ts";
 import { loggerInto } from "./crash-guarantees.ts";
-import { batchOf, type Place, type TestClient } from "./test-client.ts";
+import { batchOf, type TopicPartition, type TestClient } from "./test-client.ts";
 
 export interface World {
   readonly sim: SimulatedRuntime;
@@ -23,7 +23,7 @@ export interface World {
   /** All simulation events so far: disk calls, network deliveries and event-loop iterations. */
   readonly trace: string[];
   readonly send: (
-    place: Place,
+    place: TopicPartition,
     value: string,
     acks?: -1 | 1,
   ) => Promise<{ error: ErrorName; baseOffset: number }>;
@@ -100,14 +100,14 @@ export async function afterKill(
 }
 
 /** Returns the values of a partition. */
-export async function valuesOf({ client }: World, place: Place): Promise<string[]> {
+export async function valuesOf({ client }: World, place: TopicPartition): Promise<string[]> {
   return [...(await client.fetchAll(place)).records.values()];
 }
 
 /** Writes three segments of three records to a new topic. Each value is its offset. */
 export async function fillSegments(
   { client, send, sim }: World,
-  place: Place,
+  place: TopicPartition,
   configs: Record<string, string> = {},
 ): Promise<void> {
   const small = { "segment.ms": "1000", "index.interval.bytes": "1" };

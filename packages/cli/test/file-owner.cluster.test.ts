@@ -4,17 +4,17 @@ import { after, test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { cliOutput } from "@naru/harness/cli-process";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { silentLogger as logger } from "@naru/runtime";
 
 const OWNER = 1_000;
 const skip = process.geteuid?.() !== 0 && "needs root";
 
-after(removeAllFolders);
+after(removeAllDirectories);
 
 for (const command of ["free-space --topic orders", "quorum rebuild --voters a,b,c"]) {
   test(`as root, '${command}' leaves all files with the broker's user`, { skip }, async () => {
-    const dataDir = newFolder("owner");
+    const dataDir = newDirectory("owner");
     {
       await using broker = await startBroker({ dataDir, port: 0, logger });
       await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, logger });

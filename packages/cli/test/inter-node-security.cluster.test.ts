@@ -6,10 +6,10 @@ import { startBroker, startController, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { cliOutput } from "@naru/harness/cli-process";
 import { freePort } from "@naru/harness/ports";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 
-after(removeAllFolders);
+after(removeAllDirectories);
 const mechanism = "SCRAM-SHA-256";
 const byScram = {
   "controller.listener.names": "CONTROLLER",
@@ -23,15 +23,15 @@ const byScram = {
 };
 
 test("nodes authenticate to each other with a SCRAM user created by kafka-storage", async () => {
-  const folder = newFolder("scram-nodes");
+  const directory = newDirectory("scram-nodes");
   const config = {
     ...byScram,
     "process.roles": "controller",
     "node.id": 100,
     listeners: "CONTROLLER://127.0.0.1:0",
-    "log.dirs": path.join(folder, "data"),
+    "log.dirs": path.join(directory, "data"),
   };
-  const file = path.join(folder, "controller.properties");
+  const file = path.join(directory, "controller.properties");
   fs.writeFileSync(
     file,
     Object.entries(config)

@@ -6,12 +6,12 @@ import { after, test } from "node:test";
 import { cliOutput, runCli, spawnCli } from "@naru/harness/cli-process";
 import { freePort, freePorts } from "@naru/harness/ports";
 import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { HopelessError, until } from "@naru/harness/waiting";
 
 after(() => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 });
 
 async function printed(node: RunningProcess, text: string): Promise<void> {
@@ -41,7 +41,7 @@ test("a broker is configured by its environment, logs JSON, survives SIGHUP and 
   const env = {
     CLUSTER_ID: "first-cluster",
     KAFKA_LISTENERS: `PLAINTEXT://${address}`,
-    KAFKA_LOG_DIRS: newFolder("operating"),
+    KAFKA_LOG_DIRS: newDirectory("operating"),
     KAFKA_CONFIG_PROVIDERS: "env",
     KAFKA_CONFIG_PROVIDERS_ENV_CLASS:
       "org.apache.kafka.common.config.provider.EnvVarConfigProvider",

@@ -5,19 +5,19 @@ import { after, test } from "node:test";
 import { runCli, spawnCli } from "@naru/harness/cli-process";
 import { freePort } from "@naru/harness/ports";
 import { endAllProcesses } from "@naru/harness/processes";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { RestClient } from "@naru/schema-registry/tools";
 import { startTestBroker } from "@naru/testing";
 
-const cwd = newFolder("schema-registry");
+const cwd = newDirectory("schema-registry");
 const wordsOf = (line: string): string[] => line.split(" ");
 const write = (name: string, text: string | Buffer): void =>
   fs.writeFileSync(path.join(cwd, name), text);
 
 after(() => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 });
 
 async function serve(line: string): Promise<{ url: string } & AsyncDisposable> {

@@ -6,18 +6,18 @@ import * as path from "node:path";
 import { after, test } from "node:test";
 import { spawnCli } from "@naru/harness/cli-process";
 import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import type { Io } from "../src/io.ts";
 import { processServices } from "../src/process-services.ts";
 import type { StartOptions } from "../src/start/start-options.ts";
 import { start } from "../src/start/start.ts";
 
-const folder = newFolder("start");
+const directory = newDirectory("start");
 
 after(() => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 });
 
 interface Running {
@@ -27,7 +27,7 @@ interface Running {
 }
 
 function naru(...words: string[]): RunningProcess {
-  return spawnCli(words, { cwd: folder });
+  return spawnCli(words, { cwd: directory });
 }
 
 async function finished(
@@ -141,7 +141,7 @@ test("--memory creates no data directory", async () => {
   const broker = await started("--memory", "--port", "0");
   assert.match(broker.output, /Data is stored in memory and is lost when the broker stops\./);
   assert.equal(await stopped(broker, "SIGINT"), 0);
-  assert.ok(!fs.existsSync(path.join(folder, "naru-data")));
+  assert.ok(!fs.existsSync(path.join(directory, "naru-data")));
 });
 
 test("a non-loopback plaintext listener requires --insecure-listen", async () => {
@@ -154,7 +154,7 @@ test("a non-loopback plaintext listener requires --insecure-listen", async () =>
 });
 
 test("all invalid settings are reported with their source", async () => {
-  fs.writeFileSync(path.join(folder, "wrong.properties"), "\nnum.partitions=none\n");
+  fs.writeFileSync(path.join(directory, "wrong.properties"), "\nnum.partitions=none\n");
   const { code, output } = await finished([
     "start",
     "--memory",

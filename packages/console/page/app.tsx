@@ -1,11 +1,11 @@
 import type { VNode } from "preact";
 import { warningTexts } from "@naru/monitor/words";
 import type { Session } from "../src/api.ts";
-import { duration, lagWords, t } from "./language/language.ts";
+import { duration, lagMessages, t } from "./language/language.ts";
 import { Field, Form, MayChange } from "./parts/forms.tsx";
 import { Icon } from "./parts/icon.tsx";
 import { Failure } from "./parts/layout.tsx";
-import { link, place, useRoute } from "./route.ts";
+import { link, routeSegments, useRoute } from "./route.ts";
 import { logIn, logOut, useQuery } from "./server.ts";
 import { Broker, Brokers } from "./views/brokers.tsx";
 import { Group } from "./views/group.tsx";
@@ -31,7 +31,7 @@ export function App(): VNode {
   if (session === undefined) return <Failure error={error} />;
   const { inside, login } = session;
   if (inside === null) return <Login asksForUser={login === "user"} />;
-  const [path, name] = place();
+  const [path, name] = routeSegments();
   const section = sections.find((each) => each.path === path) ?? sections[0];
   const listed = sections.filter((each) => each.path !== "schemas" || inside.hasRegistry);
   return (
@@ -58,7 +58,7 @@ export function App(): VNode {
       <main>
         <Outage {...inside} />
         {name === "" ? <section.All /> : <section.One key={name} name={name} />}
-        {warningTexts(inside.status, lagWords).map((text) => (
+        {warningTexts(inside.status, lagMessages).map((text) => (
           <p class="hint">{text}</p>
         ))}
       </main>

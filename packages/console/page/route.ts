@@ -5,7 +5,7 @@ import { useEffect, useState } from "preact/hooks";
 type Settings = Readonly<Record<string, string | number>>;
 
 /** Returns the route's segments, such as `["topics", "orders"]`. Missing segments are empty. */
-export function place(): [section: string, name: string] {
+export function routeSegments(): [section: string, name: string] {
   const [, section = "", name = ""] = location.hash.split("?")[0]!.split("/");
   try {
     return [section, decodeURIComponent(name)];
@@ -38,7 +38,7 @@ export function link(section: string, name: string | number = "", given: Setting
 
 /** Returns a link to the current view with some query parameters changed. */
 export function linkWith(changed: Settings): string {
-  return link(...place(), { ...Object.fromEntries(settings()), ...changed });
+  return link(...routeSegments(), { ...Object.fromEntries(settings()), ...changed });
 }
 
 /** Updates query parameters without adding a browser history entry. */

@@ -27,7 +27,7 @@ export interface Questions {
     { group: string; topic: string; partition: string; to: string; value: number },
     PlannedOffset[],
   ];
-  record: [RecordPlace & Formats, RecordDetail];
+  record: [RecordLocation & Formats, RecordDetail];
   topicSubjects: [{ topic: string }, TopicSubjects];
   subjects: [object, string[]];
   subject: [{ subject: string; version: string; base: string }, SubjectDetail];
@@ -52,10 +52,10 @@ export interface Changes {
       value: string | null;
       headers: Pair[];
     },
-    RecordPlace,
+    RecordLocation,
   ];
-  produceAgain: [RecordPlace, RecordPlace];
-  resetOffsets: [{ group: string; offsets: RecordPlace[] }, null];
+  produceAgain: [RecordLocation, RecordLocation];
+  resetOffsets: [{ group: string; offsets: RecordLocation[] }, null];
 }
 
 /** The subjects that are registered for a topic's keys and values. */
@@ -170,13 +170,13 @@ export interface ConfigRow {
   readonly documentation: string | null;
 }
 
-export interface RecordPlace {
+export interface RecordLocation {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
 }
 
-export interface PlannedOffset extends RecordPlace {
+export interface PlannedOffset extends RecordLocation {
   readonly committed: number | null;
   readonly endOffset: number;
 }

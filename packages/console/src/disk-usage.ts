@@ -53,7 +53,7 @@ export class DiskUsage {
     const { logDirs } = (
       await this.#kafka.admin().describeLogDirs([nodeId], { timeoutMs: FRESH_MS })
     )[0]!;
-    const replicas = logDirs.flatMap((folder) => folder.replicas);
+    const replicas = logDirs.flatMap((directory) => directory.replicas);
     const usable = logDirs.flatMap(({ usableBytes }) => usableBytes ?? []);
     return {
       bytes: replicas.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0),

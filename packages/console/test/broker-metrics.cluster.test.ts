@@ -4,15 +4,15 @@ import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { startConsole } from "@naru/console";
 import { ConsoleClient } from "@naru/harness/console/console-client";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { metricsUrlOf } from "../src/broker-scraper.ts";
 
-after(removeAllFolders);
+after(removeAllDirectories);
 
 test("the console shows request rates, latency and disk use of a broker that exposes metrics", async () => {
   await using broker = await startBroker({
-    dataDir: newFolder("console"),
+    dataDir: newDirectory("console"),
     config: { "naru.metrics.port": 0 },
   });
   await using kafka = new Kafka(broker.clientOptions());

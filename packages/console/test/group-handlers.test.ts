@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LagHistory } from "@naru/monitor/words";
-import type { RecordPlace } from "../src/api.ts";
+import type { RecordLocation } from "../src/api.ts";
 import { deleteGroup, group, history, resetOffsets, resetPlan } from "../src/handlers/groups.ts";
 import { withConsole } from "./handlers.fixture.ts";
 
 const COMMITTED = "orders-0@5 orders-1@1 refunds-0@17";
 
-function textOf(offsets: readonly RecordPlace[]): string {
+function textOf(offsets: readonly RecordLocation[]): string {
   return offsets
     .map(({ topic, partition, offset }) => `${topic}-${partition}@${offset}`)
     .toSorted()

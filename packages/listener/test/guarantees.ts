@@ -1,6 +1,6 @@
 // A listener's delivery guarantees, each as a function that returns violations. The checks use only
 // handler calls and the contents of __consumer_offsets, never the listener's own status.
-import type { HandlerCall, Moment, RecordPlace } from "./handler-log.ts";
+import type { HandlerCall, Moment, RecordLocation } from "./handler-log.ts";
 
 /** The listener's configuration, from which its guarantees follow. */
 export interface Guarantees {
@@ -16,13 +16,13 @@ export interface Guarantees {
 }
 
 /** A record as its producer wrote it. */
-export interface WrittenRecord extends RecordPlace {
+export interface WrittenRecord extends RecordLocation {
   readonly key: string | null;
   readonly message: string;
 }
 
 /** A committed offset, and the processed ranges in its metadata. */
-export interface CommittedOffset extends RecordPlace {
+export interface CommittedOffset extends RecordLocation {
   readonly ms: number;
   readonly doneBeyond: readonly { readonly from: number; readonly to: number }[];
 }
@@ -213,7 +213,7 @@ function laneOf(
   return ordering === "key" ? `${topic}-${partition} ${key}` : `${topic}-${partition}`;
 }
 
-function nameOf({ topic, partition, offset }: RecordPlace): string {
+function nameOf({ topic, partition, offset }: RecordLocation): string {
   return `${topic}-${partition}@${offset}`;
 }
 

@@ -8,7 +8,7 @@ export interface Moment {
 }
 
 /** The location of a record. */
-export interface RecordPlace {
+export interface RecordLocation {
   readonly topic: string;
   readonly partition: number;
   readonly offset: number;
@@ -18,7 +18,7 @@ export interface RecordPlace {
 export type HandlerOutcome = "done" | "failed" | "timed out" | "rejected";
 
 /** One handler call, as observed by the handler. */
-export interface HandlerCall extends RecordPlace {
+export interface HandlerCall extends RecordLocation {
   readonly process: string;
   readonly message: string;
   readonly attempt: number;
@@ -47,7 +47,7 @@ export class HandlerLog {
   begin(
     process: string,
     message: string,
-    record: RecordPlace & Pick<Attempt, "attempt">,
+    record: RecordLocation & Pick<Attempt, "attempt">,
   ): HandlerCall {
     const { topic, partition, offset, attempt } = record;
     const begun: HandlerCall = {

@@ -4,7 +4,7 @@ import type { Position } from "./state/position.ts";
 import type { ClusterState } from "./state/cluster-state.ts";
 import type { GroupState } from "./state/group-state.ts";
 import type { TopicState } from "./state/topic-state.ts";
-import { reasonText } from "./words.ts";
+import { reasonText } from "./messages.ts";
 
 /** The groups and topics that a caller is authorized to describe. */
 export interface Sight {

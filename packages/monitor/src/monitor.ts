@@ -11,7 +11,7 @@ import { Collector } from "./collector/collector.ts";
 import type { MonitorSettings } from "./monitor-options.ts";
 import { evaluateGroup } from "./rules/evaluate-group.ts";
 import { ClusterState } from "./state/cluster-state.ts";
-import { warningTexts } from "./words.ts";
+import { warningTexts } from "./messages.ts";
 
 const HISTORY_ROWS_PER_TURN = 400;
 const NOTICES_REMEMBERED = 1_000;

@@ -53,7 +53,7 @@ export interface HandlerOptions extends GlobalEnhancerOptions {
 }
 
 /** A handler method and its instance. The ids are set for request-scoped providers. */
-export interface HandlerPlace {
+export interface HandlerMethod {
   readonly instance: object;
   readonly method: string;
   readonly contextId?: { readonly id: number } | undefined;
@@ -77,7 +77,7 @@ export class HandlerContext {
   }
 
   /** Returns a function that the listener calls with the message and the record. */
-  wrap({ instance, method, contextId, providerId }: HandlerPlace): Called {
+  wrap({ instance, method, contextId, providerId }: HandlerMethod): Called {
     const { constructor } = instance;
     const own: unknown = Reflect.getMetadata(NEST_PARAMETERS, constructor, method);
     Reflect.defineMetadata(PARAMETERS, own ?? MESSAGE_AND_RECORD, constructor, method);

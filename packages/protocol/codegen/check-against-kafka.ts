@@ -24,10 +24,10 @@ export function compareWithKafka(jsonTexts: ReadonlyMap<string, string>): string
 }
 
 /** Reads the definitions in a directory tree, from JSON files and from jars. */
-export function readKafkaDefinitions(folder: string): Map<string, string> {
+export function readKafkaDefinitions(directory: string): Map<string, string> {
   const texts = new Map<string, string>();
-  for (const entry of fs.readdirSync(folder, { recursive: true, encoding: "utf8" }).toSorted()) {
-    const file = path.join(folder, entry);
+  for (const entry of fs.readdirSync(directory, { recursive: true, encoding: "utf8" }).toSorted()) {
+    const file = path.join(directory, entry);
     if (file.endsWith(".json")) texts.set(entry, fs.readFileSync(file, "utf8"));
     // Kafka Streams' schema only describes bytes that are opaque to the broker.
     if (!file.endsWith(".jar") || path.basename(file).startsWith("kafka-streams")) continue;
@@ -40,8 +40,8 @@ export function readKafkaDefinitions(folder: string): Map<string, string> {
   return texts;
 }
 
-function main(folders: readonly string[]): number {
-  const texts = new Map(folders.flatMap((folder) => [...readKafkaDefinitions(folder)]));
+function main(directories: readonly string[]): number {
+  const texts = new Map(directories.flatMap((directory) => [...readKafkaDefinitions(directory)]));
   const differences = compareWithKafka(texts);
   for (const difference of differences) console.log(difference);
   console.log(`${texts.size} definitions of Kafka compared: ${differences.length} differences.`);

@@ -17,7 +17,7 @@ import { minimalMessage, messageArbitrary } from "./message-arbitrary.ts";
 import type { Message } from "./schema.ts";
 
 export interface KafkaClassesOptions {
-  readonly librariesFolder: string;
+  readonly librariesDirectory: string;
   readonly messagesPerVersion: number;
   readonly seed: number;
 }
@@ -29,7 +29,12 @@ export function checkWithKafkaClasses(options: KafkaClassesOptions): {
 } {
   const input = sampleLines(options).join("\n");
   const program = path.join(import.meta.dirname, "RoundTrip.java");
-  const words = ["-cp", path.join(options.librariesFolder, "*"), program, options.librariesFolder];
+  const words = [
+    "-cp",
+    path.join(options.librariesDirectory, "*"),
+    program,
+    options.librariesDirectory,
+  ];
   const result = spawnSync("java", words, { input, encoding: "utf8", maxBuffer: 2 ** 28 });
   if (result.status !== 0) throw new Error(`java: ended with ${result.status}. ${result.stderr}`);
   const lines = result.stdout.trim().split("\n");
@@ -62,12 +67,12 @@ function versionsOf({ versions: { low, high } }: Message): number[] {
   return Array.from({ length: high - low + 1 }, (_, index) => low + index);
 }
 
-function main(librariesFolder: string | undefined, count: string | undefined): number {
-  if (librariesFolder === undefined) {
+function main(librariesDirectory: string | undefined, count: string | undefined): number {
+  if (librariesDirectory === undefined) {
     console.error("check-with-kafka-classes: name the folder of Kafka's jars.");
     return 2;
   }
-  const options = { librariesFolder, messagesPerVersion: Number(count ?? 20), seed: 1 };
+  const options = { librariesDirectory, messagesPerVersion: Number(count ?? 20), seed: 1 };
   const { differences, checked } = checkWithKafkaClasses(options);
   for (const difference of differences) console.log(difference);
   console.log(`${checked} messages through Kafka's classes: ${differences.length} differences.`);

@@ -12,7 +12,7 @@ import { emitMetadataRecords } from "./emit-metadata-records.ts";
 import { loadSchemas } from "./load.ts";
 import type { SchemaFile } from "./schema.ts";
 
-export const generatedFolder = path.join(import.meta.dirname, "../src/generated");
+export const generatedDirectory = path.join(import.meta.dirname, "../src/generated");
 
 /** Returns the unformatted text of every generated file, by file name. */
 export function generateSources(files: readonly SchemaFile[]): Map<string, string> {
@@ -36,33 +36,33 @@ export function generateSources(files: readonly SchemaFile[]): Map<string, strin
 export function formattedSources(): Map<string, string> {
   const sources = generateSources(loadSchemas());
   // oxfmt ignores directories named "generated", so format the files in a temporary directory.
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-gen-"));
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-gen-"));
   try {
-    for (const [file, text] of sources) fs.writeFileSync(path.join(folder, file), text);
+    for (const [file, text] of sources) fs.writeFileSync(path.join(directory, file), text);
     const root = path.join(import.meta.dirname, "../../..");
     const oxfmt = path.join(root, "node_modules/oxfmt/bin/oxfmt");
-    const words = ["-c", path.join(root, ".oxfmtrc.json"), folder];
+    const words = ["-c", path.join(root, ".oxfmtrc.json"), directory];
     const result = spawnSync(process.execPath, [oxfmt, ...words], { encoding: "utf8" });
     if (result.status !== 0)
       throw new Error(`oxfmt: ended with ${result.status}. ${result.stderr}`);
     for (const file of sources.keys()) {
-      sources.set(file, fs.readFileSync(path.join(folder, file), "utf8"));
+      sources.set(file, fs.readFileSync(path.join(directory, file), "utf8"));
     }
     return sources;
   } finally {
-    fs.rmSync(folder, { recursive: true });
+    fs.rmSync(directory, { recursive: true });
   }
 }
 
 /** Writes the generated files and removes those that are no longer generated. */
 export function generateProtocol(): void {
   const sources = formattedSources();
-  fs.mkdirSync(generatedFolder, { recursive: true });
-  for (const file of fs.readdirSync(generatedFolder)) {
-    if (!sources.has(file)) fs.rmSync(path.join(generatedFolder, file));
+  fs.mkdirSync(generatedDirectory, { recursive: true });
+  for (const file of fs.readdirSync(generatedDirectory)) {
+    if (!sources.has(file)) fs.rmSync(path.join(generatedDirectory, file));
   }
   for (const [file, text] of sources) {
-    const target = path.join(generatedFolder, file);
+    const target = path.join(generatedDirectory, file);
     const old = fs.existsSync(target) ? fs.readFileSync(target, "utf8") : undefined;
     if (old !== text) fs.writeFileSync(target, text);
   }

@@ -4,15 +4,15 @@ import * as path from "node:path";
 import { parseSchema } from "./parse.ts";
 import type { SchemaFile } from "./schema.ts";
 
-const schemaFolder = path.join(import.meta.dirname, "../src/schema");
+const schemaDirectory = path.join(import.meta.dirname, "../src/schema");
 
 /** Loads all schema files, sorted by directory and name. */
-export function loadSchemas(folder: string = schemaFolder): SchemaFile[] {
+export function loadSchemas(directory: string = schemaDirectory): SchemaFile[] {
   const files: SchemaFile[] = [];
-  for (const group of fs.readdirSync(folder).toSorted()) {
+  for (const group of fs.readdirSync(directory).toSorted()) {
     if (group.endsWith(".md")) continue;
-    for (const file of fs.readdirSync(path.join(folder, group)).toSorted()) {
-      const where = path.join(folder, group, file);
+    for (const file of fs.readdirSync(path.join(directory, group)).toSorted()) {
+      const where = path.join(directory, group, file);
       const messages = parseSchema(fs.readFileSync(where, "utf8"), `${group}/${file}`);
       files.push({ group, name: file.replace(/\.schema$/, ""), messages });
     }

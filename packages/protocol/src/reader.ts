@@ -230,8 +230,8 @@ export class Reader {
   }
 
   /**
-   * Reads a struct's tagged field count. Fields in excess of `knownCount` are unknown or repeated, and
-   * count towards TAGGED_FIELDS_MAX.
+   * Reads a struct's tagged field count. Fields in excess of `knownCount` are unknown or repeated,
+   * and count towards TAGGED_FIELDS_MAX.
    */
   tagCount(knownCount: number): number {
     const count = this.uvarint("tagged fields");

@@ -89,9 +89,9 @@ export interface DiskFile {
    */
   append(chunks: readonly Uint8Array[]): void;
   /**
-   * Like `append`, but off the event loop. On success, `bytes` grows just before `callback` is called.
-   * The chunks must stay unchanged until then. A concurrent `append` starts at the same position,
-   * so it must begin with the same bytes. Optional: callers fall back to `append`.
+   * Like `append`, but off the event loop. On success, `bytes` grows just before `callback` is
+   * called. The chunks must stay unchanged until then. A concurrent `append` starts at the same
+   * position, so it must begin with the same bytes. Optional: callers fall back to `append`.
    */
   appendInBackground?(chunks: readonly Uint8Array[], callback: (isWritten: boolean) => void): void;
   /** Overwrites existing bytes, such as a header. Must not write past the end of the file. */

@@ -2,8 +2,8 @@ import type { Clock } from "./clock.ts";
 import { deferred } from "./deferred.ts";
 
 /**
- * Waits for `promise` or for the timeout, whichever comes first. Rejects only if `promise` rejects in
- * time. The work is not cancelled, and the timer does not keep the process alive.
+ * Waits for `promise` or for the timeout, whichever comes first. Rejects only if `promise` rejects
+ * in time. The work is not cancelled, and the timer does not keep the process alive.
  */
 export async function waitAtMost(
   clock: Pick<Clock, "schedule">,

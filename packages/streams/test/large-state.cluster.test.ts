@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { after, test } from "node:test";
 import { topic, type Serde } from "@naru/client";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { StreamsBuilder, StreamsError } from "@naru/streams";
 import { sqliteOpener } from "../src/node/sqlite-storage.ts";
 import type { Storage } from "../src/state/storage.ts";
 import { input, listOf, output, Stage, text } from "./test-cluster.ts";
 
-after(removeAllFolders);
+after(removeAllDirectories);
 
 /** Pads three letters in the store, so that 20 rows exceed the 8 MiB of one commit. */
 const padding: Serde<string> = {
@@ -21,7 +21,7 @@ const keys = Array.from({ length: 20 }, (_, index) => `k${(index * 7) % 20}`);
 
 /** The file of an application's only store. */
 class StoreFile {
-  readonly directory = newFolder("store");
+  readonly directory = newDirectory("store");
   writtenKeys: string[] = [];
 
   /** Returns the options of an instance whose disk is full after `commitCount` commits. */

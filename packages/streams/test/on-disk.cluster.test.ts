@@ -37,11 +37,11 @@ const results = kafka.consumer({
  */
 async function life(
   line?: string,
-  folder = stateDir,
+  directory = stateDir,
 ): Promise<[count: number | null, restored: number]> {
   await using streams = new KafkaStreams(kafka, builder, {
     applicationId: "word-count",
-    stateDir: folder,
+    stateDir: directory,
   });
   await streams.start();
   const count = await streams.store(counts).get("kafka");

@@ -7,14 +7,14 @@ import { sqliteOpener } from "../src/node/sqlite-storage.ts";
 import { MemoryStorage } from "../src/state/storage.ts";
 
 test("a worker thread checkpoints SQLite's write-ahead log, which stays bounded during reads", async (context) => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
-  const path = `${folder}/rows.sqlite`;
+  const directory = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
+  const path = `${directory}/rows.sqlite`;
   const workers = nodeRuntime().workers.threads(1);
   let storage = sqliteOpener()(path);
   context.after(async () => {
     storage.close();
     await workers.close();
-    fs.rmSync(folder, { recursive: true });
+    fs.rmSync(directory, { recursive: true });
   });
   const value = "x".repeat(5_000_000);
   for (const key of ["a", "b", "c"]) {
@@ -39,26 +39,26 @@ test("a worker thread checkpoints SQLite's write-ahead log, which stays bounded 
 });
 
 test("a corrupt store is deleted, and a store that fails for another reason is kept", (context) => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
-  context.after(() => fs.rmSync(folder, { recursive: true }));
+  const directory = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
+  context.after(() => fs.rmSync(directory, { recursive: true }));
   const open = sqliteOpener();
 
-  const closed = open(`${folder}/closed.sqlite`);
+  const closed = open(`${directory}/closed.sqlite`);
   closed.close();
   assert.throws(() => closed.get("a"), { code: "STORE_FAILED" });
 
-  fs.writeFileSync(`${folder}/corrupt.sqlite`, "x".repeat(5_000));
-  assert.throws(() => open(`${folder}/corrupt.sqlite`), { code: "STORE_DAMAGED" });
-  assert.deepEqual(fs.readdirSync(folder), ["closed.sqlite"]);
+  fs.writeFileSync(`${directory}/corrupt.sqlite`, "x".repeat(5_000));
+  assert.throws(() => open(`${directory}/corrupt.sqlite`), { code: "STORE_DAMAGED" });
+  assert.deepEqual(fs.readdirSync(directory), ["closed.sqlite"]);
 });
 
 test("a cleared store has no rows and no checkpoint when it is reopened", (context) => {
-  const folder = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
-  const path = `${folder}/rows.sqlite`;
+  const directory = fs.mkdtempSync(`${os.tmpdir()}/naru-streams-test-`);
+  const path = `${directory}/rows.sqlite`;
   let storage = sqliteOpener()(path);
   context.after(() => {
     storage.close();
-    fs.rmSync(folder, { recursive: true });
+    fs.rmSync(directory, { recursive: true });
   });
   storage.write({ key: "a", value: "b", timestamp: 1 });
   storage.commit({ topicId: "old", offsets: { 0: 7 } });

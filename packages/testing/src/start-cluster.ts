@@ -37,7 +37,7 @@ interface Environment {
 const BROKERS = 3;
 const BROKER_PORT = 9_092;
 const CONTROLLER_PORT = 9_093;
-const MEMORY_FOLDER = "/data";
+const MEMORY_DIRECTORY = "/data";
 
 /**
  * Starts brokers and a controller in this process and resolves when they are ready for clients.
@@ -91,10 +91,10 @@ async function start(environment: Environment, options: ClusterOptions): Promise
       note,
       machine: world.machine(name),
       start: (machine) => {
-        const folder = dataDir === undefined ? MEMORY_FOLDER : `${dataDir}/${name}`;
+        const directory = dataDir === undefined ? MEMORY_DIRECTORY : `${dataDir}/${name}`;
         return program({
           ...placed(machine, { port, isVirtual }),
-          dataDir: folder,
+          dataDir: directory,
           ...(logger && { logger }),
           security,
         });

@@ -1,6 +1,6 @@
 import type { Kafka, Producer } from "@naru/client";
 import type { Random } from "@naru/runtime";
-import { placeOf, type Entry } from "./ledger.ts";
+import { positionOf, type Entry } from "./ledger.ts";
 import { Worker, type Application } from "./worker.ts";
 
 const ADMIN_ATTEMPTS_MAX = 24;
@@ -35,7 +35,7 @@ export class Deployment {
       const partition = random.integer(this.partitionCounts.get(topic)!);
       const send = () => this.#producer.send({ topic, partition, value: entry.id });
       // Retries once, because a broker with stale metadata may not know a new partition yet.
-      entry.place = placeOf(
+      entry.place = positionOf(
         await send().catch(() => this.application.clock.after(RETRY_MS).then(send)),
       );
       return entry;

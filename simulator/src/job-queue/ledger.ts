@@ -21,7 +21,7 @@ export interface Entry {
 type Place = Pick<ListenerRecord, "topic" | "partition" | "offset">;
 
 /** Formats the position of a record. */
-export function placeOf({ topic, partition, offset }: Place): string {
+export function positionOf({ topic, partition, offset }: Place): string {
   return `${topic}-${partition}@${offset}`;
 }
 

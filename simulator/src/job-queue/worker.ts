@@ -7,7 +7,7 @@ import {
 } from "@naru/listener";
 import { deferred, type Clock } from "@naru/runtime";
 import type { SimulatedCluster } from "../simulated-cluster.ts";
-import { placeOf, type Ledger } from "./ledger.ts";
+import { positionOf, type Ledger } from "./ledger.ts";
 
 const RESTART_DELAY_MS = 1_000;
 const FIRST_LATE_DELIVERY = 4;
@@ -87,7 +87,7 @@ class WorkerProcess {
     this.listener = new KafkaListeners(kafka)
       .listen([...topics], options, (id, record) => this.#handle(id, record))
       .on("dead", ({ record, topic }) => {
-        if (topic === undefined && this.isAlive) ledger.givenUp(placeOf(record));
+        if (topic === undefined && this.isAlive) ledger.givenUp(positionOf(record));
       });
   }
 
@@ -105,7 +105,8 @@ class WorkerProcess {
   async #handle(id: string, record: ListenerRecord): Promise<void> {
     const { ledger, options } = this.#application;
     const entry = ledger.entries.get(id);
-    if (entry === undefined) return void ledger.findings.add(`replayed record: ${placeOf(record)}`);
+    if (entry === undefined)
+      return void ledger.findings.add(`replayed record: ${positionOf(record)}`);
     if (record.deliveryCount !== undefined) {
       ledger.checkDeliveries(entry, record.deliveryCount - 1);
       const running = [...this.#running.add(record)].filter(({ signal }) => !signal.aborted);
@@ -117,7 +118,7 @@ class WorkerProcess {
         ({ deliveryCount, attempt }) => deliveryCount! >= firstLate && attempt === 1,
       );
       if (late !== undefined && running.length > 1)
-        ledger.findings.add(`not isolated: ${placeOf(late)}`);
+        ledger.findings.add(`not isolated: ${positionOf(late)}`);
     }
     await this.#clock.after(entry.durationMs);
     this.#running.delete(record);

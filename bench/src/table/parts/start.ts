@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import * as net from "node:net";
 import { setTimeout as after } from "node:timers/promises";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { freePort } from "@naru/harness/ports";
 import { output } from "@naru/harness/processes";
 import { limit } from "../../brokers/limit.ts";
@@ -89,7 +89,7 @@ async function oneRound(
     if (name !== KAFKA) await remove(await threeStarts(name, contestant, found));
     const broker = await threeStarts(name, contestant, found);
     started.push({ name, contestant, broker, atMs: performance.now() });
-    const bare = await timed(limit, newFolder("bench-start"), untilListening);
+    const bare = await timed(limit, newDirectory("bench-start"), untilListening);
     found.listens.add(LIMIT, bare.ms);
     await remove(bare.broker);
   }
@@ -103,13 +103,13 @@ async function oneRound(
 
 async function timed(
   contestant: Contestant,
-  folder: string,
+  directory: string,
   isDone: (broker: MeasuredBroker, sinceMs: () => number) => Promise<void>,
 ): Promise<{ broker: MeasuredBroker; ms: number }> {
   const port = await freePort();
   const startMs = performance.now();
   const sinceMs = (): number => performance.now() - startMs;
-  const broker = await contestant.spawn({ folder, port });
+  const broker = await contestant.spawn({ directory, port });
   await isDone(broker, sinceMs);
   return { broker, ms: sinceMs() };
 }
@@ -123,9 +123,9 @@ async function threeStarts(
   contestant: Contestant,
   found: Figures,
 ): Promise<MeasuredBroker> {
-  const folder = newFolder("bench-start");
+  const directory = newDirectory("bench-start");
   const start = async (figure: Figure): Promise<MeasuredBroker> => {
-    const { broker, ms } = await timed(contestant, folder, async (started, sinceMs) => {
+    const { broker, ms } = await timed(contestant, directory, async (started, sinceMs) => {
       await untilListening(started);
       if (figure === found.existing) found.listens.add(name, sinceMs());
       await untilAcknowledged(started, "first");
@@ -166,7 +166,9 @@ async function grown(
   const requests = produceRequests("many", { ...ONE_RECORD, partitions: MANY });
   await rawLoad(broker, requests, { connections: 1, depth: 5, count: MANY });
   await broker.stop();
-  const again = await timed(contestant, broker.folder, (each) => untilAcknowledged(each, "many"));
+  const again = await timed(contestant, broker.directory, (each) =>
+    untilAcknowledged(each, "many"),
+  );
   found.manyPartitions.add(name, again.ms);
   await after(SETTLE_MS);
   found.manyPartitionsMb.add(name, memoryOf(again.broker.pid).nowMb);

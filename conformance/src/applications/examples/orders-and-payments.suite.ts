@@ -50,14 +50,17 @@ export const ordersAndPayments: Suite = {
   },
 };
 
-function startBroker({ target, folder }: SuiteContext, name: string): Promise<RestartableBroker> {
+function startBroker(
+  { target, directory }: SuiteContext,
+  name: string,
+): Promise<RestartableBroker> {
   // Short timeouts, so that killed instances do not delay rebalances or transactions.
   const settings = {
     "group.initial.rebalance.delay.ms": "0",
     "group.min.session.timeout.ms": "500",
     "transaction.abort.timed.out.transaction.cleanup.interval.ms": "500",
   };
-  return RestartableBroker.start(target, { folder: path.join(folder, name), settings });
+  return RestartableBroker.start(target, { directory: path.join(directory, name), settings });
 }
 
 /** Kills the broker repeatedly until the redrive starts, then waits for the example to exit. */

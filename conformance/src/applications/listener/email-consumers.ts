@@ -1,7 +1,7 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { RunningProcess } from "@naru/harness/processes";
-import { librariesOf, springKafkaFolder, type SpringBootVersion } from "./spring-kafka.ts";
+import { librariesOf, springKafkaDirectory, type SpringBootVersion } from "./spring-kafka.ts";
 
 /** A delivery attempt for an email, or its arrival in the dead-letter topic. */
 export interface EmailEvent {
@@ -21,15 +21,15 @@ const NEW_NAMES = [
 export function startEmailConsumer(options: {
   readonly version: SpringBootVersion;
   readonly bootstrap: string;
-  readonly folder: string;
+  readonly directory: string;
   /** Additional Spring properties, as `--key=value`. */
   readonly settings: readonly string[];
   readonly onEvent: (event: EmailEvent) => void;
 }): RunningProcess {
-  const { version, bootstrap, folder, settings, onEvent } = options;
-  let source = fs.readFileSync(path.join(springKafkaFolder, "EmailConsumer.java"), "utf8");
+  const { version, bootstrap, directory, settings, onEvent } = options;
+  let source = fs.readFileSync(path.join(springKafkaDirectory, "EmailConsumer.java"), "utf8");
   if (version === 4) for (const [old, name] of NEW_NAMES) source = source.replace(old, name);
-  const program = path.join(folder, `boot-${version}`, "EmailConsumer.java");
+  const program = path.join(directory, `boot-${version}`, "EmailConsumer.java");
   fs.mkdirSync(path.dirname(program), { recursive: true });
   fs.writeFileSync(program, source);
   const java = ["-XX:TieredStopAtLevel=1", "-cp", path.join(librariesOf(version), "*"), program];

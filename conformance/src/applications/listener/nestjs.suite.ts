@@ -30,7 +30,7 @@ interface Project {
 }
 
 const projects: readonly Project[] = [
-  { version: ownNestVersion, type: "module", make: async () => (await packedProject()).folder },
+  { version: ownNestVersion, type: "module", make: async () => (await packedProject()).directory },
   commonJsProject("11.2.14"),
   { ...commonJsProject("10.4.22"), isBrief: true },
 ];
@@ -66,20 +66,20 @@ export const nestjs: Suite = {
       if (isBrief && !isLong) continue;
 
       for (const prefix of ["naru/", "@naru/"]) {
-        const folder = path.join(
+        const directory = path.join(
           installed,
           prefix === "naru/" ? "application" : "scoped-application",
         );
         const title = `NestJS ${version} with ${prefix}nestjs`;
-        copyApplication(folder, prefix);
-        await check(`${title} compiles`, () => compile(folder, type));
+        copyApplication(directory, prefix);
+        await check(`${title} compiles`, () => compile(directory, type));
         await check(`${title} exits on SIGTERM, and commits the processed records`, async () => {
           await using broker = await target.start();
-          await endsCommitted(folder, broker.bootstrap);
+          await endsCommitted(directory, broker.bootstrap);
         });
         if (type === "module") continue;
         await check(`${title} runs in Jest`, async () => {
-          await output(process.execPath, jestCommonJs.words("email.test.js"), { cwd: folder });
+          await output(process.execPath, jestCommonJs.words("email.test.js"), { cwd: directory });
         });
       }
     }
@@ -95,35 +95,35 @@ async function installsBesideOldPeers(): Promise<void> {
   await output(process.execPath, ["old-peers.cjs"], { cwd, limitMs: LIMIT_MS });
 }
 
-function copyApplication(folder: string, prefix: string): void {
-  fs.mkdirSync(folder, { recursive: true });
+function copyApplication(directory: string, prefix: string): void {
+  fs.mkdirSync(directory, { recursive: true });
   for (const name of ["email-app.ts", "main.ts", "email.test.js"]) {
     const text = fs.readFileSync(path.join(source, name), "utf8");
-    fs.writeFileSync(path.join(folder, name), text.replaceAll('"@naru/', `"${prefix}`));
+    fs.writeFileSync(path.join(directory, name), text.replaceAll('"@naru/', `"${prefix}`));
   }
 }
 
-async function compile(folder: string, type: string): Promise<void> {
-  fs.writeFileSync(path.join(folder, "package.json"), JSON.stringify({ type }));
+async function compile(directory: string, type: string): Promise<void> {
+  fs.writeFileSync(path.join(directory, "package.json"), JSON.stringify({ type }));
   const options =
     "--strict --module node16 --target es2022 --lib es2024,esnext.disposable --types node";
   const decorators = ["--experimentalDecorators", "--emitDecoratorMetadata", "--skipLibCheck"];
   const words = [toolFile("typescript/bin/tsc"), ...options.split(" "), ...decorators, "main.ts"];
-  await output(process.execPath, words, { cwd: folder });
+  await output(process.execPath, words, { cwd: directory });
 }
 
 /**
  * Sends SIGTERM during processing and checks the committed offset. With one partition, that offset
  * equals the number of processed records.
  */
-async function endsCommitted(folder: string, bootstrapServers: string): Promise<void> {
+async function endsCommitted(directory: string, bootstrapServers: string): Promise<void> {
   await using kafka = new Kafka({ bootstrapServers });
   const admin = kafka.admin();
   for (const name of ["email.send", "email.sent"])
     await admin.createTopic({ name, numPartitions: 1 });
   const producer = kafka.producer();
   const application = new RunningProcess(process.execPath, ["main.js", bootstrapServers], {
-    cwd: folder,
+    cwd: directory,
     limitMs: LIMIT_MS,
   });
   const begun = (): number => application.stdout.match(/^attempt/gm)?.length ?? 0;

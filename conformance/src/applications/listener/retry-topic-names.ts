@@ -3,7 +3,7 @@ import type { RetryableTopicOptions } from "@naru/listener";
 import { run } from "@naru/harness/processes";
 import type { SeededRandom } from "@naru/harness/seeded-random";
 import { topicChain } from "../../../../packages/listener/src/retry-topics/topic-chain.ts";
-import { librariesOf, springKafkaFolder, type SpringBootVersion } from "./spring-kafka.ts";
+import { librariesOf, springKafkaDirectory, type SpringBootVersion } from "./spring-kafka.ts";
 
 /**
  * Returns random retry topic settings. Unless `isBounded`, some have no maximum delay, which Spring
@@ -41,7 +41,7 @@ export async function springNamesOf(
   settings: readonly RetryableTopicOptions[],
 ): Promise<string[]> {
   const words = ["-XX:TieredStopAtLevel=1", "-cp", path.join(librariesOf(version), "*")];
-  const program = path.join(springKafkaFolder, "RetryTopicNames.java");
+  const program = path.join(springKafkaDirectory, "RetryTopicNames.java");
   const input = settings.map((each) => `${lineOf(each)}\n`).join("");
   const { code, stdout, stderr } = await run("java", [...words, program], { input });
   if (code !== 0) throw new Error(`Spring named no topics: ${stderr}`);

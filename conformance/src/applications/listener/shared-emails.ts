@@ -37,7 +37,7 @@ export class SharedEmails implements AsyncDisposable {
   readonly #listeners: KafkaListeners;
   readonly #springs: readonly ReturnType<typeof startEmailConsumer>[];
 
-  private constructor(bootstrap: string, folder: string) {
+  private constructor(bootstrap: string, directory: string) {
     this.kafka = new Kafka({
       bootstrapServers: bootstrap,
       clientId: ourName,
@@ -49,18 +49,18 @@ export class SharedEmails implements AsyncDisposable {
     const settings = ["--spring.kafka.consumer.fetch-max-wait=20ms"];
     const named = [...settings, `--spring.kafka.consumer.client-id=${springBoot4Name}`];
     this.#springs = [
-      startEmailConsumer({ version: 3, bootstrap, folder, settings, onEvent }),
-      startEmailConsumer({ version: 4, bootstrap, folder, settings: named, onEvent }),
+      startEmailConsumer({ version: 3, bootstrap, directory, settings, onEvent }),
+      startEmailConsumer({ version: 4, bootstrap, directory, settings: named, onEvent }),
     ];
   }
 
   /** Resolves when all three applications are assigned partitions of every topic. */
-  static async start(bootstrap: string, folder: string): Promise<SharedEmails> {
+  static async start(bootstrap: string, directory: string): Promise<SharedEmails> {
     const kafka = new Kafka({ bootstrapServers: bootstrap, logger: silentLogger });
     const topics = chain.map((suffix) => ({ name: `email.send${suffix}`, numPartitions: 6 }));
     await kafka.admin().createTopics(topics);
     await kafka.close();
-    const emails = new SharedEmails(bootstrap, folder);
+    const emails = new SharedEmails(bootstrap, directory);
     await emails.#listen();
     return emails;
   }

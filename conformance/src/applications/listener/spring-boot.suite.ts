@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { fromProperties, fromSpring } from "@naru/client/config";
 import { silentLogger as logger } from "@naru/runtime";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import type { Suite } from "../../runner/suite.ts";
 import { applications, type Application } from "./application-files.ts";
 import { runSpringBoot, springBoot } from "./spring-boot.ts";
@@ -17,7 +17,7 @@ export const springBootSettings: Suite = {
   targets: ["naru"],
   needs: [springBoot],
   async run({ check }) {
-    const root = newFolder("spring");
+    const root = newDirectory("spring");
     await runSpringBoot(applications, root);
     for (const application of applications) {
       await check(application.name, () => compare(application, path.join(root, application.name)));

@@ -1,13 +1,13 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
 import type { Need } from "@naru/harness/prerequisites";
 import { run } from "@naru/harness/processes";
 import type { Application } from "./application-files.ts";
 
 const here = path.join(import.meta.dirname, "../../../programs/spring-boot");
-const libraries = path.join(cacheFolder, "spring-boot", "libs");
+const libraries = path.join(cacheDirectory, "spring-boot", "libs");
 
 /** Spring Boot's jars. Maven downloads them if they are not cached. */
 export const springBoot: Need = {

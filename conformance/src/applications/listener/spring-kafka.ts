@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
 import type { Need } from "@naru/harness/prerequisites";
 
@@ -8,10 +8,13 @@ export type SpringBootVersion = 3 | 4;
 export const springBootVersions: readonly SpringBootVersion[] = [3, 4];
 
 /** Directory of the Java programs and their pom.xml. */
-export const springKafkaFolder = path.join(import.meta.dirname, "../../../programs/spring-kafka");
+export const springKafkaDirectory = path.join(
+  import.meta.dirname,
+  "../../../programs/spring-kafka",
+);
 
 export function librariesOf(version: SpringBootVersion): string {
-  return path.join(cacheFolder, `spring-kafka-${version}`, "libs");
+  return path.join(cacheDirectory, `spring-kafka-${version}`, "libs");
 }
 
 /** The jars of both Spring Boot versions. Maven downloads them if they are not cached. */
@@ -20,7 +23,7 @@ export const springKafka: Need = {
     for (const version of springBootVersions) {
       const missing = await downloadJars({
         name: `Spring Boot ${version} with Spring Kafka`,
-        pom: path.join(springKafkaFolder, "pom.xml"),
+        pom: path.join(springKafkaDirectory, "pom.xml"),
         libraries: librariesOf(version),
         options: [`-Pboot-${version}`],
       });

@@ -1,6 +1,6 @@
 import * as path from "node:path";
 import { RunningProcess } from "@naru/harness/processes";
-import { librariesOf, springKafkaFolder } from "./spring-kafka.ts";
+import { librariesOf, springKafkaDirectory } from "./spring-kafka.ts";
 
 /** A Spring application that both sends requests and replies to them. */
 export interface SpringSide extends AsyncDisposable {
@@ -12,7 +12,7 @@ export interface SpringSide extends AsyncDisposable {
  * Starts a Spring application that replies on the topic to-spring and sends requests to to-naru.
  */
 export function startSpring(bootstrap: string): SpringSide {
-  const program = path.join(springKafkaFolder, "RequestAndReply.java");
+  const program = path.join(springKafkaDirectory, "RequestAndReply.java");
   const words = ["-XX:TieredStopAtLevel=1", "-cp", path.join(librariesOf(4), "*"), program];
   const java = new RunningProcess("java", [...words, bootstrap]);
   let count = 0;

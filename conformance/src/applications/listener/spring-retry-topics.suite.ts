@@ -14,7 +14,7 @@ export const springRetryTopics: Suite = {
   about: "retry topics and dead letters are shared with Spring's listeners, names and all",
   targets: bothTargets,
   needs: [springKafka],
-  async run({ target, folder, check, note }) {
+  async run({ target, directory, check, note }) {
     const seed = seedOfRun();
     note(`seed ${seed}`);
     for (const version of springBootVersions) {
@@ -35,7 +35,7 @@ export const springRetryTopics: Suite = {
     await using broker = await target.start();
     const beside: { emails?: SharedEmails } = {};
     await check("two Spring applications and a Naru listener share every group", async () => {
-      beside.emails = await SharedEmails.start(broker.bootstrap, folder);
+      beside.emails = await SharedEmails.start(broker.bootstrap, directory);
     });
     await using emails = beside.emails;
     if (emails === undefined) return;

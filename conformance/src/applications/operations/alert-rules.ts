@@ -2,18 +2,18 @@ import * as fs from "node:fs";
 import type { Served } from "@naru/harness/http-process";
 import { output } from "@naru/harness/processes";
 import type { OutageHealth } from "@naru/monitor";
-import { monitoringFolder } from "./dashboard-queries.ts";
+import { monitoringDirectory } from "./dashboard-queries.ts";
 
-export const shippedRules = `${monitoringFolder}/broker-rules.yml`;
+export const shippedRules = `${monitoringDirectory}/broker-rules.yml`;
 
 /**
  * Writes the alert rules with `for` durations of up to a minute cut to 1 s. Alerts that a busy
  * machine could trigger have longer durations, which are unchanged.
  */
-export function writeRules(folder: string, freeDiskThreshold: number): string {
+export function writeRules(directory: string, freeDiskThreshold: number): string {
   const rules = fs.readFileSync(shippedRules, "utf8").replaceAll(/for: (1m|30s)/g, "for: 1s");
-  fs.writeFileSync(`${folder}/rules.yml`, rules.replace("< 0.15", `< ${freeDiskThreshold}`));
-  return `${folder}/rules.yml`;
+  fs.writeFileSync(`${directory}/rules.yml`, rules.replace("< 0.15", `< ${freeDiskThreshold}`));
+  return `${directory}/rules.yml`;
 }
 
 /** Returns the result of a PromQL expression. */
@@ -31,7 +31,7 @@ const outageAlerts: Record<OutageHealth, string> = {
 };
 
 /** Checks with promtool that the lag rules fire exactly while the monitor reports an outage. */
-export async function testOutageRules(folder: string): Promise<void> {
+export async function testOutageRules(directory: string): Promise<void> {
   const expr = 'count by (alertname) (ALERTS{group="g", alertstate="firing"})';
   const tests = Object.entries(outageAlerts).map(([health, name]) => ({
     interval: "1m",
@@ -44,10 +44,10 @@ export async function testOutageRules(folder: string): Promise<void> {
     ],
   }));
 
-  const file = `${folder}/outage-rules-test.yml`;
+  const file = `${directory}/outage-rules-test.yml`;
   fs.writeFileSync(
     file,
-    JSON.stringify({ rule_files: [`${monitoringFolder}/prometheus-rules.yml`], tests }),
+    JSON.stringify({ rule_files: [`${monitoringDirectory}/prometheus-rules.yml`], tests }),
   );
   await output("promtool", ["test", "rules", file]);
 }

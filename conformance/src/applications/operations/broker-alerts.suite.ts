@@ -40,21 +40,21 @@ export const brokerAlerts: Suite = {
   },
 };
 
-async function checkBrokerAlerts({ check, folder }: SuiteContext): Promise<void> {
+async function checkBrokerAlerts({ check, directory }: SuiteContext): Promise<void> {
   const [controllerPort, ...ports] = await Promise.all(Array.from({ length: 5 }, freePort));
   await using running = new AsyncDisposableStack();
-  const others = await startOtherLayouts(running, folder);
+  const others = await startOtherLayouts(running, directory);
   const flags = [
     `--port=${controllerPort}`,
     `--metrics-port=${ports[0]}`,
-    `--data-dir=${folder}/100`,
+    `--data-dir=${directory}/100`,
   ];
   const controller = new RunningProcess(naruCommand, ["start", "--role=controller", ...flags]);
   running.defer(() => controller.signal("SIGKILL"));
   const start = async (id: number) =>
     running.use(
       await startNaru({
-        folder: `${folder}/${id}`,
+        directory: `${directory}/${id}`,
         settings: {
           "node.id": String(id),
           "process.roles": "broker",
@@ -65,9 +65,9 @@ async function checkBrokerAlerts({ check, folder }: SuiteContext): Promise<void>
     );
   const [first, , third] = await Promise.all([start(1), start(2), start(3)]);
   const targets = ports.map((port) => `127.0.0.1:${port}`);
-  await using prometheus = await servePrometheus(folder, {
+  await using prometheus = await servePrometheus(directory, {
     global: { scrape_interval: "1s", evaluation_interval: "1s" },
-    rule_files: [writeRules(folder, 0)],
+    rule_files: [writeRules(directory, 0)],
     scrape_configs: Object.entries({ naru: targets, ...others.targets }).map(([job, ofJob]) => ({
       job_name: job,
       static_configs: [{ targets: ofJob }],
@@ -97,7 +97,7 @@ async function checkBrokerAlerts({ check, folder }: SuiteContext): Promise<void>
     for (const job of ["naru", QUORUM]) await untilFiring(prometheus, [], job);
   });
   await check("the disk alert fires before the reserve rejects writes, and clears", () =>
-    checkDiskAlert(prometheus, folder, others.single.bootstrap),
+    checkDiskAlert(prometheus, directory, others.single.bootstrap),
   );
   await check("a lost controller, and a quorum without a majority, fire alerts", async () => {
     controller.signal("SIGKILL");
@@ -106,14 +106,14 @@ async function checkBrokerAlerts({ check, folder }: SuiteContext): Promise<void>
 }
 
 /** Starts a single node, and two brokers under Apache Kafka controllers that are not scraped. */
-async function startOtherLayouts(running: AsyncDisposableStack, folder: string) {
+async function startOtherLayouts(running: AsyncDisposableStack, directory: string) {
   const quorum = running.use(await MixedNodes.create({ controllers: 2, brokers: 2 }));
   const ports = await Promise.all(Array.from({ length: 3 }, freePort));
-  const { bavail, bsize } = fs.statfsSync(folder);
+  const { bavail, bsize } = fs.statfsSync(directory);
   const reserve = { "naru.disk.reserve.bytes": String((bavail * bsize) / 2) };
   const single = running.use(
     await startNaru({
-      folder: `${folder}/single`,
+      directory: `${directory}/single`,
       settings: { ...reserve, "naru.metrics.port": String(ports[0]) },
     }),
   );
@@ -143,13 +143,17 @@ async function checkHealthy(prometheus: Served, job: string, nodeCount: number):
 }
 
 /** The single node reserves half of the free space, so it alone crosses the first threshold. */
-async function checkDiskAlert(prometheus: Served, folder: string, single: string): Promise<void> {
+async function checkDiskAlert(
+  prometheus: Served,
+  directory: string,
+  single: string,
+): Promise<void> {
   const setThreshold = (fraction: number): void => {
-    writeRules(folder, fraction);
+    writeRules(directory, fraction);
     prometheus.process.signal("SIGHUP");
   };
 
-  const { bavail, blocks } = fs.statfsSync(folder);
+  const { bavail, blocks } = fs.statfsSync(directory);
   setThreshold((0.75 * bavail) / blocks);
   await untilFiring(prometheus, ["NaruDiskSpaceLow"], SINGLE);
   await using kafka = new Kafka({ bootstrapServers: single, logger: silentLogger });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
 import { freePort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
@@ -87,7 +87,7 @@ async function measureKafka(): Promise<unknown[]> {
   await runWorkload(leader.bootstrap, settings);
   const text = await output(
     "java",
-    javaWords([
+    javaArgs([
       "org.apache.kafka.tools.JmxTool",
       `--jmx-url=service:jmx:rmi:///jndi/rmi://127.0.0.1:${jmxPort}/jmxrmi`,
       "--one-time=true",

@@ -82,9 +82,9 @@ export class Visitor {
     ] as const) {
       await page.emulateMedia({ colorScheme });
       await page.setViewportSize({ width, height: 800 });
-      const folder = process.env["NARU_SCREENSHOTS"];
-      if (folder !== undefined)
-        await page.screenshot({ path: path.join(folder, `${name}-${width}.png`) });
+      const directory = process.env["NARU_SCREENSHOTS"];
+      if (directory !== undefined)
+        await page.screenshot({ path: path.join(directory, `${name}-${width}.png`) });
       const violations = await page.evaluate<axe.Result[]>(
         'axe.run({ resultTypes: ["violations"], preload: false }).then((all) => all.violations)',
       );

@@ -33,19 +33,19 @@ export const consoleSuite: Suite = {
   needs: [command("chromium")],
   limitMs: 1_200_000,
   checkLimitMs: 600_000,
-  async run({ target, check, folder, isLong }) {
+  async run({ target, check, directory, isLong }) {
     await using broker = await target.start({ settings });
     const connection = { bootstrapServers: broker.bootstrap, logger: silentLogger };
     await using kafka = new Kafka(connection);
     await using registry = await startSchemaRegistry(connection);
-    fs.writeFileSync(`${folder}/token`, TOKEN);
+    fs.writeFileSync(`${directory}/token`, TOKEN);
     const flags = [
       `--bootstrap-server=${broker.bootstrap}`,
       `--interval=${isLong ? 5 : 1}s`,
       `--schema-registry=${registry.url}`,
       "--late-after=1s",
-      `--history=${folder}/history`,
-      `--token-file=${folder}/token`,
+      `--history=${directory}/history`,
+      `--token-file=${directory}/token`,
     ];
     await using served = await serve(
       naruCommand,
@@ -87,7 +87,11 @@ export const consoleSuite: Suite = {
       for (const text of [/This data is .* old/, "billing"]) await visitor.sees(text);
       await visitor.audit("outage");
     });
-    await using again = await target.start({ settings, folder: broker.folder, port: broker.port });
+    await using again = await target.start({
+      settings,
+      directory: broker.directory,
+      port: broker.port,
+    });
     await check("the console reconnects to its broker", () => visitor.sees(/^Connected/));
     await check("the search finds one topic among many", () =>
       findTopicAmongMany(visitor, kafka, isLong ? 10_000 : 120),

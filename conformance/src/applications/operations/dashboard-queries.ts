@@ -2,7 +2,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 
 /** Directory of Naru's Grafana dashboards and Prometheus alert rules. */
-export const monitoringFolder = path.join(
+export const monitoringDirectory = path.join(
   import.meta.dirname,
   "../../../../docs/operating/monitoring",
 );
@@ -42,7 +42,7 @@ export function brokerDashboardQueries(variables: Readonly<Record<string, string
 }
 
 function queriesOf(file: string): string[] {
-  const { panels } = JSON.parse(fs.readFileSync(path.join(monitoringFolder, file), "utf8")) as {
+  const { panels } = JSON.parse(fs.readFileSync(path.join(monitoringDirectory, file), "utf8")) as {
     panels: { targets: { expr: string }[] }[];
   };
   return panels.flatMap(({ targets }) => targets.map(({ expr }) => expr));

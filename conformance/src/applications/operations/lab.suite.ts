@@ -32,8 +32,8 @@ export const lab: Suite = {
   needs: [],
   limitMs: 600_000,
   checkLimitMs: LIMIT_MS,
-  async run({ target, check, folder }) {
-    const env = { TMPDIR: folder };
+  async run({ target, check, directory }) {
+    const env = { TMPDIR: directory };
     const output = async (line: string, ...rest: string[]): Promise<string> => {
       const { code, stdout, stderr } = await run(naru, [...line.split(" "), ...rest], {
         limitMs: LIMIT_MS,
@@ -43,7 +43,7 @@ export const lab: Suite = {
       return stdout;
     };
     const [report, workload, result] = ["report.html", "workload.yaml", "result.json"].map((name) =>
-      path.join(folder, name),
+      path.join(directory, name),
     );
     await check("lab compare starts its own brokers and measures all four goals", async () => {
       const table = await output(
@@ -59,7 +59,7 @@ export const lab: Suite = {
         /<svg.*num\.replica\.fetchers.*naru lab compare latency/s,
       );
       assert.deepEqual(
-        fs.readdirSync(folder).filter((name) => name.startsWith("naru-lab-")),
+        fs.readdirSync(directory).filter((name) => name.startsWith("naru-lab-")),
         [],
       );
     });

@@ -1,7 +1,7 @@
 // Starts third-party programs that consume the monitor's metrics and alerts.
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cacheFolder } from "@naru/harness/apache-kafka/installation";
+import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { serve, type Served } from "@naru/harness/http-process";
 import { output } from "@naru/harness/processes";
 import { openTelemetryProto } from "../../runner/toolchains.ts";
@@ -10,8 +10,8 @@ export const WAIT_MS = 50_000;
 const BUILD_MS = 600_000;
 
 /** Writes the configuration as JSON, which is valid YAML, and returns the flag that loads it. */
-function configFlag(folder: string, name: string, config: object): string {
-  const file = path.join(folder, `${name}.yml`);
+function configFlag(directory: string, name: string, config: object): string {
+  const file = path.join(directory, `${name}.yml`);
   fs.writeFileSync(file, JSON.stringify(config));
   return `--config.file=${file}`;
 }
@@ -20,7 +20,7 @@ function configFlag(folder: string, name: string, config: object): string {
  * Starts Prometheus with two jobs for the target. One adds a `namespace` label, as in Kubernetes.
  */
 export function startPrometheus(
-  folder: string,
+  directory: string,
   { target, token }: { target: string; token: string },
 ): Promise<Served> {
   const jobs = [{}, { namespace: "shop" }].map((labels, index) => ({
@@ -29,27 +29,27 @@ export function startPrometheus(
     authorization: { credentials: token },
     static_configs: [{ targets: [target], labels }],
   }));
-  return servePrometheus(folder, { scrape_configs: jobs });
+  return servePrometheus(directory, { scrape_configs: jobs });
 }
 
 /** Starts Prometheus with the given configuration, and waits until it is ready. */
-export function servePrometheus(folder: string, config: object): Promise<Served> {
+export function servePrometheus(directory: string, config: object): Promise<Served> {
   const words = [
-    configFlag(folder, "prometheus", config),
-    `--storage.tsdb.path=${folder}/tsdb`,
+    configFlag(directory, "prometheus", config),
+    `--storage.tsdb.path=${directory}/tsdb`,
     "--web.listen-address",
   ];
   return serve("prometheus", words, "/-/ready");
 }
 
-export function startAlertmanager(folder: string, webhook: string): Promise<Served> {
+export function startAlertmanager(directory: string, webhook: string): Promise<Served> {
   const config = {
     route: { receiver: "naru", group_by: ["cluster_name"], group_wait: "0s" },
     receivers: [{ name: "naru", webhook_configs: [{ url: webhook }] }],
   };
   const words = [
-    configFlag(folder, "alertmanager", config),
-    `--storage.path=${folder}/silences`,
+    configFlag(directory, "alertmanager", config),
+    `--storage.path=${directory}/silences`,
     "--cluster.listen-address=",
     "--web.listen-address",
   ];
@@ -59,7 +59,7 @@ export function startAlertmanager(folder: string, webhook: string): Promise<Serv
 /** Builds statsd_exporter with Go, which takes about a minute, and starts it. */
 export async function startStatsdExporter(udpPort: number): Promise<Served> {
   await output("go", ["install", "github.com/prometheus/statsd_exporter@v0.28.0"], {
-    env: { GOBIN: cacheFolder },
+    env: { GOBIN: cacheDirectory },
     limitMs: BUILD_MS,
   });
   const words = [
@@ -67,7 +67,7 @@ export async function startStatsdExporter(udpPort: number): Promise<Served> {
     "--statsd.listen-tcp=",
     "--web.listen-address",
   ];
-  return serve(path.join(cacheFolder, "statsd_exporter"), words, "/metrics");
+  return serve(path.join(cacheDirectory, "statsd_exporter"), words, "/metrics");
 }
 
 const READ_OTLP = `

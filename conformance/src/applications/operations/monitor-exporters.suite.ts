@@ -14,7 +14,7 @@ import { output, run } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { openTelemetryProto } from "../../runner/toolchains.ts";
 import { testOutageRules } from "./alert-rules.ts";
-import { dashboardQueries, monitoringFolder } from "./dashboard-queries.ts";
+import { dashboardQueries, monitoringDirectory } from "./dashboard-queries.ts";
 import {
   readOtlp,
   startAlertmanager,
@@ -44,20 +44,20 @@ export const monitorExporters: Suite = {
   limitMs: 700_000,
   checkLimitMs: 600_000,
   async run(context) {
-    const { target, check, folder, isLong } = context;
+    const { target, check, directory, isLong } = context;
     await using broker = await target.start();
     await loseRecords(broker.bootstrap);
     await using inbox = await openInbox();
     const udpPort = await freePort();
-    fs.writeFileSync(`${folder}/token`, `${TOKEN}\n`);
-    fs.writeFileSync(`${folder}/alerts`, `# On call\nwebhook:${inbox.url}/ours\n`);
+    fs.writeFileSync(`${directory}/token`, `${TOKEN}\n`);
+    fs.writeFileSync(`${directory}/alerts`, `# On call\nwebhook:${inbox.url}/ours\n`);
     const flags = {
       "bootstrap-server": broker.bootstrap,
       interval: "500ms",
       "cluster-name": "prod",
-      history: `${folder}/history`,
-      "token-file": `${folder}/token`,
-      alert: `@${folder}/alerts`,
+      history: `${directory}/history`,
+      "token-file": `${directory}/token`,
+      alert: `@${directory}/alerts`,
       "public-url": "http://lag.example",
       otlp: inbox.url,
       datadog: `127.0.0.1:${udpPort}`,
@@ -110,16 +110,16 @@ async function metricsAt(url: string): Promise<string> {
   return (await fetch(`${url}/metrics`, { headers: { authorization: `Bearer ${TOKEN}` } })).text();
 }
 
-async function checkPrometheus({ check, folder }: SuiteContext, url: string): Promise<void> {
+async function checkPrometheus({ check, directory }: SuiteContext, url: string): Promise<void> {
   const instance = new URL(url).host;
-  await using prometheus = await startPrometheus(folder, { target: instance, token: TOKEN });
+  await using prometheus = await startPrometheus(directory, { target: instance, token: TOKEN });
   await check(
     "promtool accepts the rules, and flags only a metric name from kafka-lag-exporter",
     async () => {
       await output("promtool", [
         "check",
         "rules",
-        path.join(monitoringFolder, "prometheus-rules.yml"),
+        path.join(monitoringDirectory, "prometheus-rules.yml"),
       ]);
       const { stderr } = await run("promtool", ["check", "metrics"], {
         input: await metricsAt(url),
@@ -128,7 +128,7 @@ async function checkPrometheus({ check, folder }: SuiteContext, url: string): Pr
     },
   );
   await check("each state of naru_group_outage fires one shipped rule", () =>
-    testOutageRules(folder),
+    testOutageRules(directory),
   );
   await check(
     "every query of the three dashboards returns data, with and without a namespace",
@@ -151,7 +151,7 @@ async function checkPrometheus({ check, folder }: SuiteContext, url: string): Pr
   );
 }
 
-async function checkAlerts({ check, folder }: SuiteContext, inbox: Inbox): Promise<void> {
+async function checkAlerts({ check, directory }: SuiteContext, inbox: Inbox): Promise<void> {
   await check("the webhook payload matches Alertmanager's for the same alert", async () => {
     const comparable = (body: string): { alerts: object[] } =>
       JSON.parse(body, (key, value: string) => {
@@ -164,7 +164,7 @@ async function checkAlerts({ check, folder }: SuiteContext, inbox: Inbox): Promi
       });
     const ours = await inbox.at("/ours");
     assert.match(ours, /orders is losing records/);
-    await using alertmanager = await startAlertmanager(folder, `${inbox.url}/theirs`);
+    await using alertmanager = await startAlertmanager(directory, `${inbox.url}/theirs`);
     const body = JSON.stringify(JSON.parse(ours).alerts);
     await fetch(`${alertmanager.url}/api/v2/alerts`, {
       method: "POST",
@@ -176,10 +176,10 @@ async function checkAlerts({ check, folder }: SuiteContext, inbox: Inbox): Promi
   await check(
     "--test-alert calls each receiver, and reports a failure without its secret",
     async () => {
-      fs.writeFileSync(`${folder}/receive`, `#!/bin/sh\ncat > "$0.json"\n`, { mode: 0o700 });
+      fs.writeFileSync(`${directory}/receive`, `#!/bin/sh\ncat > "$0.json"\n`, { mode: 0o700 });
       const receivers = [
         `slack:${inbox.url}/slack`,
-        `exec:${folder}/receive`,
+        `exec:${directory}/receive`,
         `webhook:http://me:SECRET@127.0.0.1:${await freePort()}/SECRET`,
       ];
       const { code, stderr } = await run(naruCommand, [
@@ -191,7 +191,7 @@ async function checkAlerts({ check, folder }: SuiteContext, inbox: Inbox): Promi
       assert.match(stderr, /^webhook at [\d.:]+ connect ECONNREFUSED [\d.:]+\n$/);
       for (const body of [
         await inbox.at("/slack"),
-        fs.readFileSync(`${folder}/receive.json`, "utf8"),
+        fs.readFileSync(`${directory}/receive.json`, "utf8"),
       ])
         assert.match(body, /This is a test/);
     },

@@ -115,7 +115,7 @@ async function resizes(): Promise<void> {
   const withFive = (line: string): string => line.replace(/--voters \S+/, `--voters ${five}`);
   const add = (id: number): Promise<RunningProcess> => {
     const session = running.use(new CliSession());
-    fs.cpSync(machines.file(1, "naru-secure"), `${session.folder}/naru-secure`, {
+    fs.cpSync(machines.file(1, "naru-secure"), `${session.directory}/naru-secure`, {
       recursive: true,
     });
     return session.start(withFive(machines.command(id)));

@@ -4,7 +4,7 @@ import { eventually } from "@naru/harness/brokers/mixed-nodes";
 import type { Served } from "@naru/harness/http-process";
 import { freePort } from "@naru/harness/ports";
 import { makeCertificate } from "@naru/harness/security/test-keys";
-import { newFolder } from "@naru/harness/temp-directories";
+import { newDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { interrupt } from "../../cluster/cli-session.ts";
 import { NODE_IDS, ThreeMachines } from "../../cluster/three-machines.ts";
@@ -25,13 +25,13 @@ export class WatchedMachines {
 
   /** Starts the nodes with certificates that expire after `lifetimeMs`. */
   static async start(running: AsyncDisposableStack, lifetimeMs: number): Promise<WatchedMachines> {
-    const folder = newFolder("prometheus");
+    const directory = newDirectory("prometheus");
     const machines = running.use(await ThreeMachines.create());
     const ports = await Promise.all(NODE_IDS.map(() => freePort()));
     const targets = ports.map((port) => `127.0.0.1:${port}`);
-    const prometheus = await servePrometheus(folder, {
+    const prometheus = await servePrometheus(directory, {
       global: { scrape_interval: "1s", evaluation_interval: "1s" },
-      rule_files: [writeRules(folder, 0)],
+      rule_files: [writeRules(directory, 0)],
       scrape_configs: [{ job_name: "naru", static_configs: [{ targets }] }],
     });
     const watched = new WatchedMachines(machines, running.use(prometheus), ports);

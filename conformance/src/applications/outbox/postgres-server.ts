@@ -3,7 +3,7 @@ import * as path from "node:path";
 import { freePort } from "@naru/harness/ports";
 import type { Need } from "@naru/harness/prerequisites";
 import { hasCommand, output, RunningProcess } from "@naru/harness/processes";
-import { newFolder, removeFolder } from "@naru/harness/temp-directories";
+import { newDirectory, removeFolder } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 
 /** Debian installs the server's programs outside the PATH. */
@@ -18,7 +18,7 @@ export const postgres: Need = {
 
 /** Starts a temporary PostgreSQL server on a free loopback port. */
 export async function startPostgres(): Promise<{ url: string } & AsyncDisposable> {
-  const [cwd, port] = [newFolder("postgres"), await freePort()];
+  const [cwd, port] = [newDirectory("postgres"), await freePort()];
   if (isRoot) await output("chown", ["postgres", cwd]);
   await output(...commandOf("initdb", "-D . -U postgres --auth trust --no-sync"), { cwd });
   const settings = `-D . -h 127.0.0.1 -p ${port} -c unix_socket_directories= -c fsync=off`;

@@ -17,7 +17,7 @@ export const streamsKills: Suite = {
   needs: [],
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
-  async run({ check, note, target, folder, isLong }) {
+  async run({ check, note, target, directory, isLong }) {
     await check("each paid order is shipped once", async () => {
       const settings = { "group.initial.rebalance.delay.ms": "0" };
       const replicated = {
@@ -27,7 +27,7 @@ export const streamsKills: Suite = {
       };
       await using brokers =
         isLong && target.name === "naru"
-          ? await RestartableCluster.start({ folder, settings: replicated })
+          ? await RestartableCluster.start({ directory, settings: replicated })
           : await target.start({ settings });
       const size = isLong ? ["--orders", "200000", "--kills", "15"] : ["--kills", "3"];
       const words = [

@@ -34,8 +34,8 @@ export const streamsTakeOver: Suite = {
   needs: [apacheKafka, javaStreams],
   limitMs: 3 * LIMIT_MS,
   checkLimitMs: 2 * LIMIT_MS,
-  async run({ check, folder, isLong }) {
-    const program = await compiledProgram("Shop", folder);
+  async run({ check, directory, isLong }) {
+    const program = await compiledProgram("Shop", directory);
     const few = {
       "offsets.topic.num.partitions": "1",
       "transaction.state.log.num.partitions": "1",
@@ -48,14 +48,14 @@ export const streamsTakeOver: Suite = {
     await admin.createTopics(
       [...inputs, ...outputs].map((name) => ({ name, numPartitions: PARTITIONS })),
     );
-    const javaWords = [
+    const javaArgs = [
       ...QUICK_START,
       ...program,
       "all",
       "application.id=shop",
       "processing.guarantee=exactly_once_v2",
       `bootstrap.servers=${broker.bootstrap}`,
-      `state.dir=${folder}/java`,
+      `state.dir=${directory}/java`,
       `session.timeout.ms=${isLong ? 45_000 : 6_000}`,
       "heartbeat.interval.ms=500",
       "transaction.timeout.ms=60000",
@@ -64,7 +64,7 @@ export const streamsTakeOver: Suite = {
     const options = {
       applicationId: "shop",
       processingGuarantee: "exactly_once_v2",
-      stateDir: `${folder}/ours`,
+      stateDir: `${directory}/ours`,
     } as const;
     const runOurs = async (): Promise<void> => {
       await using streams = new KafkaStreams(kafka, wholeShop(), options);
@@ -75,7 +75,7 @@ export const streamsTakeOver: Suite = {
       const phases = inputPhases(Date.now() - 600_000);
       for (const [index, records] of phases.entries()) {
         await kafka.producer().send(records);
-        await (index === 1 ? runOurs() : runJava(javaWords, admin));
+        await (index === 1 ? runOurs() : runJava(javaArgs, admin));
       }
       await compareResults(kafka, phases.flat());
     });

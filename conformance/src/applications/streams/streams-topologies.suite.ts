@@ -42,8 +42,8 @@ export const streamsTopologies: Suite = {
   needs: [javaStreams],
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
-  async run({ check, note, folder, isLong }) {
-    const words = [...QUICK_START, ...(await compiledProgram("Topologies", folder)), folder];
+  async run({ check, note, directory, isLong }) {
+    const words = [...QUICK_START, ...(await compiledProgram("Topologies", directory)), directory];
 
     const compare = async (
       count: number,
@@ -78,7 +78,7 @@ export const streamsTopologies: Suite = {
         const trial = withFailures(seed);
         const ours = ourOutcome(trial);
         const run = { seed, trial, ours, none: ours };
-        return [inDriver(run), ...(seed % 3 === 0 ? inInstance(run, folder) : [])];
+        return [inDriver(run), ...(seed % 3 === 0 ? inInstance(run, directory) : [])];
       }),
     );
   },
@@ -116,7 +116,7 @@ function inDriver(run: Run): Comparison {
  * Compares a running instance with Java's driver, which runs all sub-topologies as one task and
  * commits after each record. Skips the trials whose results depend on that, or differ by design.
  */
-function inInstance({ seed, trial: given, ours }: Run, folder: string): Comparison[] {
+function inInstance({ seed, trial: given, ours }: Run, directory: string): Comparison[] {
   const { steps } = given;
   const repartitions = /-repartition|-topic/.test(ours.description);
   const dependsOnTasks = steps.some(
@@ -131,7 +131,7 @@ function inInstance({ seed, trial: given, ours }: Run, folder: string): Comparis
   const verdict: Comparison["verdict"] = async (java) => {
     if ("error" in java) return `different: ${java.error.slice(0, 200)}`;
 
-    const topics = await liveTopics(trial, new SeededRandom(seed), path.join(folder, "sqlite"));
+    const topics = await liveTopics(trial, new SeededRandom(seed), path.join(directory, "sqlite"));
     const isEqual = isDeepStrictEqual(withoutOffsets(topics), withoutOffsets(java.topics));
     return `${isEqual ? "equal" : "different"} in a running instance`;
   };

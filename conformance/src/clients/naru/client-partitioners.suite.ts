@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import * as path from "node:path";
 import { partitioners, type PartitionerName } from "@naru/client";
 import { nodeRuntime } from "@naru/runtime/node";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import { randomKeys } from "./random-keys.ts";
@@ -50,7 +50,7 @@ export const clientPartitioners: Suite = {
 
 async function compareWithJava(): Promise<void> {
   const words = [partitionsFile, String(KEY_COUNT), ...PARTITION_COUNTS.map(String)];
-  const said = await output("java", javaWords(words), { limitMs: LIMIT_MS });
+  const said = await output("java", javaArgs(words), { limitMs: LIMIT_MS });
   const keys = randomKeys(KEY_COUNT);
   const ours = PARTITION_COUNTS.map((count) =>
     createHash("sha256")

@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import type { Kafka } from "@naru/client";
 import { batchesIn, readRecords } from "@naru/protocol";
-import { javaWords, olderKafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { javaArgs, olderKafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { output } from "@naru/harness/processes";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import { fetchBytes } from "@naru/harness/wire/topic";
@@ -32,7 +32,7 @@ export async function sendWithJava(server: string, topic: string, sending: Sendi
   const { partitioner, flushEvery, keyEvery } = sending;
   const numbers = [BATCH_SIZE, RECORD_COUNT, flushEvery, keyEvery].map(String);
   const main = [program, server, topic, javaClasses[partitioner], ...numbers];
-  await output("java", javaWords(main, { version: olderKafkaVersion }), { limitMs: LIMIT_MS });
+  await output("java", javaArgs(main, { version: olderKafkaVersion }), { limitMs: LIMIT_MS });
 }
 
 /** Sends the same records as `sendWithJava`, with Naru's client. */

@@ -1,5 +1,5 @@
 import * as path from "node:path";
-import { javaWords } from "@naru/harness/apache-kafka/installation";
+import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import { command } from "@naru/harness/prerequisites";
 import type { Need } from "@naru/harness/prerequisites";
 import type { Assignor } from "./assignment-checks.ts";
@@ -12,7 +12,7 @@ import {
   pythonCommand,
   pythonProgram,
 } from "../../runner/toolchains.ts";
-import { type MemberOptions, wordsOf } from "./member-program.ts";
+import { type MemberOptions, argsOf } from "./member-program.ts";
 
 /** A client library and protocol, with the command that starts it as a group member. */
 export interface Client {
@@ -39,7 +39,7 @@ function nodeProgram(file: string): Program {
   const program = path.join(import.meta.dirname, file);
   return {
     need: { missing: async () => undefined },
-    program: (options) => [process.execPath, program, ...wordsOf(options)],
+    program: (options) => [process.execPath, program, ...argsOf(options)],
   };
 }
 
@@ -52,7 +52,7 @@ const naru: Program = {
     process.execPath,
     "--conditions=@naru/source",
     path.join(import.meta.dirname, "naru-member.ts"),
-    ...wordsOf(options),
+    ...argsOf(options),
   ],
 };
 
@@ -80,20 +80,20 @@ const kcat: Program = {
 
 const confluent: Program = {
   need: confluentKafka,
-  program: (options) => [pythonCommand, pythonProgram, ...wordsOf(options)],
+  program: (options) => [pythonCommand, pythonProgram, ...argsOf(options)],
 };
 
 const java: Program = {
   need: javaMember,
   program: (options) => [
     "java",
-    ...javaWords(["Member", ...wordsOf(options)], { classes: javaClasses, logLevel: "ERROR" }),
+    ...javaArgs(["Member", ...argsOf(options)], { classes: javaClasses, logLevel: "ERROR" }),
   ],
 };
 
 const franz: Program = {
   need: franzGo,
-  program: (options) => [franzGoProgram, ...wordsOf(options)],
+  program: (options) => [franzGoProgram, ...argsOf(options)],
 };
 
 function client(

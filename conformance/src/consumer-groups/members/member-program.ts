@@ -40,7 +40,7 @@ type EventBody = MemberEvent extends infer Event
   : never;
 
 /** Converts the options to command-line arguments. */
-export function wordsOf(options: MemberOptions): string[] {
+export function argsOf(options: MemberOptions): string[] {
   return Object.entries(options).map(([key, value]) => `${key}=${value}`);
 }
 

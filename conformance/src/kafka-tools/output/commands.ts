@@ -130,8 +130,12 @@ export const clusterQuestions: readonly Question[] = [
   ["kafka-cluster", "cluster-id", ids],
   ["kafka-cluster", "list-endpoints", numbers],
   ["kafka-broker-api-versions", "", { ...part, plain: servedApis }],
-  ["kafka-log-dirs", "--describe --topic-list k-second", { plain: withoutFolder }],
-  ["kafka-log-dirs", "--describe --broker-list 7 --topic-list k-second", { plain: withoutFolder }],
+  ["kafka-log-dirs", "--describe --topic-list k-second", { plain: withoutDirectory }],
+  [
+    "kafka-log-dirs",
+    "--describe --broker-list 7 --topic-list k-second",
+    { plain: withoutDirectory },
+  ],
   // Without an authorizer, Kafka's tool prints a stack trace and Naru's prints only the error.
   ["kafka-acls", "--list", { isKafkaToolOnly: true }],
   [
@@ -159,7 +163,7 @@ export const listedGroups: readonly Question[] = [
   "--list --consumer --share",
 ].map((words) => ["kafka-groups", words, { plain: sortLines }]);
 
-function withoutFolder(text: string): string {
+function withoutDirectory(text: string): string {
   return text.replaceAll(/"logDir":"[^"]*"/g, '"logDir":"<folder>"');
 }
 

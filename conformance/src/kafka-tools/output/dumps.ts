@@ -27,8 +27,8 @@ export async function checkDumps(
 ): Promise<void> {
   using tools = new KafkaTools();
   for (const { partition, decoder, names } of dumps) {
-    const dump = async ({ folder }: RunningBroker): Promise<string> => {
-      const log = path.join(folder, partition, "00000000000000000000.log");
+    const dump = async ({ directory }: RunningBroker): Promise<string> => {
+      const log = path.join(directory, partition, "00000000000000000000.log");
       return tools.output("kafka-dump-log", [decoder, "--files", log]);
     };
     await check(`kafka-dump-log ${decoder}`, async () => {

@@ -54,9 +54,9 @@ async function acrossRestart(
   );
   for (const reproduction of reproductions) await onStage(broker, reproduction.before);
   await broker[ending]();
-  const { folder, port } = broker;
-  for (const reproduction of reproductions) reproduction.meanwhile?.(folder);
-  const restarted = await target.start({ folder, port, settings: restartSettings });
+  const { directory, port } = broker;
+  for (const reproduction of reproductions) reproduction.meanwhile?.(directory);
+  const restarted = await target.start({ directory, port, settings: restartSettings });
   for (const reproduction of reproductions)
     await check(nameOf(reproduction), () => onStage(restarted, reproduction.after));
   return restarted;

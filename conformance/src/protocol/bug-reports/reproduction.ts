@@ -24,7 +24,7 @@ export interface RestartReproduction extends Reported {
   readonly ending: "stop" | "kill";
   readonly before: (stage: Stage) => Promise<void>;
   /** Modifies the data directory while the broker is stopped. */
-  readonly meanwhile?: (folder: string) => void;
+  readonly meanwhile?: (directory: string) => void;
   readonly after: (stage: Stage) => Promise<void>;
 }
 

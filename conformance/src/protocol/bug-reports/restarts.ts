@@ -20,9 +20,9 @@ export const restartReproductions: readonly RestartReproduction[] = [
       const at = await newPartition(connection, "zeroed", { "index.interval.bytes": "1" });
       for (const timeMs of [10, 20, 30, 40]) await append(connection, at, batchAt([timeMs]));
     },
-    meanwhile(folder) {
+    meanwhile(directory) {
       for (const extension of ["index", "timeindex"]) {
-        const file = path.join(folder, "zeroed-0", `${"0".repeat(20)}.${extension}`);
+        const file = path.join(directory, "zeroed-0", `${"0".repeat(20)}.${extension}`);
         fs.writeFileSync(file, new Uint8Array(24_000));
       }
     },
@@ -92,8 +92,8 @@ export const restartReproductions: readonly RestartReproduction[] = [
     async before({ connection }) {
       await newPartition(connection, "without-id");
     },
-    meanwhile(folder) {
-      fs.rmSync(path.join(folder, "without-id-0", "partition.metadata"));
+    meanwhile(directory) {
+      fs.rmSync(path.join(directory, "without-id-0", "partition.metadata"));
     },
     async after({ connection }) {
       assert.equal(await offsetAt(connection, first("without-id"), LATEST), 0);
@@ -109,8 +109,8 @@ export const restartReproductions: readonly RestartReproduction[] = [
       await append(connection, at, batchAt([1, 2, 3, 4, 5]));
       await deleteRecords(connection, at, 3);
     },
-    meanwhile(folder) {
-      for (const file of fs.globSync(path.join(folder, "emptied-0", "0*"))) fs.rmSync(file);
+    meanwhile(directory) {
+      for (const file of fs.globSync(path.join(directory, "emptied-0", "0*"))) fs.rmSync(file);
     },
     async after({ connection }) {
       assert.equal(await offsetAt(connection, first("emptied"), EARLIEST), 3);

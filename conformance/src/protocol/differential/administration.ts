@@ -3,7 +3,7 @@ import type { SeededRandom } from "@naru/harness/seeded-random";
 import { adminCalls } from "@naru/harness/wire/admin-calls";
 import { calls } from "@naru/harness/wire/calls";
 import type { BrokerPair } from "./broker-pair.ts";
-import type { Place, Scenario } from "./scenario.ts";
+import type { TopicScope, Scenario } from "./scenario.ts";
 
 const STEPS = 50;
 const TIMEOUT_MS = 10_000;
@@ -48,7 +48,7 @@ class Operator {
   /** The valid topic names that the sequence uses. */
   readonly #names: readonly string[];
 
-  constructor(pair: BrokerPair, dice: SeededRandom, place: Place) {
+  constructor(pair: BrokerPair, dice: SeededRandom, place: TopicScope) {
     this.#pair = pair;
     this.#dice = dice;
     this.#prefix = place.topic;

@@ -26,7 +26,7 @@ export type DraftFor<Draft> = Draft | ((side: BrokerSide) => Draft);
 
 export interface BrokerPairOptions {
   readonly settings?: Readonly<Record<string, string>>;
-  readonly folders?: { readonly naru: string; readonly kafka: string };
+  readonly directories?: { readonly naru: string; readonly kafka: string };
 }
 
 /** Sends the same requests to Naru and Apache Kafka, and collects the differences. */
@@ -47,8 +47,8 @@ export class BrokerPair implements AsyncDisposable {
   static async start(options: BrokerPairOptions = {}): Promise<BrokerPair> {
     const settings = options.settings ?? {};
     const [naru, kafka] = await Promise.all([
-      startNaru(startOptions(settings, options.folders?.naru)),
-      startKafka(startOptions({ ...settings, ...kafkaSettings }, options.folders?.kafka)),
+      startNaru(startOptions(settings, options.directories?.naru)),
+      startKafka(startOptions({ ...settings, ...kafkaSettings }, options.directories?.kafka)),
     ]);
     return BrokerPair.of(naru, kafka);
   }
@@ -149,7 +149,7 @@ function answered<Response>(response: Response | undefined | "no answer"): Respo
 
 function startOptions(
   settings: Readonly<Record<string, string>>,
-  folder: string | undefined,
+  directory: string | undefined,
 ): StartOptions {
-  return folder === undefined ? { settings } : { settings, folder };
+  return directory === undefined ? { settings } : { settings, directory };
 }

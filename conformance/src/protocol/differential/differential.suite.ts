@@ -93,17 +93,17 @@ async function comparePolicies({ check }: SuiteContext): Promise<void> {
   }
 }
 
-async function compareRestarts({ check, folder }: SuiteContext): Promise<void> {
+async function compareRestarts({ check, directory }: SuiteContext): Promise<void> {
   for (const [seed, end] of [
     [1, "kill"],
     [2, "stop"],
   ] as const) {
     await check(`the state is the same after ${end}, and after swapping directories`, async () => {
-      const folders = {
-        naru: path.join(folder, `naru-${end}`),
-        kafka: path.join(folder, `kafka-${end}`),
+      const directories = {
+        naru: path.join(directory, `naru-${end}`),
+        kafka: path.join(directory, `kafka-${end}`),
       };
-      const run = await RestartRun.begin(folders, seed, end);
+      const run = await RestartRun.begin(directories, seed, end);
       if (end === "kill") await run.again(end, "own folders");
       await run.again(end, "each other's");
       await run.end();

@@ -7,7 +7,7 @@
  */
 import { parseArgs } from "node:util";
 import { endAllProcesses } from "@naru/harness/processes";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { acceptedBy } from "./accepted-differences.ts";
 import { describe, type Difference } from "./difference.ts";
 import { BrokerPair } from "./broker-pair.ts";
@@ -50,9 +50,9 @@ async function main(): Promise<void> {
 }
 
 async function restarted(seed: number): Promise<readonly Difference[]> {
-  const folders = { naru: newFolder("naru"), kafka: newFolder("kafka") };
+  const directories = { naru: newDirectory("naru"), kafka: newDirectory("kafka") };
   const end = seed % 2 === 0 ? "stop" : "kill";
-  const run = await RestartRun.begin(folders, seed, end);
+  const run = await RestartRun.begin(directories, seed, end);
   await run.again(end, "own folders");
   await run.again(end, "each other's");
   await run.again(end, "own folders");
@@ -86,7 +86,7 @@ function report(
 
 process.on("exit", () => {
   endAllProcesses();
-  removeAllFolders();
+  removeAllDirectories();
 });
 await main();
 process.exit(0);

@@ -4,7 +4,7 @@ import { build, codecs, randomRecords } from "./batches.ts";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
 import type { BrokerPair } from "./broker-pair.ts";
-import type { Place, Scenario } from "./scenario.ts";
+import type { TopicScope, Scenario } from "./scenario.ts";
 
 const PARTITIONS = 3;
 const STEPS = 50;
@@ -38,7 +38,7 @@ class Readers {
   /** The approximate end offset of each partition. */
   readonly #ends = new Map<string, number>();
 
-  constructor(pair: BrokerPair, dice: SeededRandom, place: Place) {
+  constructor(pair: BrokerPair, dice: SeededRandom, place: TopicScope) {
     this.#pair = pair;
     this.#dice = dice;
     this.#topics = [`${place.topic}-a`, `${place.topic}-b`];

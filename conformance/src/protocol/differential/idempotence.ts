@@ -5,7 +5,7 @@ import { type BatchPlan, build, codecs, randomRecords } from "./batches.ts";
 import type { BrokerSide } from "./broker-side.ts";
 import { createCommonTopic } from "./common-topic.ts";
 import type { BrokerPair } from "./broker-pair.ts";
-import type { Place, Scenario } from "./scenario.ts";
+import type { TopicScope, Scenario } from "./scenario.ts";
 
 const PARTITIONS = 3;
 const STEPS = 40;
@@ -46,7 +46,7 @@ export class ProducerSequence {
   readonly #timeMs = Date.now();
   #firstProducer = 0;
 
-  constructor(pair: BrokerPair, dice: SeededRandom, place: Place) {
+  constructor(pair: BrokerPair, dice: SeededRandom, place: TopicScope) {
     this.pair = pair;
     this.#dice = dice;
     this.#topic = place.topic;

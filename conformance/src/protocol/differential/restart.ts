@@ -13,7 +13,7 @@ const LARGEST = -3;
 const LED_PARTITIONS = 3;
 const TIMEOUT_MS = 10_000;
 
-export interface Folders {
+export interface Directories {
   readonly naru: string;
   readonly kafka: string;
 }
@@ -26,27 +26,31 @@ export interface Folders {
 export class RestartRun {
   readonly differences: Difference[] = [];
   readonly #dice: SeededRandom;
-  readonly #folders: Folders;
+  readonly #directories: Directories;
   readonly #topic: string;
   #pair: BrokerPair;
   #sequence: ProducerSequence;
 
   private constructor(
     pair: BrokerPair,
-    options: { dice: SeededRandom; folders: Folders; topic: string },
+    options: { dice: SeededRandom; directories: Directories; topic: string },
   ) {
     this.#pair = pair;
     this.#dice = options.dice;
-    this.#folders = options.folders;
+    this.#directories = options.directories;
     this.#topic = options.topic;
     this.#sequence = new ProducerSequence(pair, options.dice, { topic: options.topic });
   }
 
-  static async begin(folders: Folders, seed: number, end: "stop" | "kill"): Promise<RestartRun> {
-    const pair = await BrokerPair.start({ folders });
+  static async begin(
+    directories: Directories,
+    seed: number,
+    end: "stop" | "kill",
+  ): Promise<RestartRun> {
+    const pair = await BrokerPair.start({ directories });
     const run = new RestartRun(pair, {
       dice: new SeededRandom(seed),
-      folders,
+      directories,
       topic: `restart-${seed}`,
     });
     pair.at(`restart seed ${seed}, before`);
@@ -63,9 +67,9 @@ export class RestartRun {
     const before = this.#pair;
     await before.end(end);
     this.differences.push(...before.differences);
-    const { naru, kafka } = this.#folders;
-    const folders = where === "own folders" ? { naru, kafka } : { naru: kafka, kafka: naru };
-    const pair = await BrokerPair.start({ folders });
+    const { naru, kafka } = this.#directories;
+    const directories = where === "own folders" ? { naru, kafka } : { naru: kafka, kafka: naru };
+    const pair = await BrokerPair.start({ directories });
     pair.at(`after ${end}, ${where}`);
     const isSwapped = where !== "own folders";
     pair.naru.takeOver(isSwapped ? before.kafka : before.naru);

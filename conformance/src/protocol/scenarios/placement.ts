@@ -98,9 +98,9 @@ async function askReassignments(scenario: Scenario): Promise<void> {
 
 async function askLogDirs(scenario: Scenario): Promise<void> {
   const logDir = await logDirOf(scenario);
-  const folders = { "its own": logDir, another: "/no/such/folder", relative: "data", none: "" };
+  const directories = { "its own": logDir, another: "/no/such/folder", relative: "data", none: "" };
   for (const version of [1, 2]) {
-    for (const [question, path] of Object.entries(folders)) {
+    for (const [question, path] of Object.entries(directories)) {
       for (const [name, partitions] of [
         ["placed", [0, 1]],
         ["placed", [7]],

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { javaWords, kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { javaArgs, kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { writeProperties } from "@naru/harness/brokers/mixed-nodes";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
@@ -16,13 +16,13 @@ export const kafkaConnect: Program = {
   needs: [jars],
   async run(scene) {
     const [source, sink] = ["source.txt", "sink.txt"].map((name) =>
-      path.join(scene.brokers.folder, name),
+      path.join(scene.brokers.directory, name),
     ) as [string, string];
     const append = (more: string[]): void => fs.appendFileSync(source, `${more.join("\n")}\n`);
     const url = `http://127.0.0.1:${await freePort()}`;
     const main = [`${CONNECT}.cli.ConnectDistributed`, workerProperties(scene, url)];
-    const classes = path.join(jars.folder, `connect-file-${kafkaVersion}.jar`);
-    const worker = (): RunningProcess => new RunningProcess("java", javaWords(main, { classes }));
+    const classes = path.join(jars.directory, `connect-file-${kafkaVersion}.jar`);
+    const worker = (): RunningProcess => new RunningProcess("java", javaArgs(main, { classes }));
     const addConnector = (name: string, config: object): Promise<true> =>
       scene.until(`the connector ${name}`, async () => {
         const { ok } = await fetch(`${url}/connectors/${name}/config`, {
@@ -55,7 +55,7 @@ function workerProperties({ brokers }: Scene, url: string): string {
     [`${name}.storage.topic`, `connect-${name}`],
     [`${name}.storage.replication.factor`, -1],
   ]);
-  return writeProperties(path.join(brokers.folder, "connect.properties"), {
+  return writeProperties(path.join(brokers.directory, "connect.properties"), {
     "bootstrap.servers": brokers.bootstrap(),
     "group.id": "connect",
     listeners: url,

@@ -7,13 +7,13 @@ import {
   QUICK_START,
 } from "@naru/harness/kafka-streams/java-programs";
 import { RunningProcess } from "@naru/harness/processes";
-import { brought, broughtJars, build, cardFolder, makePython, pythonIn } from "../brought.ts";
+import { brought, broughtJars, build, cardDirectory, makePython, pythonIn } from "../brought.ts";
 import { lines, type Program, type Scene } from "./program.ts";
 
 const flinkJars = broughtJars("flink");
 const QUIX_VERSION = "3.28.1";
-const quix = brought(`quixstreams-${QUIX_VERSION}`, "python3", async (folder) => {
-  await makePython(folder, [`quixstreams==${QUIX_VERSION}`]);
+const quix = brought(`quixstreams-${QUIX_VERSION}`, "python3", async (directory) => {
+  await makePython(directory, [`quixstreams==${QUIX_VERSION}`]);
 });
 
 const KEYS = ["a", "b", "c", "d", "e"];
@@ -27,13 +27,16 @@ export const flink: Program = {
       scene.kafka.producer().send(values.map((value) => ({ topic: "lines", key: value, value })));
     await scene.createTopics({ name: "lines", numPartitions: 3 }, { name: "shouted" });
     await send(lines(0, 400));
-    const { folder } = scene.brokers;
-    const classPath = ["-cp", [folder, path.join(flinkJars.folder, "*")].join(path.delimiter)];
+    const { directory } = scene.brokers;
+    const classPath = [
+      "-cp",
+      [directory, path.join(flinkJars.directory, "*")].join(path.delimiter),
+    ];
     await build("javac", [
       ...classPath,
       "-d",
-      folder,
-      path.join(cardFolder, "flink", "Shout.java"),
+      directory,
+      path.join(cardDirectory, "flink", "Shout.java"),
     ]);
     const words = [...classPath, "Shout", scene.brokers.bootstrap()];
     await scene.start(() => new RunningProcess("java", [...QUICK_START, ...words]));
@@ -53,10 +56,10 @@ export const kafkaStreams: Program = {
   name: `Kafka Streams ${kafkaVersion}: a word count stays exact across a kill -9 and the loss of its state`,
   needs: [javaStreams],
   async run(scene) {
-    const { folder } = scene.brokers;
+    const { directory } = scene.brokers;
     const words = [
       ...QUICK_START,
-      ...(await compiledProgram("Shop", folder)),
+      ...(await compiledProgram("Shop", directory)),
       "words",
       "application.id=words",
       "processing.guarantee=exactly_once_v2",
@@ -76,10 +79,10 @@ export const quixStreams: Program = {
   name: `Quix Streams ${QUIX_VERSION}: a count by key stays exact across a kill -9 and the loss of its state`,
   needs: [quix],
   run(scene) {
-    const words = [path.join(cardFolder, "quix-streams", "count.py"), scene.brokers.bootstrap()];
+    const words = [path.join(cardDirectory, "quix-streams", "count.py"), scene.brokers.bootstrap()];
     return countTwice(scene, {
       topics: ["clicks", "click-counts"],
-      start: (state) => new RunningProcess(pythonIn(quix.folder), [...words, state]),
+      start: (state) => new RunningProcess(pythonIn(quix.directory), [...words, state]),
       countIn: (value) => Number(Buffer.from(value).toString()),
     });
   },
@@ -87,7 +90,7 @@ export const quixStreams: Program = {
 
 interface Counter {
   readonly topics: readonly [input: string, output: string];
-  readonly start: (stateFolder: string) => RunningProcess;
+  readonly start: (stateDirectory: string) => RunningProcess;
   readonly countIn: (value: Uint8Array) => number;
 }
 
@@ -101,10 +104,10 @@ async function countTwice(scene: Scene, { topics, start, countIn }: Counter): Pr
     KEYS.map((key) => ({ topic: input, key, value: key })),
   ).flat();
   await scene.kafka.producer().send(records);
-  await scene.start(() => start(path.join(scene.brokers.folder, "first")));
+  await scene.start(() => start(path.join(scene.brokers.directory, "first")));
   await scene.committed(output, records.length);
   await scene.kafka.producer().send(records);
-  await scene.start(() => start(path.join(scene.brokers.folder, "second")));
+  await scene.start(() => start(path.join(scene.brokers.directory, "second")));
   const counts = await scene.committed(output, 2 * records.length);
   for (const key of KEYS) {
     assert.deepEqual(

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { Kafka } from "@naru/client";
-import { javaWords, kafkaVersion } from "@naru/harness/apache-kafka/installation";
+import { javaArgs, kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output, RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
@@ -19,7 +19,7 @@ interface Stage {
 }
 
 function runJava(main: readonly string[]): Promise<string> {
-  return output("java", javaWords(main), { limitMs: TEST_LIMIT_MS });
+  return output("java", javaArgs(main), { limitMs: TEST_LIMIT_MS });
 }
 
 const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
@@ -52,7 +52,7 @@ const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
     await produce({ bootstrap, topic });
     const words = [`--broker-list=${bootstrap}`, `--topics-include=${topic}`, "--time=-2"];
     const main = [`${TOOLS}.ReplicaVerificationTool`, ...words, "--report-interval-ms=500"];
-    const tool = new RunningProcess("java", javaWords(main));
+    const tool = new RunningProcess("java", javaArgs(main));
     try {
       await until("no lag", TEST_LIMIT_MS / 2, () => /max lag is 0/.exec(tool.stdout) ?? undefined);
       assert.doesNotMatch(tool.output, /doesn't match/);

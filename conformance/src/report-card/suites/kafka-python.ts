@@ -2,21 +2,26 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { run } from "@naru/harness/processes";
-import { brought, build, cardFolder, makePython, pythonIn } from "../brought.ts";
+import { brought, build, cardDirectory, makePython, pythonIn } from "../brought.ts";
 import { type ForeignSuite, type Outcome, TEST_LIMIT_MS } from "../foreign-suite.ts";
 
 const version = "3.0.13";
-const sources = brought(`kafka-python-${version}`, "python3", async (folder) => {
+const sources = brought(`kafka-python-${version}`, "python3", async (directory) => {
   const codecs = ["crc32c", "lz4", "python-snappy", "xxhash", "zstandard"];
-  const python = await makePython(folder, ["pytest", "pytest-mock", "pytest-timeout", ...codecs]);
+  const python = await makePython(directory, [
+    "pytest",
+    "pytest-mock",
+    "pytest-timeout",
+    ...codecs,
+  ]);
   const wanted = ["--no-deps", "--no-binary", "kafka-python", `kafka-python==${version}`];
-  await build(python, ["-m", "pip", "download", "-q", ...wanted], { cwd: folder });
-  await build("tar", ["xf", `kafka_python-${version}.tar.gz`], { cwd: folder });
+  await build(python, ["-m", "pip", "download", "-q", ...wanted], { cwd: directory });
+  await build("tar", ["xf", `kafka_python-${version}.tar.gz`], { cwd: directory });
 });
 
 const TESTS = "test/integration/";
 const pytest = ["-m", "pytest", "-p", "running_broker", "-p", "no:cacheprovider"];
-const cwd = path.join(sources.folder, `kafka_python-${version}`);
+const cwd = path.join(sources.directory, `kafka_python-${version}`);
 const alice = { alice: "alice-secret" };
 
 export const kafkaPython: ForeignSuite = {
@@ -40,11 +45,11 @@ export const kafkaPython: ForeignSuite = {
   open(brokers) {
     fs.copyFileSync(brokers.keys.fileOf("ca.crt"), brokers.keys.fileOf("ca-cert"));
     const env = {
-      PYTHONPATH: path.join(cardFolder, "kafka-python"),
+      PYTHONPATH: path.join(cardDirectory, "kafka-python"),
       PYTHONDONTWRITEBYTECODE: "1",
       KAFKA_VERSION: kafkaVersion,
-      KAFKA_ROOT: brokers.folder,
-      KEYS: brokers.folder,
+      KAFKA_ROOT: brokers.directory,
+      KEYS: brokers.directory,
       PORT_PLAINTEXT: `${brokers.port("PLAINTEXT")}`,
       PORT_SASL_PLAINTEXT: `${brokers.port("SASL_PLAINTEXT")}`,
       PORT_SSL: `${brokers.port("SSL")}`,
@@ -53,7 +58,7 @@ export const kafkaPython: ForeignSuite = {
       async run(test) {
         const words = [...pytest, "-v", "--show-capture=no", TESTS + test];
         const options = { cwd, env, limitMs: TEST_LIMIT_MS };
-        const { stdout, stderr, code } = await run(pythonIn(sources.folder), words, options);
+        const { stdout, stderr, code } = await run(pythonIn(sources.directory), words, options);
         const cases = pytestCases(stdout);
         if (code !== 0 && !Object.values(cases).includes("failed")) cases[test] = "failed";
         return { cases, output: stdout + stderr };

@@ -1,14 +1,14 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { output, run } from "@naru/harness/processes";
-import { brought, build, cardFolder } from "../brought.ts";
+import { brought, build, cardDirectory } from "../brought.ts";
 import { type ForeignSuite, TEST_LIMIT_MS } from "../foreign-suite.ts";
 
 const version = "0.6.0";
 const files = ["client", "consumer", "producer"];
 
 const programs = brought(`rskafka-${version}`, "cargo", async (cwd) => {
-  fs.cpSync(path.join(cardFolder, "rskafka"), cwd, { recursive: true });
+  fs.cpSync(path.join(cardDirectory, "rskafka"), cwd, { recursive: true });
   fs.writeFileSync(path.join(cwd, "empty.rs"), "");
   const { packages } = JSON.parse(
     await build("cargo", ["metadata", "--format-version=1"], { cwd }),
@@ -43,7 +43,7 @@ export const rskafka: ForeignSuite = {
   async listTests() {
     const tests = [];
     for (const file of files) {
-      const listed = await output(path.join(programs.folder, file), ["--list"]);
+      const listed = await output(path.join(programs.directory, file), ["--list"]);
       for (const [, name] of listed.matchAll(/^(\S+): test$/gm)) tests.push(`${file}:${name}`);
     }
     return tests;
@@ -59,7 +59,7 @@ export const rskafka: ForeignSuite = {
       async run(test) {
         const [file, name] = test.split(":");
         const options = { env, limitMs: TEST_LIMIT_MS };
-        const ended = await run(path.join(programs.folder, file!), ["--exact", name!], options);
+        const ended = await run(path.join(programs.directory, file!), ["--exact", name!], options);
         const hasPassed = ended.code === 0 && ended.stdout.includes(" 1 passed;");
         const cases = { [test]: hasPassed ? "passed" : "failed" } as const;
         return { cases, output: ended.stdout + ended.stderr };

@@ -20,9 +20,9 @@ const tests = new GoTests({
   tags: "functional",
   reachesBroker: /^\/\/go:build functional/,
 });
-const toxiproxy = brought("toxiproxy-2.12.0", "go", async (folder) => {
+const toxiproxy = brought("toxiproxy-2.12.0", "go", async (directory) => {
   const program = "github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0";
-  await build("go", ["install", program], { cwd: folder, env: { GOBIN: folder } });
+  await build("go", ["install", program], { cwd: directory, env: { GOBIN: directory } });
 });
 
 const nodeIds = [1, 2, 3, 4, 5];
@@ -57,7 +57,7 @@ export const sarama: ForeignSuite = {
     const env = {
       TOXIPROXY_ADDR: proxy.url,
       KAFKA_VERSION: kafkaVersion,
-      PATH: `${brokers.folder}:${process.env["PATH"]}`,
+      PATH: `${brokers.directory}:${process.env["PATH"]}`,
     };
     return {
       run: (test) => tests.run(test, env),
@@ -71,7 +71,7 @@ export const sarama: ForeignSuite = {
 };
 
 async function startToxiproxy(brokers: ArrangedBrokers) {
-  const file = path.join(brokers.folder, "proxies.json");
+  const file = path.join(brokers.directory, "proxies.json");
   const proxies = nodeIds.map((id) => ({
     name: `kafka${id}`,
     listen: `127.0.0.1:${proxyPort(id)}`,
@@ -81,7 +81,7 @@ async function startToxiproxy(brokers: ArrangedBrokers) {
   const port = await freePort();
   const words = ["-host", "127.0.0.1", "-port", `${port}`, "-config", file];
   const env = { LOG_LEVEL: "fatal" };
-  const child = new RunningProcess(path.join(toxiproxy.folder, "server"), words, { env });
+  const child = new RunningProcess(path.join(toxiproxy.directory, "server"), words, { env });
   const url = `http://127.0.0.1:${port}`;
   await until("Toxiproxy", PROXY_LIMIT_MS, async () => (await fetch(`${url}/version`)).text());
   return { child, url };
@@ -109,6 +109,6 @@ async function standInForDocker(brokers: ArrangedBrokers): Promise<http.Server> 
 for service; do :; done
 exec curl --silent --fail-with-body --noproxy '*' "http://127.0.0.1:${port}/$2/$service"
 `;
-  fs.writeFileSync(path.join(brokers.folder, "docker"), script, { mode: 0o755 });
+  fs.writeFileSync(path.join(brokers.directory, "docker"), script, { mode: 0o755 });
   return server;
 }

@@ -94,9 +94,9 @@ export async function recordRig(
     );
     const counters = new TopicCounters();
     for (let index = 0; index < count; index += 1) {
-      const folder = `/data/${topic}-${index}`;
+      const directory = `/data/${topic}-${index}`;
       const { config = {}, tailBytes = 1_048_576 } = options;
-      const { log } = await clock.run(LogRig.open({ disk, clock, folder, config, tailBytes }));
+      const { log } = await clock.run(LogRig.open({ disk, clock, directory, config, tailBytes }));
       const identity = { topic, index, topicId: topicId(topic[0]!), log, nodeId: 1, counters };
       const onDiskFailure = (error: unknown): void => void failures.push(error);
       const partition = new Partition({ ...identity, clock, acksAllFlush: "disk", onDiskFailure });

@@ -6,7 +6,7 @@ import type { AlterPartitionRequestPartitionDataDraft as Proposal } from "@naru/
 import { alterPartition } from "./alter-partition.ts";
 import type { ControllerRig } from "./controller.fixture.ts";
 import { partitionChangeRecord } from "./partition-change.ts";
-import { placeOf, rigWith } from "./placement.fixture.ts";
+import { placementOf, rigWith } from "./placement.fixture.ts";
 
 const RECOVERING = 1;
 const topicIdOf = (rig: ControllerRig): string => rig.image.topics.byName("orders")!.id;
@@ -48,7 +48,7 @@ test("an accepted ISR is committed, and returned with the next partition epoch",
     errorCode: 0,
     topics: [{ topicId: topicIdOf(rig), partitions }],
   });
-  assert.equal(placeOf(rig), "1 of 1,2, isr 1,2");
+  assert.equal(placementOf(rig), "1 of 1,2, isr 1,2");
 });
 
 test("an unchanged ISR is accepted without a record", () => {
@@ -133,5 +133,5 @@ test("a recovering leader can expand the ISR only by reporting that it has recov
 test("an ISR change that completes a reassignment and removes the leader gets NEW_LEADER_ELECTED", () => {
   const rig = shrunk({ addingReplicas: [2], removingReplicas: [1] });
   assert.equal(propose(rig, { newIsr: [1, 2] }).error, "NEW_LEADER_ELECTED");
-  assert.equal(placeOf(rig), "2 of 2, isr 2");
+  assert.equal(placementOf(rig), "2 of 2, isr 2");
 });

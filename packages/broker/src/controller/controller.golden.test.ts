@@ -14,7 +14,7 @@ import { updateFeatures } from "./update-features.ts";
 
 // Golden tests of the controller. Each block has commands, a "----" line, and the expected
 // responses and records in short form. Set UPDATE_GOLDEN=1 to regenerate the files.
-const folder = new URL("./testdata/", import.meta.url);
+const directory = new URL("./testdata/", import.meta.url);
 
 type Options = Readonly<Record<string, string>>;
 type Command = (rig: ControllerRig, words: readonly string[], options: Options) => string[];
@@ -209,9 +209,9 @@ function perform(rig: ControllerRig, line: string): string[] {
   return command(rig, words, options);
 }
 
-for (const file of readdirSync(folder)) {
+for (const file of readdirSync(directory)) {
   test(`golden script: ${file}`, () => {
-    const text = readFileSync(new URL(file, folder), "utf8");
+    const text = readFileSync(new URL(file, directory), "utf8");
     const rig = new ControllerRig();
     const blocks = text.split(/\n{2,}/).filter((block) => block.trim() !== "");
     const replayed = blocks.map((block) => {
@@ -223,7 +223,7 @@ for (const file of readdirSync(folder)) {
       return `${asked.trim()}\n----\n${outcome.join("\n")}`.trimEnd();
     });
     const expected = `${replayed.join("\n\n")}\n`;
-    if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(new URL(file, folder), expected);
+    if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(new URL(file, directory), expected);
     else assert.equal(text, expected);
   });
 }

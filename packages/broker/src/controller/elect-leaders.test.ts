@@ -5,7 +5,7 @@ import { errorByCode } from "@naru/protocol";
 import { alterPartition } from "./alter-partition.ts";
 import type { ControllerRig } from "./controller.fixture.ts";
 import { electLeaders } from "./elect-leaders.ts";
-import { placeOf, rigWith } from "./placement.fixture.ts";
+import { placementOf, rigWith } from "./placement.fixture.ts";
 
 const PREFERRED = 0;
 const UNCLEAN = 1;
@@ -37,11 +37,11 @@ test("a preferred election succeeds once the preferred replica is back in the IS
   assert.equal(elect(rig, PREFERRED), "ELECTION_NOT_NEEDED");
   rig.beat(1, { wantFence: true });
   rig.beat(1);
-  assert.equal(placeOf(rig), "2 of 1,2, isr 2");
+  assert.equal(placementOf(rig), "2 of 1,2, isr 2");
   assert.equal(elect(rig, PREFERRED), "PREFERRED_LEADER_NOT_AVAILABLE");
   reportIsr(rig, [1, 2]);
   assert.equal(elect(rig, PREFERRED), "NONE");
-  assert.equal(placeOf(rig), "1 of 1,2, isr 1,2");
+  assert.equal(placementOf(rig), "1 of 1,2, isr 1,2");
 });
 
 test("an unclean election makes any active replica the leader of a leaderless partition", () => {
@@ -49,11 +49,11 @@ test("an unclean election makes any active replica the leader of a leaderless pa
   rig.beat(2, { wantFence: true });
   assert.equal(elect(rig, UNCLEAN), "ELECTION_NOT_NEEDED", "broker 1 leads");
   rig.beat(1, { wantFence: true });
-  assert.equal(placeOf(rig), "-1 of 1,2, isr 1");
+  assert.equal(placementOf(rig), "-1 of 1,2, isr 1");
   assert.equal(elect(rig, UNCLEAN), "ELIGIBLE_LEADERS_NOT_AVAILABLE");
   rig.beat(2);
   assert.equal(elect(rig, UNCLEAN), "NONE");
-  assert.equal(placeOf(rig), "2 of 1,2, isr 2");
+  assert.equal(placementOf(rig), "2 of 1,2, isr 2");
 });
 
 test("an election for all partitions omits those that need no election from the response", () => {

@@ -4,14 +4,14 @@ import { simulatedRuntime } from "@naru/runtime/simulated";
 import { alterPartition } from "./alter-partition.ts";
 import { incrementalAlterConfigs } from "./controller-configs.ts";
 import { runPeriodicElections, PeriodicElections } from "./periodic-elections.ts";
-import { placeOf, rigWith } from "./placement.fixture.ts";
+import { placementOf, rigWith } from "./placement.fixture.ts";
 
 test("leadership returns to the preferred replica automatically once it is in sync", () => {
   const rig = rigWith([1, 2]);
   rig.beat(1, { wantFence: true });
   rig.beat(1);
   rig.run((view) => runPeriodicElections(view, "PREFERRED"));
-  assert.equal(placeOf(rig), "2 of 1,2, isr 2", "broker 1 is not in sync yet");
+  assert.equal(placementOf(rig), "2 of 1,2, isr 2", "broker 1 is not in sync yet");
   const topic = rig.image.topics.byName("orders")!;
   const { leaderEpoch, partitionEpoch } = topic.partitions.get(0)!;
   const partition = { partitionIndex: 0, leaderEpoch, newIsr: [1, 2], partitionEpoch };
@@ -19,7 +19,7 @@ test("leadership returns to the preferred replica automatically once it is in sy
   const topics = [{ topicId: topic.id, partitions: [partition] }];
   rig.run((view) => alterPartition(view, { brokerId: 2, brokerEpoch, topics }));
   rig.run((view) => runPeriodicElections(view, "PREFERRED"));
-  assert.equal(placeOf(rig), "1 of 1,2, isr 1,2");
+  assert.equal(placementOf(rig), "1 of 1,2, isr 1,2");
 });
 
 test("a leaderless partition gets a leader once its topic allows unclean elections", () => {
@@ -28,12 +28,12 @@ test("a leaderless partition gets a leader once its topic allows unclean electio
   rig.beat(1, { wantFence: true });
   rig.beat(2);
   rig.run((view) => runPeriodicElections(view, "UNCLEAN"));
-  assert.equal(placeOf(rig), "-1 of 1,2, isr 1");
+  assert.equal(placementOf(rig), "-1 of 1,2, isr 1");
   const allowed = { name: "unclean.leader.election.enable", configOperation: 0, value: "true" };
   const resources = [{ resourceType: 2, resourceName: "orders", configs: [allowed] }];
   rig.run((view) => incrementalAlterConfigs(view, { resources, validateOnly: false }));
   rig.run((view) => runPeriodicElections(view, "UNCLEAN"));
-  assert.equal(placeOf(rig), "2 of 1,2, isr 2");
+  assert.equal(placementOf(rig), "2 of 1,2, isr 2");
 });
 
 test("elections run at their intervals, and again after 100 ms if work remains", async () => {

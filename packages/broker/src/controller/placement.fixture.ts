@@ -13,7 +13,7 @@ export function rigWith(replicas: readonly number[]): ControllerRig {
 }
 
 /** Formats the partition's leader, replicas and ISR, plus any adding and removing replicas. */
-export function placeOf(rig: ControllerRig): string {
+export function placementOf(rig: ControllerRig): string {
   const partition = rig.image.topics.byName("orders")?.partitions.get(0);
   if (partition === undefined) return "gone";
   const { leader, replicas, isr, adding, removing } = partition;

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { errorByCode } from "@naru/protocol";
 
 import type { ControllerRig } from "./controller.fixture.ts";
-import { placeOf, rigWith } from "./placement.fixture.ts";
+import { placementOf, rigWith } from "./placement.fixture.ts";
 import { reassignPartitions } from "./reassign-partitions.ts";
 
 function reassign(
@@ -20,7 +20,7 @@ function reassign(
 test("a reassignment that only removes replicas completes at once and elects a remaining replica", () => {
   const rig = rigWith([1, 2]);
   assert.equal(reassign(rig, [2]), "NONE");
-  assert.equal(placeOf(rig), "2 of 2, isr 2");
+  assert.equal(placementOf(rig), "2 of 2, isr 2");
   assert.equal(rig.image.topics.byName("orders")!.partitions.get(0)!.directories.length, 1);
 });
 
@@ -28,9 +28,9 @@ test("a reassignment waits until the new replica is in sync, and can be cancelle
   const rig = rigWith([1]);
   assert.equal(reassign(rig, null), "NO_REASSIGNMENT_IN_PROGRESS");
   assert.equal(reassign(rig, [3]), "NONE");
-  assert.equal(placeOf(rig), "1 of 3,1, isr 1 +3 -1");
+  assert.equal(placementOf(rig), "1 of 3,1, isr 1 +3 -1");
   assert.equal(reassign(rig, null), "NONE");
-  assert.equal(placeOf(rig), "1 of 1, isr 1");
+  assert.equal(placementOf(rig), "1 of 1, isr 1");
 });
 
 test("a replication factor change is rejected if allowReplicationFactorChange is false", () => {
@@ -38,7 +38,7 @@ test("a replication factor change is rejected if allowReplicationFactorChange is
   const fixed = { allowReplicationFactorChange: false };
   assert.equal(reassign(rig, [1], fixed), "The replication factor is changed from 2 to 1");
   assert.equal(reassign(rig, [2, 1], fixed), "NONE");
-  assert.equal(placeOf(rig), "1 of 2,1, isr 1,2");
+  assert.equal(placementOf(rig), "1 of 2,1, isr 1,2");
 });
 
 test("nothing is written if a partition already has its target replicas", () => {

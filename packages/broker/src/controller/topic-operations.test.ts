@@ -12,7 +12,7 @@ import { createTopics } from "./create-topics.ts";
 import { deleteTopics } from "./delete-topics.ts";
 import { automaticAssignment } from "./new-partitions.ts";
 import { placeReplicas } from "./place-replicas.ts";
-import { placeOf, rigWith } from "./placement.fixture.ts";
+import { placementOf, rigWith } from "./placement.fixture.ts";
 import { reassignPartitions } from "./reassign-partitions.ts";
 
 const { BROKER, TOPIC } = configResourceTypes;
@@ -58,7 +58,7 @@ test("partitions are added only with a valid assignment for each", () => {
 function rigWithBrokerDown() {
   const rig = rigWith([1, 2]);
   rig.beat(2, { wantFence: true });
-  assert.equal(placeOf(rig), "1 of 1,2, isr 1");
+  assert.equal(placementOf(rig), "1 of 1,2, isr 1");
   return rig;
 }
 
@@ -220,7 +220,7 @@ test("a cancelled reassignment removes its new replicas from the ISR, unless tha
     ]);
 
     assert.match(outcomeOf(reassign(null)), outcome);
-    assert.equal(placeOf(rig), place);
+    assert.equal(placementOf(rig), place);
     // As in Kafka, the restored replica joins the ISR before the election, so it skips recovery.
     const partition = rig.image.topics.byName("orders")!.partitions.get(0)!;
     assert.equal(partition.leaderRecoveryState, "RECOVERED");

@@ -29,10 +29,10 @@ export function commandIn(line: string): {
 }
 
 /** Defines one test for each script in a directory. */
-export function testGoldenScripts(folder: URL, begin: () => GoldenScript): void {
-  for (const file of readdirSync(folder).toSorted()) {
+export function testGoldenScripts(directory: URL, begin: () => GoldenScript): void {
+  for (const file of readdirSync(directory).toSorted()) {
     test(`golden script: ${file.replace(".txt", "").replaceAll("-", " ")}`, async () => {
-      const path = new URL(file, folder);
+      const path = new URL(file, directory);
       const text = readFileSync(path, "utf8");
       const found = await replayed(text, begin());
       if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(path, found);

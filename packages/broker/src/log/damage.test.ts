@@ -4,11 +4,11 @@ import { test } from "node:test";
 import { RecordBatch } from "@naru/protocol";
 import { SimulatedDisk } from "@naru/runtime/simulated";
 
-import { FOLDER, LogRig, batch } from "./log.fixture.ts";
+import { DIRECTORY, LogRig, batch } from "./log.fixture.ts";
 import type { RigOptions } from "./log.fixture.ts";
 import { CorruptLogError } from "./log.ts";
 
-const ACTIVE = `${FOLDER}/00000000000000000000.log`;
+const ACTIVE = `${DIRECTORY}/00000000000000000000.log`;
 
 /** Writes ten batches without closing the log. By default, all of them are in `ACTIVE`. */
 async function tenBatches(
@@ -200,9 +200,9 @@ async function damagedFileIsRebuilt(options: {
   });
   const expected = await probe(first);
   await first.log.close({ clean: options.isClean });
-  for (const { name, bytes: fileBytes } of disk.list(FOLDER)) {
+  for (const { name, bytes: fileBytes } of disk.list(DIRECTORY)) {
     if (!name.endsWith(options.suffix)) continue;
-    const path = `${FOLDER}/${name}`;
+    const path = `${DIRECTORY}/${name}`;
     const damaged = options.apply(Buffer.from(disk.readWhole(path, fileBytes)));
     if (damaged === undefined) await disk.unlink(path);
     else replace(disk, path, damaged);

@@ -20,13 +20,13 @@ export class EpochCheckpoint {
 
   constructor(options: {
     disk: Disk;
-    folder: string;
+    directory: string;
     cache: LeaderEpochCache;
     fileLimits: FileLimits;
     warn: (message: string) => void;
   }) {
     this.#disk = options.disk;
-    this.#path = `${options.folder}/${FILE_NAME}`;
+    this.#path = `${options.directory}/${FILE_NAME}`;
     this.#cache = options.cache;
     this.#fileLimits = options.fileLimits;
     this.#warn = options.warn;

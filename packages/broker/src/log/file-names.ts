@@ -48,7 +48,7 @@ export function parseOffsetFileName(name: string): { offset: number; suffix: str
 }
 
 /** Returns Kafka's name for a partition directory that awaits deletion, at most 255 characters. */
-export function deletedFolderName(topic: string, partition: number, uniqueId: string): string {
+export function deletedDirectoryName(topic: string, partition: number, uniqueId: string): string {
   const suffix = `-${partition}.${uniqueId}-delete`;
   return topic.slice(0, 255 - suffix.length) + suffix;
 }

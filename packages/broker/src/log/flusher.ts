@@ -1,6 +1,6 @@
 import type { FileLimits } from "./file-limits.ts";
 import type { Segment } from "./segment.ts";
-import { SyncQueuePlace, type SyncQueue } from "./sync-queue.ts";
+import { SyncQueueHandle, type SyncQueue } from "./sync-queue.ts";
 
 /** The parts of a log that its flusher uses. */
 export interface FlushedLog {
@@ -42,7 +42,7 @@ interface Waiter {
  */
 export class Flusher {
   readonly #log: FlushedLog;
-  readonly #queuePlace: SyncQueuePlace;
+  readonly #queuePlace: SyncQueueHandle;
   #syncedEndOffset: number;
   #recoveryPoint: number;
   /** Rolled segments that have not been synced yet. */
@@ -62,7 +62,7 @@ export class Flusher {
 
   constructor(log: FlushedLog, start: { syncedEndOffset: number; recoveryPoint: number }) {
     this.#log = log;
-    this.#queuePlace = new SyncQueuePlace(log.syncQueue);
+    this.#queuePlace = new SyncQueueHandle(log.syncQueue);
     this.#syncedEndOffset = start.syncedEndOffset;
     this.#recoveryPoint = start.recoveryPoint;
   }

@@ -7,7 +7,7 @@ import { readRecords } from "@naru/protocol";
 import { nodeRuntime } from "@naru/runtime/node";
 import { SimulatedClock, SimulatedDisk } from "@naru/runtime/simulated";
 
-import { FOLDER, LogRig } from "./log.fixture.ts";
+import { DIRECTORY, LogRig } from "./log.fixture.ts";
 import type { RigOptions } from "./log.fixture.ts";
 import { readTopicId } from "./partition-metadata.ts";
 
@@ -22,11 +22,11 @@ function copyOf(
 ): { disk: SimulatedDisk; files: Map<string, Buffer> } {
   const disk = new SimulatedDisk({ clock });
   const files = new Map<string, Buffer>();
-  disk.makeFolder(FOLDER);
+  disk.makeFolder(DIRECTORY);
   for (const entry of real.list(`${golden}/${name}`)) {
     const bytes = Buffer.from(real.readWhole(`${golden}/${name}/${entry.name}`, 100_000));
     files.set(entry.name, bytes);
-    disk.open(`${FOLDER}/${entry.name}`, { mode: "new" }).append([bytes]);
+    disk.open(`${DIRECTORY}/${entry.name}`, { mode: "new" }).append([bytes]);
   }
   return { disk, files };
 }
@@ -39,9 +39,9 @@ async function open(
   const clock = new SimulatedClock({ startMs: 1_798_000_000_000 });
   const { disk, files } = copyOf(name, clock);
   for (const file of files.keys()) {
-    if (options.without?.test(file) === true) await disk.unlink(`${FOLDER}/${file}`);
+    if (options.without?.test(file) === true) await disk.unlink(`${DIRECTORY}/${file}`);
   }
-  const topicId = readTopicId(disk, FOLDER)!;
+  const topicId = readTopicId(disk, DIRECTORY)!;
   const rig = await LogRig.open({ cleanShutdown: true, ...options, disk, clock, topicId });
   rig.log.updateHighWatermark(rig.log.logEndOffset);
   return Object.assign(rig, { files });
@@ -78,7 +78,7 @@ test("indexes rebuilt from Kafka's log are byte-for-byte identical to Kafka's", 
   await rig.log.close({ clean: true });
   for (const [name, bytes] of rig.files) {
     if (name.endsWith(".snapshot") && !name.includes("150")) continue;
-    assert.deepEqual(Buffer.from(rig.disk.readWhole(`${FOLDER}/${name}`, 100_000)), bytes, name);
+    assert.deepEqual(Buffer.from(rig.disk.readWhole(`${DIRECTORY}/${name}`, 100_000)), bytes, name);
   }
 });
 

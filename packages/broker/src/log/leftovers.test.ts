@@ -5,7 +5,7 @@ import type { Timer } from "@naru/runtime";
 import { SimulatedDisk } from "@naru/runtime/simulated";
 
 import { tidyLeftovers } from "./leftovers.ts";
-import { FOLDER, LogRig, batch } from "./log.fixture.ts";
+import { DIRECTORY, LogRig, batch } from "./log.fixture.ts";
 import { putFile, recordCalls, sizedBatch } from "./segment.fixture.ts";
 
 const config = { segmentBytes: 250, indexIntervalBytes: 60 };
@@ -19,12 +19,12 @@ async function fourSegments(): Promise<{ disk: SimulatedDisk; bytes: Buffer; nam
   return { disk: rig.disk, bytes: await rig.readAll(), names: namesIn(rig.disk) };
 }
 
-const namesIn = (disk: SimulatedDisk): string[] => disk.list(FOLDER).map(({ name }) => name);
+const namesIn = (disk: SimulatedDisk): string[] => disk.list(DIRECTORY).map(({ name }) => name);
 const rename = (disk: SimulatedDisk, from: string, to: string): void =>
-  disk.rename(`${FOLDER}/${from}`, `${FOLDER}/${to}`);
+  disk.rename(`${DIRECTORY}/${from}`, `${DIRECTORY}/${to}`);
 
 function put(disk: SimulatedDisk, name: string, bytes: Uint8Array): void {
-  disk.open(`${FOLDER}/${name}`, { mode: "any" }).append([bytes]);
+  disk.open(`${DIRECTORY}/${name}`, { mode: "any" }).append([bytes]);
 }
 
 async function reopened(disk: SimulatedDisk): Promise<LogRig> {
@@ -101,10 +101,10 @@ for (const [title, before, after] of [
       names.split(" ").map((name) => name.replace(/^\d/, (digit) => digit.padStart(20, "0")));
     for (const name of expand(before)) {
       const batches = name.endsWith("3.log.swap") ? [sizedBatch(3), sizedBatch(4, 100, 2)] : [];
-      putFile(disk, `${FOLDER}/${name}`, ...batches);
+      putFile(disk, `${DIRECTORY}/${name}`, ...batches);
     }
     const calls = recordCalls(disk, "unlink", "rename", "syncFolder");
-    const touched = await tidyLeftovers(disk, FOLDER);
+    const touched = await tidyLeftovers(disk, DIRECTORY);
     assert.deepEqual([namesIn(disk), disk.openFileCount], [expand(after), 0]);
     assert.deepEqual(
       calls.map((call) => call.split(" ")[1]),
@@ -115,9 +115,9 @@ for (const [title, before, after] of [
 
 test("tidyLeftovers ignores a directory named *.deleted, and syncs nothing if it removes nothing", async () => {
   const disk = new SimulatedDisk();
-  disk.makeFolder(`${FOLDER}/backup.deleted`);
+  disk.makeFolder(`${DIRECTORY}/backup.deleted`);
   const calls = recordCalls(disk, "syncFolder");
-  assert.deepEqual([await tidyLeftovers(disk, FOLDER), calls], [[], []]);
+  assert.deepEqual([await tidyLeftovers(disk, DIRECTORY), calls], [[], []]);
 });
 
 test("an unknown file is not deleted", async () => {
@@ -143,7 +143,7 @@ test("a log that ends before its log start offset is reset to an empty log at th
 
 test("a directory with a different topic id is not opened", async () => {
   const { disk } = await fourSegments();
-  const path = `${FOLDER}/partition.metadata`;
+  const path = `${DIRECTORY}/partition.metadata`;
   disk.open(path, { mode: "any" }).truncate(0);
   put(disk, "partition.metadata", Buffer.from("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAA"));
   await assert.rejects(
@@ -156,7 +156,7 @@ test("a deleted log's directory is renamed immediately and removed after a delay
   const rig = await LogRig.open();
   await rig.append(batch());
   await rig.log.delete();
-  assert.equal(rig.disk.stat(FOLDER), undefined);
+  assert.equal(rig.disk.stat(DIRECTORY), undefined);
   const left = rig.disk.list("/data").map(({ name }) => name);
   assert.match(left.join(" "), /^orders-0\.[0-9a-f]{32}-delete$/);
   await rig.clock.advance(61_000);

@@ -26,32 +26,32 @@ import { isLogStartMarker } from "./log-start-marker.ts";
 import { walkHeaders } from "./segment-scan.ts";
 
 /** Cleans up the directory. Returns the names of the deleted and renamed files. */
-export async function tidyLeftovers(disk: Disk, folder: string): Promise<string[]> {
+export async function tidyLeftovers(disk: Disk, directory: string): Promise<string[]> {
   const touched: string[] = [];
   const remove = async (name: string): Promise<void> => {
     touched.push(name);
-    await disk.unlink(`${folder}/${name}`);
+    await disk.unlink(`${directory}/${name}`);
   };
-  for (const name of unfinished(names(disk, folder))) await remove(name);
+  for (const name of unfinished(names(disk, directory))) await remove(name);
 
-  const swaps = names(disk, folder).filter((name) => name.endsWith(SWAP_SUFFIX));
-  for (const name of replaced(disk, folder, swaps)) await remove(name);
+  const swaps = names(disk, directory).filter((name) => name.endsWith(SWAP_SUFFIX));
+  for (const name of replaced(disk, directory, swaps)) await remove(name);
   for (const name of swaps) {
     touched.push(name);
     await renameWhenFree(
       disk,
-      `${folder}/${name}`,
-      `${folder}/${name.slice(0, -SWAP_SUFFIX.length)}`,
+      `${directory}/${name}`,
+      `${directory}/${name.slice(0, -SWAP_SUFFIX.length)}`,
     );
   }
-  for (const name of orphans(names(disk, folder))) await remove(name);
-  if (touched.length > 0) await disk.syncFolder(folder);
+  for (const name of orphans(names(disk, directory))) await remove(name);
+  if (touched.length > 0) await disk.syncFolder(directory);
   return touched;
 }
 
-function names(disk: Disk, folder: string): string[] {
+function names(disk: Disk, directory: string): string[] {
   return disk
-    .list(folder)
+    .list(directory)
     .filter(({ kind }) => kind === "file")
     .map(({ name }) => name);
 }
@@ -69,10 +69,10 @@ function unfinished(all: readonly string[]): string[] {
 }
 
 /** Returns the files of the segments that the `.swap` logs replace. */
-function replaced(disk: Disk, folder: string, swaps: readonly string[]): string[] {
+function replaced(disk: Disk, directory: string, swaps: readonly string[]): string[] {
   const gone: string[] = [];
   for (const swap of swaps.filter((name) => name.endsWith(LOG_SUFFIX + SWAP_SUFFIX))) {
-    const path = `${folder}/${swap}`;
+    const path = `${directory}/${swap}`;
     const file = disk.open(path, { mode: "existing" });
     const base = offsetOf(swap);
     // An empty `.swap` log still replaces the segment with the same base offset.
@@ -86,7 +86,7 @@ function replaced(disk: Disk, folder: string, swaps: readonly string[]): string[
       return false;
     });
     file.close();
-    for (const name of names(disk, folder)) {
+    for (const name of names(disk, directory)) {
       const parsed = parseOffsetFileName(name);
       if (parsed === undefined || !isSegmentFile(name)) continue;
       if (parsed.offset >= base && parsed.offset <= lastOffset && !gone.includes(name))

@@ -27,7 +27,7 @@ export interface LogParts {
   readonly logger: Logger;
   /** Topic and partition, for messages. */
   readonly name: string;
-  readonly folder: string;
+  readonly directory: string;
   readonly context: SegmentContext;
   readonly pool: BufferPool;
   readonly decompressedBatchBytesMax: number;
@@ -110,9 +110,15 @@ export class LogCore {
     this.highWatermark = loaded.logStartOffset;
     const { recoveryPoint } = start;
     this.flusher = new Flusher(this, { syncedEndOffset: loaded.logEndOffset, recoveryPoint });
-    const { journal, runtime, folder } = parts;
+    const { journal, runtime, directory } = parts;
     const { flusher } = this;
-    this.journaled = new JournaledLog({ log: this, flusher, journal, disk: runtime.disk, folder });
+    this.journaled = new JournaledLog({
+      log: this,
+      flusher,
+      journal,
+      disk: runtime.disk,
+      directory,
+    });
   }
 
   get tail(): LogTail {
@@ -152,8 +158,8 @@ export class LogCore {
   }
 
   async syncFolder(): Promise<void> {
-    const { runtime, folder, fileLimits } = this.parts;
-    await fileLimits.shortSyncs.run(() => runtime.disk.syncFolder(folder));
+    const { runtime, directory, fileLimits } = this.parts;
+    await fileLimits.shortSyncs.run(() => runtime.disk.syncFolder(directory));
   }
 
   /** Makes a new log durable. A log that stays empty does not need this until shutdown. */
@@ -241,12 +247,12 @@ export class LogCore {
   /** Called when the disk has failed or an invariant is broken. The broker must then stop. */
   failed(error: unknown): void {
     if (this.failure !== undefined || this.isClosed) return;
-    const { folder, onDiskFailure } = this.parts;
+    const { directory, onDiskFailure } = this.parts;
     this.failure = isDiskError(error)
       ? error
-      : new DiskError(`${folder}: the log failed: ${String(error)}.`, {
+      : new DiskError(`${directory}: the log failed: ${String(error)}.`, {
           code: "OTHER",
-          path: folder,
+          path: directory,
           cause: error,
         });
     onDiskFailure(this.failure);

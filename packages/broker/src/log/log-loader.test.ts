@@ -3,12 +3,12 @@ import { describe, test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock, SimulatedDisk } from "@naru/runtime/simulated";
 import { offsetFileName } from "./file-names.ts";
-import { FOLDER, LogRig, batch, marker, type RigOptions } from "./log.fixture.ts";
+import { DIRECTORY, LogRig, batch, marker, type RigOptions } from "./log.fixture.ts";
 import { afterPowerLoss, putFile, recordCalls, sizedBatch } from "./segment.fixture.ts";
 
 const BATCH_BYTES = batch().length;
 const pathOf = (offset: number, suffix: string): string =>
-  `${FOLDER}/${offsetFileName(offset, suffix)}`;
+  `${DIRECTORY}/${offsetFileName(offset, suffix)}`;
 
 /**
  * Writes segments 0, 3, 6 and 9 with offsets 0 to 9, closes the log cleanly, and removes files.
@@ -26,7 +26,7 @@ async function written(...removed: string[]): Promise<SimulatedDisk> {
 }
 
 function offsetsOf(disk: SimulatedDisk, suffix: string): number[] {
-  const names = disk.list(FOLDER).map(({ name }) => name);
+  const names = disk.list(DIRECTORY).map(({ name }) => name);
   return names.filter((name) => name.endsWith(suffix)).map((name) => Number.parseInt(name));
 }
 
@@ -193,7 +193,11 @@ describe("a log without its segment of offsets 3 to 5", () => {
 
   test("is not opened if some of the missing records were durable", async () => {
     const message = /from offset 3 to 4 were durable/;
-    await assert.rejects(open({ recoveryPoint: 4 }), { message, path: FOLDER, segmentOffset: 3 });
+    await assert.rejects(open({ recoveryPoint: 4 }), {
+      message,
+      path: DIRECTORY,
+      segmentOffset: 3,
+    });
   });
 
   test("keeps its later segments and their producers after a clean shutdown", async () => {
@@ -233,7 +237,7 @@ test("a lost leader-epoch-checkpoint is rebuilt without restoring expired produc
   await rig.append(batch({ producerId: 7, sequence: 0 }), { leaderEpoch: 4 });
   rig.log.expireProducers(Number.MAX_SAFE_INTEGER, 1);
   await rig.log.close({ clean: true });
-  await rig.disk.unlink(`${FOLDER}/leader-epoch-checkpoint`);
+  await rig.disk.unlink(`${DIRECTORY}/leader-epoch-checkpoint`);
   const { log } = await LogRig.open({ disk: rig.disk, cleanShutdown: true });
   assert.deepEqual([log.epochAt(0), log.producers()], [4, []]);
 });

@@ -83,7 +83,7 @@ class LogLoader {
   async load(): Promise<LoadedLog> {
     const { context, cleanShutdown, epochs, snapshots } = this.#options;
     const startedMs = context.clock.monotonicMs();
-    const leftovers = await tidyLeftovers(context.disk, context.folder);
+    const leftovers = await tidyLeftovers(context.disk, context.directory);
     this.#found = findSegments(context);
     const isNew = this.#found.length === 0;
     snapshots.find();
@@ -259,7 +259,7 @@ class LogLoader {
     if (this.#continuesAt(nextBaseOffset)) return false;
     if (endOffset >= recoveryPoint) return true;
     if (this.#options.acceptsGaps === true) return false;
-    throw missing(context.folder, { endOffset, recoveryPoint });
+    throw missing(context.directory, { endOffset, recoveryPoint });
   }
 
   /** Returns the end offset of the segments that need no verification. */
@@ -283,16 +283,16 @@ class LogLoader {
       files: { logBytes: 0, indexBytes: 0, timeIndexBytes: 0, transactionIndexBytes: 0 },
     });
     producers.reset(start);
-    if (isBehind) await context.disk.syncFolder(context.folder);
+    if (isBehind) await context.disk.syncFolder(context.directory);
     return start;
   }
 
   async #removeFrom(index: number): Promise<void> {
-    const { disk, folder } = this.#options.context;
+    const { disk, directory } = this.#options.context;
     // Delete the newest first and sync after each, so that a crash cannot leave a gap.
     for (const { segment } of this.#found.splice(index).toReversed()) {
-      const paths = await segment.markDeleted(() => disk.syncFolder(folder));
-      await disk.syncFolder(folder);
+      const paths = await segment.markDeleted(() => disk.syncFolder(directory));
+      await disk.syncFolder(directory);
       segment.close();
       for (const path of paths) await disk.unlink(path);
     }
@@ -302,13 +302,13 @@ class LogLoader {
    * Syncs the segments after a verification or rebuild, because they count as durable from now on.
    */
   async #makeDurable(segments: readonly Segment[]): Promise<void> {
-    const { disk, folder } = this.#options.context;
+    const { disk, directory } = this.#options.context;
     const active = segments.at(-1)!;
     for (const segment of segments) {
       if (segment !== active) segment.seal();
       await segment.sync({ indexes: segment !== active });
     }
-    await disk.syncFolder(folder);
+    await disk.syncFolder(directory);
   }
 
   /**
@@ -325,14 +325,14 @@ class LogLoader {
 }
 
 function missing(
-  folder: string,
+  directory: string,
   { endOffset, recoveryPoint }: { endOffset: number; recoveryPoint: number },
 ): CorruptLogError {
   return new CorruptLogError(
-    `${folder}: the records from offset ${endOffset} to ${recoveryPoint} were durable and ` +
+    `${directory}: the records from offset ${endOffset} to ${recoveryPoint} were durable and ` +
       "are missing, although later records exist. The partition cannot be opened.",
     {
-      path: folder,
+      path: directory,
       segmentOffset: endOffset,
       hint: "Restart the broker so that it copies the records from the leader.",
     },
@@ -342,7 +342,7 @@ function missing(
 /** Returns the segments in a directory, oldest first, with their file sizes. */
 function findSegments(context: SegmentContext): FoundSegment[] {
   const sizes = new Map(
-    context.disk.list(context.folder).map(({ name, bytes }) => [name, bytes] as const),
+    context.disk.list(context.directory).map(({ name, bytes }) => [name, bytes] as const),
   );
   const found: FoundSegment[] = [];
   for (const name of sizes.keys()) {

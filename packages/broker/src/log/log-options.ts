@@ -16,7 +16,7 @@ export interface LogOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   /** The log's directory: `<data directory>/<topic>-<partition>`. */
-  readonly folder: string;
+  readonly directory: string;
   readonly topic: string;
   readonly partition: number;
   readonly topicId: string;

@@ -20,13 +20,13 @@ export class LogStartMarker {
   /** undefined if the log has no marker. */
   offset: number | undefined;
   readonly #disk: Disk;
-  readonly #folder: string;
+  readonly #directory: string;
 
-  constructor(disk: Disk, folder: string) {
+  constructor(disk: Disk, directory: string) {
     this.#disk = disk;
-    this.#folder = folder;
+    this.#directory = directory;
     [this.offset] = disk
-      .list(folder)
+      .list(directory)
       .flatMap(({ name }) => namePattern.exec(name)?.[1] ?? [])
       .map(Number);
   }
@@ -37,17 +37,17 @@ export class LogStartMarker {
     else if (offset > this.offset)
       await renameWhenFree(this.#disk, this.#pathOf(this.offset), path);
     this.offset = Math.max(offset, this.offset ?? 0);
-    await this.#disk.syncFolder(this.#folder);
+    await this.#disk.syncFolder(this.#directory);
   }
 
   async remove(): Promise<void> {
     if (this.offset === undefined) return;
     await this.#disk.unlink(this.#pathOf(this.offset));
     this.offset = undefined;
-    await this.#disk.syncFolder(this.#folder);
+    await this.#disk.syncFolder(this.#directory);
   }
 
   #pathOf(offset: number): string {
-    return `${this.#folder}/naru-log-start.${offset}.deleted`;
+    return `${this.#directory}/naru-log-start.${offset}.deleted`;
   }
 }

@@ -16,7 +16,7 @@ import { parentOf } from "./file-names.ts";
 import { FileLimits, HotTail, Log, SyncQueue, WriteTurn, defaultLogConfig } from "./log.ts";
 import type { AppendOptions, AppendResult, LogConfig, LogOptions, WriteOutcome } from "./log.ts";
 
-export const FOLDER = "/data/orders-0";
+export const DIRECTORY = "/data/orders-0";
 export const TOPIC_ID = "f5XKxW2bQMq5MayxYx2wnw";
 
 export interface RigOptions extends Pick<
@@ -37,7 +37,7 @@ export interface RigOptions extends Pick<
   readonly recoveryPoint?: number;
   readonly logStartOffset?: number;
   readonly cleanedOffset?: number | undefined;
-  readonly folder?: string;
+  readonly directory?: string;
   readonly logger?: Logger;
   readonly clock?: SimulatedClock;
   /** A WriteTurn to share between several logs. */
@@ -70,13 +70,13 @@ export class LogRig {
     const { disk = new SimulatedDisk(), clock = new SimulatedClock() } = options;
     const { recoveryPoint, logStartOffset } = { recoveryPoint: 0, logStartOffset: 0, ...options };
     const { syncQueue } = { syncQueue: new SyncQueue(), ...options };
-    const { folder = FOLDER } = options;
+    const { directory = DIRECTORY } = options;
     const failures: DiskError[] = [];
     const log = await Log.open({
       ...options,
       runtime: runtimeOf(disk, clock),
       logger: options.logger ?? silentLogger,
-      folder,
+      directory,
       topic: "orders",
       partition: 0,
       topicId: options.topicId ?? TOPIC_ID,
@@ -90,7 +90,7 @@ export class LogRig {
         spareDescriptors: () => 0,
         readSegmentsMax: options.openSegmentsMax ?? 8,
       }),
-      syncParent: () => disk.syncFolder(parentOf(folder)),
+      syncParent: () => disk.syncFolder(parentOf(directory)),
       syncQueue,
       turn: options.turn ?? new WriteTurn(clock),
       decompressedBatchBytesMax: options.decompressedBatchBytesMax ?? 67_108_864,

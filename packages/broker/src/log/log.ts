@@ -22,7 +22,7 @@ import { producerView, type ProducerView } from "./producer-view.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
 import { prepareRetention, retain } from "./retention.ts";
 import { claimUrgentRoll } from "./roll.ts";
-import { markFolderDeleted } from "./segment-removal.ts";
+import { markDirectoryDeleted } from "./segment-removal.ts";
 import {
   findByTimestamp,
   findLargestTimestamp,
@@ -441,11 +441,11 @@ export class Log {
    * `file.delete.delay.ms`. If the timer in `removals` is cancelled, the next startup deletes them.
    */
   async delete(removals: Set<Timer> = new Set()): Promise<void> {
-    const { runtime, folder, logger, fileLimits, syncParent } = this.#options;
+    const { runtime, directory, logger, fileLimits, syncParent } = this.#options;
     const { disk, clock } = runtime;
 
     await this.close({ clean: false });
-    const deletedPath = await markFolderDeleted(runtime, folder, this.#options);
+    const deletedPath = await markDirectoryDeleted(runtime, directory, this.#options);
     await syncParent();
 
     const remove = async (): Promise<void> => {

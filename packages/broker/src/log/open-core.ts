@@ -8,7 +8,7 @@ import { loadLog } from "./log-loader.ts";
 import type { LogOptions } from "./log-options.ts";
 import { LogStartMarker } from "./log-start-marker.ts";
 import { LogTail } from "./log-tail.ts";
-import { claimFolder } from "./partition-metadata.ts";
+import { claimDirectory } from "./partition-metadata.ts";
 import { ProducerSnapshots } from "./producer-snapshots.ts";
 import { ProducerState } from "./producer-state.ts";
 import { describeRecovery, type RecoveryReport } from "./recovery-report.ts";
@@ -17,12 +17,12 @@ import { describeRecovery, type RecoveryReport } from "./recovery-report.ts";
 export async function openCore(
   options: LogOptions,
 ): Promise<{ core: LogCore; recovery: RecoveryReport }> {
-  const { runtime, folder, logger, tail, fileLimits } = options;
+  const { runtime, directory, logger, tail, fileLimits } = options;
   const { disk, clock } = runtime;
   const name = `${options.topic}-${options.partition}`;
 
-  if (disk.stat(folder) === undefined) disk.makeFolder(folder);
-  await claimFolder(disk, folder, options.topicId);
+  if (disk.stat(directory) === undefined) disk.makeFolder(directory);
+  await claimDirectory(disk, directory, options.topicId);
 
   const warn = (message: string): void => logger.warn(message);
   const epochs = new LeaderEpochCache();
@@ -32,7 +32,7 @@ export async function openCore(
     disk,
     clock,
     random,
-    folder,
+    directory,
     pool: tail.pool,
     fileLimits,
     config: () => config(),
@@ -43,7 +43,7 @@ export async function openCore(
     runtime,
     logger,
     name,
-    folder,
+    directory,
     context,
     pool: tail.pool,
     decompressedBatchBytesMax: options.decompressedBatchBytesMax,
@@ -54,15 +54,15 @@ export async function openCore(
     isInternal: options.isInternal ?? false,
     tail: new LogTail(tail),
     producers: new ProducerState(),
-    snapshots: new ProducerSnapshots({ disk, folder, warn }),
+    snapshots: new ProducerSnapshots({ disk, directory, warn }),
     epochs,
-    epochCheckpoint: new EpochCheckpoint({ disk, folder, cache: epochs, fileLimits, warn }),
+    epochCheckpoint: new EpochCheckpoint({ disk, directory, cache: epochs, fileLimits, warn }),
     onDiskFailure: (error: DiskError) => options.onDiskFailure(error),
     onUnwritable: (reason: string) => options.onUnwritable?.(reason),
     checkpointLogStart: async () => await options.checkpointLogStart?.(),
     onSegmentSynced: () => options.onSegmentSynced?.(),
     syncParent: options.syncParent,
-    startMarker: new LogStartMarker(disk, folder),
+    startMarker: new LogStartMarker(disk, directory),
   };
   const logStartOffset = Math.max(options.logStartOffset, parts.startMarker.offset ?? 0);
   const loaded = await loadLog({ ...options, ...parts, logStartOffset });

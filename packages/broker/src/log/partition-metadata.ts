@@ -17,8 +17,8 @@ export const PARTITION_METADATA = "partition.metadata";
 const FILE_BYTES_MAX = 4096;
 
 /** Returns a partition directory's topic id, or undefined if it is missing or malformed. */
-export function readTopicId(disk: Disk, folder: string): string | undefined {
-  const path = `${folder}/${PARTITION_METADATA}`;
+export function readTopicId(disk: Disk, directory: string): string | undefined {
+  const path = `${directory}/${PARTITION_METADATA}`;
   if ((disk.stat(path)?.bytes ?? Infinity) > FILE_BYTES_MAX) return undefined;
 
   const text = Buffer.from(disk.readWhole(path, FILE_BYTES_MAX)).toString("utf8");
@@ -26,18 +26,22 @@ export function readTopicId(disk: Disk, folder: string): string | undefined {
   return id !== undefined && isUuid(id) ? id : undefined;
 }
 
-export function writeTopicId(disk: Disk, folder: string, topicId: string): Promise<void> {
+export function writeTopicId(disk: Disk, directory: string, topicId: string): Promise<void> {
   const text = `version: 0\ntopic_id: ${topicId}`;
-  return replaceFile(disk, `${folder}/${PARTITION_METADATA}`, Buffer.from(text));
+  return replaceFile(disk, `${directory}/${PARTITION_METADATA}`, Buffer.from(text));
 }
 
 /** Writes the topic id if the directory has none. Throws if it belongs to another topic. */
-export async function claimFolder(disk: Disk, folder: string, topicId: string): Promise<void> {
-  const found = readTopicId(disk, folder);
+export async function claimDirectory(
+  disk: Disk,
+  directory: string,
+  topicId: string,
+): Promise<void> {
+  const found = readTopicId(disk, directory);
   if (found === topicId) return;
-  if (found === undefined) return await writeTopicId(disk, folder, topicId);
+  if (found === undefined) return await writeTopicId(disk, directory, topicId);
 
-  const path = `${folder}/${PARTITION_METADATA}`;
+  const path = `${directory}/${PARTITION_METADATA}`;
   throw new CorruptLogError(
     `${path}: topic id is ${found}, expected ${topicId}. The directory belongs to another topic and cannot be opened.`,
     { path, hint: "If that topic was deleted, move the directory out of the data directory." },

@@ -37,7 +37,7 @@ test("decoding detects a flipped bit or a truncated snapshot", () => {
 function snapshotsIn(disk: SimulatedDisk, warnings: string[]): ProducerSnapshots {
   const snapshots = new ProducerSnapshots({
     disk,
-    folder: "/log",
+    directory: "/log",
     warn: (message) => warnings.push(message),
   });
   snapshots.find();

@@ -13,14 +13,14 @@ const FILE_BYTES_MAX = 1_073_741_824;
 /** The snapshot files of one log. One is written on each segment roll and on a clean shutdown. */
 export class ProducerSnapshots {
   readonly #disk: Disk;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #warn: (message: string) => void;
   /** The offsets of the snapshot files, in ascending order. */
   #offsets: number[] = [];
 
-  constructor(options: { disk: Disk; folder: string; warn: (message: string) => void }) {
+  constructor(options: { disk: Disk; directory: string; warn: (message: string) => void }) {
     this.#disk = options.disk;
-    this.#folder = options.folder;
+    this.#directory = options.directory;
     this.#warn = options.warn;
   }
 
@@ -31,7 +31,7 @@ export class ProducerSnapshots {
   /** Scans the directory for snapshot files. */
   find(): void {
     this.#offsets = [];
-    for (const { name } of this.#disk.list(this.#folder)) {
+    for (const { name } of this.#disk.list(this.#directory)) {
       const parsed = parseOffsetFileName(name);
       if (parsed !== undefined && name === offsetFileName(parsed.offset, SNAPSHOT_SUFFIX)) {
         this.#offsets.push(parsed.offset);
@@ -99,7 +99,7 @@ export class ProducerSnapshots {
   }
 
   #path(offset: number): string {
-    return `${this.#folder}/${offsetFileName(offset, SNAPSHOT_SUFFIX)}`;
+    return `${this.#directory}/${offsetFileName(offset, SNAPSHOT_SUFFIX)}`;
   }
 }
 

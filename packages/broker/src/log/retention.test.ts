@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { SimulatedClock } from "@naru/runtime/simulated";
 
-import { FOLDER, LogRig, batch } from "./log.fixture.ts";
+import { DIRECTORY, LogRig, batch } from "./log.fixture.ts";
 import type { RigOptions } from "./log.fixture.ts";
 
 const HOUR_MS = 3_600_000;
@@ -25,7 +25,7 @@ async function tenHours(config: RigOptions["config"] = {}): Promise<LogRig> {
 }
 
 const retain = (rig: LogRig): Promise<number> => rig.log.retain(rig.clock.nowMs());
-const names = (rig: LogRig): string[] => rig.disk.list(FOLDER).map(({ name }) => name);
+const names = (rig: LogRig): string[] => rig.disk.list(DIRECTORY).map(({ name }) => name);
 
 test("segments whose newest record is too old are deleted", async () => {
   const rig = await tenHours({ retentionMs: 4.5 * HOUR_MS });

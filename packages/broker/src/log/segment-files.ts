@@ -11,23 +11,25 @@ export interface SegmentFile extends DiskEntry {
 }
 
 /** Returns the segment files in the directory of a log, oldest first. */
-export function segmentsIn(disk: Disk, folder: string): SegmentFile[] {
-  return disk.list(folder).flatMap((entry) => {
+export function segmentsIn(disk: Disk, directory: string): SegmentFile[] {
+  return disk.list(directory).flatMap((entry) => {
     const baseOffset = parseOffsetFileName(entry.name)?.offset ?? -1;
     const isSegment =
       entry.kind === "file" && entry.name === offsetFileName(baseOffset, LOG_SUFFIX);
-    return isSegment ? { ...entry, path: `${folder}/${entry.name}`, baseOffset } : [];
+    return isSegment ? { ...entry, path: `${directory}/${entry.name}`, baseOffset } : [];
   });
 }
 
 /** Returns whether a log has used no offset. A log that retention has emptied has used some. */
-export function wasNeverWritten(disk: Disk, folder: string): boolean {
-  return segmentsIn(disk, folder).every(({ baseOffset, bytes }) => baseOffset === 0 && bytes === 0);
+export function wasNeverWritten(disk: Disk, directory: string): boolean {
+  return segmentsIn(disk, directory).every(
+    ({ baseOffset, bytes }) => baseOffset === 0 && bytes === 0,
+  );
 }
 
 /** Returns the offset after the last batch in the segments of a closed log. */
-export async function readEndOffset(disk: Disk, folder: string): Promise<number> {
-  const active = segmentsIn(disk, folder).at(-1);
+export async function readEndOffset(disk: Disk, directory: string): Promise<number> {
+  const active = segmentsIn(disk, directory).at(-1);
   if (active === undefined) return 0;
 
   let endOffset = active.baseOffset;

@@ -5,7 +5,7 @@ import { SimulatedRandom } from "@naru/runtime/simulated";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
 
 import { Model, checkAfterCrash, newDisk, openLog, untilCrash } from "./crash.fixture.ts";
-import { FOLDER, LogRig, batch, marker } from "./log.fixture.ts";
+import { DIRECTORY, LogRig, batch, marker } from "./log.fixture.ts";
 
 // Segments must be deleted in order. A crash may leave some of them, but never a gap between two
 // remaining segments.
@@ -59,7 +59,7 @@ test("a segment that ends at the recovery point keeps its aborted transactions",
   await rig.log.sync();
   const { recoveryPoint } = rig.log;
   rig.log.roll();
-  await disk.syncFolder(FOLDER);
+  await disk.syncFolder(DIRECTORY);
   for (let outcome = 0; outcome < 10; outcome += 1) {
     const crashed = disk.crash(new SimulatedRandom(outcome));
     const { log } = await LogRig.open({ disk: crashed, recoveryPoint });

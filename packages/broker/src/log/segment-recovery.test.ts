@@ -4,10 +4,10 @@ import { BATCH_HEADER_BYTES } from "@naru/protocol";
 import type { Workers } from "@naru/runtime";
 import { SimulatedDisk } from "@naru/runtime/simulated";
 import { offsetFileName } from "./file-names.ts";
-import { FOLDER, LogRig, type RigOptions } from "./log.fixture.ts";
+import { DIRECTORY, LogRig, type RigOptions } from "./log.fixture.ts";
 import { putFile, sizedBatch } from "./segment.fixture.ts";
 
-const pathOf = (baseOffset: number): string => `${FOLDER}/${offsetFileName(baseOffset, ".log")}`;
+const pathOf = (baseOffset: number): string => `${DIRECTORY}/${offsetFileName(baseOffset, ".log")}`;
 
 /** Recovers a log whose first segment has offset 0, followed by `rest`. */
 function recover(rest: readonly Buffer[], options: RigOptions & { nextOffset?: number } = {}) {

@@ -2,22 +2,22 @@ import { isDiskError, renameWhenFree } from "@naru/runtime";
 import type { Disk, Runtime, Timer } from "@naru/runtime";
 
 import { deferIfInUse } from "./defer-if-in-use.ts";
-import { deletedFolderName, parentOf } from "./file-names.ts";
+import { deletedDirectoryName, parentOf } from "./file-names.ts";
 import type { LogCore } from "./log-core.ts";
 import type { Segment } from "./segment.ts";
 
 const RANDOM_ID_BYTES = 16;
 
 /** Renames the directory of a log to `*-delete`, and returns the new path. This does not sync. */
-export async function markFolderDeleted(
+export async function markDirectoryDeleted(
   { disk, random }: Runtime,
-  folder: string,
+  directory: string,
   { topic, partition }: { readonly topic: string; readonly partition: number },
 ): Promise<string> {
   const uniqueId = Buffer.from(random.bytes(new Uint8Array(RANDOM_ID_BYTES))).toString("hex");
-  const parent = parentOf(folder);
-  const renamed = `${parent}/${deletedFolderName(topic, partition, uniqueId)}`;
-  await renameWhenFree(disk, folder, renamed);
+  const parent = parentOf(directory);
+  const renamed = `${parent}/${deletedDirectoryName(topic, partition, uniqueId)}`;
+  await renameWhenFree(disk, directory, renamed);
   return renamed;
 }
 

@@ -6,7 +6,7 @@ import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/si
 import { parentOf } from "./file-names.ts";
 import { Flusher, type FlushedLog } from "./flusher.ts";
 import { LogTail } from "./log-tail.ts";
-import { FOLDER, batch } from "./log.fixture.ts";
+import { DIRECTORY, batch } from "./log.fixture.ts";
 import { FileLimits, HotTail, SyncQueue, defaultLogConfig } from "./log.ts";
 import { Segment } from "./segment.ts";
 
@@ -69,7 +69,7 @@ export class StubLog implements FlushedLog {
   segmentSyncedCount = 0;
 
   constructor() {
-    this.disk.makeFolder(FOLDER);
+    this.disk.makeFolder(DIRECTORY);
     this.disk.slowBy(SYNC_MS);
     this.activeSegment = this.#newSegment();
   }
@@ -100,7 +100,7 @@ export class StubLog implements FlushedLog {
   async syncCreation(): Promise<void> {}
 
   syncFolder(): Promise<void> {
-    return this.disk.syncFolder(FOLDER);
+    return this.disk.syncFolder(DIRECTORY);
   }
 
   async writeEpochs(): Promise<void> {
@@ -118,7 +118,7 @@ export class StubLog implements FlushedLog {
   #newSegment(): Segment {
     const { disk, clock, fileLimits } = this;
     const shared = { disk, clock, fileLimits, pool: this.#hotTail.pool };
-    const own = { folder: FOLDER, config: () => defaultLogConfig, warn() {} };
+    const own = { directory: DIRECTORY, config: () => defaultLogConfig, warn() {} };
     return Segment.create({ ...shared, ...own, random: new SimulatedRandom(1) }, this.logEndOffset);
   }
 }

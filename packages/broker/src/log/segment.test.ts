@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { FOLDER } from "./log.fixture.ts";
+import { DIRECTORY } from "./log.fixture.ts";
 import { putFile, recordCalls, StubLog } from "./segment.fixture.ts";
 
-const FIRST = `${FOLDER}/${"0".repeat(20)}`;
+const FIRST = `${DIRECTORY}/${"0".repeat(20)}`;
 
 /** Returns a sealed segment with 23 batches of 1,000 bytes. */
 function sealedSegment() {

@@ -35,7 +35,7 @@ export interface SegmentContext {
   readonly disk: Disk;
   readonly clock: Clock;
   readonly random: Random;
-  readonly folder: string;
+  readonly directory: string;
   readonly pool: BufferPool;
   readonly fileLimits: FileLimits;
   /** Returns the current configuration, which can change while the log is open. */
@@ -84,7 +84,7 @@ export class Segment {
   /** `ending` is a temporary file name suffix, such as `.cleaned`. */
   constructor(context: SegmentContext, baseOffset: number, files?: SegmentFiles, ending = "") {
     const pathOf = (suffix: string): string =>
-      `${context.folder}/${offsetFileName(baseOffset, suffix)}${ending}`;
+      `${context.directory}/${offsetFileName(baseOffset, suffix)}${ending}`;
     this.#context = context;
     this.#path = pathOf(LOG_SUFFIX);
     this.baseOffset = baseOffset;

@@ -20,7 +20,7 @@ async function sixLogs(context: TestContext) {
   const rigs: LogRig[] = [];
   const running: { index: number; end: Deferred<void> }[] = [];
   for (let index = 0; index < 6; index += 1) {
-    const rig = await LogRig.open({ ...shared, syncQueue, folder: `/data/orders-${index}` });
+    const rig = await LogRig.open({ ...shared, syncQueue, directory: `/data/orders-${index}` });
     await rig.append(batch());
     await rig.log.sync();
     rigs.push(rig);

@@ -23,7 +23,7 @@ export class SyncQueue extends Semaphore {
 /**
  * One log's handle on the queue. A quiet log gains nothing by waiting, so it bypasses the queue.
  */
-export class SyncQueuePlace {
+export class SyncQueueHandle {
   readonly #queue: SyncQueue;
   #busyCount = 0;
   #isInQueue = false;

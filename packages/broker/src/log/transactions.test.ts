@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { FOLDER, LogRig, batch, marker } from "./log.fixture.ts";
+import { DIRECTORY, LogRig, batch, marker } from "./log.fixture.ts";
 
 const begin = (producerId: number, sequence = 0): Uint8Array =>
   batch({ producerId, sequence, isTransactional: true });
@@ -139,7 +139,7 @@ async function withStaleSnapshot(): Promise<LogRig> {
   }
   await appendAll(before, batch(), batch(), batch());
   await before.log.close({ clean: false });
-  await before.disk.unlink(`${FOLDER}/00000000000000000002.snapshot`);
+  await before.disk.unlink(`${DIRECTORY}/00000000000000000002.snapshot`);
 
   const config = { retentionMs: -1 };
   const rig = await LogRig.open({ disk: before.disk, config, cleanShutdown: false });

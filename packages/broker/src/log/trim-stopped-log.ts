@@ -12,34 +12,34 @@ import { readEndOffset } from "./segment-files.ts";
  */
 export async function trimStoppedLog(
   disk: Disk,
-  folder: string,
+  directory: string,
   baseOffset: number | undefined,
 ): Promise<number> {
-  const startOffset = baseOffset ?? (await startEmptySegment(disk, folder));
-  const marker = new LogStartMarker(disk, folder);
+  const startOffset = baseOffset ?? (await startEmptySegment(disk, directory));
+  const marker = new LogStartMarker(disk, directory);
   const isMarked = await unlessDiskFull(() => marker.raise(startOffset));
   // Delete the snapshots first, since they may list transactions that ended in the deleted
   // segments.
   const old = disk
-    .list(folder)
+    .list(directory)
     .map(({ name }) => name)
     .filter((name) => (parseOffsetFileName(name)?.offset ?? Infinity) < startOffset);
   const isLog = (name: string): boolean => name.endsWith(LOG_SUFFIX);
   for (const names of [old.filter((name) => !isLog(name)), old.filter(isLog)]) {
-    for (const name of names) await disk.unlink(`${folder}/${name}`);
-    await disk.syncFolder(folder);
+    for (const name of names) await disk.unlink(`${directory}/${name}`);
+    await disk.syncFolder(directory);
   }
   if (!isMarked) await marker.raise(startOffset);
   return startOffset;
 }
 
-async function startEmptySegment(disk: Disk, folder: string): Promise<number> {
+async function startEmptySegment(disk: Disk, directory: string): Promise<number> {
   const endOffset = Math.max(
-    await readEndOffset(disk, folder),
-    await journaledEndOffset(disk, folder),
+    await readEndOffset(disk, directory),
+    await journaledEndOffset(disk, directory),
   );
 
-  disk.open(`${folder}/${offsetFileName(endOffset, LOG_SUFFIX)}`, { mode: "any" }).close();
-  await disk.syncFolder(folder);
+  disk.open(`${directory}/${offsetFileName(endOffset, LOG_SUFFIX)}`, { mode: "any" }).close();
+  await disk.syncFolder(directory);
   return endOffset;
 }

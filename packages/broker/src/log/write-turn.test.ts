@@ -10,7 +10,7 @@ test("an append made from another log's callback is written before its own callb
   const clock = new SimulatedClock();
   const turn = new WriteTurn(clock);
   const first = await LogRig.open({ clock, turn });
-  const second = await LogRig.open({ clock, turn, folder: "/data/payments-0" });
+  const second = await LogRig.open({ clock, turn, directory: "/data/payments-0" });
   const told: [string, number][] = [];
   const append = (): void => {
     second.stage(batch(), {}, (outcome) => told.push([outcome, second.log.writtenEndOffset]));

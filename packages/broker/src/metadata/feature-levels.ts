@@ -44,7 +44,7 @@ export interface FeatureLevel {
  * transaction.version 2, every transaction bumps the epoch (KIP-890), so a delayed request cannot
  * affect a later transaction.
  */
-export const featuresOfNewFolders: readonly FeatureLevel[] = [
+export const featuresOfNewDirectories: readonly FeatureLevel[] = [
   { name: METADATA_VERSION, level: 25 },
   { name: GROUP_VERSION, level: 1 },
   { name: TRANSACTION_VERSION, level: 2 },
@@ -52,7 +52,7 @@ export const featuresOfNewFolders: readonly FeatureLevel[] = [
 
 /** A dedicated controller bootstraps with ELR enabled (KIP-966), as Kafka does since 4.1. */
 export const featuresOfNewControllers: readonly FeatureLevel[] = [
-  ...featuresOfNewFolders,
+  ...featuresOfNewDirectories,
   { name: ELIGIBLE_LEADER_REPLICAS, level: 1 },
 ];
 

@@ -38,7 +38,7 @@ async function inMemory(): Promise<Partition> {
   const log = await Log.open({
     runtime,
     logger: silentLogger,
-    folder: "/data/orders-0",
+    directory: "/data/orders-0",
     topic: "orders",
     partition: 0,
     topicId: TOPIC_ID,

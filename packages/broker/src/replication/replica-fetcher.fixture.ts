@@ -86,7 +86,9 @@ export class FetcherRig {
   /** Creates an empty replica and starts to replicate it. */
   async follow(index: number, isr = [1, 2]): Promise<Partition> {
     const { clock, disk } = this.sim;
-    const { log } = await clock.run(LogRig.open({ clock, disk, folder: `/data/orders-${index}` }));
+    const { log } = await clock.run(
+      LogRig.open({ clock, disk, directory: `/data/orders-${index}` }),
+    );
     const partition = new Partition({
       topic: "orders",
       index,

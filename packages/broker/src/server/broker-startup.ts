@@ -21,9 +21,9 @@ import { BrokerServices } from "./broker-services.ts";
 import type { Broker } from "./broker.ts";
 import { openCombinedNode, type ControllerLauncher } from "./combined-node/open-combined-node.ts";
 import { closeCoordinators, createCoordinators, type Coordinators } from "./coordinators.ts";
-import type { DataFolder, FoundPartition } from "./data-folder/data-folder.ts";
-import { replaceHardLinks } from "./data-folder/replace-hard-links.ts";
-import { readLastIncarnation, writeIncarnation } from "./data-folder/synced-incarnations.ts";
+import type { DataDirectory, FoundPartition } from "./data-directory/data-directory.ts";
+import { replaceHardLinks } from "./data-directory/replace-hard-links.ts";
+import { readLastIncarnation, writeIncarnation } from "./data-directory/synced-incarnations.ts";
 import { findDamage, isReplicated, markEmptiedReplicas, outdatedReplicas } from "./find-damage.ts";
 import { Housekeeping } from "./housekeeping.ts";
 import { createLocalState, type LocalState } from "./local-state.ts";
@@ -363,7 +363,7 @@ export class BrokerStartup {
 
   /** Repairs the `partition.metadata` files, and returns the logs whose topic is still unknown. */
   async #repairTopicIds(
-    directory: DataFolder,
+    directory: DataDirectory,
     { reserve, checkpoints }: Logs,
     topics: TopicsImage,
   ): Promise<FoundPartition[]> {

@@ -4,7 +4,7 @@ import { requestTable } from "../apis/table.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import type { EmbeddedController } from "../controller/embedded-controller.ts";
 import { SocketServer } from "../network/socket-server.ts";
-import type { VoterEndpoint } from "./data-folder/format-folder.ts";
+import type { VoterEndpoint } from "./data-directory/format-directory.ts";
 import { CrashedBrokerDetector } from "./crashed-broker-detector.ts";
 import type { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { listenerAddressOf, networkLimitsOf } from "./network-settings.ts";

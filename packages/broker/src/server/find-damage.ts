@@ -28,8 +28,8 @@ import type { PartitionImage } from "../metadata/partition-image.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
 import { isRebuilt } from "../replication/offline-rules.ts";
-import type { DataFolder, FoundPartition } from "./data-folder/data-folder.ts";
-import type { LastIncarnation } from "./data-folder/synced-incarnations.ts";
+import type { DataDirectory, FoundPartition } from "./data-directory/data-directory.ts";
+import type { LastIncarnation } from "./data-directory/synced-incarnations.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { nameOf, type Logs } from "./logs.ts";
 
@@ -38,7 +38,7 @@ const LOST =
 
 export interface DamageCheck {
   readonly logger: Logger;
-  readonly directory: DataFolder;
+  readonly directory: DataDirectory;
   readonly logs: Logs;
   readonly topics: TopicsImage;
   readonly last: Pick<LastIncarnation, "isSynced" | "isUnknown">;

@@ -3,7 +3,7 @@ import type { Clock, Logger, Timer } from "@naru/runtime";
 import { LogCleaner } from "../log/cleaner/log-cleaner.ts";
 import { deferIfInUse } from "../log/defer-if-in-use.ts";
 import type { BrokerConfig } from "../config/broker-config.ts";
-import type { DataFolder } from "./data-folder/data-folder.ts";
+import type { DataDirectory } from "./data-directory/data-directory.ts";
 import { cleanerConfigOf } from "./log-settings.ts";
 import type { Logs } from "./logs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
@@ -18,7 +18,7 @@ export interface HousekeepingOptions {
   clock: Clock;
   logger: Logger;
   logs: Logs;
-  directory: Pick<DataFolder, "writePostponed">;
+  directory: Pick<DataDirectory, "writePostponed">;
   publisher: MetadataPublisher;
   config: () => BrokerConfig;
   /** Returns the names of the logs that are not in their ISR. */

@@ -14,16 +14,16 @@ import { SyncQueue } from "../log/sync-queue.ts";
 import { describeRecoveries } from "../log/recovery-report.ts";
 import type { SavedRecords } from "../log/saved-records.ts";
 import { segmentsIn, wasNeverWritten } from "../log/segment-files.ts";
-import { markFolderDeleted } from "../log/segment-removal.ts";
+import { markDirectoryDeleted } from "../log/segment-removal.ts";
 import type { Segment } from "../log/segment.ts";
 import type { WriteTurn } from "../log/write-turn.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
 import { DescriptorBudget } from "../network/descriptor-budget.ts";
 import type { ReplicaId } from "../replication/assign-directory.ts";
-import type { DataFolder } from "./data-folder/data-folder.ts";
-import { strayReason } from "./data-folder/partition-folders.ts";
-import { LogMarkers } from "./data-folder/log-markers.ts";
+import type { DataDirectory } from "./data-directory/data-directory.ts";
+import { strayReason } from "./data-directory/partition-directories.ts";
+import { LogMarkers } from "./data-directory/log-markers.ts";
 import { forEachConcurrently } from "../log/for-each-concurrently.ts";
 import { OffsetCheckpoints } from "./offset-checkpoints.ts";
 import type { SyncObserver } from "../log/sync-observer.ts";
@@ -31,7 +31,7 @@ import type { SyncObserver } from "../log/sync-observer.ts";
 export interface LogsOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
-  readonly directory: DataFolder;
+  readonly directory: DataDirectory;
   readonly tail: HotTail;
   readonly turn: WriteTurn;
   readonly decompressedBatchBytesMax: number;
@@ -73,7 +73,7 @@ export class Logs {
   readonly #options: LogsOptions;
   readonly #open = new Map<string, OpenLog>();
   readonly #fileLimits: FileLimits;
-  readonly #syncFolder: () => Promise<void>;
+  readonly #syncDirectory: () => Promise<void>;
   readonly #syncQueue = new SyncQueue();
   readonly #journal: Journal | undefined;
   /** Timers for the delayed removal of deleted logs' files. */
@@ -99,7 +99,7 @@ export class Logs {
           connectionCount: this.connectionCount(),
         }),
     });
-    this.#syncFolder = sharedSync(() => disk.syncFolder(path));
+    this.#syncDirectory = sharedSync(() => disk.syncFolder(path));
     this.checkpoints = new OffsetCheckpoints({
       ...options,
       disk,
@@ -140,7 +140,7 @@ export class Logs {
     await replayJournal({
       runtime,
       logger,
-      folder: directory.path,
+      directory: directory.path,
       logs: directory.partitions().filter(({ kind }) => kind === "log"),
       raiseRecoveryPoints: (endOffsets) => this.checkpoints.raiseRecoveryPoints(endOffsets),
     });
@@ -358,8 +358,8 @@ export class Logs {
     const path = `${directory.path}/${nameOf(replica)}`;
     this.#checks.delete(keyOf(replica));
     if (runtime.disk.stat(path) === undefined) return;
-    const renamed = await markFolderDeleted(runtime, path, replica);
-    await this.#syncFolder();
+    const renamed = await markDirectoryDeleted(runtime, path, replica);
+    await this.#syncDirectory();
     await runtime.disk.removeFolder(renamed);
   }
 
@@ -413,7 +413,7 @@ export class Logs {
       ...how,
       runtime,
       logger,
-      folder: path,
+      directory: path,
       highWatermark,
       setAside: (segments) =>
         this.#setAside(replica, segments, how.acceptsGaps === true ? "detached" : "damaged"),
@@ -424,7 +424,7 @@ export class Logs {
       tail,
       fileLimits: this.#fileLimits,
       producerLimit: this.#options.producerLimit,
-      syncParent: this.#syncFolder,
+      syncParent: this.#syncDirectory,
       syncQueue: this.#syncQueue,
       journal: this.#journal,
       reserve: this.reserve,

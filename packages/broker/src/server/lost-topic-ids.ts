@@ -16,16 +16,16 @@ import { PARTITION_METADATA, writeTopicId } from "../log/partition-metadata.ts";
 import { readEndOffset, wasNeverWritten } from "../log/segment-files.ts";
 import { lostReplicas } from "../metadata/partition-image.ts";
 import type { TopicsImage } from "../metadata/topics-image.ts";
-import { DataFolderError } from "./data-folder/data-folder-error.ts";
-import type { DataFolder, FoundPartition } from "./data-folder/data-folder.ts";
-import { brokerMetadataPath } from "./data-folder/partition-folders.ts";
+import { DataFolderError } from "./data-directory/data-folder-error.ts";
+import type { DataDirectory, FoundPartition } from "./data-directory/data-directory.ts";
+import { brokerMetadataPath } from "./data-directory/partition-directories.ts";
 import { readStoredMetadata } from "./metadata-log/stored-metadata.ts";
 import type { OffsetCheckpoints } from "./offset-checkpoints.ts";
 
 export interface TopicIdEvidence {
   readonly disk: Disk;
   readonly logger: Logger;
-  readonly directory: DataFolder;
+  readonly directory: DataDirectory;
   readonly checkpoints: OffsetCheckpoints;
   readonly topics: TopicsImage;
   readonly hasEmbeddedController: boolean;
@@ -103,10 +103,10 @@ export function checkCopiesExist(
 /** Returns the first ID of each topic name, or no IDs if the start of the metadata log is gone. */
 async function readFirstTopicIds(disk: Disk, path: string): Promise<Map<string, string>> {
   const ids = new Map<string, string>();
-  const folder = brokerMetadataPath(disk, path);
-  if (disk.stat(folder) === undefined) return ids;
+  const directory = brokerMetadataPath(disk, path);
+  if (disk.stat(directory) === undefined) return ids;
 
-  const { segments } = await readStoredMetadata(disk, folder, silentLogger, {
+  const { segments } = await readStoredMetadata(disk, directory, silentLogger, {
     isReadOnly: true,
     onBatch({ values, controlTypes }) {
       for (const value of controlTypes === undefined ? values : []) {

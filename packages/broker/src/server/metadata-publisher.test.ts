@@ -213,8 +213,8 @@ describe("MetadataPublisher", () => {
           responses.filter((response) => !known.includes(response)),
           [],
         );
-        const folders = sim.disk.list("/data").map(({ name }) => name);
-        assert.ok(!folders.includes("orders-0"));
+        const directories = sim.disk.list("/data").map(({ name }) => name);
+        assert.ok(!directories.includes("orders-0"));
         assert.deepEqual(failures, []);
       }, seed);
     }

@@ -8,17 +8,17 @@ import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { UncleanElections } from "../metadata/elections.ts";
 import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
 import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
-import { readBootstrapRecords } from "./data-folder/bootstrap-checkpoint.ts";
-import { recordSettings } from "./data-folder/controller-settings-file.ts";
-import { DataFolder } from "./data-folder/data-folder.ts";
-import type { VoterEndpoint } from "./data-folder/format-folder.ts";
+import { readBootstrapRecords } from "./data-directory/bootstrap-checkpoint.ts";
+import { recordSettings } from "./data-directory/controller-settings-file.ts";
+import { DataDirectory } from "./data-directory/data-directory.ts";
+import type { VoterEndpoint } from "./data-directory/format-directory.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
 import { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { metadataLogConfigOf } from "./metadata-log/metadata-snapshots.ts";
 import { listenerAddressOf } from "./network-settings.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import { warnOnListenerConflicts } from "./listener-conflicts.ts";
-import { checkOwnsMetadata } from "./data-folder/known-controllers.ts";
+import { checkOwnsMetadata } from "./data-directory/known-controllers.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { ControllerMetrics } from "../metrics/controller-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
@@ -28,7 +28,7 @@ import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 
 /** An open data directory, and the node's channel to the controller. */
 export interface OpenedData {
-  readonly directory: DataFolder;
+  readonly directory: DataDirectory;
   readonly controller: ControllerChannel;
   readonly kraftVersion: () => number;
   readonly uncleanElections: UncleanElections;
@@ -132,11 +132,11 @@ function openDirectory(
   { runtime, logger, settings }: OpenDataOptions,
   path: string,
   voterEndpoint: VoterEndpoint | undefined,
-): Promise<DataFolder> {
+): Promise<DataDirectory> {
   const { config } = settings;
   const isBroker = config.processRoles.includes("broker");
 
-  return DataFolder.open({
+  return DataDirectory.open({
     runtime,
     logger,
     path,
@@ -165,7 +165,7 @@ async function voterEndpointOf({
 
 async function startEmbeddedController(
   options: OpenDataOptions,
-  directory: DataFolder,
+  directory: DataDirectory,
   log: MetadataLog,
 ): Promise<EmbeddedController> {
   const { runtime, logger } = options;

@@ -3,7 +3,7 @@ import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { controllerSettingsOf } from "../config/controller-settings.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { readControllerOptions, usesMemory, type BrokerOptions } from "./broker-options.ts";
-import { INHERITED_SETTINGS, readSettings } from "./data-folder/controller-settings-file.ts";
+import { INHERITED_SETTINGS, readSettings } from "./data-directory/controller-settings-file.ts";
 import { restoreController } from "./metadata-log/restore-controller.ts";
 import { dataPathOf, openData, type OpenedData } from "./opened-data.ts";
 import { NodeSecurity } from "./security/node-security.ts";

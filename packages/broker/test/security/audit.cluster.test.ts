@@ -5,13 +5,13 @@ import { after, test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { startCluster } from "@naru/testing";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { inSecuredWorld, passwords } from "./simulated-secure-broker.ts";
 
-after(removeAllFolders);
+after(removeAllDirectories);
 
 function newFile(): string {
-  return path.join(newFolder("audit"), "audit.jsonl");
+  return path.join(newDirectory("audit"), "audit.jsonl");
 }
 
 function eventsIn(file: string): Record<string, unknown>[] {

@@ -12,14 +12,14 @@ import { download, nodeRuntime } from "@naru/runtime/node";
 import { startCluster } from "@naru/testing";
 import { RawSession } from "@naru/harness/security/raw-session";
 import { TestKeys } from "@naru/harness/security/test-keys";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { parseBrokerConfig } from "../../src/config/parse-broker-config.ts";
 import { nodeSaslOptions } from "../../src/server/security/node-sasl-options.ts";
 import { loggerInto } from "./simulated-secure-broker.ts";
 
 const { network } = nodeRuntime();
-const keys = await TestKeys.make(newFolder("tokens"));
-const thief = await TestKeys.make(newFolder("thief"));
+const keys = await TestKeys.make(newDirectory("tokens"));
+const thief = await TestKeys.make(newDirectory("thief"));
 const asked: string[] = [];
 const issuer = http.createServer(({ url = "", headers }, response) => {
   asked.push(url);
@@ -35,7 +35,7 @@ await once(issuer.listen(0, "127.0.0.1"), "listening");
 const address = `http://127.0.0.1:${(issuer.address() as AddressInfo).port}`;
 after(() => {
   issuer.close().closeAllConnections();
-  removeAllFolders();
+  removeAllDirectories();
 });
 
 function configOf(route: string): Record<string, string> {

@@ -12,7 +12,7 @@ import { openConnection } from "@naru/connection";
 import { deferred, type TlsOptions } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import { makeCertificate, TestKeys } from "@naru/harness/security/test-keys";
-import { newFolder, removeAllFolders } from "@naru/harness/temp-directories";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import { adminCalls } from "@naru/harness/wire/admin-calls";
 import { calls } from "@naru/harness/wire/calls";
@@ -22,9 +22,9 @@ import { parseBrokerConfig } from "../../src/config/parse-broker-config.ts";
 import { reloadingTlsSettings } from "../../src/server/security/tls-settings.ts";
 import { loggerInto } from "./simulated-secure-broker.ts";
 
-after(removeAllFolders);
+after(removeAllDirectories);
 const runtime = nodeRuntime();
-const keys = await TestKeys.make(newFolder("tls"));
+const keys = await TestKeys.make(newDirectory("tls"));
 const ca = keys.authority.certificate;
 const alice = await keys.identity("O=Shop, CN=Alice");
 const required = { "ssl.client.auth": "required" };
@@ -351,8 +351,8 @@ test("a half-written trust store does not replace a listener's", async () => {
 });
 
 test("a dynamically configured trust store survives a restart", async () => {
-  const options = { dataDir: newFolder("trust") };
-  const other = await TestKeys.make(newFolder("other"));
+  const options = { dataDir: newDirectory("trust") };
+  const other = await TestKeys.make(newDirectory("other"));
   const bob = await other.identity("CN=Bob");
   const config = {
     ...required,

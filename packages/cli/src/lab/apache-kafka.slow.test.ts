@@ -10,7 +10,7 @@ import { test } from "node:test";
 import * as lab from "@naru/lab/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { brokerProgram } from "../local-cluster/broker-programs.ts";
-import { settingsInWord } from "./given-settings.ts";
+import { settingsInArgument } from "./given-settings.ts";
 import { LocalCluster } from "../local-cluster/local-cluster.ts";
 
 const kafkaHome = process.env["LAB_KAFKA_HOME"];
@@ -41,7 +41,7 @@ function runConcurrently(cluster: LocalCluster, name: lab.FailureName, words: re
     words.map((word) =>
       lab.runTrial(lab.failures[name], {
         ...plan,
-        settings: lab.layeredSettings(settingsInWord(word)),
+        settings: lab.layeredSettings(settingsInArgument(word)),
       }),
     ),
   );

@@ -16,7 +16,7 @@ import {
   payloadsOf,
   rateOf,
 } from "./flag-values.ts";
-import { settingsInFile, settingsInWord } from "./given-settings.ts";
+import { settingsInFile, settingsInArgument } from "./given-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { CompareOptions, ComparisonOptions, SweepOptions } from "./lab-options.ts";
 import { askConsent, openEnvironment } from "./lab-environment.ts";
@@ -40,7 +40,9 @@ export const sweep = interruptible<SweepOptions>(async (options, services, io) =
     throw new Error(
       `found '${options.setting}', expected a key with values, as in linger.ms=0,5,20.`,
     );
-  const values = [...new Set(list.split(","))].map((value) => settingsInWord(`${key}=${value}`));
+  const values = [...new Set(list.split(","))].map((value) =>
+    settingsInArgument(`${key}=${value}`),
+  );
   return runComparison((baseline) => lab.sweepLineup(baseline, values), options, services, io);
 });
 
@@ -115,7 +117,7 @@ async function readFlags(options: ComparisonOptions, services: Services, io: Io)
     payloads: await payloadsOf(sample, services),
     baseline: {
       name: set.length > 0 ? "baseline" : path.basename(file ?? "defaults"),
-      changes: [...inFile, ...set.flatMap(settingsInWord)],
+      changes: [...inFile, ...set.flatMap(settingsInArgument)],
     },
     planOptions: {
       timeMs: durationOf("time", options.time ?? (quick ? "2m" : "10m")),

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as lab from "@naru/lab/tools";
 import { naruRules } from "../local-cluster/broker-programs.ts";
-import { settingsInWord } from "./given-settings.ts";
+import { settingsInArgument } from "./given-settings.ts";
 import { simulatedStage } from "./simulated-stage.ts";
 
 const KILL_COUNT = 100;
@@ -22,7 +22,7 @@ async function fail(
   { seed = 1, naruDefaults, change }: Variation = {},
 ) {
   const settings = lab.layeredSettings(
-    `partitions=3 ${words}`.trim().split(" ").flatMap(settingsInWord),
+    `partitions=3 ${words}`.trim().split(" ").flatMap(settingsInArgument),
   );
   const plan = { settings, signal, chance: (seed * 0.618) % 1, onLeftover() {} };
   const { gapSeconds, audit } = await simulatedStage(naruRules({ naruDefaults })).run(

@@ -28,7 +28,7 @@ export function warnUnused(file: string, keys: readonly string[], io: Io): void 
 }
 
 /** Parses a `KEY=VALUE` argument into the settings that it selects. */
-export function settingsInWord(word: string): Setting[] {
+export function settingsInArgument(word: string): Setting[] {
   const [, key, value = ""] = /^([^=]+)=(.*)$/.exec(word) ?? [];
   if (key === undefined)
     throw new Error(`found '${word}', expected KEY=VALUE, as in linger.ms=20.`);

@@ -67,8 +67,8 @@ async function localEnvironment(
     );
   }
   const program = await brokerProgram(flags);
-  for (const folder of leftoverDirectories())
-    io.err(`An interrupted run left ${folder} behind. You can delete it.`);
+  for (const directory of leftoverDirectories())
+    io.err(`An interrupted run left ${directory} behind. You can delete it.`);
   const { usableBytes: bytes } = runtime.disk.space(os.tmpdir());
   const freeSpace = bytes < 0 ? undefined : { location: os.tmpdir(), bytes };
   const diskLimit = diskLimitText(bytesMaxOf(flags), freeSpace);

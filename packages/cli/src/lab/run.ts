@@ -6,7 +6,7 @@ import type { Io } from "../io.ts";
 import { javaDateFormat } from "../kafka-tools/framework/java-date-format.ts";
 import type { Services } from "../services.ts";
 import { atMostOne, bytesMaxOf, checkWritable, countOf, durationOf } from "./flag-values.ts";
-import { settingKeys, settingsInWord, warnUnused } from "./given-settings.ts";
+import { settingKeys, settingsInArgument, warnUnused } from "./given-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { RunOptions } from "./lab-options.ts";
 import { askConsent, openEnvironment } from "./lab-environment.ts";
@@ -22,7 +22,7 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
   const workload = await workloadOf(options, services, io);
   const driver = await driverOf(options, services, io);
   const processCount = countOf("processes", options.processes, 1) ?? defaultProcessCount();
-  const changes = [...driver.changes, ...options.set.flatMap(settingsInWord)];
+  const changes = [...driver.changes, ...options.set.flatMap(settingsInArgument)];
   const payloads = payloadsOf(workload, options.workload, services);
   const date = javaDateFormat("yyyy-MM-dd-HH-mm-ss")(clock.nowMs());
   const output =
@@ -116,7 +116,7 @@ function payloadsOf(
     .split(path.sep)
     .map((_, up) => path.resolve(workloadFile, "../".repeat(up + 1)));
   const file = [".", ...above]
-    .map((folder) => path.resolve(folder, payloadFile))
+    .map((directory) => path.resolve(directory, payloadFile))
     .find(fs.existsSync);
   if (file === undefined)
     throw new Error(

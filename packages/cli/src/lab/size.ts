@@ -6,7 +6,7 @@ import { importUserModule } from "../import-user-module.ts";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { atMostOne, bytesMaxOf, countOf, durationOf, rateOf, refuse } from "./flag-values.ts";
-import { settingsInWord } from "./given-settings.ts";
+import { settingsInArgument } from "./given-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { SizeOptions } from "./lab-options.ts";
 import { requireTopic } from "./require-topic.ts";
@@ -286,7 +286,7 @@ class SizingInputs {
       ...options.set,
       "partitions=1",
     ];
-    const settings = lab.layeredSettings(words.flatMap(settingsInWord));
+    const settings = lab.layeredSettings(words.flatMap(settingsInArgument));
     using agents = agentProcesses(services.runtime.clock, 1);
     const payloads = values.length > 0 ? values : lab.jsonOrders();
     const bench = new lab.SpeedBench({

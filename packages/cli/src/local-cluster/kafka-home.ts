@@ -22,9 +22,12 @@ export class KafkaHome {
   readonly #java: string;
   readonly #classPath: string;
 
-  private constructor(java: string, libs: { readonly folder: string; readonly version: string }) {
+  private constructor(
+    java: string,
+    libs: { readonly directory: string; readonly version: string },
+  ) {
     this.#java = java;
-    this.#classPath = path.join(libs.folder, "*");
+    this.#classPath = path.join(libs.directory, "*");
     this.version = libs.version;
   }
 
@@ -101,14 +104,14 @@ export function propertiesText(
 }
 
 /** Returns the directory and version of Kafka's jars, or an error message. */
-function libsIn(home: string): { readonly folder: string; readonly version: string } | string {
+function libsIn(home: string): { readonly directory: string; readonly version: string } | string {
   if (home === "") return `No Apache Kafka directory was specified. ${GET_KAFKA}`;
-  const folder = path.resolve(home, "libs");
-  const names = fs.existsSync(folder) ? fs.readdirSync(folder) : [];
+  const directory = path.resolve(home, "libs");
+  const names = fs.existsSync(directory) ? fs.readdirSync(directory) : [];
   const [version] = names.flatMap((name) => /^kafka_2\.\d+-([\d.]+)\.jar$/.exec(name)?.[1] ?? []);
-  if (version === undefined) return `${folder}: found no kafka_2.13-*.jar. ${GET_KAFKA}`;
-  if (Number.parseInt(version) >= 4) return { folder, version };
-  return `${folder}: found Apache Kafka ${version}, expected 4.0 or newer. ${GET_KAFKA}`;
+  if (version === undefined) return `${directory}: found no kafka_2.13-*.jar. ${GET_KAFKA}`;
+  if (Number.parseInt(version) >= 4) return { directory, version };
+  return `${directory}: found Apache Kafka ${version}, expected 4.0 or newer. ${GET_KAFKA}`;
 }
 
 async function javaProblem(java: string): Promise<string | undefined> {

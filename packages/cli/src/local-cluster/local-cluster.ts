@@ -47,7 +47,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   readonly #options: LocalClusterOptions;
   /** The controller's port at index 0, and each broker's port at the index of its node ID. */
   readonly #ports: FreePorts;
-  readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), `naru-lab-${process.pid}-`));
+  readonly #directory = fs.mkdtempSync(path.join(os.tmpdir(), `naru-lab-${process.pid}-`));
   readonly #processes = new Map<number, NodeProcess>();
   #clusterId = "";
   #startedWith: BrokerSettings = {};
@@ -110,7 +110,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
       id,
       controllerPort: ports[0]!,
       clusterId: this.#clusterId,
-      dataDir: path.join(this.#folder, `node-${id}`),
+      dataDir: path.join(this.#directory, `node-${id}`),
       settings: {
         ...labSettings,
         "offsets.topic.replication.factor": String(brokerCount),
@@ -161,7 +161,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   async #startAll(settings: BrokerSettings): Promise<void> {
     const { brokerCount, signal } = this.#options;
     await this.#wipe();
-    fs.mkdirSync(this.#folder, { mode: 0o700 });
+    fs.mkdirSync(this.#directory, { mode: 0o700 });
     this.#startedWith = settings;
     this.#clusterId = randomUuid(this.runtime.random);
     for (const id of [CONTROLLER_ID, ...indexes(brokerCount).map((index) => index + 1)])
@@ -194,7 +194,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
 
   async #wipe(): Promise<void> {
     await Promise.all([...this.#processes.keys()].map((id) => this.kill(id)));
-    await fs.promises.rm(this.#folder, { recursive: true, force: true });
+    await fs.promises.rm(this.#directory, { recursive: true, force: true });
   }
 }
 

@@ -11,27 +11,27 @@ export async function formQuorum(
   context: QuorumContext,
   running: KafkaControllers,
 ): Promise<boolean> {
-  const { folder, io } = context;
-  for (const controller of folder.plan.controllers) {
+  const { directory, io } = context;
+  for (const controller of directory.plan.controllers) {
     const { nodeId, state } = controller;
     if (!running.running.has(nodeId)) continue;
     if (await becomesVoter(context, running, controller)) {
-      if (state === "joining") await folder.saveState(nodeId, "voter");
+      if (state === "joining") await directory.saveState(nodeId, "voter");
       continue;
     }
     if (state === "joining" && context.join !== undefined) return false;
-    await folder.saveState(nodeId, "removed");
+    await directory.saveState(nodeId, "removed");
     io.err(`Controller ${nodeId} was removed from the quorum and has been stopped.`);
     await running.running.get(nodeId)?.stop();
     running.running.delete(nodeId);
   }
-  if (folder.plan.stage === "configured") return true;
+  if (directory.plan.stage === "configured") return true;
   await running.atLeader("the cluster configuration", async ({ admin }) => {
     const set = { "min.insync.replicas": propertiesOf(context)["min.insync.replicas"]! };
     await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
     await admin.updateFeatures([{ name: ELIGIBLE_LEADER_REPLICAS, level: 1, type: "upgrade" }]);
   });
-  await folder.save({ stage: "configured" });
+  await directory.save({ stage: "configured" });
   return true;
 }
 
@@ -41,7 +41,7 @@ function becomesVoter(
   controller: LocalController,
 ): Promise<boolean> {
   const voter = voterOf(context, controller);
-  const { clusterId } = context.folder.plan;
+  const { clusterId } = context.directory.plan;
   const what = controller.state === "voter" ? "a leader" : `controller ${voter.voterId} to join`;
   return running.atLeader(what, async ({ admin, quorum }) => {
     const known = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);

@@ -35,16 +35,16 @@ export class KafkaControllers {
   constructor(context: QuorumContext, controllers: readonly LocalController[]) {
     this.#context = context;
     this.#controllers = controllers;
-    const { host } = context.folder.plan;
+    const { host } = context.directory.plan;
     const own = controllers.map(({ port }) => addressText({ host, port }));
     this.addresses = [...(context.join === undefined ? [] : [context.join]), ...own].join();
   }
 
   /** Writes a controller's properties file and returns its path. */
   writeProperties({ nodeId, port }: LocalController): string {
-    const { folder } = this.#context;
-    const { host } = folder.plan;
-    const dataDir = folder.dataDirOf({ nodeId });
+    const { directory } = this.#context;
+    const { host } = directory.plan;
+    const dataDir = directory.dataDirOf({ nodeId });
     const text = propertiesText({
       "process.roles": "controller",
       "node.id": nodeId,
@@ -100,7 +100,7 @@ export class KafkaControllers {
 
   /** Resolves to a message about a controller's exit, once its process has exited. */
   describeExit(nodeId: number): Promise<string> {
-    const log = `${this.#context.folder.dataDirOf({ nodeId })}.log`;
+    const log = `${this.#context.directory.dataDirOf({ nodeId })}.log`;
     return this.running.get(nodeId)!.describeExit(`Controller ${nodeId}`, log);
   }
 
@@ -110,12 +110,15 @@ export class KafkaControllers {
 }
 
 /** Returns the voter ID, directory ID and endpoint of a formatted controller. */
-export function voterOf({ services, folder }: QuorumContext, controller: LocalController): Voter {
-  const identity = readIdentity(services.runtime, folder.dataDirOf(controller));
+export function voterOf(
+  { services, directory }: QuorumContext,
+  controller: LocalController,
+): Voter {
+  const identity = readIdentity(services.runtime, directory.dataDirOf(controller));
   return {
     voterId: controller.nodeId,
     voterDirectoryId: identity?.directoryId ?? "",
-    endpoints: [{ name: LISTENER, host: folder.plan.host, port: controller.port }],
+    endpoints: [{ name: LISTENER, host: directory.plan.host, port: controller.port }],
   };
 }
 

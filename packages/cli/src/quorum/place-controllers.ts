@@ -40,12 +40,12 @@ export async function placeControllers(
       state: index === 0 && join === undefined ? "voter" : "joining",
     }),
   );
-  await context.folder.save({ clusterId, host, controllers });
+  await context.directory.save({ clusterId, host, controllers });
   await checkPorts(context, controllers);
   const { runtime } = context.services;
   for (const { nodeId } of controllers.filter(({ state }) => state === "joining")) {
     const identity = { clusterId, nodeId, directoryId: randomUuid(runtime.random) };
-    await writeIdentity(runtime, context.folder.dataDirOf({ nodeId }), identity);
+    await writeIdentity(runtime, context.directory.dataDirOf({ nodeId }), identity);
   }
   return controllers[0]!;
 }
@@ -58,13 +58,13 @@ function freeIds(count: number, takenIds: readonly number[], first: number | und
 
 /** Throws unless every controller's port is free, to avoid connecting to an unrelated process. */
 export async function checkPorts(
-  { folder, services }: QuorumContext,
+  { directory, services }: QuorumContext,
   controllers: readonly LocalController[],
 ): Promise<void> {
   for (const { nodeId, port } of controllers) {
     for (let attempts = 1; ; attempts += 1) {
       try {
-        await freePort(folder.plan.host, port);
+        await freePort(directory.plan.host, port);
         break;
       } catch (error) {
         if (attempts === PORT_ATTEMPTS) {

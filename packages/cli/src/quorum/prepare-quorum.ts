@@ -8,10 +8,10 @@ import { completeTakeOver, oldNodeIn, takeOver } from "./take-over.ts";
 
 /** Creates the data directories of this machine's controllers, unless they already exist. */
 export async function prepareQuorum(context: QuorumContext, options: StartOptions): Promise<void> {
-  const { folder } = context;
+  const { directory } = context;
   await completeTakeOver(context);
-  if (folder.plan.stage !== "preparing") return checkFlagsMatchPlan(context, options);
-  await folder.clear();
+  if (directory.plan.stage !== "preparing") return checkFlagsMatchPlan(context, options);
+  await directory.clear();
   if (options.join !== undefined) return prepareJoining(context, options);
   if (options.from === undefined) return prepareNewCluster(context, options);
   await takeOver(context, options, options.from);
@@ -19,7 +19,7 @@ export async function prepareQuorum(context: QuorumContext, options: StartOption
 }
 
 async function prepareNewCluster(context: QuorumContext, options: StartOptions): Promise<void> {
-  const { kafka, folder, services } = context;
+  const { kafka, directory, services } = context;
   const clusterId = randomUuid(services.runtime.random);
   const first = await placeControllers(context, options, { clusterId, takenIds: [] });
   // Naru brokers do not support streams groups, which Kafka enables from 4.2.
@@ -30,7 +30,7 @@ async function prepareNewCluster(context: QuorumContext, options: StartOptions):
   if (!/^4\.[0-3]\./.test(kafka.version)) words.push("--release-version", "4.3");
   const file = new KafkaControllers(context, [first]).writeProperties(first);
   await kafka.format(file, clusterId, ["--standalone", ...words]);
-  await folder.save({ stage: "prepared" });
+  await directory.save({ stage: "prepared" });
 }
 
 async function prepareJoining(context: QuorumContext, options: StartOptions): Promise<void> {
@@ -58,16 +58,16 @@ async function prepareJoining(context: QuorumContext, options: StartOptions): Pr
   }
   const takenIds = [...quorum.voters, ...quorum.observers].map(({ replicaId }) => replicaId);
   await placeControllers(context, options, { clusterId, takenIds });
-  await context.folder.save({ stage: "configured" });
+  await context.directory.save({ stage: "configured" });
 }
 
 /** Throws if the flags describe a different quorum from the one stored in the directory. */
-function checkFlagsMatchPlan({ folder, services }: QuorumContext, options: StartOptions): void {
+function checkFlagsMatchPlan({ directory, services }: QuorumContext, options: StartOptions): void {
   const { runtime } = services;
-  const { clusterId, host, controllers } = folder.plan;
+  const { clusterId, host, controllers } = directory.plan;
   const refuse = (found: string, expected: string): never => {
     throw new Error(
-      `${folder.path}: found ${found}, expected ${expected}. Use the options that this ` +
+      `${directory.path}: found ${found}, expected ${expected}. Use the options that this ` +
         "directory was created with, or choose another --data-dir.",
     );
   };

@@ -10,7 +10,7 @@
  * quorum.json is replaced atomically after each step, so a start after kill -9 resumes from there.
  */
 import * as path from "node:path";
-import { METADATA_FOLDER, replaceFile, type ControllerSettings } from "@naru/broker/tools";
+import { METADATA_DIRECTORY, replaceFile, type ControllerSettings } from "@naru/broker/tools";
 import type { Disk, DiskLock } from "@naru/runtime";
 
 export interface LocalController {
@@ -49,9 +49,9 @@ export class QuorumDirectory {
   readonly #lock: DiskLock;
 
   /** Creates and locks the directory. Throws if it contains unrelated files. */
-  constructor(disk: Disk, folder: string) {
+  constructor(disk: Disk, directory: string) {
     this.#disk = disk;
-    this.path = path.resolve(folder);
+    this.path = path.resolve(directory);
     disk.makeFolder(this.path);
     const names = disk.list(this.path).map(({ name }) => name);
     const strange = names.find((name) => ![".lock", "lost+found", `${PLAN}.tmp`].includes(name));
@@ -89,7 +89,7 @@ export class QuorumDirectory {
     await this.save({});
     await this.#disk.syncFolder(path.dirname(this.path));
     for (const { name, kind } of this.#disk.list(this.path)) {
-      if (name !== METADATA_FOLDER && !name.startsWith("controller-")) continue;
+      if (name !== METADATA_DIRECTORY && !name.startsWith("controller-")) continue;
       const entry = `${this.path}/${name}`;
       await (kind === "folder" ? this.#disk.removeFolder(entry) : this.#disk.unlink(entry));
     }

@@ -29,12 +29,17 @@ async function migrate(
     ]);
     await broker.close();
     if (!isRecorded) await runtime.disk.unlink("/old/naru-controller-settings.json");
-    const folder = new QuorumDirectory(runtime.disk, "/quorum");
+    const directory = new QuorumDirectory(runtime.disk, "/quorum");
     const io = { err: (line: string) => void lines.push(line) };
-    const context = { services: { runtime }, io, folder, properties } as unknown as SettingsContext;
+    const context = {
+      services: { runtime },
+      io,
+      directory,
+      properties,
+    } as unknown as SettingsContext;
     await inheritSettings(context, "/old", { allowNoAuthorizer, host: "a" });
-    folder.release();
-    const restarted = { ...context, folder: new QuorumDirectory(runtime.disk, "/quorum") };
+    directory.release();
+    const restarted = { ...context, directory: new QuorumDirectory(runtime.disk, "/quorum") };
     await warnOfUnenforcedAcls(restarted, "/old");
     return { settings: propertiesOf(restarted), printed: lines.join("\n") };
   });

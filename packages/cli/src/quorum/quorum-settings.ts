@@ -23,14 +23,14 @@ const defaults = { "default.replication.factor": "3", [MIN_ISR]: "2" };
 export interface SettingsContext {
   readonly services: Services;
   readonly io: Io;
-  readonly folder: QuorumDirectory;
+  readonly directory: QuorumDirectory;
   /** Kafka properties from --secure and --set. */
   readonly properties: ControllerSettings;
 }
 
 /** Returns the effective settings of this machine's controllers. */
-export function propertiesOf({ folder, properties }: SettingsContext): ControllerSettings {
-  return { ...defaults, ...folder.plan.inherited, ...properties };
+export function propertiesOf({ directory, properties }: SettingsContext): ControllerSettings {
+  return { ...defaults, ...directory.plan.inherited, ...properties };
 }
 
 /** Stores the settings of the controller in `oldPath` as the quorum's defaults. */
@@ -39,7 +39,7 @@ export async function inheritSettings(
   oldPath: string,
   { allowNoAuthorizer, host }: Pick<StartOptions, "allowNoAuthorizer" | "host">,
 ): Promise<void> {
-  const { services, io, folder, properties: own } = context;
+  const { services, io, directory, properties: own } = context;
   const recorded = readControllerSettings(services.runtime, oldPath);
   const { acls, configs } = await readImage(services.runtime, oldPath);
   const minIsr = configs.of(configResourceTypes.BROKER, "").get(MIN_ISR);
@@ -51,7 +51,7 @@ export async function inheritSettings(
   const message = checkReplacement({ ...replacement, inherited: recorded && inherited });
   const principals = Array.from(acls.records(), ({ record }) => record.principal);
   checkNodesAuthorized({ ...inherited, ...own }, principals);
-  await folder.save({ inherited });
+  await directory.save({ inherited });
   if (message !== undefined) io.err(message);
   if (host === undefined || entries.length === 0) return;
   const flags = entries.map(([key, value]) => `--set ${shellWord(`${key}=${own[key] ?? value}`)}`);

@@ -12,7 +12,7 @@ const JOIN_RISKS = [
 /** Returns the lines that show the surviving metadata, and the data that a rebuild may lose. */
 export function rebuildReport({ meta, copies, best, quorum }: RebuildPlan): string[] {
   const columns: Column<SurvivingCopy>[] = [
-    { title: "METADATA", cell: ({ folder }) => folder },
+    { title: "METADATA", cell: ({ directory }) => directory },
     { title: "EPOCH", isNumber: true, cell: ({ stored }) => stored?.end.epoch ?? "-" },
     { title: "END-OFFSET", isNumber: true, cell: ({ stored }) => stored?.end.offset ?? "-" },
     { title: "TOPICS", isNumber: true, cell: ({ stored }) => stored?.image.topics.count ?? "-" },

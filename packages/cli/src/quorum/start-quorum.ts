@@ -40,22 +40,22 @@ export async function startQuorum(
   const kafka = await KafkaHome.find(options.kafkaHome);
   const { settings, properties: secured } = await secureQuorum(options, services);
   const properties = { ...secured, ...set };
-  const folder = new QuorumDirectory(services.runtime.disk, options.dataDir);
-  const context = { services, io, kafka, folder, properties, settings, join: options.join };
+  const directory = new QuorumDirectory(services.runtime.disk, options.dataDir);
+  const context = { services, io, kafka, directory, properties, settings, join: options.join };
   try {
-    if (folder.plan.stage !== "preparing") checkHost(folder.plan.host, options);
+    if (directory.plan.stage !== "preparing") checkHost(directory.plan.host, options);
     for (;;) {
       await prepareQuorum(context, options);
       const exitCode = await run(context, options);
       if (exitCode !== undefined) return exitCode;
       io.err("Another controller joined with the same node ID. Retrying with the next ID.");
-      await folder.clear();
+      await directory.clear();
     }
   } catch (error) {
     if (services.stop.aborted && error === services.stop.reason) return 0;
     throw error;
   } finally {
-    folder.release();
+    directory.release();
   }
 }
 
@@ -90,13 +90,13 @@ function checkHost(host: string, { secure, insecureListen }: StartOptions): void
 
 /** Runs the controllers. Returns the exit code, or undefined if the node ID was already taken. */
 async function run(context: QuorumContext, options: StartOptions): Promise<number | undefined> {
-  const { services, io, folder } = context;
-  const present = folder.plan.controllers.filter((each) => mayStart(context, each));
+  const { services, io, directory } = context;
+  const present = directory.plan.controllers.filter((each) => mayStart(context, each));
   await checkPorts(context, present);
   const controllers = new KafkaControllers(context, present);
   try {
     if (present.length === 0) return 1;
-    await warnOfUnenforcedAcls(context, folder.dataDirOf(present[0]!));
+    await warnOfUnenforcedAcls(context, directory.dataDirOf(present[0]!));
     for (const each of present) await untilSpaceFor(context, each);
     io.err(`Starting Apache Kafka ${context.kafka.version}.`);
     controllers.start();
@@ -117,19 +117,19 @@ async function run(context: QuorumContext, options: StartOptions): Promise<numbe
 }
 
 function untilSpaceFor(
-  { services, folder, io }: QuorumContext,
+  { services, directory, io }: QuorumContext,
   controller: LocalController,
 ): Promise<void> {
   return untilSpaceForController({
     runtime: services.runtime,
     logger: { ...silentLogger, error: (line) => io.err(line) },
     signal: services.stop,
-    metadataPath: folder.dataDirOf(controller),
+    metadataPath: directory.dataDirOf(controller),
   });
 }
 
 function mayStart(
-  { services, folder, io }: QuorumContext,
+  { services, directory, io }: QuorumContext,
   { nodeId, state }: LocalController,
 ): boolean {
   if (state === "removed") {
@@ -140,7 +140,7 @@ function mayStart(
     return false;
   }
   // A voter that lost its data has lost its votes, so it must not rejoin with the same identity.
-  const dataDir = folder.dataDirOf({ nodeId });
+  const dataDir = directory.dataDirOf({ nodeId });
   if (readIdentity(services.runtime, dataDir) !== undefined) return true;
   io.err(
     `Skipping controller ${nodeId}: its data in ${dataDir} is missing. To replace it, run ` +
@@ -151,18 +151,20 @@ function mayStart(
 }
 
 function printBanner(
-  { services, folder, io }: QuorumContext,
+  { services, directory, io }: QuorumContext,
   { running }: KafkaControllers,
   { from, secure }: StartOptions,
 ): void {
-  const { host, controllers, clusterId } = folder.plan;
+  const { host, controllers, clusterId } = directory.plan;
   const voters = controllers.filter(({ nodeId }) => running.has(nodeId));
   for (const { nodeId, port } of voters) {
     io.out(
       `controller-${nodeId}  ${addressText({ host, port })}  process ${running.get(nodeId)?.pid}`,
     );
   }
-  io.out(`The quorum of cluster ${clusterId} is ready. Its data and logs are in ${folder.path}.`);
+  io.out(
+    `The quorum of cluster ${clusterId} is ready. Its data and logs are in ${directory.path}.`,
+  );
   io.out("Start brokers in other terminals. Topic creation fails until three brokers have joined:");
   const controller = { host, port: voters[0]!.port };
   const context = { commandName: services.commandName, secure, controller };

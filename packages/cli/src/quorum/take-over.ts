@@ -17,7 +17,7 @@ import {
   handOverQuorum,
   isLoopbackHost,
   LOST_MAJORITY,
-  METADATA_FOLDER,
+  METADATA_DIRECTORY,
   readIdentity,
   readNodes,
   writeIdentity,
@@ -40,9 +40,9 @@ export interface OldNode {
 
 /** Returns the node stored in a data directory, or the controller of a `--brokers` directory. */
 export function oldNodeIn(runtime: Runtime, from: string): OldNode | undefined {
-  for (const folder of [path.resolve(from), path.resolve(from, "controller")]) {
-    const identity = readIdentity(runtime, folder);
-    if (identity !== undefined) return { ...identity, path: folder };
+  for (const directory of [path.resolve(from), path.resolve(from, "controller")]) {
+    const identity = readIdentity(runtime, directory);
+    if (identity !== undefined) return { ...identity, path: directory };
   }
   return undefined;
 }
@@ -53,7 +53,7 @@ export async function takeOver(
   options: StartOptions,
   from: string,
 ): Promise<void> {
-  const { folder, services, io } = context;
+  const { directory, services, io } = context;
   const { disk, random } = services.runtime;
   const old = oldNodeIn(services.runtime, from);
   if (old === undefined) {
@@ -77,34 +77,34 @@ export async function takeOver(
     io.err(
       `Testing Apache Kafka ${context.kafka.version} with a copy of the metadata in ${old.path}.`,
     );
-    const trial = { ...first, port: await freePort(folder.plan.host, 0) };
+    const trial = { ...first, port: await freePort(directory.plan.host, 0) };
     await createFirstVoterDirectory(context, trial, directoryId);
     await testController(context, trial);
-    await disk.removeFolder(folder.dataDirOf(trial));
+    await disk.removeFolder(directory.dataDirOf(trial));
     await createFirstVoterDirectory(context, first, directoryId);
     // Follow Kafka's naming convention for a log that is being deleted.
     const unique = Buffer.from(random.bytes(new Uint8Array(16))).toString("hex");
-    const retired = `${old.path}/${METADATA_FOLDER}.${unique}-delete`;
-    await folder.save({ retired });
+    const retired = `${old.path}/${METADATA_DIRECTORY}.${unique}-delete`;
+    await directory.save({ retired });
     // With a bootstrap checkpoint but no metadata log, the directory would look newly formatted.
     const bootstrap = `${old.path}/${BOOTSTRAP_CHECKPOINT}`;
     if (disk.stat(bootstrap) !== undefined) await disk.unlink(bootstrap);
     await disk.syncFolder(old.path);
-    await renameWhenFree(disk, `${old.path}/${METADATA_FOLDER}`, retired);
+    await renameWhenFree(disk, `${old.path}/${METADATA_DIRECTORY}`, retired);
   } finally {
     lock.release();
   }
 }
 
 /** Performs step 4 if step 3 is done, either in this run or before a crash. */
-export async function completeTakeOver({ folder, services, io }: QuorumContext): Promise<void> {
+export async function completeTakeOver({ directory, services, io }: QuorumContext): Promise<void> {
   const { disk } = services.runtime;
-  const { retired, stage } = folder.plan;
+  const { retired, stage } = directory.plan;
   if (retired === undefined || disk.stat(retired) === undefined) return;
   await disk.syncFolder(path.dirname(retired));
-  if (stage === "preparing") await folder.save({ stage: "prepared" });
+  if (stage === "preparing") await directory.save({ stage: "prepared" });
   await disk.removeFolder(retired);
-  io.err(`The metadata of ${path.dirname(retired)} has moved to ${folder.path}.`);
+  io.err(`The metadata of ${path.dirname(retired)} has moved to ${directory.path}.`);
 }
 
 /** Returns a dedicated controller's ID and port, which are kept so that its brokers reconnect. */
@@ -119,19 +119,19 @@ function placeOf({ voterId, endpoints }: Voter, options: StartOptions): Existing
 }
 
 async function copyOldMetadata(
-  { folder, services }: QuorumContext,
+  { directory, services }: QuorumContext,
   old: OldNode,
 ): Promise<{ readonly voter: Voter; readonly brokerIds: readonly number[] }> {
   const { runtime } = services;
   const expected = `expected node ${old.nodeId} as the only voter of its quorum`;
-  if (runtime.disk.stat(`${old.path}/${METADATA_FOLDER}`) === undefined) {
+  if (runtime.disk.stat(`${old.path}/${METADATA_DIRECTORY}`) === undefined) {
     throw new Error(
-      `${old.path}: found no ${METADATA_FOLDER}, ${expected}. If the node was already ` +
+      `${old.path}: found no ${METADATA_DIRECTORY}, ${expected}. If the node was already ` +
         "migrated, start its quorum with: naru quorum start --data-dir DIR",
     );
   }
-  await copyMetadata(runtime.disk, { from: old.path, to: folder.path });
-  const { voters, brokerIds } = await readNodes(runtime, folder.path);
+  await copyMetadata(runtime.disk, { from: old.path, to: directory.path });
+  const { voters, brokerIds } = await readNodes(runtime, directory.path);
   const ids = voters.map(({ voterId }) => voterId).join(", ");
   if (ids === String(old.nodeId)) return { voter: voters[0]!, brokerIds };
   throw new Error(
@@ -151,11 +151,11 @@ async function createFirstVoterDirectory(
   controller: LocalController,
   directoryId: string,
 ): Promise<void> {
-  const { folder } = context;
+  const { directory } = context;
   const { runtime } = context.services;
-  const dataDir = folder.dataDirOf(controller);
-  await copyMetadata(runtime.disk, { from: folder.path, to: dataDir });
-  const { clusterId } = folder.plan;
+  const dataDir = directory.dataDirOf(controller);
+  await copyMetadata(runtime.disk, { from: directory.path, to: dataDir });
+  const { clusterId } = directory.plan;
   await writeIdentity(runtime, dataDir, { clusterId, nodeId: controller.nodeId, directoryId });
   await handOverQuorum(runtime, dataDir, voterOf(context, controller));
 }
@@ -177,8 +177,11 @@ async function copyMetadata(
   disk: Disk,
   { from, to }: { readonly from: string; readonly to: string },
 ): Promise<void> {
-  const copy = `${to}/${METADATA_FOLDER}`;
-  await fs.promises.cp(`${from}/${METADATA_FOLDER}`, copy, { recursive: true, dereference: true });
+  const copy = `${to}/${METADATA_DIRECTORY}`;
+  await fs.promises.cp(`${from}/${METADATA_DIRECTORY}`, copy, {
+    recursive: true,
+    dereference: true,
+  });
   for (const { name } of disk.list(copy)) {
     const file = disk.open(`${copy}/${name}`, { mode: "existing" });
     await file.sync().finally(() => file.close());

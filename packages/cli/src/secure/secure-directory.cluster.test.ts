@@ -6,50 +6,50 @@ import path from "node:path";
 import { after, test } from "node:test";
 import { nodeRuntime } from "@naru/runtime/node";
 import { listOf, movedListeners, type ListenerFlags } from "./secure-entries.ts";
-import { SecureFolder } from "./secure-directory.ts";
+import { SecureDirectory } from "./secure-directory.ts";
 
 const runtime = nodeRuntime();
 const root = fs.mkdtempSync(path.join(os.tmpdir(), "naru-secure-"));
 after(() => fs.rmSync(root, { recursive: true }));
-const folder = new SecureFolder(runtime, path.join(root, "a", "naru-secure"));
-await folder.prepare({ hosts: [], dataDir: path.join(root, "a", "naru-data") });
+const directory = new SecureDirectory(runtime, path.join(root, "a", "naru-secure"));
+await directory.prepare({ hosts: [], dataDir: path.join(root, "a", "naru-data") });
 
 const skip = process.platform === "win32" && "Windows has no file modes";
 
 test("the directory is owner-only", { skip }, () => {
-  for (const name of [".", ...fs.readdirSync(folder.path)])
-    assert.equal(fs.statSync(folder.fileOf(name)).mode & 0o077, 0, name);
+  for (const name of [".", ...fs.readdirSync(directory.path)])
+    assert.equal(fs.statSync(directory.fileOf(name)).mode & 0o077, 0, name);
 });
 
 test("the directory is git-ignored, and its server config contains no password", () => {
-  assert.equal(fs.readFileSync(folder.fileOf(".gitignore"), "utf8"), "*\n");
-  assert.ok(!JSON.stringify(folder.entries()).includes(folder.adminPassword("")));
+  assert.equal(fs.readFileSync(directory.fileOf(".gitignore"), "utf8"), "*\n");
+  assert.ok(!JSON.stringify(directory.entries()).includes(directory.adminPassword("")));
 });
 
 test("a copy of the secure directory uses its own paths, and gets a host certificate from the same CA", async () => {
   fs.cpSync(path.join(root, "a"), path.join(root, "b"), { recursive: true });
-  const copy = new SecureFolder(runtime, path.join(root, "b", "naru-secure"));
+  const copy = new SecureDirectory(runtime, path.join(root, "b", "naru-secure"));
   await copy.prepare({ hosts: ["b.example", "10.0.0.2"] });
   assert.deepEqual(listOf(copy.entries(), "ssl.keystore.location"), [copy.fileOf("server.pem")]);
   assert.deepEqual(listOf(copy.entries(), "log.dirs"), [path.join(root, "b", "naru-data")]);
   const certificate = new X509Certificate(fs.readFileSync(copy.fileOf("server.pem")));
   assert.match(certificate.subjectAltName!, /localhost.*b\.example, IP Address:10\.0\.0\.2/);
   assert.ok(
-    certificate.verify(new X509Certificate(fs.readFileSync(folder.fileOf("ca.crt"))).publicKey),
+    certificate.verify(new X509Certificate(fs.readFileSync(directory.fileOf("ca.crt"))).publicKey),
   );
 });
 
 test("the directory is not created inside the data directory or in a non-empty directory", async () => {
   await assert.rejects(
-    new SecureFolder(runtime, path.join(root, "c")).prepare({ hosts: [], dataDir: root }),
+    new SecureDirectory(runtime, path.join(root, "c")).prepare({ hosts: [], dataDir: root }),
     /is inside the data directory/,
   );
-  await assert.rejects(new SecureFolder(runtime, root).prepare({ hosts: [] }), /is not empty/);
+  await assert.rejects(new SecureDirectory(runtime, root).prepare({ hosts: [] }), /is not empty/);
 });
 
 test("--port and --host change listener addresses but not security protocols", () => {
   const moved = (role: ListenerFlags["role"]): string =>
-    movedListeners(folder.entries(), { role, port: 7, hosts: ["x", "y"] })
+    movedListeners(directory.entries(), { role, port: 7, hosts: ["x", "y"] })
       .map(({ value }) => value)
       .join(" ");
   assert.match(
@@ -64,7 +64,7 @@ test("a combined node takes its controller's port from the voters, and keeps the
   const own = { id: 1, host: "x", port: 8 };
   const moved = (other: string): string => {
     const voters = { own, others: [{ id: 2, host: other, port: 9 }] };
-    return movedListeners(folder.entries(), { role: "both", port: 7, hosts: ["x"], voters })[1]!
+    return movedListeners(directory.entries(), { role: "both", port: 7, hosts: ["x"], voters })[1]!
       .value;
   };
   assert.match(moved("y"), /^SASL_SSL:\/\/x:7,INTERNAL:\/\/x:9\d+,CONTROLLER:\/\/x:8$/);
@@ -72,9 +72,9 @@ test("a combined node takes its controller's port from the voters, and keeps the
 });
 
 test("admin.properties gets all bootstrap servers, but an existing list is not replaced", () => {
-  const password = folder.adminPassword("");
-  folder.addBootstrapServers(["a:1", "b:1"]);
-  folder.addBootstrapServers(["c:1", "d:1"]);
-  assert.equal(folder.adminSetting("bootstrap.servers"), "a:1,b:1");
-  assert.equal(folder.adminPassword(""), password);
+  const password = directory.adminPassword("");
+  directory.addBootstrapServers(["a:1", "b:1"]);
+  directory.addBootstrapServers(["c:1", "d:1"]);
+  assert.equal(directory.adminSetting("bootstrap.servers"), "a:1,b:1");
+  assert.equal(directory.adminPassword(""), password);
 });

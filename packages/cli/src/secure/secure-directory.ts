@@ -32,15 +32,15 @@ export const ADMIN = "admin";
 const CLIENT_PORT = 9092;
 const PORTS_TRIED_MAX = 1_000;
 
-export class SecureFolder {
+export class SecureDirectory {
   readonly path: string;
   /** Whether this start creates the directory. */
   readonly isNew: boolean;
   readonly #runtime: Runtime;
 
-  constructor(runtime: Runtime, folder = "naru-secure") {
+  constructor(runtime: Runtime, directory = "naru-secure") {
     this.#runtime = runtime;
-    this.path = path.resolve(folder);
+    this.path = path.resolve(directory);
     this.isNew = !this.#has("server.properties");
   }
 
@@ -69,7 +69,7 @@ export class SecureFolder {
     this.adminPassword(addressText({ host: host ?? "localhost", port: clients }));
     this.#write(
       "server.properties",
-      serverProperties({ folder: this.path, dataDir: path.resolve(dataDir), host, ports }),
+      serverProperties({ directory: this.path, dataDir: path.resolve(dataDir), host, ports }),
     );
   }
 
@@ -251,8 +251,8 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
-function isInside(file: string, folder: string): boolean {
-  return path.isAbsolute(file) && path.relative(folder, file).split(path.sep)[0] !== "..";
+function isInside(file: string, directory: string): boolean {
+  return path.isAbsolute(file) && path.relative(directory, file).split(path.sep)[0] !== "..";
 }
 
 function hasName(certificate: X509Certificate, host: string): boolean {

@@ -4,7 +4,7 @@ import { settingsOfEntries } from "../command-config.ts";
 import type { DescribeOptions, StartOptions } from "../quorum/quorum-options.ts";
 import { settingsIn, type Services } from "../services.ts";
 import { certificateEntries } from "./secure-entries.ts";
-import { SecureFolder } from "./secure-directory.ts";
+import { SecureDirectory } from "./secure-directory.ts";
 
 /** Matches the security-related keys of `server.properties` that apply to a controller. */
 const SECURITY_KEY = /^(ssl\.|listener\.|authorizer\.|super\.users$|allow\.everyone\.)/;
@@ -14,15 +14,15 @@ export async function secureQuorum(
   options: StartOptions,
   { runtime }: Services,
 ): Promise<{ properties: Record<string, string>; settings: KafkaOptions }> {
-  const folder = folderOf(options, runtime);
-  if (folder === undefined) return { properties: {}, settings: {} };
-  if (options.join !== undefined) folder.checkExists();
-  folder.checkApartFrom(options.dataDir);
-  await folder.prepare({ hosts: options.host === undefined ? [] : [options.host] });
-  const entries = folder.entries().filter(({ key }) => SECURITY_KEY.test(key));
+  const directory = directoryOf(options, runtime);
+  if (directory === undefined) return { properties: {}, settings: {} };
+  if (options.join !== undefined) directory.checkExists();
+  directory.checkApartFrom(options.dataDir);
+  await directory.prepare({ hosts: options.host === undefined ? [] : [options.host] });
+  const entries = directory.entries().filter(({ key }) => SECURITY_KEY.test(key));
   return {
     properties: Object.fromEntries(entries.map(({ key, value }) => [key, value])),
-    settings: byCertificate(folder),
+    settings: byCertificate(directory),
   };
 }
 
@@ -31,20 +31,20 @@ export async function controllerSettings(
   options: Pick<DescribeOptions, "secure" | "secureDir" | "commandConfig">,
   services: Services,
 ): Promise<KafkaOptions> {
-  const folder = folderOf(options, services.runtime);
-  if (folder === undefined) return (await settingsIn(options.commandConfig, services)).settings;
-  folder.checkExists();
-  return byCertificate(folder);
+  const directory = directoryOf(options, services.runtime);
+  if (directory === undefined) return (await settingsIn(options.commandConfig, services)).settings;
+  directory.checkExists();
+  return byCertificate(directory);
 }
 
-function folderOf(
+function directoryOf(
   { secure, secureDir }: Pick<StartOptions, "secure" | "secureDir">,
   runtime: Runtime,
-): SecureFolder | undefined {
+): SecureDirectory | undefined {
   if (!secure && secureDir !== undefined) throw new Error("--secure-dir requires --secure.");
-  return secure ? new SecureFolder(runtime, secureDir) : undefined;
+  return secure ? new SecureDirectory(runtime, secureDir) : undefined;
 }
 
-function byCertificate(folder: SecureFolder): KafkaOptions {
-  return settingsOfEntries(certificateEntries(folder.entries(), "CONTROLLER")).settings;
+function byCertificate(directory: SecureDirectory): KafkaOptions {
+  return settingsOfEntries(certificateEntries(directory.entries(), "CONTROLLER")).settings;
 }

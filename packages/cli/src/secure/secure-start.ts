@@ -23,11 +23,11 @@ import {
   movedListeners,
   type ListenerFlags,
 } from "./secure-entries.ts";
-import { ADMIN, SecureFolder } from "./secure-directory.ts";
+import { ADMIN, SecureDirectory } from "./secure-directory.ts";
 
 /** The state of `naru start --secure`: its configuration, initial user and startup banner. */
 export class SecureStart {
-  readonly folder: SecureFolder;
+  readonly directory: SecureDirectory;
   /** The settings of `server.properties`, with the flags applied. */
   readonly entries: readonly ConfigEntry[];
   readonly listeners: ReturnType<typeof listenerNames>;
@@ -41,26 +41,26 @@ export class SecureStart {
     options: StartOptions,
     { runtime, readText }: Services,
   ): Promise<SecureStart> {
-    const folder = new SecureFolder(runtime, options.secureDir);
-    if (options.dataDir !== undefined) folder.checkApartFrom(options.dataDir);
-    if (options.controllers !== undefined) folder.checkExists();
+    const directory = new SecureDirectory(runtime, options.secureDir);
+    if (options.dataDir !== undefined) directory.checkApartFrom(options.dataDir);
+    if (options.controllers !== undefined) directory.checkExists();
     const isBroker = options.role === undefined;
     const set = [...(await externalEntries(options, readText)), ...setEntries(options.set)];
     const flags = [...set, ...clusterEntries(options)];
     const overrides = [...flags, ...voterEntries(options, flags)];
-    const voters = votersIn([...(folder.isNew ? [] : folder.entries()), ...overrides]);
+    const voters = votersIn([...(directory.isNew ? [] : directory.entries()), ...overrides]);
     const hosts = [...new Set([...options.host, ...(voters ? [voters.own.host] : [])])];
-    await folder.prepare({
+    await directory.prepare({
       hosts,
       controllerPort: voters?.own.port,
       port: isBroker ? options.port : undefined,
       dataDir: isBroker && options.brokers === undefined ? options.dataDir : undefined,
     });
-    return new SecureStart(folder, { ...options, host: hosts }, { overrides, voters });
+    return new SecureStart(directory, { ...options, host: hosts }, { overrides, voters });
   }
 
   private constructor(
-    folder: SecureFolder,
+    directory: SecureDirectory,
     options: StartOptions,
     { overrides, voters }: { overrides: readonly ConfigEntry[]; voters: Voters | undefined },
   ) {
@@ -69,10 +69,13 @@ export class SecureStart {
       ...(options.memory || isController ? ["log.dirs"] : []),
       ...(isController ? ["node.id"] : []),
     ];
-    const given = [...folder.entries().filter(({ key }) => !replaced.includes(key)), ...overrides];
+    const given = [
+      ...directory.entries().filter(({ key }) => !replaced.includes(key)),
+      ...overrides,
+    ];
     const role = options.role ?? roleOf(given);
-    for (const dataDir of listOf(given, "log.dirs")) folder.checkApartFrom(dataDir);
-    this.folder = folder;
+    for (const dataDir of listOf(given, "log.dirs")) directory.checkApartFrom(dataDir);
+    this.directory = directory;
     this.listeners = listenerNames(given);
     this.entries = [
       // An in-process controller needs no bootstrap address, and flags may have made it stale.
@@ -89,10 +92,10 @@ export class SecureStart {
     // In a new cluster, any node may create the user first, from its copy of the secure directory.
     const dataDirs = options.dataDir === undefined ? listOf(given, "log.dirs") : [options.dataDir];
     const hasData = dataDirs.some((dir) => fs.existsSync(path.join(dir, "meta.properties")));
-    this.#mayLackAdmin = folder.isNew && hasData;
+    this.#mayLackAdmin = directory.isNew && hasData;
     const password = (): string => {
       this.#mayLackAdmin = false;
-      return folder.adminPassword(advertisedAddress(this.entries, this.listeners.clients));
+      return directory.adminPassword(advertisedAddress(this.entries, this.listeners.clients));
     };
     this.firstUser = { name: ADMIN, password, resets: options.resetPassword };
   }
@@ -100,9 +103,9 @@ export class SecureStart {
   /** Explains how the other machines of a new cluster get their certificates. */
   mentionCopy(io: Pick<StartOutput, "status">): void {
     const hosts = this.#otherHosts();
-    if (!this.folder.isNew || hosts.length === 0) return;
+    if (!this.directory.isNew || hosts.length === 0) return;
     io.status(
-      `Created ${shown(this.folder.path)} with a new certificate authority. All nodes must share ` +
+      `Created ${shown(this.directory.path)} with a new certificate authority. All nodes must share ` +
         `one. If this is the first node, copy the directory to ${hosts.join(" and ")} before ` +
         "you start them. Otherwise, replace it with the directory of the first node.",
     );
@@ -116,7 +119,7 @@ export class SecureStart {
       ({ name }) => name === this.listeners.clients,
     );
     if (own === undefined || own.port === 0) return;
-    this.folder.addBootstrapServers(
+    this.directory.addBootstrapServers(
       [own, ...hosts.map((host) => ({ ...own, host }))].map(addressText),
     );
   }
@@ -133,7 +136,9 @@ export class SecureStart {
     const address = this.#clientAddress(port);
     const data = broker.dataDir === undefined ? "in memory" : shown(broker.dataDir);
     io.out(`Naru ${version} listens on ${address} with TLS; clients log in.`);
-    io.out(`Data: ${data}. Keys, configuration and client settings: ${shown(this.folder.path)}.`);
+    io.out(
+      `Data: ${data}. Keys, configuration and client settings: ${shown(this.directory.path)}.`,
+    );
     if (this.#mayLackAdmin) {
       io.out(
         `User ${ADMIN} was not created because the data directory already contains users. ` +
@@ -170,9 +175,9 @@ export class SecureStart {
   /** Prints where the admin credentials are, and example commands for this port. */
   printExamples(port: number, { commandName: naru }: Services, io: Pick<Io, "out">): void {
     const address = this.#clientAddress(port);
-    const file = shown(this.folder.fileOf("admin.properties"));
+    const file = shown(this.directory.fileOf("admin.properties"));
     const there =
-      this.folder.adminSetting("bootstrap.servers")?.split(",").includes(address) === true
+      this.directory.adminSetting("bootstrap.servers")?.split(",").includes(address) === true
         ? ""
         : ` --bootstrap-server ${address}`;
     io.out(`User ${ADMIN} is a superuser. Its password is in ${file}.`);

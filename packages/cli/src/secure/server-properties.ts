@@ -2,8 +2,8 @@ import { addressText } from "../name-of.ts";
 import { propertyValue } from "../user/client-snippets.ts";
 
 /** The paths, host and ports chosen at the first start. */
-export interface NodePlaces {
-  readonly folder: string;
+export interface NodeLocations {
+  readonly directory: string;
   readonly dataDir: string;
   /** The advertised host name, or undefined to listen on loopback only. */
   readonly host: string | undefined;
@@ -18,7 +18,7 @@ export interface NodePlaces {
 export const ORIGIN = "# Made in ";
 
 /** Generates the `server.properties` of a new secure directory. Apache Kafka also accepts it. */
-export function serverProperties({ folder, dataDir, host, ports }: NodePlaces): string {
+export function serverProperties({ directory, dataDir, host, ports }: NodeLocations): string {
   const at = (name: string): string =>
     Object.entries({
       SASL_SSL: ports.clients,
@@ -29,7 +29,7 @@ export function serverProperties({ folder, dataDir, host, ports }: NodePlaces): 
       .join();
   return `# 'naru start --secure' reads this file. You can edit its Kafka properties.
 # Keep the next line. Naru uses it to adjust the paths below in a copy of this directory.
-${ORIGIN}${folder}
+${ORIGIN}${directory}
 process.roles=broker,controller
 node.id=1
 log.dirs=${propertyValue(dataDir)}
@@ -43,9 +43,9 @@ controller.listener.names=CONTROLLER
 controller.quorum.bootstrap.servers=localhost:${ports.controller}
 
 ssl.keystore.type=PEM
-ssl.keystore.location=${propertyValue(`${folder}/server.pem`)}
+ssl.keystore.location=${propertyValue(`${directory}/server.pem`)}
 ssl.truststore.type=PEM
-ssl.truststore.location=${propertyValue(`${folder}/ca.crt`)}
+ssl.truststore.location=${propertyValue(`${directory}/ca.crt`)}
 listener.name.internal.ssl.client.auth=required
 listener.name.controller.ssl.client.auth=required
 

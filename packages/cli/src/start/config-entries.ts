@@ -6,7 +6,7 @@ import { derivedEntries } from "./images/derived-entries.ts";
 import type { ImageContext } from "./images/image-context.ts";
 import type { StartOptions } from "./start-options.ts";
 
-const folderKeys = ["log.dirs", "log.dir"];
+const directoryKeys = ["log.dirs", "log.dir"];
 
 /** Returns the settings of the file, the environment and --set. A later entry takes precedence. */
 export async function configEntries(
@@ -17,7 +17,7 @@ export async function configEntries(
   const external = await externalEntries(options, readText, environment);
   // A flag overrides the configuration keys that it corresponds to.
   const replaced = [
-    ...(options.dataDir !== undefined || options.memory ? folderKeys : []),
+    ...(options.dataDir !== undefined || options.memory ? directoryKeys : []),
     ...(options.port === undefined ? [] : ["listeners"]),
   ];
   // --port invalidates the file's advertised listeners, but not those given with --set.
@@ -58,7 +58,7 @@ export function settingOf(entries: readonly ConfigEntry[], key: string): string 
 
 /** Returns whether the entries set `log.dirs` or `log.dir`. */
 export function hasLogDirs(entries: readonly ConfigEntry[]): boolean {
-  return entries.some(({ key }) => folderKeys.includes(key));
+  return entries.some(({ key }) => directoryKeys.includes(key));
 }
 
 /** Returns whether the entries set `listeners`. */

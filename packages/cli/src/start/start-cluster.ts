@@ -125,7 +125,7 @@ function sharedWords(
   return [
     ...(options.config === undefined ? [] : ["--config", options.config]),
     ...[...sized, ...options.set].flatMap((setting) => ["--set", setting]),
-    ...(secure === undefined ? [] : ["--secure", "--secure-dir", secure.folder.path]),
+    ...(secure === undefined ? [] : ["--secure", "--secure-dir", secure.directory.path]),
     ...options.host.flatMap((host) => ["--host", host]),
     ...(options.insecureListen ? ["--insecure-listen"] : []),
     ...(options.configFromEnv ? ["--config-from-env"] : []),

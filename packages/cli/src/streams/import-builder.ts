@@ -51,7 +51,9 @@ async function importModule(file: string): Promise<Exports> {
  * Installed packages must use their compiled files, as Node does not strip types in node_modules.
  */
 function usesCheckout(file: string): boolean {
-  const folders = createRequire(pathToFileURL(file)).resolve.paths("@naru/streams") ?? [];
-  const found = folders.map((folder) => `${folder}/@naru/streams`).find((each) => existsSync(each));
+  const directories = createRequire(pathToFileURL(file)).resolve.paths("@naru/streams") ?? [];
+  const found = directories
+    .map((directory) => `${directory}/@naru/streams`)
+    .find((each) => existsSync(each));
   return found !== undefined && !realpathSync(found).includes("node_modules");
 }

@@ -126,8 +126,9 @@ export class Producer implements MetadataFollower {
   }
 
   /**
-   * Runs `callback` in a transaction. Commits after `callback` has finished and its records are delivered,
-   * and resolves to its result. If `callback` throws, aborts the transaction and rethrows.
+   * Runs `callback` in a transaction. Commits after `callback` has finished and its records are
+   * delivered, and resolves to its result. If `callback` throws, aborts the transaction and
+   * rethrows.
    *
    * @example
    * ```ts
@@ -142,9 +143,10 @@ export class Producer implements MetadataFollower {
    */
   async transaction<T>(callback: Work<T>): Promise<T>;
   /**
-   * Runs `callback` and commits the batch's offsets in one transaction, for exactly-once processing.
-   * Resolves to false if nothing was committed. The batch is then redelivered to this consumer or
-   * to the partition's new owner. The consumer must have `enableAutoCommit` set to false.
+   * Runs `callback` and commits the batch's offsets in one transaction, for exactly-once
+   * processing. Resolves to false if nothing was committed. The batch is then redelivered to this
+   * consumer or to the partition's new owner. The consumer must have `enableAutoCommit` set to
+   * false.
    */
   async transaction(batch: AnyBatch, callback: Work<unknown>): Promise<boolean>;
   async transaction(first: AnyBatch | Work<unknown>, callback?: Work<unknown>): Promise<unknown> {

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { ProtocolError, TimeoutError, type ErrorName } from "@naru/protocol";
 import { TransactionMachine, type TransactionRequest } from "./transaction-machine.ts";
 
-const folder = new URL("./testdata/", import.meta.url);
+const directory = new URL("./testdata/", import.meta.url);
 const group = { groupId: "g", memberId: "m", generationId: 3, groupInstanceId: null };
 
 /** Drives one producer's state machine. Each request stays in flight until the script responds. */
@@ -94,9 +94,9 @@ function replayed(text: string): string {
   return `${blocks.join("\n\n")}\n`;
 }
 
-for (const file of readdirSync(folder).toSorted()) {
+for (const file of readdirSync(directory).toSorted()) {
   test(`a producer's transactions: ${file.replace(".txt", "").replaceAll("-", " ")}`, () => {
-    const path = new URL(file, folder);
+    const path = new URL(file, directory);
     const text = readFileSync(path, "utf8");
     const found = replayed(text);
     if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(path, found);

@@ -7,7 +7,7 @@ export function koreanDuration(ms: number): string {
 
 const CHECK_BROKERS = "모든 브로커가 실행 중이고 접속 가능한지 확인하세요.";
 
-export const koreanLagWords: LagWords = {
+export const koreanLagMessages: LagWords = {
   suspects: koreanSuspects,
   causes: {
     recordsLost: ({ partition, records }) =>

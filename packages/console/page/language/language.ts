@@ -5,13 +5,13 @@ import {
   waitingText,
   type LagFigures,
 } from "@naru/monitor/words";
-import { koreanDuration, koreanLagWords } from "./korean-lag.ts";
+import { koreanDuration, koreanLagMessages } from "./korean-lag.ts";
 import { korean } from "./korean.ts";
 
 const isKorean =
   navigator.languages.find((each) => /^(en|ko)\b/.test(each))?.startsWith("ko") === true;
 export const language = isKorean ? "ko" : "en";
-export const lagWords = isKorean ? koreanLagWords : english;
+export const lagMessages = isKorean ? koreanLagMessages : english;
 export const duration: (ms: number) => string = isKorean ? koreanDuration : durationText;
 
 /** A UI string in English. A string without a translation is a compile error. */

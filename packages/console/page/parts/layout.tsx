@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { t, type Text } from "../language/language.ts";
-import { link, linkWith, place } from "../route.ts";
+import { link, linkWith, routeSegments } from "../route.ts";
 import type { QueryState } from "../server.ts";
 import { Icon } from "./icon.tsx";
 
@@ -25,7 +25,7 @@ export function Heading({
     <div class="heading">
       <div>
         {above !== undefined && (
-          <a class="above" href={link(place()[0])}>
+          <a class="above" href={link(routeSegments()[0])}>
             {t(above)}
           </a>
         )}

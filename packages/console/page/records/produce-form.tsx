@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import type { RecordDetail, RecordPlace, Shown } from "../../src/api.ts";
+import type { RecordDetail, RecordLocation, Shown } from "../../src/api.ts";
 import { t } from "../language/language.ts";
 import { Field, Form, pairsOf, Select, titled, type FieldOf } from "../parts/forms.tsx";
 import { setQueryParams } from "../route.ts";
@@ -23,7 +23,7 @@ export function isEditable({ key, value, headers, headerCount }: RecordDetail): 
 }
 
 /** Refreshes the record list and opens the record that was just produced. */
-export function showProduced({ partition, offset }: RecordPlace): void {
+export function showProduced({ partition, offset }: RecordLocation): void {
   document.dispatchEvent(new Event(RECORDS_CHANGED));
   setQueryParams({ tab: "", record: `${partition}:${offset}` });
 }

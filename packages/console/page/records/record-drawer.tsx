@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import type { Formats, RecordDetail, RecordPlace, ShownRecord } from "../../src/api.ts";
+import type { Formats, RecordDetail, RecordLocation, ShownRecord } from "../../src/api.ts";
 import { count, exactTime, t } from "../language/language.ts";
 import { Action, Dialog, Form } from "../parts/forms.tsx";
 import { CommandLine, Loaded } from "../parts/layout.tsx";
@@ -16,7 +16,7 @@ export function TransactionBadge({ transaction }: ShownRecord): VNode | null {
   );
 }
 
-export function RecordDrawer(asked: RecordPlace & Formats): VNode {
+export function RecordDrawer(asked: RecordLocation & Formats): VNode {
   const query = useQuery("record", asked, { once: true });
   return (
     <Dialog

@@ -1,7 +1,7 @@
 import { nextStepText, reasonText } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import type { GroupRow } from "../../src/api.ts";
-import { lagWords, t, time } from "../language/language.ts";
+import { lagMessages, t, time } from "../language/language.ts";
 import { isSearched, SearchBox } from "../parts/forms.tsx";
 import { HealthBadge, lagColumns, Sparkline } from "../parts/health.tsx";
 import { Heading, Loaded } from "../parts/layout.tsx";
@@ -54,7 +54,7 @@ export function GroupTable({
         <>
           <GroupLink {...group} /> <ShareTag {...group} />
           {hasReasons && group.cause.kind !== "keepsUp" && (
-            <small class="minor">{reasonText(group, lagWords)}</small>
+            <small class="minor">{reasonText(group, lagMessages)}</small>
           )}
         </>
       ),
@@ -87,7 +87,7 @@ export function GroupTable({
 /** Shows a group's health, when that state began, its cause, and the suggested next step. */
 export function GroupHealth({ group }: { group: GroupRow }): VNode {
   const { health } = group;
-  const firstStep = nextStepText(group, lagWords);
+  const firstStep = nextStepText(group, lagMessages);
   return (
     <div class="verdict">
       <div>
@@ -96,7 +96,7 @@ export function GroupHealth({ group }: { group: GroupRow }): VNode {
           <ShareTag {...group} />
           <small>{t("seen since {0}", time(group.sinceMs))}</small>
         </div>
-        <p>{reasonText(group, lagWords)}</p>
+        <p>{reasonText(group, lagMessages)}</p>
         {firstStep !== undefined && <p class="first-step">{firstStep}</p>}
       </div>
     </div>

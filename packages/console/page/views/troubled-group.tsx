@@ -1,7 +1,7 @@
 import { nextStepText, reasonText, type Cause, type Suspect } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import type { GroupRow } from "../../src/api.ts";
-import { duration, lagWords, t, time, waiting, type Text } from "../language/language.ts";
+import { duration, lagMessages, t, time, waiting, type Text } from "../language/language.ts";
 import { HealthBadge, Sparkline } from "../parts/health.tsx";
 import { Icon } from "../parts/icon.tsx";
 import { link } from "../route.ts";
@@ -46,7 +46,7 @@ export function TroubledGroup({ group }: { group: GroupRow }): VNode {
   const label = (suspects && suspectLabels[suspects[0]!]) ?? causeLabels[cause.kind];
   const isLossNear = health === "losing" && cause.kind !== "recordsLost";
   const firstLossInMs = isLossNear ? group.firstLossInMs : null;
-  const nextStep = nextStepText(group, lagWords);
+  const nextStep = nextStepText(group, lagMessages);
 
   return (
     <details class="troubled">
@@ -67,7 +67,7 @@ export function TroubledGroup({ group }: { group: GroupRow }): VNode {
       </summary>
       <div class="verdict">
         <div>
-          <p>{reasonText({ ...group, firstLossInMs }, lagWords)}</p>
+          <p>{reasonText({ ...group, firstLossInMs }, lagMessages)}</p>
           {nextStep !== undefined && <p class="first-step">{nextStep}</p>}
           <div class="tools">
             <a href={link("groups", groupId)}>{t("Open the group")}</a>

@@ -1,7 +1,7 @@
 import type { ProducerRecord } from "@naru/client";
 import { clusterBehind } from "@naru/client/tools";
 import { loadJsonText } from "@naru/schema-registry/tools";
-import { formats, type Formats, type RecordDetail, type RecordPlace } from "../api.ts";
+import { formats, type Formats, type RecordDetail, type RecordLocation } from "../api.ts";
 import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError, type Input } from "../input.ts";
@@ -30,7 +30,7 @@ export async function record(call: HandlerContext): Promise<RecordDetail> {
   };
 }
 
-export async function produce(call: HandlerContext): Promise<RecordPlace> {
+export async function produce(call: HandlerContext): Promise<RecordLocation> {
   const { input } = call;
   const encoding = input.choice("encoding", ["text", "raw", "hex"]);
   const bytesOf = (name: string): string | Buffer | null => {
@@ -67,7 +67,7 @@ async function withSchemas(call: HandlerContext, entered: ProducerRecord): Promi
 }
 
 /** Produces an exact copy of a record to the same partition, from its undecoded bytes. */
-export async function produceAgain(call: HandlerContext): Promise<RecordPlace> {
+export async function produceAgain(call: HandlerContext): Promise<RecordLocation> {
   const { topic, partition } = call.input.place();
   const {
     shown,
@@ -108,7 +108,7 @@ async function open({ input, caller, filterWorkers, signal }: HandlerContext): P
   );
 }
 
-async function send({ caller }: HandlerContext, sent: ProducerRecord): Promise<RecordPlace> {
+async function send({ caller }: HandlerContext, sent: ProducerRecord): Promise<RecordLocation> {
   // Validate first, since a producer would auto-create the topic or wait for the partition.
   const { length } = (await caller.admin.describeTopic(sent.topic, CALL_TIMEOUT)).partitions;
   if ((sent.partition ?? 0) >= length)

@@ -1,13 +1,13 @@
 import type { RecordHeader } from "@naru/protocol";
 import { DeadLetterHeaders } from "@naru/protocol/dead-letter-headers";
-import { serverFlag, type RecordDetail, type RecordPlace } from "../api.ts";
+import { serverFlag, type RecordDetail, type RecordLocation } from "../api.ts";
 import { bufferOf } from "./plain-formats.ts";
 
 const TEXT_LENGTH = 2_000;
 
 /** Returns a dead letter's origin and error from its headers, or null for any other record. */
 export function deadLetterOrigin(
-  place: RecordPlace,
+  place: RecordLocation,
   headers: readonly RecordHeader[],
   bootstrapServers: string,
 ): RecordDetail["deadLetter"] {

@@ -1,7 +1,7 @@
 import { EARLIEST, LATEST, offsetCommitCall, requestGroupOffsets } from "@naru/client/parts";
 import type { Admin } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
-import { placeOf, type OffsetList } from "../consumer/offset-lists.ts";
+import { validatedOffset, type OffsetList } from "../consumer/offset-lists.ts";
 import { check } from "../errors/check.ts";
 import { protocolError, throwFirstError } from "../errors/translate.ts";
 import { atCoordinator, type ArgumentOf } from "./brokers.ts";
@@ -59,7 +59,7 @@ export async function setOffsets(
   checkNames(groupId, topic);
   check(given?.length, "Invalid partitions");
   const partitions = given.map((each) => {
-    const { partition, offset } = placeOf({ topic, ...each }, EARLIEST);
+    const { partition, offset } = validatedOffset({ topic, ...each }, EARLIEST);
     return {
       partitionIndex: partition,
       committedOffset: offset,

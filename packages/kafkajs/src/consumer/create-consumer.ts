@@ -17,7 +17,7 @@ import { KafkaJSProtocolError } from "../errors/error-classes.ts";
 import { protocolError, translate } from "../errors/translate.ts";
 import { ConsumerLifecycle, type Start } from "./lifecycle.ts";
 import { nonRetriable } from "./failures.ts";
-import { nameOf, offsetLists, placeOf } from "./offset-lists.ts";
+import { nameOf, offsetLists, validatedOffset } from "./offset-lists.ts";
 import { settingsOf } from "./consumer-settings.ts";
 import type { PartitionChoice } from "./flow-control.ts";
 
@@ -59,7 +59,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     run: (runConfig = {}) => life.run(runConfig),
     commitOffsets: (offsets) => commitOffsets(link, life, offsets),
     seek(given) {
-      const place = placeOf(given, EARLIEST);
+      const place = validatedOffset(given, EARLIEST);
       const { flowControl, group } = running(life);
       const name = nameOf(place);
       if (!group?.dispatcher.isCallerStale(name)) flowControl.seek(name, place.offset);
@@ -127,7 +127,7 @@ async function commitOffsets(
   given: TopicPartitionOffsetAndMetadata[] = [],
 ): Promise<void> {
   const offsets = given.map(({ metadata = null, ...rest }) => {
-    const place = placeOf(rest);
+    const place = validatedOffset(rest);
     check(
       metadata === null || isText(metadata),
       `Invalid offset metadata, expected string or null, received ${metadata}`,

@@ -17,7 +17,7 @@ export function nameOf({ topic, partition }: TopicPartition): string {
 /**
  * Validates a topic, partition and offset from the application. Rejects offsets below `offsetMin`.
  */
-export function placeOf(
+export function validatedOffset(
   { topic, partition, offset }: TopicPartitionOffset,
   offsetMin = 0,
 ): OffsetToCommit {
@@ -32,7 +32,7 @@ export function placeOf(
 export function flatOffsets(lists: readonly OffsetList[]): OffsetToCommit[] {
   return lists.flatMap(({ topic, partitions }) =>
     partitions.map((each) => ({
-      ...placeOf({ topic, ...each }, -Infinity),
+      ...validatedOffset({ topic, ...each }, -Infinity),
       metadata: each.metadata,
     })),
   );

@@ -30,14 +30,14 @@ if (require("node:worker_threads").isMainThread) {
 
 /** Collects the GC pauses of another Node.js or Java process through a temporary file. */
 export class GcLog implements Disposable {
-  readonly #folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lab-gc-"));
-  readonly #file = path.join(this.#folder, "gc.log");
+  readonly #directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lab-gc-"));
+  readonly #file = path.join(this.#directory, "gc.log");
 
   /** Returns the heap options, plus the options that make a process write to this log. */
   options({ variable, options }: Heap): string {
     if (variable === "KAFKA_HEAP_OPTS")
       return `${options} -Xlog:gc,gc+phases:file=${this.#file}::filecount=0`;
-    const probe = path.join(this.#folder, "probe.cjs");
+    const probe = path.join(this.#directory, "probe.cjs");
     fs.writeFileSync(probe, NODE_PROBE);
     return `${options} --require ${JSON.stringify(probe)}`;
   }
@@ -54,7 +54,7 @@ export class GcLog implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    fs.rmSync(this.#folder, { recursive: true, force: true });
+    fs.rmSync(this.#directory, { recursive: true, force: true });
   }
 
   #numbers(pattern: RegExp): number[] {

@@ -24,7 +24,8 @@ export const definitions: Readonly<Record<Goal, string>> = {
 /** The report's description of the methodology, which is the same for every run. */
 export const method: readonly string[] = [
   "Each measurement uses a new topic, and its first quarter is discarded as warmup. The baseline is measured twice per round.",
-  "A result is better or worse if all six rounds agree (a 1 in 32 chance for equal configurations), and the median difference is at least 5 %. " +
+  "A result is better or worse if all six rounds agree (a 1 in 32 chance for equal configurations), " +
+    "and the median difference is at least 5 %. " +
     "It is the same if every round is within 10 %, and otherwise inconclusive. " +
     "If the two baseline measurements differ by this rule, there are no verdicts.",
   "Failure results must differ by a factor of at least 1.5. Outages shorter than a second are treated as equal.",

@@ -123,5 +123,8 @@ function whyNoLimit(all: readonly (readonly Commit[])[]): string {
   if (all.some((series) => series.length < 3 && isBehind(series.at(-1)!, series[0]!))) {
     return `lags, but committed less than twice while it was watched. Raise --time. ${manualAdvice}`;
   }
-  return `keeps up, so its maximum rate is unknown. Stop it for a few minutes to build lag, restart it and rerun this command. ${manualAdvice}`;
+  return (
+    "keeps up, so its maximum rate is unknown. Stop it for a few minutes to build lag, " +
+    `restart it and rerun this command. ${manualAdvice}`
+  );
 }

@@ -79,8 +79,9 @@ export class KafkaTemplate {
   }
 
   /**
-   * Runs `callback` in a transaction and commits all its template sends atomically. If `callback` throws,
-   * read_committed consumers see none of them. A nested call joins the enclosing transaction.
+   * Runs `callback` in a transaction and commits all its template sends atomically. If `callback`
+   * throws, read_committed consumers see none of them. A nested call joins the enclosing
+   * transaction.
    */
   executeInTransaction<Result>(callback: () => Promise<Result> | Result): Promise<Result> {
     return this.#transactions.run(callback);

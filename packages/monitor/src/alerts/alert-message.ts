@@ -9,7 +9,7 @@ import {
   nextStepText,
   reasonText,
   waitingText,
-} from "../words.ts";
+} from "../messages.ts";
 import type { Alert } from "./alert-rules.ts";
 
 /** Maximum alerts per Slack message. Slack truncates messages at 40,000 characters. */

@@ -16,7 +16,7 @@ import { groupBytes, monitoredBytes, sizeBytes } from "../state/group-size.ts";
 import { GroupState, hasMembersIn } from "../state/group-state.ts";
 import { isLongLived } from "../state/life.ts";
 import { MINUTE_MS } from "../time-units.ts";
-import { countText } from "../words.ts";
+import { countText } from "../messages.ts";
 import { byCoordinator } from "./group-listing.ts";
 import type { Poll } from "./poll.ts";
 

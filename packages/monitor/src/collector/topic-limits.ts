@@ -58,7 +58,7 @@ export async function readRecordSizes(poll: Poll, topics: readonly TopicState[])
     const response = await poll.send(nodeId, describeLogDirsCall, { topics: asked });
     if (response === undefined || !poll.isGranted(response.errorCode, "DESCRIBE on", "the cluster"))
       return;
-    for (const { name, partitions } of response.results.flatMap((folder) => folder.topics)) {
+    for (const { name, partitions } of response.results.flatMap((directory) => directory.topics)) {
       for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
         const log = poll.watched.log(name, partitionIndex);
         if (log === undefined || isFutureKey) continue;

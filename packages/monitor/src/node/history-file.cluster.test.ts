@@ -6,8 +6,8 @@ import { after, test } from "node:test";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { HistoryFile, IN_MEMORY } from "./history-file.ts";
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-history-"));
-after(() => fs.rmSync(folder, { recursive: true }));
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-history-"));
+after(() => fs.rmSync(directory, { recursive: true }));
 
 const LIMITS = { intervalMs: 10_000 };
 const ROW = {
@@ -21,7 +21,7 @@ const ROW = {
   rebalances: 0,
   spanMs: 10_000,
 };
-const open = (name: string): HistoryFile => new HistoryFile(path.join(folder, name), LIMITS);
+const open = (name: string): HistoryFile => new HistoryFile(path.join(directory, name), LIMITS);
 const kindsOf = (history: HistoryFile): string[] => history.notices.map(({ kind }) => kind);
 const lagsOf = (history: HistoryFile): number[] =>
   history.read("g", { spanMs: HOUR_MS }, HOUR_MS).points.map(({ lag }) => lag);
@@ -48,7 +48,7 @@ test("coarser points keep the maximum lag and the mean rates, and each tier has 
 });
 
 test("a history file at its size limit drops its oldest high-resolution points", () => {
-  const file = path.join(folder, "full");
+  const file = path.join(directory, "full");
   const history = new HistoryFile(file, { ...LIMITS, bytesMax: 100_000 });
   const rows = Array.from({ length: 20 }, (_, index) => ({
     ...ROW,
@@ -92,7 +92,7 @@ test("a second monitor opens a history file read-only, and starts writing once t
 
 test("a corrupt file is renamed, whether its header or a later page is corrupt", () => {
   for (const position of [0, 4_096]) {
-    const file = path.join(folder, `damaged-${position}`);
+    const file = path.join(directory, `damaged-${position}`);
     new HistoryFile(file, LIMITS).close();
     fs.writeFileSync(file, fs.readFileSync(file).fill(0x55, position));
     const history = new HistoryFile(file, LIMITS);
@@ -107,7 +107,7 @@ test("a corrupt file is renamed, whether its header or a later page is corrupt",
 });
 
 test("a corrupt file that cannot be renamed at first is renamed later", () => {
-  const file = path.join(folder, "held");
+  const file = path.join(directory, "held");
   fs.writeFileSync(file, Buffer.alloc(4_096, 0x55));
   fs.mkdirSync(`${file}.damaged`);
   const history = open("held");
@@ -122,14 +122,14 @@ test("a corrupt file that cannot be renamed at first is renamed later", () => {
 });
 
 test("history falls back to memory if its file is not writable or is in a data directory", () => {
-  fs.mkdirSync(path.join(folder, "data"));
+  fs.mkdirSync(path.join(directory, "data"));
   for (const name of ["data/meta.properties", "plain"])
-    fs.writeFileSync(path.join(folder, name), "");
+    fs.writeFileSync(path.join(directory, name), "");
   for (const history of [open("data/state/lag"), open("plain/lag")]) {
     history.add(0, [ROW]);
     assert.deepEqual([kindsOf(history), lagsOf(history)], [["historyInMemory"], [5]]);
   }
-  assert.deepEqual(fs.readdirSync(path.join(folder, "data")), ["meta.properties"]);
+  assert.deepEqual(fs.readdirSync(path.join(directory, "data")), ["meta.properties"]);
 });
 
 test("the names of deleted groups do not displace the points of active groups", () => {

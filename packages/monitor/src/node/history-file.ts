@@ -112,9 +112,9 @@ export class HistoryFile implements History {
   }
 
   #acquireLock(): void {
-    const folder = path.dirname(path.resolve(this.#file));
-    if (isInDataFolder(folder)) throw new Error("it is inside a broker's data directory");
-    fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
+    const directory = path.dirname(path.resolve(this.#file));
+    if (isInDataDirectory(directory)) throw new Error("it is inside a broker's data directory");
+    fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
     this.#lock = new this.#sqlite!.DatabaseSync(`${this.#file}.lock`);
     try {
       this.#lock.exec("PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE");
@@ -165,11 +165,11 @@ export class HistoryFile implements History {
 }
 
 /** Apache Kafka fails to start if its log directory contains an unrelated directory. */
-function isInDataFolder(folder: string): boolean {
-  const parent = path.dirname(folder);
+function isInDataDirectory(directory: string): boolean {
+  const parent = path.dirname(directory);
   return (
-    fs.existsSync(path.join(folder, "meta.properties")) ||
-    (parent !== folder && isInDataFolder(parent))
+    fs.existsSync(path.join(directory, "meta.properties")) ||
+    (parent !== directory && isInDataDirectory(parent))
   );
 }
 

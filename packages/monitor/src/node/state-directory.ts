@@ -12,9 +12,9 @@ export function historyFileOf(
   clusterId: string | null,
   bootstrapServers: string,
 ): string | undefined {
-  const folder = path.join(stateFolder(), "naru");
+  const directory = path.join(stateDirectory(), "naru");
   const note = path.join(
-    folder,
+    directory,
     `cluster-at-${createHash("sha256").update(bootstrapServers).digest("hex").slice(0, 16)}`,
   );
   let id = clusterId;
@@ -22,17 +22,17 @@ export function historyFileOf(
     if (id === null) {
       id = fs.readFileSync(note, "utf8");
     } else {
-      fs.mkdirSync(folder, { recursive: true, mode: 0o700 });
+      fs.mkdirSync(directory, { recursive: true, mode: 0o700 });
       fs.writeFileSync(note, id);
     }
   } catch {
     // No id is stored yet, or the directory is not writable, which `HistoryFile` reports.
   }
   // The id comes from a broker, so sanitize it to prevent path traversal.
-  return id === null ? undefined : path.join(folder, `lag-${id.replace(/[^\w-]/g, "_")}.sqlite`);
+  return id === null ? undefined : path.join(directory, `lag-${id.replace(/[^\w-]/g, "_")}.sqlite`);
 }
 
-function stateFolder(): string {
+function stateDirectory(): string {
   const named = process.env["XDG_STATE_HOME"] || process.env["LOCALAPPDATA"];
   if (named) return named;
   return path.join(

@@ -2,7 +2,7 @@ import { groupBy } from "@naru/runtime";
 import { healths, worstFirst, type GroupSummary, type LagFigures } from "../findings.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { reasonText } from "../words.ts";
+import { reasonText } from "../messages.ts";
 import { causeOf } from "./cause.ts";
 import { caughtUpInMs } from "./forecast.ts";
 import { suspectsOf } from "./suspects.ts";

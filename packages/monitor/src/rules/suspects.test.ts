@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
-import { english, nextStepText, reasonText } from "../words.ts";
+import { english, nextStepText, reasonText } from "../messages.ts";
 
 const three = () => new ModelledGroup({ partitions: 3 });
 

@@ -4,7 +4,9 @@ import { AsyncLocalStorage } from "node:async_hooks";
 export interface AsyncContext<Value> {
   /** Returns the current value, or undefined outside `run`. */
   get(): Value | undefined;
-  /** Calls `callback`, and makes `value` current in it and in the asynchronous calls that it starts. */
+  /**
+   * Calls `callback`, and makes `value` current in it and in the asynchronous calls that it starts.
+   */
   run<Result>(value: Value, callback: () => Result): Result;
 }
 

@@ -8,12 +8,12 @@ import { after, mock, test } from "node:test";
 
 import { NodeDisk } from "./node-disk.ts";
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-disk-"));
-after(() => fs.rmSync(folder, { recursive: true }));
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-disk-"));
+after(() => fs.rmSync(directory, { recursive: true }));
 const disk = new NodeDisk();
 
 function at(name: string): string {
-  return path.join(folder, name);
+  return path.join(directory, name);
 }
 
 function patterned(length: number): Buffer {
@@ -156,7 +156,7 @@ test("readWhole rejects a file that exceeds the size limit", () => {
 });
 
 test("space reports a volume's total and usable bytes", () => {
-  const { totalBytes, usableBytes } = disk.space(folder);
+  const { totalBytes, usableBytes } = disk.space(directory);
   assert.ok(totalBytes > 0 && usableBytes > 0 && usableBytes <= totalBytes);
 });
 
@@ -255,9 +255,9 @@ test("syncFolder ignores EINVAL from a file system that cannot sync directories,
     fsync.mock.restore();
     syncBuiltinESMExports();
   });
-  await disk.syncFolder(folder);
+  await disk.syncFolder(directory);
   code = "EIO";
-  await assert.rejects(disk.syncFolder(folder), { code: "EIO" });
+  await assert.rejects(disk.syncFolder(directory), { code: "EIO" });
 });
 
 test("a background append writes at its own position, even if a synchronous append overtakes it", async () => {

@@ -47,24 +47,24 @@ export class NodeDisk implements Disk {
     }
   }
 
-  list(folder: string): DiskEntry[] {
-    const names = diskCall("list", folder, () => fs.readdirSync(folder)).toSorted();
+  list(directory: string): DiskEntry[] {
+    const names = diskCall("list", directory, () => fs.readdirSync(directory)).toSorted();
     const entries: DiskEntry[] = [];
     for (const name of names) {
       // Undefined if the entry was removed after readdir.
-      const entry = this.stat(path.join(folder, name));
+      const entry = this.stat(path.join(directory, name));
       if (entry !== undefined) entries.push(entry);
     }
     return entries;
   }
 
-  makeFolder(folder: string): void {
-    diskCall("mkdir", folder, () => {
+  makeFolder(directory: string): void {
+    diskCall("mkdir", directory, () => {
       try {
-        fs.mkdirSync(folder, { recursive: true });
+        fs.mkdirSync(directory, { recursive: true });
       } catch (error) {
         // A recursive mkdir reports ENOENT on a read-only volume. A plain one gives the real error.
-        if (osCodeOf(error) === "ENOENT") fs.mkdirSync(folder);
+        if (osCodeOf(error) === "ENOENT") fs.mkdirSync(directory);
         throw error;
       }
     });
@@ -98,16 +98,16 @@ export class NodeDisk implements Disk {
     return whenFree("unlink", [file], () => fs.promises.unlink(file));
   }
 
-  removeFolder(folder: string): Promise<void> {
-    return whenFree("remove", [folder], () => fs.promises.rm(folder, { recursive: true }));
+  removeFolder(directory: string): Promise<void> {
+    return whenFree("remove", [directory], () => fs.promises.rm(directory, { recursive: true }));
   }
 
-  async syncFolder(folder: string): Promise<void> {
+  async syncFolder(directory: string): Promise<void> {
     // Windows cannot sync a directory. The NTFS journal keeps directory changes in order.
     if (process.platform === "win32") return;
     try {
       // Yarn Plug'n'Play replaces the handles of `fs.promises` with ones that cannot sync.
-      const descriptor = await promisify(fs.open)(folder, "r");
+      const descriptor = await promisify(fs.open)(directory, "r");
       try {
         await promisify(fs.fsync)(descriptor);
       } finally {
@@ -116,12 +116,12 @@ export class NodeDisk implements Disk {
     } catch (error) {
       // Some file systems, such as SMB shares and a few container mounts, cannot sync a directory.
       if (["EINVAL", "ENOTSUP"].includes(osCodeOf(error) ?? "")) return;
-      throw toDiskError("fsync", folder, error);
+      throw toDiskError("fsync", directory, error);
     }
   }
 
-  space(folder: string): DiskSpace {
-    const stats = diskCall("statfs", folder, () => fs.statfsSync(folder));
+  space(directory: string): DiskSpace {
+    const stats = diskCall("statfs", directory, () => fs.statfsSync(directory));
     return {
       totalBytes: stats.blocks * stats.bsize,
       usableBytes: stats.bavail * stats.bsize,
@@ -192,12 +192,12 @@ function isInUseOnWindows(error: unknown): boolean {
 }
 
 function toEntry(name: string, stats: fs.Stats): DiskEntry {
-  const isFolder = stats.isDirectory();
+  const isDirectory = stats.isDirectory();
   return {
     name,
-    kind: isFolder ? "folder" : "file",
-    bytes: isFolder ? 0 : stats.size,
+    kind: isDirectory ? "folder" : "file",
+    bytes: isDirectory ? 0 : stats.size,
     modifiedMs: Math.floor(stats.mtimeMs),
-    ...(!isFolder && stats.nlink > 1 && { linkCount: stats.nlink }),
+    ...(!isDirectory && stats.nlink > 1 && { linkCount: stats.nlink }),
   };
 }

@@ -56,11 +56,11 @@ function hasOpenTwice(file: fs.BigIntStats): boolean {
 }
 
 function countOpen(pid: string, file: fs.BigIntStats): number {
-  const folder = `/proc/${pid}/fd`;
+  const directory = `/proc/${pid}/fd`;
   let count = 0;
-  for (const name of entries(folder)) {
+  for (const name of entries(directory)) {
     try {
-      const open = fs.statSync(`${folder}/${name}`, { bigint: true });
+      const open = fs.statSync(`${directory}/${name}`, { bigint: true });
       if (open.ino === file.ino && open.dev === file.dev) count += 1;
     } catch {
       // The descriptor was closed after it was listed.
@@ -70,9 +70,9 @@ function countOpen(pid: string, file: fs.BigIntStats): number {
 }
 
 /** Lists a /proc directory. Returns nothing if access is denied or the process has exited. */
-function entries(folder: string): string[] {
+function entries(directory: string): string[] {
   try {
-    return fs.readdirSync(folder);
+    return fs.readdirSync(directory);
   } catch {
     return [];
   }

@@ -9,12 +9,12 @@ import { after, test } from "node:test";
 
 import { lockFile } from "./node-lock.ts";
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lock-"));
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-lock-"));
 const holder = path.join(import.meta.dirname, "testdata/hold-lock.ts");
 const children = new Set<ChildProcess>();
 after(() => {
   for (const child of children) child.kill("SIGKILL");
-  fs.rmSync(folder, { recursive: true, maxRetries: 5 });
+  fs.rmSync(directory, { recursive: true, maxRetries: 5 });
 });
 
 /** Returns the pattern for the holder of a lock in an error. Only Linux reveals the holder. */
@@ -41,7 +41,7 @@ async function kill(child: ChildProcess): Promise<void> {
 }
 
 test("a lock cannot be acquired twice in one process until it is released", () => {
-  const file = path.join(folder, "own");
+  const file = path.join(directory, "own");
   const lock = lockFile(file);
   assert.throws(() => lockFile(file), {
     name: "DiskError",
@@ -55,7 +55,7 @@ test("a lock cannot be acquired twice in one process until it is released", () =
 });
 
 test("another process gets an error that names the holder, until kill -9 releases the lock", async () => {
-  const file = path.join(folder, "other");
+  const file = path.join(directory, "other");
   const { child, said } = await start(file);
   assert.equal(said, "held");
   const second = await start(file);
@@ -72,17 +72,17 @@ test("another process gets an error that names the holder, until kill -9 release
 });
 
 test("a symbolic link to a directory shares its lock", () => {
-  const real = path.join(folder, "real");
+  const real = path.join(directory, "real");
   fs.mkdirSync(real);
-  fs.symlinkSync(real, path.join(folder, "link"), "junction");
+  fs.symlinkSync(real, path.join(directory, "link"), "junction");
   const lock = lockFile(path.join(real, ".lock"));
-  assert.throws(() => lockFile(path.join(folder, "link", ".lock")), { code: "LOCKED" });
-  lockFile(path.join(folder, ".lock")).release();
+  assert.throws(() => lockFile(path.join(directory, "link", ".lock")), { code: "LOCKED" });
+  lockFile(path.join(directory, ".lock")).release();
   lock.release();
 });
 
 test("exactly one of many concurrently starting processes acquires the lock", async () => {
-  const file = path.join(folder, "race");
+  const file = path.join(directory, "race");
   const starts = await Promise.all(Array.from({ length: 6 }, () => start(file)));
   const held = starts.filter(({ said }) => said === "held");
   assert.equal(held.length, 1, starts.map(({ said }) => said).join("\n"));
@@ -97,7 +97,7 @@ test(
   "a lock held by a Java process is detected, until kill -9 releases it",
   { skip: skipJava },
   async () => {
-    const file = path.join(folder, "java");
+    const file = path.join(directory, "java");
     const source = path.join(import.meta.dirname, "testdata/HoldLock.java");
     const { child, said } = await start(file, ["java", source]);
     assert.equal(said, "held");
@@ -117,7 +117,7 @@ test(
   "a failed attempt to lock leaks no descriptor",
   { skip: process.platform !== "linux" && "no /proc" },
   () => {
-    const file = path.join(folder, "descriptors");
+    const file = path.join(directory, "descriptors");
     const lock = lockFile(file);
     const countBefore = fs.readdirSync("/proc/self/fd").length;
     for (let count = 0; count < 5; count += 1) assert.throws(() => lockFile(file));

@@ -52,8 +52,8 @@ function lockBySocket(file: string): DiskLock {
 }
 
 function abstractName(file: string): string {
-  const folder = path.dirname(path.resolve(file));
-  const { dev, ino } = diskCall("stat", folder, () => fs.statSync(folder, { bigint: true }));
+  const directory = path.dirname(path.resolve(file));
+  const { dev, ino } = diskCall("stat", directory, () => fs.statSync(directory, { bigint: true }));
   return `\0naru-${dev}-${ino}-${path.basename(file)}`;
 }
 

@@ -84,11 +84,14 @@ test("close rejects pending jobs and all later ones", async () => {
 });
 
 test("a job's .ts URL resolves to the compiled file next to it", async () => {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-workers-"));
-  fs.writeFileSync(path.join(folder, "half.job.mjs"), "export const half = (value) => value / 2;");
-  const half = { moduleUrl: `file://${folder}/half.job.ts`, exportName: "half", run: () => 0 };
+  const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-workers-"));
+  fs.writeFileSync(
+    path.join(directory, "half.job.mjs"),
+    "export const half = (value) => value / 2;",
+  );
+  const half = { moduleUrl: `file://${directory}/half.job.ts`, exportName: "half", run: () => 0 };
   assert.equal(await workers.run(half, 8), 4);
-  fs.rmSync(folder, { recursive: true });
+  fs.rmSync(directory, { recursive: true });
 });
 
 test("a job whose file is missing from a bundle runs on the main thread", async () => {

@@ -17,13 +17,13 @@ import { toNetworkError } from "./network-failure.ts";
 import { NodeNetwork } from "./node-network.ts";
 import { readPkcs12, withPemKeyStore } from "./pkcs12.ts";
 
-const folder = fs.mkdtempSync(path.join(os.tmpdir(), "naru-tls-trust-"));
-after(() => fs.rmSync(folder, { recursive: true }));
+const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-tls-trust-"));
+after(() => fs.rmSync(directory, { recursive: true }));
 
 const openssl = (words: string) =>
-  execFileSync("openssl", words.split(" "), { cwd: folder, stdio: "pipe" });
+  execFileSync("openssl", words.split(" "), { cwd: directory, stdio: "pipe" });
 const pem = (...files: string[]) =>
-  files.map((file) => fs.readFileSync(path.join(folder, file), "utf8")).join("");
+  files.map((file) => fs.readFileSync(path.join(directory, file), "utf8")).join("");
 
 function issue(name: string, { by, subject = name }: { by?: string; subject?: string } = {}) {
   const signer = by === undefined ? "" : ` -CA ${by}.crt -CAkey ${by}.key`;
@@ -76,7 +76,7 @@ describe("TLS trust", { skip: !hasOpenSsl && "OpenSSL 3 is not installed" }, () 
     issue("issuing-ca", { by: "root-ca" });
     issue("leaf", { by: "issuing-ca" });
     issue("sibling", { by: "issuing-ca" });
-    fs.writeFileSync(path.join(folder, "chain.crt"), pem("issuing-ca.crt", "root-ca.crt"));
+    fs.writeFileSync(path.join(directory, "chain.crt"), pem("issuing-ca.crt", "root-ca.crt"));
   });
 
   test("the server is trusted if ca contains any certificate of its chain, and rejected otherwise", async () => {

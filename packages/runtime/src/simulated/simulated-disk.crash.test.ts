@@ -8,7 +8,7 @@ import { SimulatedRandom } from "./simulated-random.ts";
 /** The steps for replacing a file. The simulated disk must expose each unsafe variant. */
 interface Protocol {
   readonly syncsFile: boolean;
-  readonly syncsFolder: boolean;
+  readonly syncsDirectory: boolean;
   readonly renames: boolean;
 }
 
@@ -20,14 +20,14 @@ async function replace(disk: Disk, text: string, protocol: Protocol): Promise<vo
   if (protocol.syncsFile) await file.sync();
   file.close();
   if (protocol.renames) disk.rename(name, "/data/checkpoint");
-  if (protocol.syncsFolder) await disk.syncFolder("/data");
+  if (protocol.syncsDirectory) await disk.syncFolder("/data");
 }
 
 async function prepared(): Promise<SimulatedDisk> {
   const disk = new SimulatedDisk();
   disk.makeFolder("/data");
   await disk.syncFolder("/");
-  await replace(disk, OLD, { syncsFile: true, syncsFolder: true, renames: true });
+  await replace(disk, OLD, { syncsFile: true, syncsDirectory: true, renames: true });
   return disk;
 }
 
@@ -64,7 +64,7 @@ function list(found: Set<string>): string[] {
 }
 
 suite("replacing a file with a crash at any call", () => {
-  const safe: Protocol = { syncsFile: true, syncsFolder: true, renames: true };
+  const safe: Protocol = { syncsFile: true, syncsDirectory: true, renames: true };
 
   test("with file and directory syncs, a crash leaves the old or new content, and only the new after completion", async () => {
     assert.deepEqual(list(await findings(safe)), ["done: new", "new", "old"]);
@@ -76,7 +76,7 @@ suite("replacing a file with a crash at any call", () => {
   });
 
   test("without a directory sync, a completed replacement can be undone", async () => {
-    const found = await findings({ ...safe, syncsFolder: false });
+    const found = await findings({ ...safe, syncsDirectory: false });
     assert.deepEqual(list(found), ["done: new", "done: old", "old"]);
   });
 

@@ -145,7 +145,9 @@ export class SimulatedDisk implements Disk {
 
   list(path: string): DiskEntry[] {
     this.#enter("list", path);
-    const entries = [...this.#tree.folder(path).names].map(([name, node]) => toEntry(name, node));
+    const entries = [...this.#tree.directory(path).names].map(([name, node]) =>
+      toEntry(name, node),
+    );
     return entries.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   }
 
@@ -201,16 +203,16 @@ export class SimulatedDisk implements Disk {
   syncFolder(path: string): Promise<void> {
     // A sync covers only the changes that were made before it started.
     let covered = 0;
-    let folder: SimulatedFolder | undefined;
+    let directory: SimulatedFolder | undefined;
     return this.#core.later(
       "syncFolder",
       path,
       (failed) => {
         if (failed !== undefined) throw failed;
-        this.#tree.syncNames(folder ?? this.#tree.folder(path), covered);
+        this.#tree.syncNames(directory ?? this.#tree.directory(path), covered);
       },
       () => {
-        folder = this.#tree.folder(path);
+        directory = this.#tree.directory(path);
         covered = this.#tree.changeCount;
       },
     );
@@ -236,8 +238,8 @@ export class SimulatedDisk implements Disk {
   }
 
   /** Returns the synced bytes of matching files, sorted by name, for checkers. Bypasses faults. */
-  syncedFiles(folder: string, names: RegExp): Uint8Array[] {
-    const node = this.#tree.find(folder);
+  syncedFiles(directory: string, names: RegExp): Uint8Array[] {
+    const node = this.#tree.find(directory);
     if (node?.kind !== "folder") return [];
     return [...node.names.keys()]
       .filter((name) => names.test(name))

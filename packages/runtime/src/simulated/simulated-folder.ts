@@ -17,7 +17,7 @@ export class SimulatedFolder {
 
 /** A change of one directory entry. `node` is undefined if the entry is removed. */
 export interface EntryUpdate {
-  readonly folder: SimulatedFolder;
+  readonly directory: SimulatedFolder;
   readonly name: string;
   readonly node: SimulatedNode | undefined;
 }
@@ -50,7 +50,7 @@ export class UnsyncedNames {
 
   /** Applies a change to the visible entries immediately. */
   change(updates: readonly EntryUpdate[]): void {
-    for (const { folder, name, node } of updates) set(folder.names, name, node);
+    for (const { directory, name, node } of updates) set(directory.names, name, node);
     if (this.#isVolatile) return;
     this.#changeCount += 1;
     this.#changes.push({ number: this.#changeCount, updates });
@@ -59,14 +59,14 @@ export class UnsyncedNames {
   /**
    * Makes the directory's changes up to `upTo` durable, with the earlier changes they depend on.
    */
-  synced(folder: SimulatedFolder, upTo: number): void {
-    const folders = new Set([folder]);
+  synced(directory: SimulatedFolder, upTo: number): void {
+    const directories = new Set([directory]);
     const durable = new Set<NameChange>();
     for (const change of this.#changes.toReversed()) {
-      const isAbout = change.updates.some((update) => folders.has(update.folder));
+      const isAbout = change.updates.some((update) => directories.has(update.directory));
       if (change.number > upTo || !isAbout) continue;
       durable.add(change);
-      for (const update of change.updates) folders.add(update.folder);
+      for (const update of change.updates) directories.add(update.directory);
     }
     for (const change of this.#changes) {
       if (durable.has(change)) applyDurably(change);
@@ -83,16 +83,16 @@ export class UnsyncedNames {
       if (outcome === 1) return true;
       return outcome === 2 ? at < prefix : random.integer(2) === 0;
     });
-    return new Survivors(kept, random).folder(root);
+    return new Survivors(kept, random).directory(root);
   }
 }
 
 /**
  * Returns the tree after a crash, with all entries, and with files as written back by `untilMs`.
  */
-export function writtenBack(folder: SimulatedFolder, untilMs: number): SimulatedFolder {
-  const copy = new SimulatedFolder(folder.modifiedMs);
-  for (const [name, node] of folder.names) {
+export function writtenBack(directory: SimulatedFolder, untilMs: number): SimulatedFolder {
+  const copy = new SimulatedFolder(directory.modifiedMs);
+  for (const [name, node] of directory.names) {
     const { modifiedMs } = node;
     const survivor =
       node.kind === "folder"
@@ -115,13 +115,13 @@ class Survivors {
     this.#random = random;
   }
 
-  folder(folder: SimulatedFolder): SimulatedFolder {
-    const names = new Map(folder.durableNames);
+  directory(directory: SimulatedFolder): SimulatedFolder {
+    const names = new Map(directory.durableNames);
     for (const update of this.#kept.flatMap((change) => change.updates)) {
-      if (update.folder === folder) set(names, update.name, update.node);
+      if (update.directory === directory) set(names, update.name, update.node);
     }
-    const copy = new SimulatedFolder(folder.modifiedMs);
-    this.#copies.set(folder, copy);
+    const copy = new SimulatedFolder(directory.modifiedMs);
+    this.#copies.set(directory, copy);
     for (const [name, node] of names) {
       const survivor = this.#copies.get(node) ?? this.#copyOf(node);
       copy.names.set(name, survivor);
@@ -131,7 +131,7 @@ class Survivors {
   }
 
   #copyOf(node: SimulatedNode): SimulatedNode {
-    if (node.kind === "folder") return this.folder(node);
+    if (node.kind === "folder") return this.directory(node);
     const { modifiedMs } = node;
     const content = node.afterCrash(this.#random);
     const copy = new SimulatedInode({ content, modifiedMs, isVolatile: false });
@@ -141,7 +141,7 @@ class Survivors {
 }
 
 function applyDurably(change: NameChange): void {
-  for (const { folder, name, node } of change.updates) set(folder.durableNames, name, node);
+  for (const { directory, name, node } of change.updates) set(directory.durableNames, name, node);
 }
 
 function set(

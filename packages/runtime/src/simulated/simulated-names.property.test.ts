@@ -5,20 +5,20 @@ import * as fc from "fast-check";
 
 import { SimulatedDisk } from "./simulated-disk.ts";
 
-const FOLDERS = ["/a", "/b", "/a/c"];
-const NAMES = FOLDERS.flatMap((folder) => ["x", "y"].map((name) => `${folder}/${name}`));
+const DIRECTORIES = ["/a", "/b", "/a/c"];
+const NAMES = DIRECTORIES.flatMap((directory) => ["x", "y"].map((name) => `${directory}/${name}`));
 
 type Step =
   | { readonly do: "create" | "unlink"; readonly name: string }
   | { readonly do: "rename"; readonly name: string; readonly to: string }
-  | { readonly do: "sync"; readonly folder: string };
+  | { readonly do: "sync"; readonly directory: string };
 
 const name = fc.constantFrom(...NAMES);
 const step: fc.Arbitrary<Step> = fc.oneof(
   fc.record({ do: fc.constant("create" as const), name }),
   fc.record({ do: fc.constant("unlink" as const), name }),
   fc.record({ do: fc.constant("rename" as const), name, to: name }),
-  fc.record({ do: fc.constant("sync" as const), folder: fc.constantFrom(...FOLDERS) }),
+  fc.record({ do: fc.constant("sync" as const), directory: fc.constantFrom(...DIRECTORIES) }),
 );
 
 /** Returns the size of each existing file. Sizes are unique, so they identify the files. */
@@ -33,8 +33,8 @@ function look(disk: SimulatedDisk): Map<string, number> {
 
 async function start(): Promise<SimulatedDisk> {
   const disk = new SimulatedDisk();
-  for (const folder of FOLDERS) disk.makeFolder(folder);
-  for (const folder of ["/", ...FOLDERS]) await disk.syncFolder(folder);
+  for (const directory of DIRECTORIES) disk.makeFolder(directory);
+  for (const directory of ["/", ...DIRECTORIES]) await disk.syncFolder(directory);
   return disk;
 }
 
@@ -44,7 +44,7 @@ async function follow(disk: SimulatedDisk, steps: readonly Step[]): Promise<Map<
   let fileCount = 0;
   for (const next of steps) {
     if (next.do === "sync") {
-      await disk.syncFolder(next.folder);
+      await disk.syncFolder(next.directory);
     } else if (next.do === "create" && !model.has(next.name)) {
       fileCount += 1;
       const file = disk.open(next.name, { mode: "new" });
@@ -72,7 +72,7 @@ test("directory entries behave like a map, and survive a crash once their direct
     fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
       const disk = await start();
       const model = await follow(disk, steps);
-      for (const folder of FOLDERS) await disk.syncFolder(folder);
+      for (const directory of DIRECTORIES) await disk.syncFolder(directory);
       assert.deepEqual(look(disk.crash()), new Map([...model].toSorted(byName)));
     }),
   );
@@ -84,12 +84,13 @@ test("a synced directory survives a crash regardless of unsynced changes elsewhe
   await fc.assert(
     fc.asyncProperty(
       fc.array(step, { maxLength: 25 }),
-      fc.constantFrom(...FOLDERS),
-      async (steps, folder) => {
+      fc.constantFrom(...DIRECTORIES),
+      async (steps, directory) => {
         const disk = await start();
         await follow(disk, steps);
-        await disk.syncFolder(folder);
-        const names = (at: SimulatedDisk) => [...look(at)].filter(([each]) => isIn(folder, each));
+        await disk.syncFolder(directory);
+        const names = (at: SimulatedDisk) =>
+          [...look(at)].filter(([each]) => isIn(directory, each));
         const promised = names(disk);
         assert.deepEqual(names(disk.crash()), promised);
       },
@@ -97,6 +98,6 @@ test("a synced directory survives a crash regardless of unsynced changes elsewhe
   );
 });
 
-function isIn(folder: string, file: string): boolean {
-  return file.slice(0, file.lastIndexOf("/")) === folder;
+function isIn(directory: string, file: string): boolean {
+  return file.slice(0, file.lastIndexOf("/")) === directory;
 }

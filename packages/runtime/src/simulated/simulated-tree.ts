@@ -42,7 +42,7 @@ export class SimulatedTree {
     return node;
   }
 
-  folder(path: string): SimulatedFolder {
+  directory(path: string): SimulatedFolder {
     const node = this.existing(path);
     if (node.kind !== "folder") throw failure("OTHER", path, "is not a directory");
     return node;
@@ -85,7 +85,7 @@ export class SimulatedTree {
 
   /** Removes the entries one by one, so that a crash can leave a partial result. */
   removeFolder(path: string): void {
-    for (const [name, node] of this.folder(path).names) {
+    for (const [name, node] of this.directory(path).names) {
       if (node.kind === "folder") this.removeFolder(`${path}/${name}`);
       else this.remove(`${path}/${name}`);
     }
@@ -93,8 +93,8 @@ export class SimulatedTree {
   }
 
   /** Makes the directory's changes durable, up to change number `upTo`. */
-  syncNames(folder: SimulatedFolder, upTo: number): void {
-    this.#unsynced.synced(folder, upTo);
+  syncNames(directory: SimulatedFolder, upTo: number): void {
+    this.#unsynced.synced(directory, upTo);
   }
 
   afterCrash(random: Random): SimulatedFolder {
@@ -103,19 +103,19 @@ export class SimulatedTree {
 
   #change(updates: readonly EntryUpdate[]): void {
     this.#unsynced.change(updates);
-    for (const { folder } of updates) folder.modifiedMs = this.#core.nowMs();
+    for (const { directory } of updates) directory.modifiedMs = this.#core.nowMs();
   }
 
   #entryUpdate(path: string, node: SimulatedNode | undefined): EntryUpdate {
     const names = namesOf(path);
     const name = names.pop();
     if (name === undefined) throw failure("OTHER", path, "the root directory cannot be renamed");
-    return { folder: this.folder(names.join("/")), name, node };
+    return { directory: this.directory(names.join("/")), name, node };
   }
 }
 
-function countBytes(folder: SimulatedFolder, core: SimulatedDiskCore): void {
-  for (const node of folder.names.values()) {
+function countBytes(directory: SimulatedFolder, core: SimulatedDiskCore): void {
+  for (const node of directory.names.values()) {
     if (node.kind === "folder") countBytes(node, core);
     else core.use(node, node.content.length);
   }

@@ -13,7 +13,7 @@ import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
 import { derive, type Change } from "../stream-record.ts";
 import { invalid, notYet } from "../streams-error.ts";
-import type { Graph, GraphNode, Place } from "../topology/graph.ts";
+import type { Graph, GraphNode, OperatorPosition } from "../topology/graph.ts";
 import {
   addProcessor,
   isMaterialized,
@@ -73,7 +73,11 @@ export function storesOf({ store }: TableState): StoreSpec[] {
 }
 
 /** Adds the node that converts records to table changes. */
-export function writeTableSource({ plan, parents }: Place, name: string, state: TableState): void {
+export function writeTableSource(
+  { plan, parents }: OperatorPosition,
+  name: string,
+  state: TableState,
+): void {
   // Operators that are added to the builder later must not change this topology.
   const built = { ...state };
   const create: NodeFactory = (context) => {

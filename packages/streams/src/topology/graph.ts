@@ -23,11 +23,11 @@ export interface GraphNode {
   readonly source?: SourceNode;
   /** For a windowed aggregate, how long after its end a window can still be updated. */
   readonly closeAfterMs?: number | undefined;
-  write(place: Place): void;
+  write(place: OperatorPosition): void;
 }
 
 /** An operator's position in the optimized topology. */
-export interface Place {
+export interface OperatorPosition {
   readonly plan: Plan;
   readonly parents: readonly string[];
   /** Whether a downstream node needs records with null keys. */

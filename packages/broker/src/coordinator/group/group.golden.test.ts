@@ -27,7 +27,7 @@ import { leaveGroup } from "./requests/leave-group.ts";
 
 // Golden tests of the classic group `g`. Each block has commands, a "----" line and the expected
 // output: responses, the group's state changes, and the records written.
-const folder = new URL("./testdata/", import.meta.url);
+const directory = new URL("./testdata/", import.meta.url);
 const GROUP = "g";
 
 type Command = (words: readonly string[], options: Options) => void | Promise<void>;
@@ -347,4 +347,4 @@ function textOf(record: GroupRecord): string {
   return `OffsetCommit ${topic}-${partition} ${value}`;
 }
 
-testGoldenScripts(folder, () => new GoldenScript());
+testGoldenScripts(directory, () => new GoldenScript());

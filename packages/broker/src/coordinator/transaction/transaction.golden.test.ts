@@ -16,7 +16,7 @@ import { transactionStateById } from "./transaction-state.ts";
 // Golden tests of the transactional id `t`. Each block has commands, a "----" line and the expected
 // output: responses, the markers sent, and the records written. A producer uses the id and epoch
 // from its last response, unless `at=id/epoch` overrides them.
-const folder = new URL("./testdata/", import.meta.url);
+const directory = new URL("./testdata/", import.meta.url);
 const ID = "t";
 
 type Identity = Pick<ProducerIdentity, "producerId" | "producerEpoch">;
@@ -240,4 +240,4 @@ function valueText(value: TransactionLogValue): string {
   ].join("");
 }
 
-testGoldenScripts(folder, () => new GoldenScript());
+testGoldenScripts(directory, () => new GoldenScript());

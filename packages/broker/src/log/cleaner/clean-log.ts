@@ -305,7 +305,7 @@ class CleaningPass {
     if (isClosed) return;
     for (const suffix of SEGMENT_SUFFIXES) {
       const name = offsetFileName(cleaned.baseOffset, suffix) + CLEANED_SUFFIX;
-      const path = `${parts.folder}/${name}`;
+      const path = `${parts.directory}/${name}`;
       if (parts.runtime.disk.stat(path) !== undefined) await parts.runtime.disk.unlink(path);
     }
   }

@@ -166,9 +166,9 @@ test("compaction preserves each key's latest committed value and the producer st
       // Delete all snapshots, so that producer state is rebuilt from the compacted log.
       const { disk, clock } = history.rig;
       await history.rig.log.close({ clean: true });
-      const folder = "/data/orders-0";
-      for (const { name } of disk.list(folder)) {
-        if (name.endsWith(".snapshot")) await disk.unlink(`${folder}/${name}`);
+      const directory = "/data/orders-0";
+      for (const { name } of disk.list(directory)) {
+        if (name.endsWith(".snapshot")) await disk.unlink(`${directory}/${name}`);
       }
       history.rig = await LogRig.open({
         disk,

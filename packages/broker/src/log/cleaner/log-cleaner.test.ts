@@ -120,7 +120,7 @@ test("the dirtiest log is compacted first, and each pass is logged and checkpoin
   const whole = await openCompacted({
     disk: half.disk,
     clock: half.clock,
-    folder: "/data/orders-1",
+    directory: "/data/orders-1",
   });
   await fill(whole, 5);
   const { lines, order, run } = cleanerOf({ half, whole });

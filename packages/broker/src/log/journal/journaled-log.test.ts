@@ -3,7 +3,7 @@
 // Method: the test plays the journal's part, on a log with a real flusher.
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import { FOLDER } from "../log.fixture.ts";
+import { DIRECTORY } from "../log.fixture.ts";
 import { SYNC_MS, StubLog, recordCalls } from "../segment.fixture.ts";
 import { JournaledLog } from "./journaled-log.ts";
 
@@ -29,7 +29,7 @@ class Rig {
     const { log } = this;
     const journal = hasJournal ? this.journal : undefined;
     const { flusher, disk } = log;
-    this.journaled = new JournaledLog({ log, flusher, journal, disk, folder: FOLDER });
+    this.journaled = new JournaledLog({ log, flusher, journal, disk, directory: DIRECTORY });
   }
 
   /** Returns a log with a durable marker and one synced batch of 100 bytes. */
@@ -42,7 +42,7 @@ class Rig {
   }
 
   get markers(): string[] {
-    const names = this.log.disk.list(FOLDER).map(({ name }) => name);
+    const names = this.log.disk.list(DIRECTORY).map(({ name }) => name);
     return names.filter((name) => name.startsWith("naru-journal"));
   }
 

@@ -42,7 +42,7 @@ export interface JournaledLogOptions {
   /** Without a journal, every sync goes to the flusher. */
   readonly journal: SharedJournal | undefined;
   readonly disk: Disk;
-  readonly folder: string;
+  readonly directory: string;
 }
 
 export class JournaledLog implements JournalClient {
@@ -324,6 +324,6 @@ export class JournaledLog implements JournalClient {
   }
 
   #pathOf(marker: JournalMarker): string {
-    return `${this.#options.folder}/${markerName(marker)}`;
+    return `${this.#options.directory}/${markerName(marker)}`;
   }
 }

@@ -37,7 +37,7 @@ async function replay(disk: SimulatedDisk) {
   await replayJournal({
     runtime: { disk, clock: new SimulatedClock() },
     logger: { ...silentLogger, info: add, warn: add },
-    folder: "/data",
+    directory: "/data",
     logs: [{ path: LOG }],
     raiseRecoveryPoints: async (endOffsets) => void raised.push([...endOffsets.values()]),
   });

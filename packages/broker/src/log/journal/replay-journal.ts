@@ -42,7 +42,7 @@ export interface ReplayOptions<Log extends { readonly path: string }> {
   readonly runtime: Pick<Runtime, "clock" | "disk">;
   readonly logger: Logger;
   /** The data directory. */
-  readonly folder: string;
+  readonly directory: string;
   /** The directories of its logs. */
   readonly logs: readonly Log[];
   /** Records that these logs were durable up to these offsets. */
@@ -54,15 +54,15 @@ type FoundJournal = JournalContent & { readonly header: JournalHeader | undefine
 export async function replayJournal<Log extends { readonly path: string }>(
   options: ReplayOptions<Log>,
 ): Promise<void> {
-  const { runtime, logger, folder, logs } = options;
+  const { runtime, logger, directory, logs } = options;
   const { disk } = runtime;
-  const path = `${folder}/${JOURNAL_FILE}`;
+  const path = `${directory}/${JOURNAL_FILE}`;
   const { header, entries, hasGap } = await readJournal(disk, path);
   const marked = logs.flatMap((log) => markersIn(disk, log.path).map((each) => ({ log, ...each })));
   const own = marked.filter(({ journalId }) => journalId === header?.journalId);
   // Without a marker, no log relied on the journal. Its creation may have been interrupted.
   const isLost = (hasGap && own.length > 0) || own.length < marked.length;
-  if (isLost) await recordLoss(disk, folder);
+  if (isLost) await recordLoss(disk, directory);
 
   const byKey = groupBy(entries, ({ key }) => key);
   const endOffsets = new Map<Log, number>();
@@ -89,7 +89,7 @@ export async function replayJournal<Log extends { readonly path: string }>(
   if (disk.stat(path) === undefined) return;
   if (isKept) await keep(options, { isStale: !isIncomplete, staleCount: byKey.size });
   else await disk.unlink(path);
-  await disk.syncFolder(folder);
+  await disk.syncFolder(directory);
 }
 
 /** Returns the end offset of a log's last entry in the journal, or 0. Writes nothing. */
@@ -104,20 +104,20 @@ export async function journaledEndOffset(disk: Disk, logPath: string): Promise<n
 }
 
 /** Returns whether a replay found the journal missing or damaged. */
-export function isJournalLost(disk: Disk, folder: string): boolean {
-  return disk.stat(`${folder}/${LOST_FILE}`) !== undefined;
+export function isJournalLost(disk: Disk, directory: string): boolean {
+  return disk.stat(`${directory}/${LOST_FILE}`) !== undefined;
 }
 
 /** Call this when the controller has committed that the replicas may have lost records. */
-export async function forgetJournalLoss(disk: Disk, folder: string): Promise<void> {
-  if (!isJournalLost(disk, folder)) return;
-  await disk.unlink(`${folder}/${LOST_FILE}`);
-  await disk.syncFolder(folder);
+export async function forgetJournalLoss(disk: Disk, directory: string): Promise<void> {
+  if (!isJournalLost(disk, directory)) return;
+  await disk.unlink(`${directory}/${LOST_FILE}`);
+  await disk.syncFolder(directory);
 }
 
-async function recordLoss(disk: Disk, folder: string): Promise<void> {
-  disk.open(`${folder}/${LOST_FILE}`, { mode: "any" }).close();
-  await disk.syncFolder(folder);
+async function recordLoss(disk: Disk, directory: string): Promise<void> {
+  disk.open(`${directory}/${LOST_FILE}`, { mode: "any" }).close();
+  await disk.syncFolder(directory);
 }
 
 /** A journal that is missing, or whose creation was interrupted, has no header and no entries. */
@@ -140,14 +140,14 @@ function markersIn(disk: Disk, path: string): JournalMarker[] {
 /** Replays one log's entries. Skips an entry if its segment is missing earlier synced bytes. */
 async function replayLog(
   disk: Disk,
-  folder: string,
+  directory: string,
   entries: readonly Entry[],
 ): Promise<{ restoredBytes: number; isComplete: boolean }> {
   const result = { restoredBytes: 0, isComplete: true };
   for (const [baseOffset, ofSegment] of groupBy(entries, (entry) => entry.baseOffset)) {
-    const path = `${folder}/${offsetFileName(baseOffset, LOG_SUFFIX)}`;
+    const path = `${directory}/${offsetFileName(baseOffset, LOG_SUFFIX)}`;
     if (disk.stat(path) === undefined) {
-      const logStartOffset = new LogStartMarker(disk, folder).offset ?? 0;
+      const logStartOffset = new LogStartMarker(disk, directory).offset ?? 0;
       result.isComplete &&= baseOffset < logStartOffset;
       continue;
     }
@@ -182,10 +182,10 @@ async function empty(disk: Disk, path: string, header: JournalHeader): Promise<v
 }
 
 async function keep(
-  { runtime, logger, folder }: Pick<ReplayOptions<never>, "runtime" | "logger" | "folder">,
+  { runtime, logger, directory }: Pick<ReplayOptions<never>, "runtime" | "logger" | "directory">,
   { isStale, staleCount }: { isStale: boolean; staleCount: number },
 ): Promise<void> {
-  const path = `${folder}/${JOURNAL_FILE}`;
+  const path = `${directory}/${JOURNAL_FILE}`;
   const kept = `${path}.${runtime.clock.nowMs()}.${isStale ? "stale" : "damaged"}`;
   await renameWhenFree(runtime.disk, path, kept);
   const cause = isStale

@@ -2,9 +2,9 @@ import { ConfigError } from "@naru/config";
 import { isErrorNamed, messageOf } from "@naru/runtime";
 import { controllerAddresses } from "../../config/combined-node.ts";
 import { checkClusterId } from "../check-cluster-id.ts";
-import { DataFolderError, LOST_MAJORITY } from "../data-folder/data-folder-error.ts";
-import type { MetaProperties } from "../data-folder/meta-properties.ts";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { DataFolderError, LOST_MAJORITY } from "../data-directory/data-folder-error.ts";
+import type { MetaProperties } from "../data-directory/meta-properties.ts";
+import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { readRebuildMarker } from "../quorum-rebuild/rebuild-marker.ts";
 import { findQuorum, type FoundLeader } from "../remote-controller/find-quorum.ts";
 import { isStatic } from "./admission-rules.ts";
@@ -60,11 +60,11 @@ export async function bootstrap(
 export function rejoin(context: NodeContext, clusterId: string): Promise<ControllerIdentity> {
   const { runtime, logger, path, metadataPath } = context;
   const hasMoved =
-    path !== metadataPath && runtime.disk.stat(`${path}/${METADATA_FOLDER}`) !== undefined;
+    path !== metadataPath && runtime.disk.stat(`${path}/${METADATA_DIRECTORY}`) !== undefined;
   const advice = hasMoved ? "Change metadata.log.dir on one node at a time." : LOST_MAJORITY;
   if (readRebuildMarker(runtime.disk, path) === undefined) {
     logger.warn(
-      `${metadataPath}/${METADATA_FOLDER} is missing or empty, so this node cannot vote safely. ` +
+      `${metadataPath}/${METADATA_DIRECTORY} is missing or empty, so this node cannot vote safely. ` +
         `It will copy the log from the leader, and join as a new voter. ${advice}`,
     );
   }

@@ -1,7 +1,7 @@
 import { controllerAddresses, voterAddress } from "../../config/combined-node.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
-import type { Voter } from "../data-folder/format-folder.ts";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import type { Voter } from "../data-directory/format-directory.ts";
+import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { findLastVoters, rewriteVoters } from "../metadata-log/rewrite-voters.ts";
 import { addressOf, serverOf } from "../remote-controller/controller-address.ts";
 import { lastControllerProperty } from "./controller-properties.ts";
@@ -23,7 +23,7 @@ export async function applyChangedAddresses(
   const last = lastControllerProperty(disk, metadataPath, "controller.quorum.bootstrap.servers");
   if (last === controllerAddresses(config).join()) return;
 
-  const stored = findLastVoters(disk, `${metadataPath}/${METADATA_FOLDER}`);
+  const stored = findLastVoters(disk, `${metadataPath}/${METADATA_DIRECTORY}`);
   if (stored === undefined || stored.voters.length === 1) return;
   await checkOwnMove(context, clusterId, stored.voters);
 

@@ -1,6 +1,6 @@
 import { deferred } from "@naru/runtime";
 import { controllerAddresses } from "../../config/combined-node.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-folder-error.ts";
 import { isRebuiltCluster } from "../quorum-rebuild/rebuilt-cluster-id.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
 import type { PeerReport } from "./bootstrap-rules.ts";

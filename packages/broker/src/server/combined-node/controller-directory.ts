@@ -12,19 +12,19 @@ import { randomUuid } from "@naru/protocol";
 import type { Disk } from "@naru/runtime";
 import { segmentsIn } from "../../log/segment-files.ts";
 import { featuresOfNewControllers } from "../../metadata/feature-levels.ts";
-import { readBootstrapRecords } from "../data-folder/bootstrap-checkpoint.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
-import { readMeta } from "../data-folder/data-folder.ts";
-import { bootstrapRecords, formatFolder } from "../data-folder/format-folder.ts";
-import { readKnownControllers } from "../data-folder/known-controllers.ts";
-import type { MetaProperties } from "../data-folder/meta-properties.ts";
+import { readBootstrapRecords } from "../data-directory/bootstrap-checkpoint.ts";
+import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { readMeta } from "../data-directory/data-directory.ts";
+import { bootstrapRecords, formatDirectory } from "../data-directory/format-directory.ts";
+import { readKnownControllers } from "../data-directory/known-controllers.ts";
+import type { MetaProperties } from "../data-directory/meta-properties.ts";
 import {
-  METADATA_COPY_FOLDER,
-  METADATA_FOLDER,
-  partitionFoldersIn,
-} from "../data-folder/partition-folders.ts";
-import { setAside } from "../data-folder/set-aside.ts";
-import { handOverQuorum, writeIdentity } from "../metadata-log/controller-folder.ts";
+  METADATA_COPY_DIRECTORY,
+  METADATA_DIRECTORY,
+  partitionDirectoriesIn,
+} from "../data-directory/partition-directories.ts";
+import { setAside } from "../data-directory/set-aside.ts";
+import { handOverQuorum, writeIdentity } from "../metadata-log/controller-directory.ts";
 import { readQuorumState } from "../metadata-log/quorum-state.ts";
 import { findLastVoters } from "../metadata-log/rewrite-voters.ts";
 import { parseSnapshotName } from "../metadata-log/snapshot-file.ts";
@@ -63,17 +63,17 @@ export function readDirectoryState(context: NodeContext): DirectoryState {
     );
   }
 
-  const folder = `${metadataPath}/${METADATA_FOLDER}`;
-  const hasLog = hasRecords(disk, folder);
+  const directory = `${metadataPath}/${METADATA_DIRECTORY}`;
+  const hasLog = hasRecords(disk, directory);
   const hasBrokerData =
-    partitionFoldersIn(disk, path).length > 0 || readKnownControllers(disk, path).length > 0;
-  const hasMetadata = [METADATA_FOLDER, METADATA_COPY_FOLDER].some((name) =>
+    partitionDirectoriesIn(disk, path).length > 0 || readKnownControllers(disk, path).length > 0;
+  const hasMetadata = [METADATA_DIRECTORY, METADATA_COPY_DIRECTORY].some((name) =>
     hasRecords(disk, `${path}/${name}`),
   );
 
   return {
     meta: ofController ?? ofBroker,
-    isEmpty: !hasLog && readQuorumState(disk, folder) === undefined,
+    isEmpty: !hasLog && readQuorumState(disk, directory) === undefined,
     hasBrokerData,
     hasLostLog: !hasLog && (hasBrokerData || hasMetadata),
   };
@@ -81,10 +81,10 @@ export function readDirectoryState(context: NodeContext): DirectoryState {
 
 /** Throws if the controller's log is missing, because it would still vote as if it had the log. */
 export function checkMetadataLog(disk: Disk, metadataPath: string): void {
-  if (hasRecords(disk, `${metadataPath}/${METADATA_FOLDER}`)) return;
+  if (hasRecords(disk, `${metadataPath}/${METADATA_DIRECTORY}`)) return;
   throw new DataFolderError(
     "DAMAGED",
-    `${metadataPath}/${METADATA_FOLDER} is missing or empty, so this node cannot vote safely. ` +
+    `${metadataPath}/${METADATA_DIRECTORY} is missing or empty, so this node cannot vote safely. ` +
       "Start the node again. It then copies the log from the other voters.",
   );
 }
@@ -92,9 +92,9 @@ export function checkMetadataLog(disk: Disk, metadataPath: string): void {
 /** Returns whether the directory is that of a single node, which has never had other voters. */
 export function hasOnlyRunAlone({ runtime, settings, path, metadataPath }: NodeContext): boolean {
   const { disk } = runtime;
-  if (disk.stat(`${path}/${METADATA_COPY_FOLDER}`) !== undefined) return false;
+  if (disk.stat(`${path}/${METADATA_COPY_DIRECTORY}`) !== undefined) return false;
 
-  const voters = findLastVoters(disk, `${metadataPath}/${METADATA_FOLDER}`)?.voters ?? [];
+  const voters = findLastVoters(disk, `${metadataPath}/${METADATA_DIRECTORY}`)?.voters ?? [];
   return voters.length === 1 && voters[0]!.voterId === settings.config.nodeId;
 }
 
@@ -103,18 +103,18 @@ export function hasOnlyRunAlone({ runtime, settings, path, metadataPath }: NodeC
  */
 export async function retirePreviousLog(context: NodeContext): Promise<void> {
   const { runtime, logger, path, metadataPath } = context;
-  const previous = `${path}/${METADATA_FOLDER}`;
+  const previous = `${path}/${METADATA_DIRECTORY}`;
   if (path === metadataPath || runtime.disk.stat(previous) === undefined) return;
 
   const stray = await setAside(runtime, previous);
   logger.warn(`The controller now uses ${metadataPath}. Renamed its previous log to ${stray}.`);
 }
 
-function hasRecords(disk: Disk, folder: string): boolean {
-  if (disk.stat(folder) === undefined) return false;
+function hasRecords(disk: Disk, directory: string): boolean {
+  if (disk.stat(directory) === undefined) return false;
   return (
-    segmentsIn(disk, folder).some(({ bytes }) => bytes > 0) ||
-    disk.list(folder).some(({ name }) => (parseSnapshotName(name)?.endOffset ?? 0) > 0)
+    segmentsIn(disk, directory).some(({ bytes }) => bytes > 0) ||
+    disk.list(directory).some(({ name }) => (parseSnapshotName(name)?.endOffset ?? 0) > 0)
   );
 }
 
@@ -132,7 +132,7 @@ export async function formatAsFirstVoter(
       ? bootstrapRecords(featuresOfNewControllers)
       : readBootstrapRecords(runtime.disk, path);
   const identity = { clusterId, nodeId, directoryId };
-  await formatFolder(runtime, { ...identity, path, voterEndpoint: endpoint, records });
+  await formatDirectory(runtime, { ...identity, path, voterEndpoint: endpoint, records });
   return { clusterId, directoryId, isStatic: false };
 }
 
@@ -141,8 +141,8 @@ export async function formatAsObserver(
   { runtime, metadataPath: path, settings }: NodeContext,
   cluster: Omit<ControllerIdentity, "directoryId">,
 ): Promise<ControllerIdentity> {
-  const folder = `${path}/${METADATA_FOLDER}`;
-  if (runtime.disk.stat(folder) !== undefined) await runtime.disk.removeFolder(folder);
+  const directory = `${path}/${METADATA_DIRECTORY}`;
+  if (runtime.disk.stat(directory) !== undefined) await runtime.disk.removeFolder(directory);
   const identity = { ...cluster, directoryId: randomUuid(runtime.random) };
   await writeIdentity(runtime, path, { ...identity, nodeId: settings.config.nodeId });
   return identity;
@@ -157,12 +157,14 @@ export async function prepareUsedDirectory(
   const { clusterId, nodeId, directoryId = randomUuid(runtime.random) } = meta;
   if (meta.directoryId === undefined) await writeIdentity(runtime, path, { ...meta, directoryId });
   const identity = { clusterId, directoryId, isStatic: false };
-  const folder = `${path}/${METADATA_FOLDER}`;
-  const state = readQuorumState(runtime.disk, folder);
+  const directory = `${path}/${METADATA_DIRECTORY}`;
+  const state = readQuorumState(runtime.disk, directory);
   // Only the quorum state of kraft.version 0 lists voters.
   const staticIds = state?.voterIds ?? [];
   if (state !== undefined && staticIds.length === 0) return identity;
-  const { quorum } = await readStoredMetadata(runtime.disk, folder, logger, { isReadOnly: true });
+  const { quorum } = await readStoredMetadata(runtime.disk, directory, logger, {
+    isReadOnly: true,
+  });
   if (quorum.voters !== undefined) return identity;
   if (staticIds.join() !== String(nodeId)) return { ...identity, isStatic: true };
   const voter = { voterId: nodeId, voterDirectoryId: directoryId, endpoints: [endpoint] };

@@ -1,6 +1,6 @@
 import { openConnection } from "@naru/connection";
 import { isError, isErrorNamed } from "@naru/runtime";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import type { QuorumView } from "../quorum-monitor.ts";
 import { describeQuorum } from "../remote-controller/find-quorum.ts";
 import { probePeer } from "./empty-node-listener.ts";
@@ -57,7 +57,7 @@ function isSilence(error: unknown): boolean {
  */
 export function logPosition({ runtime, metadataPath }: NodeContext): string | undefined {
   try {
-    const files = runtime.disk.list(`${metadataPath}/${METADATA_FOLDER}`);
+    const files = runtime.disk.list(`${metadataPath}/${METADATA_DIRECTORY}`);
     return files.flatMap(({ name, bytes }) => (name.endsWith(".log") ? name + bytes : [])).join();
   } catch {
     return undefined;

@@ -9,7 +9,7 @@ import {
 import { listenerConfigBase } from "../../config/config-layers.ts";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
 import { readIfExists } from "../../log/checkpoint-file.ts";
-import type { VoterEndpoint } from "../data-folder/format-folder.ts";
+import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
 
 /** The file beside the metadata log to which each launch writes the controller's configuration. */

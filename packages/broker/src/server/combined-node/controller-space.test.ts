@@ -41,10 +41,10 @@ for (const [logBytes, seconds] of [
 ] as const) {
   test(`the required space includes the indexes of a log of ${logBytes} bytes`, async () => {
     const sim = simulatedRuntime({ seed: 1, diskCapacityBytes: logBytes + 1_100_000 });
-    const folder = "/data/__cluster_metadata-0";
-    sim.disk.makeFolder(folder);
+    const directory = "/data/__cluster_metadata-0";
+    sim.disk.makeFolder(directory);
     sim.disk
-      .open(`${folder}/${"0".repeat(20)}.log`, { mode: "new" })
+      .open(`${directory}/${"0".repeat(20)}.log`, { mode: "new" })
       .append([new Uint8Array(logBytes)]);
 
     assert.equal(await secondsUntilLaunch(sim), seconds);

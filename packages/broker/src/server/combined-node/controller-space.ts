@@ -12,7 +12,7 @@ import type { Disk } from "@naru/runtime";
 import { unlessDiskFull } from "../../log/disk-full.ts";
 import { diskSpace, probeDisk } from "../../log/disk-space.ts";
 import { segmentsIn } from "../../log/segment-files.ts";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import type { NodeContext } from "./node-context.ts";
 
 /** For the text log of a start, the quorum state and the first records. */
@@ -32,7 +32,7 @@ type SpaceContext = Pick<NodeContext, "runtime" | "logger" | "signal" | "metadat
 /** Resolves when the controller has enough free space to recover its metadata log. */
 export async function untilSpaceForController(context: SpaceContext): Promise<void> {
   const { runtime, logger, signal, metadataPath } = context;
-  const neededBytes = recoveryBytes(runtime.disk, `${metadataPath}/${METADATA_FOLDER}`);
+  const neededBytes = recoveryBytes(runtime.disk, `${metadataPath}/${METADATA_DIRECTORY}`);
   if (await hasSpace(context, neededBytes)) return;
 
   logger.error(
@@ -48,8 +48,8 @@ export async function untilSpaceForController(context: SpaceContext): Promise<vo
   logger.info(`${metadataPath}: disk space is available again; starting the controller.`);
 }
 
-function recoveryBytes(disk: Disk, folder: string): number {
-  const segments = disk.stat(folder) === undefined ? [] : segmentsIn(disk, folder);
+function recoveryBytes(disk: Disk, directory: string): number {
+  const segments = disk.stat(directory) === undefined ? [] : segmentsIn(disk, directory);
 
   return segments.reduce(
     (sum, { bytes }) => sum + BYTES_PER_SEGMENT + Math.ceil(bytes * INDEX_FRACTION),

@@ -1,7 +1,7 @@
 import type { Logger, Runtime } from "@naru/runtime";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
 import type { NodeMetrics } from "../../metrics/node-metrics.ts";
-import type { VoterEndpoint } from "../data-folder/format-folder.ts";
+import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import type { ControllerAddress } from "../remote-controller/controller-address.ts";
 import type { NodeSecurity } from "../security/node-security.ts";
 

@@ -9,7 +9,7 @@
  */
 import { ConfigError } from "@naru/config";
 import { separateMetadataPath, voterAddress } from "../../config/combined-node.ts";
-import type { VoterEndpoint } from "../data-folder/format-folder.ts";
+import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import { listenerAddressOf } from "../network-settings.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import { addressOf, ControllerAddress } from "../remote-controller/controller-address.ts";

@@ -1,6 +1,6 @@
 import { isDiskError, type DiskLock, type Runtime } from "@naru/runtime";
 import { checkClusterId } from "../check-cluster-id.ts";
-import { lockFolder } from "../data-folder/data-folder.ts";
+import { lockDirectory } from "../data-directory/data-directory.ts";
 import { bootstrap, checkRebuiltAuthorizer, rejoin } from "./bootstrap.ts";
 import { applyChangedAddresses } from "./changed-addresses.ts";
 import { checkBeforeLaunch } from "./cluster-identity.ts";
@@ -57,7 +57,7 @@ export async function lockDirectories({
 async function lockWithRetries({ disk, clock }: Runtime, path: string): Promise<DiskLock> {
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await lockFolder(disk, path);
+      return await lockDirectory(disk, path);
     } catch (error) {
       if (!isDiskError(error) || error.code !== "LOCKED" || attempt === LOCK_ATTEMPTS) throw error;
       await clock.after(LOCK_BACKOFF_MS);

@@ -1,6 +1,6 @@
 import { directoryIds } from "../../controller/directories.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-folder-error.ts";
 
 const noDirectories: readonly string[] = Object.values(directoryIds);
 

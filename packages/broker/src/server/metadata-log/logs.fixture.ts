@@ -2,7 +2,7 @@
 import { encodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
 import type { Disk } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { bootstrapRecords, dynamicQuorum } from "../data-folder/format-folder.ts";
+import { bootstrapRecords, dynamicQuorum } from "../data-directory/format-directory.ts";
 import { kraftVoters } from "./control-records.ts";
 import { encodeControlBatch, encodeMetadataBatch } from "./metadata-batch.ts";
 import { newSegment } from "./metadata-segments.ts";
@@ -30,9 +30,9 @@ export function batchesOf(epochs: string, timestampMs = 1_000): Uint8Array[] {
 /** Writes the batches as the only segment of a directory. */
 export function writeLog(
   disk: Disk,
-  folder: string,
+  directory: string,
   batches: readonly Uint8Array[],
 ): Promise<void> {
-  disk.makeFolder(folder);
-  return replaceFile(disk, newSegment(folder, 0).path, Buffer.concat(batches));
+  disk.makeFolder(directory);
+  return replaceFile(disk, newSegment(directory, 0).path, Buffer.concat(batches));
 }

@@ -7,8 +7,8 @@ import { SimulatedDisk, SimulatedRandom, simulatedRuntime } from "@naru/runtime/
 import { controllerCalls } from "../../controller/controller-calls.ts";
 import { EmbeddedController } from "../../controller/embedded-controller.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import { readBootstrapRecords } from "../data-folder/bootstrap-checkpoint.ts";
-import { DataFolder } from "../data-folder/data-folder.ts";
+import { readBootstrapRecords } from "../data-directory/bootstrap-checkpoint.ts";
+import { DataDirectory } from "../data-directory/data-directory.ts";
 import { MetadataLog } from "./metadata-log.ts";
 import { defaultMetadataLogConfig } from "./metadata-snapshots.ts";
 
@@ -31,15 +31,15 @@ function nothingPromised(): Promised {
 
 interface Started {
   readonly runtime: Runtime;
-  readonly folder: DataFolder;
+  readonly directory: DataDirectory;
   readonly log: MetadataLog;
   readonly controller: EmbeddedController;
 }
 
 async function start(runtime: Runtime): Promise<Started> {
   const logger = silentLogger;
-  const folder = await DataFolder.open({ runtime, logger, path: PATH, nodeId: 1 });
-  const { directoryId, clusterId } = folder;
+  const directory = await DataDirectory.open({ runtime, logger, path: PATH, nodeId: 1 });
+  const { directoryId, clusterId } = directory;
   // Make every snapshot due, and retain no old ones.
   const config = {
     ...defaultMetadataLogConfig,
@@ -72,17 +72,17 @@ async function start(runtime: Runtime): Promise<Started> {
       fixedConfigs: new Map(),
     },
   });
-  return { runtime, folder, log, controller };
+  return { runtime, directory, log, controller };
 }
 
 async function serve(
-  { runtime, folder, controller }: Started,
+  { runtime, directory, controller }: Started,
   promised: Promised,
 ): Promise<number> {
-  promised.clusterId = folder.clusterId;
+  promised.clusterId = directory.clusterId;
   const { brokerEpoch, errorCode } = await controller.request(controllerCalls.registerBroker, {
     brokerId: 1,
-    clusterId: folder.clusterId,
+    clusterId: directory.clusterId,
     incarnationId: randomUuid(runtime.random),
     listeners: [],
     features: [
@@ -91,8 +91,8 @@ async function serve(
       { name: "group.version", minSupportedVersion: 0, maxSupportedVersion: 1 },
     ],
     rack: null,
-    logDirs: [folder.directoryId],
-    previousBrokerEpoch: folder.cleanShutdown?.brokerEpoch ?? -1,
+    logDirs: [directory.directoryId],
+    previousBrokerEpoch: directory.cleanShutdown?.brokerEpoch ?? -1,
   });
   assert.equal(errorCode, 0);
   promised.brokerEpoch = brokerEpoch;
@@ -118,7 +118,7 @@ async function create(
 /** Runs a node's whole lifecycle: format, topic changes, snapshots and a clean shutdown. */
 async function life(runtime: Runtime, promised: Promised): Promise<void> {
   const started = await start(runtime);
-  const { controller, log, folder } = started;
+  const { controller, log, directory } = started;
   const brokerEpoch = await serve(started, promised);
   await create(controller, "first", promised);
   // Concurrent requests are written in one batch.
@@ -152,9 +152,9 @@ async function life(runtime: Runtime, promised: Promised): Promise<void> {
   );
   await controller.close();
   log.close();
-  await folder.markClean({ brokerEpoch });
+  await directory.markClean({ brokerEpoch });
   promised.isClean = true;
-  folder.release();
+  directory.release();
 }
 
 function checkPromises(image: MetadataImage, promised: Promised): void {
@@ -193,10 +193,11 @@ test(
         const again = simulatedRuntime({ seed: `${call}/${outcome}` });
         const runtime = { ...again, disk: after };
         const restarted = start(runtime).then(async (started) => {
-          const { folder, controller } = started;
-          if (promised.clusterId !== undefined) assert.equal(folder.clusterId, promised.clusterId);
+          const { directory, controller } = started;
+          if (promised.clusterId !== undefined)
+            assert.equal(directory.clusterId, promised.clusterId);
           if (promised.isClean)
-            assert.equal(folder.cleanShutdown?.brokerEpoch, promised.brokerEpoch);
+            assert.equal(directory.cleanShutdown?.brokerEpoch, promised.brokerEpoch);
           checkPromises(controller.image, promised);
           await serve(started, nothingPromised());
           await create(controller, "after", nothingPromised());

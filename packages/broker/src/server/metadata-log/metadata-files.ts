@@ -48,12 +48,12 @@ export class MetadataFiles {
 
   /** Records in `leader-epoch-checkpoint` that the next batch starts a new epoch. */
   async beginEpoch(epoch: number): Promise<void> {
-    const { runtime, folder } = this.#options;
+    const { runtime, directory } = this.#options;
     const entry = { epoch, startOffset: this.#end.offset };
     const text = formatCheckpoint(
       [...this.epochs, entry].map((each) => [each.epoch, each.startOffset]),
     );
-    await replaceFile(runtime.disk, `${folder}/leader-epoch-checkpoint`, Buffer.from(text));
+    await replaceFile(runtime.disk, `${directory}/leader-epoch-checkpoint`, Buffer.from(text));
     this.epochs.push(entry);
   }
 
@@ -79,12 +79,13 @@ export class MetadataFiles {
   }
 
   #setDiskFull({ isFull }: { isFull: boolean }): void {
-    const { logger, folder } = this.#options;
+    const { logger, directory } = this.#options;
     if (isFull === this.#isDiskFull) return;
     this.#isDiskFull = isFull;
-    if (!isFull) return logger.info(`${folder}: disk space is available again; writing metadata.`);
+    if (!isFull)
+      return logger.info(`${directory}: disk space is available again; writing metadata.`);
     logger.error(
-      `${folder}: the disk is full, so metadata cannot be written. On a controller this stops leader ` +
+      `${directory}: the disk is full, so metadata cannot be written. On a controller this stops leader ` +
         "elections, ISR changes, broker registrations and topic changes. Free disk space; no restart is needed.",
     );
   }
@@ -106,7 +107,7 @@ export class MetadataFiles {
 
   /** Returns the active segment, starting a new one if it is full, too old or already rolled. */
   async #activeFor(bytes: number, nowMs: number): Promise<DiskFile> {
-    const { runtime, config, folder } = this.#options;
+    const { runtime, config, directory } = this.#options;
     const open = this.#active;
     if (open !== undefined) {
       const isOld = nowMs - (firstTimestampMs(open) ?? nowMs) > config.segmentMs;
@@ -117,12 +118,12 @@ export class MetadataFiles {
     let segment = segments.at(-1);
     const isReused = !this.#isRolled || segment?.baseOffset === this.#end.offset;
     if (segment === undefined || !isReused) {
-      segment = newSegment(folder, this.#end.offset);
+      segment = newSegment(directory, this.#end.offset);
       segments.push(segment);
     }
     this.#active = runtime.disk.open(segment.path, { mode: "any" });
     this.#isRolled = false;
-    await runtime.disk.syncFolder(folder);
+    await runtime.disk.syncFolder(directory);
     return this.#active;
   }
 

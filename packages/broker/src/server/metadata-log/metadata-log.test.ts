@@ -13,15 +13,15 @@ import { draftRecord } from "../../metadata/metadata-record.ts";
 import { METADATA_VERSION } from "../../metadata/feature-levels.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
 
-import { DataFolder } from "../data-folder/data-folder.ts";
+import { DataDirectory } from "../data-directory/data-directory.ts";
 import { encodeMetadataBatch } from "./metadata-batch.ts";
 import { MetadataLog } from "./metadata-log.ts";
 import type { MetadataLogConfig } from "./metadata-snapshots.ts";
 import { defaultMetadataLogConfig } from "./metadata-snapshots.ts";
 
 const PATH = "/data";
-const FOLDER = `${PATH}/__cluster_metadata-0`;
-const SEGMENT = `${FOLDER}/00000000000000000000.log`;
+const DIRECTORY = `${PATH}/__cluster_metadata-0`;
+const SEGMENT = `${DIRECTORY}/00000000000000000000.log`;
 const TOPIC_ID = "sZ0bUBZpSUyqy2OsNa__QQ";
 
 interface World {
@@ -36,12 +36,12 @@ async function world(seed: number): Promise<World> {
   const warnings: string[] = [];
   const logger: Logger = { ...silentLogger, warn: (line) => warnings.push(line) };
   const options = { runtime: sim, logger, path: PATH, nodeId: 1 };
-  const folder = await sim.run(DataFolder.open(options));
+  const directory = await sim.run(DataDirectory.open(options));
   const open = (config: Partial<MetadataLogConfig> = {}): Promise<MetadataLog> =>
     sim.run(
       MetadataLog.open({
         ...options,
-        directoryId: folder.directoryId,
+        directoryId: directory.directoryId,
         config: { ...defaultMetadataLogConfig, ...config },
       }),
     );
@@ -92,9 +92,11 @@ suite("the metadata log", () => {
     // The second epoch needs one record only: LeaderChange.
     assert.equal(log.endOffset, 6);
     assert.equal(log.epoch, 2);
-    const epochs = Buffer.from(here.sim.disk.readWhole(`${FOLDER}/leader-epoch-checkpoint`, 1e4));
+    const epochs = Buffer.from(
+      here.sim.disk.readWhole(`${DIRECTORY}/leader-epoch-checkpoint`, 1e4),
+    );
     assert.equal(epochs.toString(), "0\n2\n1 0\n2 5\n");
-    const state = Buffer.from(here.sim.disk.readWhole(`${FOLDER}/quorum-state`, 1e4)).toString();
+    const state = Buffer.from(here.sim.disk.readWhole(`${DIRECTORY}/quorum-state`, 1e4)).toString();
     assert.equal(
       state,
       '{"leaderId":1,"leaderEpoch":2,"votedId":-1,' +
@@ -169,7 +171,7 @@ suite("the metadata log", () => {
     await filled(here, 2);
     const segments = (): string[] =>
       here.sim.disk
-        .list(FOLDER)
+        .list(DIRECTORY)
         .map(({ name }) => name)
         .filter((name) => name.endsWith(".log"));
     const log = await here.open({ segmentMs: 1000 });
@@ -255,7 +257,7 @@ suite("a snapshot", () => {
     await here.sim.run(second.lead());
     await here.sim.run(second.snapshotWhenDue(second.image));
     second.close();
-    const names = here.sim.disk.list(FOLDER).map((entry) => entry.name);
+    const names = here.sim.disk.list(DIRECTORY).map((entry) => entry.name);
     assert.deepEqual(
       names.filter((name) => /\.(log|checkpoint)$/.test(name)),
       ["00000000000000000009.log", "00000000000000000010-0000000002.checkpoint"],
@@ -271,7 +273,7 @@ suite("a snapshot", () => {
   test("that is damaged is ignored while the log has all records", async () => {
     const here = await world(10);
     await filled(here, 3);
-    const damaged = `${FOLDER}/00000000000000000005-0000000001.checkpoint`;
+    const damaged = `${DIRECTORY}/00000000000000000005-0000000001.checkpoint`;
     const file = here.sim.disk.open(damaged, { mode: "new" });
     file.append([Buffer.from("no snapshot")]);
     file.close();
@@ -283,9 +285,9 @@ suite("a snapshot", () => {
   test("that is missing fails the startup if the log does not start at offset 0", async () => {
     const here = await world(11);
     await snapshotted(here);
-    const names = here.sim.disk.list(FOLDER).map((entry) => entry.name);
+    const names = here.sim.disk.list(DIRECTORY).map((entry) => entry.name);
     for (const name of names.filter((name) => name.endsWith(".checkpoint"))) {
-      await here.sim.run(here.sim.disk.unlink(`${FOLDER}/${name}`));
+      await here.sim.run(here.sim.disk.unlink(`${DIRECTORY}/${name}`));
     }
     if (here.sim.disk.stat(SEGMENT) !== undefined)
       await here.sim.run(here.sim.disk.unlink(SEGMENT));
@@ -299,9 +301,9 @@ suite("a snapshot", () => {
 test("a data directory from a quorum with other voters is rejected", async () => {
   const here = await world(12);
   const text = '{"leaderId":2,"leaderEpoch":1,"votedId":-1,"currentVoters":[{"voterId":2}]}';
-  const origin = `${FOLDER}/00000000000000000000-0000000000.checkpoint`;
+  const origin = `${DIRECTORY}/00000000000000000000-0000000000.checkpoint`;
   await here.sim.run(here.sim.disk.unlink(origin));
-  const file = here.sim.disk.open(`${FOLDER}/quorum-state`, { mode: "any" });
+  const file = here.sim.disk.open(`${DIRECTORY}/quorum-state`, { mode: "any" });
   file.append([Buffer.from(text)]);
   file.close();
   await assert.rejects(here.open(), {

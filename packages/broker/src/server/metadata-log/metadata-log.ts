@@ -8,8 +8,8 @@ import type {
 import { METADATA_BATCH_BYTES_MAX } from "../../controller/controller-log.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import type { VoterEndpoint } from "../data-folder/format-folder.ts";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import type { VoterEndpoint } from "../data-directory/format-directory.ts";
+import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { kraftVersion, kraftVoters, leaderChange } from "./control-records.ts";
 import { checkOnlyDirectory } from "./check-only-directory.ts";
 import type { BatchPosition } from "./metadata-batch.ts";
@@ -46,7 +46,7 @@ export interface MetadataLogOptions {
  */
 export class MetadataLog implements MetadataSource {
   readonly #options: MetadataLogOptions;
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #files: MetadataFiles;
   readonly #reads: MetadataReads;
   /** The metadata image at the time the log was opened. */
@@ -57,28 +57,28 @@ export class MetadataLog implements MetadataSource {
   /** Reads and replays the whole log. Rejects a directory that belongs to another quorum. */
   static async open(options: MetadataLogOptions): Promise<MetadataLog> {
     const { disk } = options.runtime;
-    const folder = `${options.path}/${METADATA_FOLDER}`;
-    disk.makeFolder(folder);
-    const stored = await readStoredMetadata(disk, folder, options.logger);
-    const log = new MetadataLog(options, folder, stored);
+    const directory = `${options.path}/${METADATA_DIRECTORY}`;
+    disk.makeFolder(directory);
+    const stored = await readStoredMetadata(disk, directory, options.logger);
+    const log = new MetadataLog(options, directory, stored);
     if (options.wasClean !== true) await log.#files.recover();
     return log;
   }
 
-  private constructor(options: MetadataLogOptions, folder: string, stored: StoredMetadata) {
+  private constructor(options: MetadataLogOptions, directory: string, stored: StoredMetadata) {
     const { runtime, path, nodeId, directoryId } = options;
     this.#options = options;
-    this.#folder = folder;
+    this.#directory = directory;
     this.image = stored.image;
     this.#quorum = withEndpoint(stored.quorum, options.voterEndpoint);
-    const state = readQuorumState(runtime.disk, folder);
+    const state = readQuorumState(runtime.disk, directory);
     checkOnlyVoter(stored.quorum, state, { path, id: nodeId, directoryId });
     checkOnlyDirectory(stored.image, { path, id: nodeId, directoryId });
     this.#epoch = Math.max(stored.end.epoch, state?.leaderEpoch ?? 0);
-    this.#files = new MetadataFiles({ ...options, folder }, stored);
+    this.#files = new MetadataFiles({ ...options, directory }, stored);
     this.#reads = new MetadataReads({
       disk: runtime.disk,
-      folder,
+      directory,
       segments: () => this.#files.snapshots.segments,
       snapshots: () => this.#files.snapshots.ids,
       epochs: () => this.#files.epochs,
@@ -112,7 +112,7 @@ export class MetadataLog implements MetadataSource {
       leaderEpoch: this.#epoch,
       kraftVersion: this.#quorum.kraftVersion,
     });
-    await replaceFile(runtime.disk, `${this.#folder}/${QUORUM_STATE}`, Buffer.from(line));
+    await replaceFile(runtime.disk, `${this.#directory}/${QUORUM_STATE}`, Buffer.from(line));
     await this.#files.beginEpoch(this.#epoch);
     const records = [leaderChange(id)];
     const { kraftVersion: level, voters, isInLog } = this.#quorum;
@@ -122,10 +122,10 @@ export class MetadataLog implements MetadataSource {
     const outcome = await this.#write(records.length, (at) => encodeControlBatch(records, at));
     if (outcome === "disk-full") {
       throw new DiskError(
-        `${this.#folder}: the controller cannot start, because the disk is full. Free disk space.`,
+        `${this.#directory}: the controller cannot start, because the disk is full. Free disk space.`,
         {
           code: "ENOSPC",
-          path: this.#folder,
+          path: this.#directory,
         },
       );
     }

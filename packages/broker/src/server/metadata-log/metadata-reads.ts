@@ -14,7 +14,7 @@ interface RecentBatch {
 
 export interface MetadataReadsOptions {
   readonly disk: Disk;
-  readonly folder: string;
+  readonly directory: string;
   /** Oldest first. */
   readonly segments: () => readonly MetadataSegment[];
   readonly snapshots: () => readonly SnapshotId[];
@@ -69,8 +69,8 @@ export class MetadataReads {
     position: number,
     maxBytes: number,
   ): { readonly bytes: Uint8Array; readonly sizeBytes: number } | undefined {
-    const { disk, folder } = this.#options;
-    const path = `${folder}/${snapshotName(id)}`;
+    const { disk, directory } = this.#options;
+    const path = `${directory}/${snapshotName(id)}`;
     const sizeBytes = disk.stat(path)?.bytes;
     if (sizeBytes === undefined) return undefined;
     const bytes = new Uint8Array(Math.max(0, Math.min(maxBytes, sizeBytes - position)));

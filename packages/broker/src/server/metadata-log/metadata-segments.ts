@@ -1,4 +1,4 @@
-import { DataFolderError, RESTORE_METADATA } from "../data-folder/data-folder-error.ts";
+import { DataFolderError, RESTORE_METADATA } from "../data-directory/data-folder-error.ts";
 import type { Disk, DiskFile, Logger } from "@naru/runtime";
 import { offsetFileName } from "../../log/file-names.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
@@ -113,6 +113,6 @@ function batchAfter(bytes: Uint8Array, from: number, offset: number): string | u
 }
 
 /** Returns the segment with the given base offset, without creating its file. */
-export function newSegment(folder: string, baseOffset: number): MetadataSegment {
-  return { baseOffset, path: `${folder}/${offsetFileName(baseOffset, ".log")}` };
+export function newSegment(directory: string, baseOffset: number): MetadataSegment {
+  return { baseOffset, path: `${directory}/${offsetFileName(baseOffset, ".log")}` };
 }

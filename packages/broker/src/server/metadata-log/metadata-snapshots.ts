@@ -47,7 +47,7 @@ export const defaultMetadataLogConfig: MetadataLogConfig = {
 export interface SnapshotsOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
-  readonly folder: string;
+  readonly directory: string;
   readonly config: MetadataLogConfig;
 }
 
@@ -99,11 +99,11 @@ export class MetadataSnapshots {
   }
 
   async #writeAndClean(image: MetadataImage, quorum: Quorum, end: LogEnd): Promise<void> {
-    const { runtime, logger, folder } = this.#options;
+    const { runtime, logger, directory } = this.#options;
     const id = { endOffset: image.offset + 1, epoch: image.epoch };
     const bytesBefore = this.#bytesSince;
     this.#lastMs = runtime.clock.monotonicMs();
-    const path = `${folder}/${snapshotName(id)}`;
+    const path = `${directory}/${snapshotName(id)}`;
     const file = runtime.disk.open(`${path}.part`, { mode: "any" });
     try {
       file.truncate(0);
@@ -124,7 +124,7 @@ export class MetadataSnapshots {
       file.close();
     }
     await renameWhenFree(runtime.disk, `${path}.part`, path);
-    await runtime.disk.syncFolder(folder);
+    await runtime.disk.syncFolder(directory);
     this.#bytesSince -= bytesBefore;
     this.#snapshots.push(id);
     logger.info(`${path}: wrote a metadata snapshot up to offset ${image.offset}.`);
@@ -136,29 +136,29 @@ export class MetadataSnapshots {
    */
   async #clean(): Promise<void> {
     const { disk } = this.#options.runtime;
-    const { folder } = this.#options;
+    const { directory } = this.#options;
     while (this.#snapshots.length > 1 && this.#isBeyondRetention(this.#snapshots[0]!)) {
       const oldest = this.#snapshots.shift()!;
-      await disk.unlink(`${folder}/${snapshotName(oldest)}`);
+      await disk.unlink(`${directory}/${snapshotName(oldest)}`);
     }
     const startOffset = this.#snapshots[0]?.endOffset ?? 0;
     // A segment ends where the next begins. The last segment is always kept.
     while (this.segments.length > 1 && this.segments[1]!.baseOffset <= startOffset) {
       await removeSegment(disk, this.segments.shift()!);
     }
-    await disk.syncFolder(folder);
+    await disk.syncFolder(directory);
   }
 
   #isBeyondRetention(snapshot: SnapshotId): boolean {
-    const { runtime, folder, config } = this.#options;
+    const { runtime, directory, config } = this.#options;
     const { disk, clock } = runtime;
-    const entry = disk.stat(`${folder}/${snapshotName(snapshot)}`);
+    const entry = disk.stat(`${directory}/${snapshotName(snapshot)}`);
     if (entry === undefined) return true;
     if (config.retentionMs >= 0 && clock.nowMs() - entry.modifiedMs > config.retentionMs)
       return true;
     if (config.retentionBytes < 0) return false;
     const bytes = [
-      ...this.#snapshots.map((id) => `${folder}/${snapshotName(id)}`),
+      ...this.#snapshots.map((id) => `${directory}/${snapshotName(id)}`),
       ...this.segments.map((segment) => segment.path),
     ].reduce((sum, path) => sum + (disk.stat(path)?.bytes ?? 0), 0);
     return bytes > config.retentionBytes;

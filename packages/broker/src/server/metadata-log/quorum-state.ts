@@ -46,8 +46,8 @@ export function formatQuorumState(state: {
 const QUORUM_STATE_BYTES_MAX = 65_536;
 
 /** Reads `quorum-state`. Returns undefined if the file is missing or malformed. */
-export function readQuorumState(disk: Disk, folder: string): QuorumState | undefined {
-  const path = `${folder}/${QUORUM_STATE}`;
+export function readQuorumState(disk: Disk, directory: string): QuorumState | undefined {
+  const path = `${directory}/${QUORUM_STATE}`;
   if (disk.stat(path) === undefined) return undefined;
   return parseQuorumState(new TextDecoder().decode(disk.readWhole(path, QUORUM_STATE_BYTES_MAX)));
 }

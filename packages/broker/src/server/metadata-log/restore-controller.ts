@@ -6,15 +6,15 @@ import {
   INHERITED_SETTINGS,
   formatSettings,
   readSettings,
-} from "../data-folder/controller-settings-file.ts";
-import { DataFolderError, LOST_MAJORITY } from "../data-folder/data-folder-error.ts";
+} from "../data-directory/controller-settings-file.ts";
+import { DataFolderError, LOST_MAJORITY } from "../data-directory/data-folder-error.ts";
 import {
   formatMetaProperties,
   META_PROPERTIES,
   readMetaProperties,
   type MetaProperties,
-} from "../data-folder/meta-properties.ts";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+} from "../data-directory/meta-properties.ts";
+import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { SEGMENT_BYTES_MAX } from "./metadata-segments.ts";
 import { readStoredMetadata, type StoredMetadata } from "./stored-metadata.ts";
 
@@ -31,7 +31,7 @@ export interface RestoreOptions extends Pick<ControllerReplacement, "own" | "all
 
 interface Candidate extends StoredMetadata {
   readonly source: string;
-  readonly folder: string;
+  readonly directory: string;
   readonly meta: MetaProperties;
 }
 
@@ -56,7 +56,7 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
     const candidates: Candidate[] = [];
     for (const source of from) {
       candidates.push(
-        await candidateOf(options, { source, folder: `${scratch}/${candidates.length}` }),
+        await candidateOf(options, { source, directory: `${scratch}/${candidates.length}` }),
       );
     }
     const best = candidates.reduce((one, other) =>
@@ -64,7 +64,7 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
     );
     meta = identityOf(best, candidates);
     await inheritSettings(options, best, candidates);
-    await renameWhenFree(disk, best.folder, `${path}/${METADATA_FOLDER}`);
+    await renameWhenFree(disk, best.directory, `${path}/${METADATA_DIRECTORY}`);
     logger.warn(describe(best, candidates));
   } finally {
     await disk.removeFolder(scratch);
@@ -96,25 +96,25 @@ async function inheritSettings(
 /** Copies a broker's metadata log before reading it, because reading truncates a torn tail. */
 async function candidateOf(
   { disk, logger }: RestoreOptions,
-  { source, folder }: Pick<Candidate, "source" | "folder">,
+  { source, directory }: Pick<Candidate, "source" | "directory">,
 ): Promise<Candidate> {
-  const [metaPath, copy] = [`${source}/${META_PROPERTIES}`, `${source}/${METADATA_FOLDER}`];
+  const [metaPath, copy] = [`${source}/${META_PROPERTIES}`, `${source}/${METADATA_DIRECTORY}`];
   if (disk.stat(metaPath) === undefined || disk.stat(copy) === undefined) {
     throw new DataFolderError(
       "NOT_A_DATA_FOLDER",
-      `${source}: expected a broker's data directory, with ${META_PROPERTIES} and ${METADATA_FOLDER}.`,
+      `${source}: expected a broker's data directory, with ${META_PROPERTIES} and ${METADATA_DIRECTORY}.`,
     );
   }
   const meta = readMetaProperties(disk, source);
-  disk.makeFolder(folder);
+  disk.makeFolder(directory);
   for (const { name } of disk.list(copy).filter((entry) => COPIED_FILES.test(entry.name))) {
     await replaceFile(
       disk,
-      `${folder}/${name}`,
+      `${directory}/${name}`,
       disk.readWhole(`${copy}/${name}`, SEGMENT_BYTES_MAX),
     );
   }
-  return { ...(await readStoredMetadata(disk, folder, logger)), source, folder, meta };
+  return { ...(await readStoredMetadata(disk, directory, logger)), source, directory, meta };
 }
 
 function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProperties {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedDisk } from "@naru/runtime/simulated";
-import { bootstrapRecords, writeSnapshot } from "../data-folder/format-folder.ts";
+import { bootstrapRecords, writeSnapshot } from "../data-directory/format-directory.ts";
 import { batchesOf, votersAt, writeLog } from "./logs.fixture.ts";
 import { findLastVoters, rewriteVoters } from "./rewrite-voters.ts";
 import { snapshotName } from "./snapshot-file.ts";

@@ -26,17 +26,17 @@ export interface StoredVoters {
 }
 
 /** Finds the voters that Kafka would load. Returns undefined for a static quorum. */
-export function findLastVoters(disk: Disk, folder: string): StoredVoters | undefined {
-  const snapshots = disk.list(folder).flatMap(({ name }) => parseSnapshotName(name) ?? []);
+export function findLastVoters(disk: Disk, directory: string): StoredVoters | undefined {
+  const snapshots = disk.list(directory).flatMap(({ name }) => parseSnapshotName(name) ?? []);
   const snapshot = snapshots.at(-1);
   const startOffset = snapshot?.endOffset ?? 0;
 
-  for (const { path, baseOffset } of segmentsIn(disk, folder).toReversed()) {
+  for (const { path, baseOffset } of segmentsIn(disk, directory).toReversed()) {
     const found = lastVotersIn(disk, path);
     if (found !== undefined && found.batch.baseOffset >= startOffset) return found;
     if (baseOffset <= startOffset) break;
   }
-  return snapshot && lastVotersIn(disk, `${folder}/${snapshotName(snapshot)}`);
+  return snapshot && lastVotersIn(disk, `${directory}/${snapshotName(snapshot)}`);
 }
 
 /** Replaces the record atomically. Kafka rebuilds the indexes of this log at every start. */

@@ -18,7 +18,7 @@ import {
   DataFolderError,
   RESTORE_METADATA,
   UPGRADE_FROM_KAFKA_3,
-} from "../data-folder/data-folder-error.ts";
+} from "../data-directory/data-folder-error.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { LogEnd, MetadataSegment } from "./metadata-segments.ts";
 import { endOf, readSegment, removeSegment } from "./metadata-segments.ts";
@@ -60,18 +60,18 @@ export function noStoredMetadata(): StoredMetadata {
 /** Reads and validates every batch. Unless read-only, also removes a torn tail and temp files. */
 export async function readStoredMetadata(
   disk: Disk,
-  folder: string,
+  directory: string,
   logger: Logger,
   { isReadOnly = false, onBatch }: ReadOptions = {},
 ): Promise<StoredMetadata> {
-  const entries = disk.list(folder);
-  if (!isReadOnly) await removeLeftovers(disk, folder, entries);
-  const reader = new StoredMetadataReader(folder, logger);
+  const entries = disk.list(directory);
+  if (!isReadOnly) await removeLeftovers(disk, directory, entries);
+  const reader = new StoredMetadataReader(directory, logger);
   const snapshots = entries.flatMap(({ name }) => parseSnapshotName(name) ?? []);
-  const snapshot = newestGoodSnapshot(disk, { folder, snapshots, logger });
+  const snapshot = newestGoodSnapshot(disk, { directory, snapshots, logger });
   if (snapshot !== undefined) reader.snapshot(snapshot.id, snapshot.batches);
-  let segments = segmentsIn(disk, folder);
-  checkNoGap(folder, segments, reader.end.offset);
+  let segments = segmentsIn(disk, directory);
+  checkNoGap(directory, segments, reader.end.offset);
   const from = segments[0]?.baseOffset ?? reader.end.offset;
   let end: LogEnd = { offset: from, epoch: 0, timestampMs: 0 };
   for (const segment of segments) {
@@ -99,22 +99,22 @@ export async function readStoredMetadata(
 /** Removes the incomplete and deleted files left by a previous run. */
 async function removeLeftovers(
   disk: Disk,
-  folder: string,
+  directory: string,
   entries: readonly DiskEntry[],
 ): Promise<void> {
   for (const { name, kind } of entries) {
     if (kind === "file" && /\.(part|deleted|tmp)$/.test(name))
-      await disk.unlink(`${folder}/${name}`);
+      await disk.unlink(`${directory}/${name}`);
   }
 }
 
 function newestGoodSnapshot(
   disk: Disk,
-  options: { folder: string; snapshots: readonly SnapshotId[]; logger: Logger },
+  options: { directory: string; snapshots: readonly SnapshotId[]; logger: Logger },
 ): { id: SnapshotId; batches: readonly MetadataBatch[] } | undefined {
-  const { folder, snapshots, logger } = options;
+  const { directory, snapshots, logger } = options;
   for (const id of snapshots.toReversed()) {
-    const path = `${folder}/${snapshotName(id)}`;
+    const path = `${directory}/${snapshotName(id)}`;
     const batches = readSnapshot(disk.readWhole(path, SNAPSHOT_BYTES_MAX));
     if (typeof batches !== "string") return { id, batches };
     logger.warn(
@@ -125,7 +125,7 @@ function newestGoodSnapshot(
 }
 
 function checkNoGap(
-  folder: string,
+  directory: string,
   segments: readonly MetadataSegment[],
   snapshotEnd: number,
 ): void {
@@ -133,7 +133,7 @@ function checkNoGap(
   if (first !== undefined && first.baseOffset > snapshotEnd) {
     throw new DataFolderError(
       "DAMAGED",
-      `${folder}: the log begins at offset ${first.baseOffset}, and no valid snapshot covers ` +
+      `${directory}: the log begins at offset ${first.baseOffset}, and no valid snapshot covers ` +
         `the earlier offsets, so the earlier metadata is lost. ${RESTORE_METADATA}`,
     );
   }
@@ -141,7 +141,7 @@ function checkNoGap(
 
 /** Replays the snapshot and the log, and collects unsupported record types and versions. */
 class StoredMetadataReader {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #logger: Logger;
   #replay = new MetadataReplay(emptyImage);
   #quorum: FoundQuorum = noQuorum;
@@ -152,8 +152,8 @@ class StoredMetadataReader {
   #bootstrap: MetadataBatch[] = [];
   end: LogEnd = { offset: 0, epoch: 0, timestampMs: 0 };
 
-  constructor(folder: string, logger: Logger) {
-    this.#folder = folder;
+  constructor(directory: string, logger: Logger) {
+    this.#directory = directory;
     this.#logger = logger;
   }
 
@@ -191,7 +191,7 @@ class StoredMetadataReader {
     if (this.#unknown.size > 0) {
       throw new DataFolderError(
         "TOO_NEW",
-        `${this.#folder}: found ${[...this.#unknown].join(", ")}, written by a newer Apache ` +
+        `${this.#directory}: found ${[...this.#unknown].join(", ")}, written by a newer Apache ` +
           `Kafka. Naru supports metadata.version ${METADATA_VERSION_MIN} to ` +
           `${METADATA_VERSION_MAX} (${metadataVersionName(METADATA_VERSION_MAX)}). Use that ` +
           "Kafka version with this directory instead.",
@@ -200,7 +200,7 @@ class StoredMetadataReader {
     if (level > 0 && level < METADATA_VERSION_MIN) {
       throw new DataFolderError(
         "WRONG_OWNER",
-        `${this.#folder}: found metadata.version ${level}, expected ${METADATA_VERSION_MIN} to ` +
+        `${this.#directory}: found metadata.version ${level}, expected ${METADATA_VERSION_MIN} to ` +
           `${METADATA_VERSION_MAX}. ${UPGRADE_FROM_KAFKA_3}`,
       );
     }
@@ -209,7 +209,7 @@ class StoredMetadataReader {
   result(): Omit<StoredMetadata, "segments" | "snapshots"> {
     if (this.#replay.inTransaction) {
       this.#logger.info(
-        `${this.#folder}: ignoring an incomplete transaction at the end of the log.`,
+        `${this.#directory}: ignoring an incomplete transaction at the end of the log.`,
       );
     }
     return {
@@ -253,7 +253,7 @@ class StoredMetadataReader {
       } catch (error) {
         throw new DataFolderError(
           "DAMAGED",
-          `${this.#folder}: the ${type[0]} at offset ${offset} cannot be read: ${String(error)}`,
+          `${this.#directory}: the ${type[0]} at offset ${offset} cannot be read: ${String(error)}`,
           { cause: error },
         );
       }

@@ -1,5 +1,5 @@
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
-import type { VoterEndpoint } from "../data-folder/format-folder.ts";
+import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import { readKraftVersion, readKraftVoters } from "./control-records.ts";
 import type { MetadataBatch } from "./metadata-batch.ts";
 import type { QuorumState } from "./quorum-state.ts";

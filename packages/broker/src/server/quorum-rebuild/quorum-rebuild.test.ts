@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { silentLogger, type Runtime } from "@naru/runtime";
 import { SimulatedDisk, SimulatedRandom, simulatedRuntime } from "@naru/runtime/simulated";
-import { readMeta } from "../data-folder/data-folder.ts";
+import { readMeta } from "../data-directory/data-directory.ts";
 import {
   readIdentity,
   readImage,
   readNodes,
   writeIdentity,
-} from "../metadata-log/controller-folder.ts";
+} from "../metadata-log/controller-directory.ts";
 import { batchesOf, writeLog } from "../metadata-log/logs.fixture.ts";
 import { rebuildQuorum } from "./quorum-rebuild.ts";
 import { readRebuildMarker, removeRebuildMarker } from "./rebuild-marker.ts";

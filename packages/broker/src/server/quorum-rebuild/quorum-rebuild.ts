@@ -13,14 +13,17 @@
  */
 import { ONE_UUID, randomUuid } from "@naru/protocol";
 import { renameWhenFree, type DiskLock, type Runtime } from "@naru/runtime";
-import { claimFolder } from "../../log/partition-metadata.ts";
+import { claimDirectory } from "../../log/partition-metadata.ts";
 import { recordsOf } from "../../metadata/image-records.ts";
-import { lockFolder } from "../data-folder/data-folder.ts";
-import { dynamicQuorum, writeSnapshot, type Voter } from "../data-folder/format-folder.ts";
-import { writeKnownControllers } from "../data-folder/known-controllers.ts";
-import { METADATA_COPY_FOLDER, METADATA_FOLDER } from "../data-folder/partition-folders.ts";
-import { straySuffix } from "../data-folder/set-aside.ts";
-import { readIdentity, writeIdentity } from "../metadata-log/controller-folder.ts";
+import { lockDirectory } from "../data-directory/data-directory.ts";
+import { dynamicQuorum, writeSnapshot, type Voter } from "../data-directory/format-directory.ts";
+import { writeKnownControllers } from "../data-directory/known-controllers.ts";
+import {
+  METADATA_COPY_DIRECTORY,
+  METADATA_DIRECTORY,
+} from "../data-directory/partition-directories.ts";
+import { straySuffix } from "../data-directory/set-aside.ts";
+import { readIdentity, writeIdentity } from "../metadata-log/controller-directory.ts";
 import { snapshotName } from "../metadata-log/snapshot-file.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
 import { readRebuildMarker, writeRebuildMarker, type RebuildMarker } from "./rebuild-marker.ts";
@@ -60,7 +63,7 @@ export async function rebuildQuorum(
 
   const locks: DiskLock[] = [];
   try {
-    for (const root of new Set([path, metadataPath])) locks.push(await lockFolder(disk, root));
+    for (const root of new Set([path, metadataPath])) locks.push(await lockDirectory(disk, root));
 
     const earlier = readRebuildMarker(disk, path);
     if (earlier?.isComplete === false) await complete(runtime, path, earlier);
@@ -85,7 +88,7 @@ async function stage(
 ): Promise<RebuildMarker> {
   const { disk, random } = runtime;
   const { path, metadataPath } = request;
-  const archive = METADATA_FOLDER + straySuffix(runtime);
+  const archive = METADATA_DIRECTORY + straySuffix(runtime);
 
   for (const root of new Set([path, metadataPath])) {
     const existing = readIdentity(runtime, root);
@@ -116,7 +119,7 @@ async function stage(
 
 async function writeFirstSnapshot(
   { disk, clock }: Runtime,
-  folder: string,
+  directory: string,
   { stored, removedIds }: NewQuorum,
   voter: Voter,
 ): Promise<void> {
@@ -124,15 +127,19 @@ async function writeFirstSnapshot(
   const image = rebuiltImage(stored.image, { removedIds, nowMs });
   const { epoch } = image;
 
-  disk.makeFolder(folder);
-  await claimFolder(disk, folder, ONE_UUID);
-  await writeSnapshot(disk, `${folder}/${snapshotName({ endOffset: image.offset + 1, epoch })}`, {
-    epoch,
-    timestampMs: nowMs,
-    lastContainedLogTimestamp: nowMs,
-    quorum: dynamicQuorum([voter]),
-    records: recordsOf(image),
-  });
+  disk.makeFolder(directory);
+  await claimDirectory(disk, directory, ONE_UUID);
+  await writeSnapshot(
+    disk,
+    `${directory}/${snapshotName({ endOffset: image.offset + 1, epoch })}`,
+    {
+      epoch,
+      timestampMs: nowMs,
+      lastContainedLogTimestamp: nowMs,
+      quorum: dynamicQuorum([voter]),
+      records: recordsOf(image),
+    },
+  );
 }
 
 async function complete(runtime: Runtime, path: string, marker: RebuildMarker): Promise<void> {
@@ -147,12 +154,12 @@ async function complete(runtime: Runtime, path: string, marker: RebuildMarker): 
 
   const isInPlace = marker.isFirstVoter && disk.stat(staged) === undefined;
   for (const root of new Set(isInPlace ? [] : [path, metadataPath])) {
-    for (const name of [METADATA_COPY_FOLDER, METADATA_FOLDER])
+    for (const name of [METADATA_COPY_DIRECTORY, METADATA_DIRECTORY])
       await move(`${root}/${name}`, `${root}/${archive}/${name}`);
     await writeIdentity(runtime, root, { ...identityOf(runtime, root), clusterId });
   }
 
-  await move(staged, `${metadataPath}/${METADATA_FOLDER}`);
+  await move(staged, `${metadataPath}/${METADATA_DIRECTORY}`);
   await writeKnownControllers(disk, path, marker.controllers);
   await writeRebuildMarker(disk, path, { ...marker, isComplete: true });
 }

@@ -3,9 +3,9 @@ import { test } from "node:test";
 import { encodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
 import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
 import { TOPIC_ID as topicId } from "../../log/log.fixture.ts";
-import { claimFolder } from "../../log/partition-metadata.ts";
+import { claimDirectory } from "../../log/partition-metadata.ts";
 import { draftRecord } from "../../metadata/metadata-record.ts";
-import { writeIdentity } from "../metadata-log/controller-folder.ts";
+import { writeIdentity } from "../metadata-log/controller-directory.ts";
 import { batchesOf, writeLog } from "../metadata-log/logs.fixture.ts";
 import { encodeMetadataBatch } from "../metadata-log/metadata-batch.ts";
 import { planRebuild } from "./rebuild-plan.ts";
@@ -47,9 +47,9 @@ test("a plan lists the other brokers, and the partitions that the survivor may l
   const batch = encodeMetadataBatch(records, { baseOffset: 2, epoch: 1, timestampMs: 1_000 });
   await writeLog(runtime.disk, "/data/__cluster_metadata-0", [...batchesOf("11"), batch]);
   await writeIdentity(runtime, "/data", { clusterId: "old", nodeId: 2, directoryId: topicId });
-  for (const folder of [0, 1, 5].map((index) => `/data/orders-${index}`)) {
-    runtime.disk.makeFolder(folder);
-    await claimFolder(runtime.disk, folder, topicId);
+  for (const directory of [0, 1, 5].map((index) => `/data/orders-${index}`)) {
+    runtime.disk.makeFolder(directory);
+    await claimDirectory(runtime.disk, directory, topicId);
   }
 
   const { quorum } = await planRebuild(runtime, {

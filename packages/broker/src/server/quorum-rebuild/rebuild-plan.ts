@@ -3,21 +3,21 @@ import type { Disk, Runtime } from "@naru/runtime";
 import { readTopicId } from "../../log/partition-metadata.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import { lastControllerProperty } from "../combined-node/controller-properties.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
-import { stockVoterEndpoint, type VoterEndpoint } from "../data-folder/format-folder.ts";
-import type { MetaProperties } from "../data-folder/meta-properties.ts";
+import { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { stockVoterEndpoint, type VoterEndpoint } from "../data-directory/format-directory.ts";
+import type { MetaProperties } from "../data-directory/meta-properties.ts";
 import {
-  partitionFoldersIn,
+  partitionDirectoriesIn,
   strayReason,
-  type PartitionFolder,
-} from "../data-folder/partition-folders.ts";
-import { readIdentity } from "../metadata-log/controller-folder.ts";
+  type PartitionDirectory,
+} from "../data-directory/partition-directories.ts";
+import { readIdentity } from "../metadata-log/controller-directory.ts";
 import type { StoredMetadata } from "../metadata-log/stored-metadata.ts";
 import { readRebuildMarker } from "./rebuild-marker.ts";
 import { isRebuiltCluster } from "./rebuilt-cluster-id.ts";
 import { readSurvivingCopies, type SurvivingCopies } from "./surviving-copies.ts";
 
-type TopicPartition = Pick<PartitionFolder, "topic" | "partition">;
+type TopicPartition = Pick<PartitionDirectory, "topic" | "partition">;
 
 /** The arguments of `naru quorum rebuild`. */
 export interface RebuildRequest {
@@ -72,7 +72,9 @@ export async function planRebuild(runtime: Runtime, request: RebuildRequest): Pr
   const { copies, best } = await readSurvivingCopies(runtime.disk, directories);
   if (join !== undefined) return { meta, copies, best, quorum: undefined };
   if (best?.stored === undefined) {
-    const problems = copies.map(({ folder, problem }) => `\n${folder} is ${problem}`).join("");
+    const problems = copies
+      .map(({ directory, problem }) => `\n${directory} is ${problem}`)
+      .join("");
     throw new DataFolderError(
       "DAMAGED",
       `Found no usable metadata. Run the command on another node, or add its directory with --from.${problems}`,
@@ -179,7 +181,7 @@ function partitionsAtRisk(
 ): Pick<NewQuorum, "lagging" | "elsewhere" | "strays"> {
   const assigned = new Set<string>();
   const strays: TopicPartition[] = [];
-  for (const log of partitionFoldersIn(disk, path).filter(({ kind }) => kind === "log")) {
+  for (const log of partitionDirectoriesIn(disk, path).filter(({ kind }) => kind === "log")) {
     // The broker restores a lost topic ID when it starts, or asks the operator to.
     const topicId = readTopicId(disk, `${path}/${log.name}`) ?? topics.byName(log.topic)?.id;
     if (strayReason({ ...log, topicId }, topics, nodeId) === undefined) assigned.add(log.name);

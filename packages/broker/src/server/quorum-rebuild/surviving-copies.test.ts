@@ -23,7 +23,7 @@ for (const [name, controller, broker, best] of [
     await writeLog(disk, "/a/__cluster_metadata-0", controller);
     await writeLog(disk, "/a/__cluster_metadata-1", broker);
     assert.equal(
-      (await readSurvivingCopies(disk, ["/a"])).best?.folder,
+      (await readSurvivingCopies(disk, ["/a"])).best?.directory,
       `/a/__cluster_metadata-${best}`,
     );
   });
@@ -39,5 +39,5 @@ test("the most recent copy of several nodes is selected, and a torn end is not t
   const { usedBytes } = disk;
 
   const { best } = await readSurvivingCopies(disk, ["/a", "/b", "/c"]);
-  assert.deepEqual([best?.folder, disk.usedBytes], ["/b/__cluster_metadata-1", usedBytes]);
+  assert.deepEqual([best?.directory, disk.usedBytes], ["/b/__cluster_metadata-1", usedBytes]);
 });

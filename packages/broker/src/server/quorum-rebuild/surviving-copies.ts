@@ -1,6 +1,9 @@
 import { isErrorNamed, messageOf, silentLogger, type Disk } from "@naru/runtime";
-import { RESTORE_METADATA, type DataFolderError } from "../data-folder/data-folder-error.ts";
-import { METADATA_COPY_FOLDER, METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { RESTORE_METADATA, type DataFolderError } from "../data-directory/data-folder-error.ts";
+import {
+  METADATA_COPY_DIRECTORY,
+  METADATA_DIRECTORY,
+} from "../data-directory/partition-directories.ts";
 import type { MetadataBatch } from "../metadata-log/metadata-batch.ts";
 import { endOf, isSameEnd, type LogEnd } from "../metadata-log/metadata-segments.ts";
 import { readQuorumState } from "../metadata-log/quorum-state.ts";
@@ -8,7 +11,7 @@ import { readStoredMetadata, type StoredMetadata } from "../metadata-log/stored-
 
 /** A controller's log or a broker's copy of it. */
 export interface SurvivingCopy {
-  readonly folder: string;
+  readonly directory: string;
   /** Undefined if the copy is empty or damaged. */
   readonly stored?: StoredMetadata;
   /** The reason why the copy cannot be used. */
@@ -30,28 +33,28 @@ export async function readSurvivingCopies(
   disk: Disk,
   directories: readonly string[],
 ): Promise<SurvivingCopies> {
-  const folders = directories
-    .flatMap((path) => [`${path}/${METADATA_COPY_FOLDER}`, `${path}/${METADATA_FOLDER}`])
-    .filter((folder) => disk.stat(folder) !== undefined);
-  const ofControllers = folders.filter((folder) => isControllerLog(disk, folder));
-  const ofBrokers = folders.filter((folder) => !ofControllers.includes(folder));
+  const logs = directories
+    .flatMap((path) => [`${path}/${METADATA_COPY_DIRECTORY}`, `${path}/${METADATA_DIRECTORY}`])
+    .filter((directory) => disk.stat(directory) !== undefined);
+  const ofControllers = logs.filter((directory) => isControllerLog(disk, directory));
+  const ofBrokers = logs.filter((directory) => !ofControllers.includes(directory));
 
   const copies: SurvivingCopy[] = [];
-  for (const folder of ofBrokers) copies.push(await readCopy(disk, folder));
+  for (const directory of ofBrokers) copies.push(await readCopy(disk, directory));
 
   const committed = latest(copies)?.stored?.end;
-  for (const folder of ofControllers) copies.push(await readCopy(disk, folder, committed));
+  for (const directory of ofControllers) copies.push(await readCopy(disk, directory, committed));
 
   return { copies, best: latest(copies) };
 }
 
-function isControllerLog(disk: Disk, folder: string): boolean {
-  if (!folder.endsWith(METADATA_FOLDER)) return false;
-  const brokerCopy = folder.slice(0, -METADATA_FOLDER.length) + METADATA_COPY_FOLDER;
-  return disk.stat(brokerCopy) !== undefined || readQuorumState(disk, folder) !== undefined;
+function isControllerLog(disk: Disk, directory: string): boolean {
+  if (!directory.endsWith(METADATA_DIRECTORY)) return false;
+  const brokerCopy = directory.slice(0, -METADATA_DIRECTORY.length) + METADATA_COPY_DIRECTORY;
+  return disk.stat(brokerCopy) !== undefined || readQuorumState(disk, directory) !== undefined;
 }
 
-async function readCopy(disk: Disk, folder: string, committed?: LogEnd): Promise<SurvivingCopy> {
+async function readCopy(disk: Disk, directory: string, committed?: LogEnd): Promise<SurvivingCopy> {
   let hasDiverged = false;
   const onBatch = (batch: MetadataBatch): void => {
     if (committed && batch.baseOffset < committed.offset && committed.offset <= batch.nextOffset)
@@ -59,18 +62,21 @@ async function readCopy(disk: Disk, folder: string, committed?: LogEnd): Promise
   };
 
   try {
-    const stored = await readStoredMetadata(disk, folder, silentLogger, {
+    const stored = await readStoredMetadata(disk, directory, silentLogger, {
       isReadOnly: true,
       onBatch,
     });
-    if (stored.image.features.metadataVersion === 0) return { folder, problem: "empty" };
+    if (stored.image.features.metadataVersion === 0) return { directory, problem: "empty" };
     const isIncomplete = hasDiverged || stored.end.offset < (committed?.offset ?? 0);
     return isIncomplete
-      ? { folder, stored, problem: "lacks committed records" }
-      : { folder, stored };
+      ? { directory, stored, problem: "lacks committed records" }
+      : { directory, stored };
   } catch (error) {
     if (!isDamage(error)) throw error;
-    return { folder, problem: `damaged: ${messageOf(error).replace(RESTORE_METADATA, "").trim()}` };
+    return {
+      directory,
+      problem: `damaged: ${messageOf(error).replace(RESTORE_METADATA, "").trim()}`,
+    };
   }
 }
 

@@ -8,9 +8,9 @@ import {
   STREAMS_VERSION,
 } from "../../metadata/feature-levels.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import { DataFolderError } from "../data-folder/data-folder-error.ts";
+import { DataFolderError } from "../data-directory/data-folder-error.ts";
 import { probePort } from "../probe-port.ts";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { readQuorumState } from "../metadata-log/quorum-state.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 
@@ -78,18 +78,18 @@ export async function checkNotOwnController(
   path: string,
   nodeId: number,
 ): Promise<void> {
-  const folder = `${path}/${METADATA_FOLDER}`;
-  const state = readQuorumState(disk, folder);
+  const directory = `${path}/${METADATA_DIRECTORY}`;
+  const state = readQuorumState(disk, directory);
   if (state?.leaderId !== nodeId) return;
   const lock = disk.lock(`${path}/.lock`);
-  const { quorum } = await readStoredMetadata(disk, folder, silentLogger).finally(() =>
+  const { quorum } = await readStoredMetadata(disk, directory, silentLogger).finally(() =>
     lock.release(),
   );
   const voterIds = quorum.voters?.map(({ voterId }) => voterId) ?? state.voterIds ?? [];
   if (voterIds.some((id) => id !== nodeId)) return;
   throw new DataFolderError(
     "WRONG_OWNER",
-    `${folder}: found a controller's metadata log, expected a broker's copy. Start without ` +
+    `${directory}: found a controller's metadata log, expected a broker's copy. Start without ` +
       `--controllers, or first move the cluster to a quorum: naru quorum start --from ${path}`,
   );
 }

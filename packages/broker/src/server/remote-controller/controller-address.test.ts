@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import type { BrokerConfig } from "../../config/broker-config.ts";
-import { readKnownControllers } from "../data-folder/known-controllers.ts";
+import { readKnownControllers } from "../data-directory/known-controllers.ts";
 import { ControllerAddress } from "./controller-address.ts";
 
 test("voters learned during a write of the voters file are stored by a later write", async () => {

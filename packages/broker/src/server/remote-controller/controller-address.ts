@@ -6,7 +6,10 @@ import {
 } from "@naru/connection";
 import { messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
-import { readKnownControllers, writeKnownControllers } from "../data-folder/known-controllers.ts";
+import {
+  readKnownControllers,
+  writeKnownControllers,
+} from "../data-directory/known-controllers.ts";
 
 export interface ControllerAddressOptions {
   readonly runtime: Runtime;

@@ -11,7 +11,7 @@ import type { ControllerAddress } from "./controller-address.ts";
 import { FollowedMetadata } from "./followed-metadata.ts";
 import { MetadataCopy } from "./metadata-copy.ts";
 
-const folder = "/data/__cluster_metadata-1";
+const directory = "/data/__cluster_metadata-1";
 const NONE = { endOffset: -1, epoch: -1 };
 
 /**
@@ -51,7 +51,7 @@ async function follow(log: string, { snapshot = NONE, isFromKafka = false } = {}
     learn() {},
     away() {},
   } as unknown as ControllerAddress;
-  const copy = new MetadataCopy({ runtime, logger: silentLogger, folder, config });
+  const copy = new MetadataCopy({ runtime, logger: silentLogger, directory, config });
   let failure = "";
   const onFailure = (error: unknown) => void (failure = String(error));
   const metadata = new FollowedMetadata({
@@ -65,8 +65,8 @@ async function follow(log: string, { snapshot = NONE, isFromKafka = false } = {}
   });
 
   await runtime.run(async () => {
-    await writeLog(disk, folder, batchesOf("11111"));
-    if (isFromKafka) disk.open(`${folder}/quorum-state`, { mode: "new" }).close();
+    await writeLog(disk, directory, batchesOf("11111"));
+    if (isFromKafka) disk.open(`${directory}/quorum-state`, { mode: "new" }).close();
     await metadata.start();
     await clock.after(1_000);
     await copy.open({ wasClean: true });

@@ -18,13 +18,13 @@ import {
 } from "../../metadata/metadata-delta.ts";
 import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
-import { recordSettings } from "../data-folder/controller-settings-file.ts";
-import type { DataFolder } from "../data-folder/data-folder.ts";
+import { recordSettings } from "../data-directory/controller-settings-file.ts";
+import type { DataDirectory } from "../data-directory/data-directory.ts";
 import {
   DataFolderError,
   REBUILD_QUORUM,
   RESTORE_CONTROLLER,
-} from "../data-folder/data-folder-error.ts";
+} from "../data-directory/data-folder-error.ts";
 import { readMetadataBatch, type MetadataBatch } from "../metadata-log/metadata-batch.ts";
 import { endOf, isSameEnd, type LogEnd } from "../metadata-log/metadata-segments.ts";
 import { noQuorum, quorumAfter, type FoundQuorum } from "../metadata-log/stored-quorum.ts";
@@ -76,7 +76,7 @@ export class FollowedMetadata {
   readonly #stop = new AbortController();
   #replay = new MetadataReplay(emptyImage);
   #quorum: FoundQuorum = noQuorum;
-  #folder: DataFolder | undefined;
+  #directory: DataDirectory | undefined;
   #leaderEpoch = 0;
   /** Batches that are fetched but not committed yet. */
   #uncommitted: (CopiedBatch & { readonly batch: MetadataBatch })[] = [];
@@ -101,9 +101,9 @@ export class FollowedMetadata {
   }
 
   /** Starts writing the local copy to disk, once the data directory is open. */
-  persistIn(folder: DataFolder): Promise<void> {
-    this.#folder = folder;
-    return this.#options.copy.open({ wasClean: folder.cleanShutdown !== undefined });
+  persistIn(directory: DataDirectory): Promise<void> {
+    this.#directory = directory;
+    return this.#options.copy.open({ wasClean: directory.cleanShutdown !== undefined });
   }
 
   /** Resolves once the controller is verified. Rejects if the next attempt fails. */
@@ -186,9 +186,9 @@ export class FollowedMetadata {
 
   /** Stores the controller's settings for a restore. Resolves to false if it is too early. */
   async #copySettings(connection: BrokerConnection): Promise<boolean> {
-    if (!this.#isChecked || this.#folder === undefined) return false;
+    if (!this.#isChecked || this.#directory === undefined) return false;
     const settings = await describeSettings(connection, this.#quorum.voters?.[0]?.voterId ?? -1);
-    await recordSettings(this.#options.runtime.disk, this.#folder, settings);
+    await recordSettings(this.#options.runtime.disk, this.#directory, settings);
     return true;
   }
 
@@ -203,7 +203,7 @@ export class FollowedMetadata {
     return {
       clusterId,
       replicaId,
-      directoryId: replicaId < 0 ? undefined : this.#folder?.directoryId,
+      directoryId: replicaId < 0 ? undefined : this.#directory?.directoryId,
       currentLeaderEpoch: this.#leaderEpoch,
       highWatermark: this.#applied.offset,
       timeoutMs: address.timeoutMs,
@@ -361,7 +361,7 @@ export class FollowedMetadata {
       throw new DataFolderError(
         "DAMAGED",
         `The quorum has lost committed metadata: its leader lacks ${this.#lastApplied} of ` +
-          `${copy.folder}. The broker stops, and keeps that copy and all partitions. ${REBUILD_QUORUM}`,
+          `${copy.directory}. The broker stops, and keeps that copy and all partitions. ${REBUILD_QUORUM}`,
       );
     }
 

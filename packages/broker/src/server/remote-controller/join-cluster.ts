@@ -1,9 +1,12 @@
 import { TimeoutError } from "@naru/protocol";
 import { isErrorNamed, messageOf, type Logger, type Runtime } from "@naru/runtime";
 import type { ParsedBrokerConfig } from "../../config/parse-broker-config.ts";
-import { DataFolder, type HeldFolder } from "../data-folder/data-folder.ts";
-import type { MetaProperties } from "../data-folder/meta-properties.ts";
-import { METADATA_COPY_FOLDER, METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+import { DataDirectory, type HeldDirectory } from "../data-directory/data-directory.ts";
+import type { MetaProperties } from "../data-directory/meta-properties.ts";
+import {
+  METADATA_COPY_DIRECTORY,
+  METADATA_DIRECTORY,
+} from "../data-directory/partition-directories.ts";
 import { metadataLogConfigOf } from "../metadata-log/metadata-snapshots.ts";
 import { dataPathOf, type OpenedData } from "../opened-data.ts";
 import { removeRebuildMarker } from "../quorum-rebuild/rebuild-marker.ts";
@@ -40,7 +43,7 @@ export interface JoinOptions {
  */
 export async function joinCluster(
   options: JoinOptions,
-  shared?: HeldFolder & { readonly clusterId: string },
+  shared?: HeldDirectory & { readonly clusterId: string },
 ): Promise<OpenedData> {
   const { runtime, logger, settings, security } = options;
   const { config } = settings;
@@ -61,7 +64,7 @@ export async function joinCluster(
   const node = { runtime, logger, nodeId, clusterId };
   const copy = new MetadataCopy({
     ...node,
-    folder: `${path}/${shared === undefined ? METADATA_FOLDER : METADATA_COPY_FOLDER}`,
+    directory: `${path}/${shared === undefined ? METADATA_DIRECTORY : METADATA_COPY_DIRECTORY}`,
     config: metadataLogConfigOf(config),
   });
   const failed = new AbortController();
@@ -85,9 +88,9 @@ export async function joinCluster(
       directoryId: meta?.directoryId,
     });
   };
-  let directory: DataFolder | undefined;
+  let directory: DataDirectory | undefined;
   try {
-    directory = await DataFolder.open({
+    directory = await DataDirectory.open({
       ...node,
       path,
       voterEndpoint: null,
@@ -112,7 +115,7 @@ function openedData(
     directory,
     address,
     metadata,
-  }: { directory: DataFolder; address: ControllerAddress; metadata: FollowedMetadata },
+  }: { directory: DataDirectory; address: ControllerAddress; metadata: FollowedMetadata },
 ): OpenedData {
   const remote = new RemoteController({ address, metadata, clock: runtime.clock, config });
   const controller = security.hasAuditFile

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { bootstrapRecords } from "../data-folder/format-folder.ts";
+import { bootstrapRecords } from "../data-directory/format-directory.ts";
 import { batchesOf } from "../metadata-log/logs.fixture.ts";
 import { defaultMetadataLogConfig as config } from "../metadata-log/metadata-snapshots.ts";
 import { encodeSnapshot } from "../metadata-log/snapshot-file.ts";
@@ -17,7 +17,12 @@ const batches = batchesOf("3333333", timestampMs).map((bytes, index) => ({
 for (const earlier of ["written", "buffered"]) {
   test(`a snapshot from the controller replaces the ${earlier} batches of the copy`, async () => {
     const runtime = simulatedRuntime({ seed: 1 });
-    const options = { runtime, config, logger: silentLogger, folder: "/data/__cluster_metadata-0" };
+    const options = {
+      runtime,
+      config,
+      logger: silentLogger,
+      directory: "/data/__cluster_metadata-0",
+    };
     const snapshot = encodeSnapshot({
       epoch,
       timestampMs,

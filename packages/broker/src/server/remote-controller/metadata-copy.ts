@@ -11,10 +11,10 @@
 import { ONE_UUID } from "@naru/protocol";
 import { DiskError, groupBy, isDiskError, isErrorNamed, messageOf } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { claimFolder } from "../../log/partition-metadata.ts";
+import { claimDirectory } from "../../log/partition-metadata.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
-import type { DataFolderError } from "../data-folder/data-folder-error.ts";
-import { setAside } from "../data-folder/set-aside.ts";
+import type { DataFolderError } from "../data-directory/data-folder-error.ts";
+import { setAside } from "../data-directory/set-aside.ts";
 import { MetadataFiles } from "../metadata-log/metadata-files.ts";
 import type { LogEnd } from "../metadata-log/metadata-segments.ts";
 import type { SnapshotsOptions } from "../metadata-log/metadata-snapshots.ts";
@@ -55,21 +55,21 @@ export class MetadataCopy {
     this.#files = new MetadataFiles(options, noStoredMetadata());
   }
 
-  get folder(): string {
-    return this.#options.folder;
+  get directory(): string {
+    return this.#options.directory;
   }
 
   /** Whether Apache Kafka wrote the copy last. Kafka stores batches before they are committed. */
   get mayHaveUncommitted(): boolean {
-    return this.#options.runtime.disk.stat(`${this.folder}/${QUORUM_STATE}`) !== undefined;
+    return this.#options.runtime.disk.stat(`${this.directory}/${QUORUM_STATE}`) !== undefined;
   }
 
   /** Reads the copy. A corrupt copy is abandoned and fetched again. */
   async read(): Promise<StoredMetadata> {
-    const { runtime, logger, folder } = this.#options;
-    if (runtime.disk.stat(folder) === undefined) return noStoredMetadata();
-    const stored = await readStoredMetadata(runtime.disk, folder, logger).catch((error: unknown) =>
-      this.#afterDamage(error),
+    const { runtime, logger, directory } = this.#options;
+    if (runtime.disk.stat(directory) === undefined) return noStoredMetadata();
+    const stored = await readStoredMetadata(runtime.disk, directory, logger).catch(
+      (error: unknown) => this.#afterDamage(error),
     );
     this.#files = new MetadataFiles(this.#options, stored);
     // The bootstrap snapshot at offset 0 is not part of the controller's log.
@@ -83,7 +83,7 @@ export class MetadataCopy {
     await this.append([]);
 
     if (this.mayHaveUncommitted && this.#restart === undefined)
-      await this.#options.runtime.disk.unlink(`${this.folder}/${QUORUM_STATE}`);
+      await this.#options.runtime.disk.unlink(`${this.directory}/${QUORUM_STATE}`);
   }
 
   /** Resolves when the batches are synced, or buffered if they cannot be written yet. */
@@ -129,8 +129,8 @@ export class MetadataCopy {
     const isDamage =
       isErrorNamed(error, "DataFolderError") && (error as DataFolderError).code === "DAMAGED";
     if (!isDamage) throw error;
-    const { logger, folder } = this.#options;
-    logger.warn(`${folder} is damaged. Copying it from the controller again.`);
+    const { logger, directory } = this.#options;
+    logger.warn(`${directory} is damaged. Copying it from the controller again.`);
     logger.info(messageOf(error));
     this.abandon();
     return noStoredMetadata();
@@ -146,36 +146,40 @@ export class MetadataCopy {
   }
 
   async #write(): Promise<void> {
-    const { folder } = this.#options;
+    const { directory } = this.#options;
     if (this.#restart !== undefined || this.#files.end.offset === 0) {
-      await this.#beginFolder(this.#restart ?? "empty");
+      await this.#beginDirectory(this.#restart ?? "empty");
     }
     for (const [epoch, batches] of groupBy(this.#waiting, ({ end }) => end.epoch)) {
       if (epoch !== this.#files.epochs.at(-1)?.epoch) await this.#files.beginEpoch(epoch);
       const bytes = Buffer.concat(batches.map((batch) => batch.bytes));
       if ((await this.#files.append(bytes, batches.at(-1)!.end)) === "disk-full") {
-        throw new DiskError(`${folder}: the disk is full.`, { code: "ENOSPC", path: folder });
+        throw new DiskError(`${directory}: the disk is full.`, { code: "ENOSPC", path: directory });
       }
       this.#waiting.splice(0, batches.length);
     }
   }
 
-  async #beginFolder(from: CopiedSnapshot | "empty"): Promise<void> {
-    const { runtime, logger, folder } = this.#options;
+  async #beginDirectory(from: CopiedSnapshot | "empty"): Promise<void> {
+    const { runtime, logger, directory } = this.#options;
     const { disk } = runtime;
     this.#files.close();
-    if (disk.stat(folder) !== undefined) {
+    if (disk.stat(directory) !== undefined) {
       if (this.#isAbandoned)
-        logger.warn(`Renamed ${folder} to ${await setAside(runtime, folder)}.`);
-      else await disk.removeFolder(folder);
+        logger.warn(`Renamed ${directory} to ${await setAside(runtime, directory)}.`);
+      else await disk.removeFolder(directory);
     }
     this.#isAbandoned = false;
 
-    disk.makeFolder(folder);
-    await disk.syncFolder(folder.slice(0, folder.lastIndexOf("/")));
-    await claimFolder(disk, folder, ONE_UUID);
-    if (from !== "empty") await replaceFile(disk, `${folder}/${snapshotName(from.id)}`, from.bytes);
-    this.#files = new MetadataFiles(this.#options, await readStoredMetadata(disk, folder, logger));
+    disk.makeFolder(directory);
+    await disk.syncFolder(directory.slice(0, directory.lastIndexOf("/")));
+    await claimDirectory(disk, directory, ONE_UUID);
+    if (from !== "empty")
+      await replaceFile(disk, `${directory}/${snapshotName(from.id)}`, from.bytes);
+    this.#files = new MetadataFiles(
+      this.#options,
+      await readStoredMetadata(disk, directory, logger),
+    );
     this.#restart = undefined;
   }
 }

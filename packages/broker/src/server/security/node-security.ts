@@ -110,10 +110,13 @@ export class NodeSecurity implements ServerSecurity {
   /** Subscribes to the cluster's users, ACLs and quotas. Call it before a listener opens. */
   async start(
     controller: Pick<ControllerChannel, "subscribe">,
-    folder: { readonly disk: Disk; readonly path: string },
+    directory: { readonly disk: Disk; readonly path: string },
   ): Promise<void> {
     if (this.listeners.hasScram)
-      this.#decoyKey = await this.#readDecoyKey(folder.disk, `${folder.path}/${DECOY_KEY_FILE}`);
+      this.#decoyKey = await this.#readDecoyKey(
+        directory.disk,
+        `${directory.path}/${DECOY_KEY_FILE}`,
+      );
     controller.subscribe((delta) => this.#follow(delta));
     if (this.listeners.hasTls) this.#watchStores();
     const names = [...this.layers.broker.keys(), ...this.layers.clusterDefault.keys()];

@@ -11,7 +11,7 @@ import { bareFailure, clientConfigFile } from "./tool.ts";
 export type Properties = ReadonlyMap<string, string>;
 
 /** Parses `key=value` arguments. As in Kafka's tools, a bare key has an empty value. */
-export function wordProperties(words: readonly string[]): Properties {
+export function propertiesFromArgs(words: readonly string[]): Properties {
   return new Map(
     words.map((word) => {
       const at = word.indexOf("=");

@@ -3,7 +3,7 @@ import type { Io } from "../../io.ts";
 import {
   clientSettings,
   clientFileProperties,
-  wordProperties,
+  propertiesFromArgs,
   type Properties,
 } from "../framework/client-properties.ts";
 import { UsageError, type GivenFlags } from "../framework/given-flags.ts";
@@ -57,7 +57,7 @@ export async function givenProperties(
   const deprecated = given.has("consumer-config") ? "consumer-config" : "consumer.config";
   const config = usedFlagName(given, [deprecated, "command-config"], io);
   const inFile = await clientFileProperties(given.text(config), services);
-  const inWords = wordProperties(given.all(words));
+  const inWords = propertiesFromArgs(given.all(words));
   checkGroup(given, [inFile, inWords]);
   return new Map([...inFile, ...inWords]);
 }

@@ -1,6 +1,10 @@
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
-import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import {
+  fileProperties,
+  propertiesFromArgs,
+  type Properties,
+} from "../framework/client-properties.ts";
 import { withUsage } from "../framework/tool.ts";
 import { usedFlagName } from "./check-flags.ts";
 import type { Given } from "./flags.ts";
@@ -43,7 +47,7 @@ async function formatterProperties(
     const className = given.text(`${kind}-deserializer`);
     if (className !== undefined) properties.set(`${kind}.deserializer`, className);
   }
-  return new Map([...properties, ...wordProperties(given.all(words))]);
+  return new Map([...properties, ...propertiesFromArgs(given.all(words))]);
 }
 
 /** Returns a formatter by its Java class name. As in Kafka, an unknown name is a usage error. */

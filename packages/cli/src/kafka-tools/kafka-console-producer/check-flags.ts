@@ -1,5 +1,9 @@
 import type { Io } from "../../io.ts";
-import { fileProperties, wordProperties, type Properties } from "../framework/client-properties.ts";
+import {
+  fileProperties,
+  propertiesFromArgs,
+  type Properties,
+} from "../framework/client-properties.ts";
 import { withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import type { FlagName, Given } from "./flags.ts";
@@ -61,5 +65,5 @@ export async function propertiesOf(
     file === undefined ? names.defaultFile : given.text(file),
     services,
   );
-  return new Map([...inFile, ...wordProperties(words)]);
+  return new Map([...inFile, ...propertiesFromArgs(words)]);
 }

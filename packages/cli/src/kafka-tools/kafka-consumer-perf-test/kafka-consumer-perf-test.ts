@@ -3,7 +3,7 @@ import { MB } from "@naru/lab/tools";
 import type { Io } from "../../io.ts";
 import {
   clientFileProperties,
-  wordProperties,
+  propertiesFromArgs,
   type Properties,
 } from "../framework/client-properties.ts";
 import { javaDateFormat } from "../framework/java-date-format.ts";
@@ -75,7 +75,7 @@ async function propertiesOf(given: Given, services: Services): Promise<Propertie
       given.text("command-config") ?? given.text("consumer.config"),
       services,
     )),
-    ...wordProperties(given.all("command-property")),
+    ...propertiesFromArgs(given.all("command-property")),
     ...given.all("socket-buffer-size").map((size) => ["receive.buffer.bytes", size] as const),
     ["bootstrap.servers", given.text("bootstrap-server")!],
     [

@@ -4,7 +4,7 @@ import { messageOf } from "@naru/runtime";
 import type { Io } from "../../io.ts";
 import {
   clientFileProperties,
-  wordProperties,
+  propertiesFromArgs,
   type Properties,
 } from "../framework/client-properties.ts";
 import { UsageError } from "../framework/given-flags.ts";
@@ -81,7 +81,7 @@ async function propertiesOf(given: Given, services: Services): Promise<Propertie
       given.text("command-config") ?? given.text("producer.config"),
       services,
     )),
-    ...wordProperties([...given.all("command-property"), ...given.all("producer-props")]),
+    ...propertiesFromArgs([...given.all("command-property"), ...given.all("producer-props")]),
   ]);
   for (const servers of given.all("bootstrap-server")) properties.set("bootstrap.servers", servers);
   for (const id of given.all("transactional-id")) properties.set("transactional.id", id);

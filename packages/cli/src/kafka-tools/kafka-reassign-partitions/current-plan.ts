@@ -24,8 +24,8 @@ export async function currentPlanText(
   const brokers = await admin.describeLogDirs(
     (await runningBrokers(admin)).filter((id) => holders.has(id)),
   );
-  const logDirs = brokers.flatMap(({ brokerId, logDirs: folders }) =>
-    folders.flatMap(({ logDir, replicas }) =>
+  const logDirs = brokers.flatMap(({ brokerId, logDirs: directories }) =>
+    directories.flatMap(({ logDir, replicas }) =>
       replicas
         .filter(({ isFuture }) => !isFuture)
         .map((replica) => ({ ...replica, brokerId, logDir })),

@@ -1,7 +1,7 @@
 import path from "node:path";
 import {
   metadataVersionName,
-  formatFolder,
+  formatDirectory,
   readIdentity,
   type ScramUpsertion,
 } from "@naru/broker/tools";
@@ -19,13 +19,13 @@ import { flags, shortFlags, type Given } from "./flags.ts";
 
 const about = "usage: kafka-storage {info,format,random-uuid} ...";
 /** Kafka's default for `log.dir`. */
-const DEFAULT_FOLDER = "/tmp/kafka-logs";
+const DEFAULT_DIRECTORY = "/tmp/kafka-logs";
 
 /** The storage settings of a node's server.properties. */
 interface StorageConfig {
   /** The log directories, sorted. Naru supports only one, but Apache Kafka supports several. */
-  readonly folders: readonly string[];
-  readonly metadataFolder: string;
+  readonly directories: readonly string[];
+  readonly metadataDirectory: string;
   readonly nodeId: number;
   readonly entries: readonly ConfigEntry[];
 }
@@ -67,26 +67,31 @@ async function configOf(given: Given, services: Services): Promise<StorageConfig
   const logs = ["log.dirs", "log.dir"]
     .map((key) => listOf(entries, key))
     .find(({ length }) => length > 0);
-  const named = [...listOf(entries, "metadata.log.dir"), ...(logs ?? [DEFAULT_FOLDER])].map(
-    (folder) => path.resolve(folder),
+  const named = [...listOf(entries, "metadata.log.dir"), ...(logs ?? [DEFAULT_DIRECTORY])].map(
+    (directory) => path.resolve(directory),
   );
   const nodeId = Number(listOf(entries, "node.id")[0]);
   if (!Number.isInteger(nodeId)) throw new Error(`${source}: expected a number in node.id.`);
-  return { folders: [...new Set(named)].toSorted(), metadataFolder: named[0]!, nodeId, entries };
+  return {
+    directories: [...new Set(named)].toSorted(),
+    metadataDirectory: named[0]!,
+    nodeId,
+    entries,
+  };
 }
 
-function info({ folders }: StorageConfig, runtime: Runtime, io: Io): number {
+function info({ directories }: StorageConfig, runtime: Runtime, io: Io): number {
   const list = (lines: readonly string[], [one, many]: readonly [string, string]): void => {
     if (lines.length > 0)
       printText(io, `Found ${lines.length === 1 ? one : many}:\n  ${lines.join("\n  ")}\n`);
   };
-  const found = folders.filter((folder) => runtime.disk.stat(folder) !== undefined);
-  const identities = folders.map((folder) => readIdentity(runtime, folder));
+  const found = directories.filter((directory) => runtime.disk.stat(directory) !== undefined);
+  const identities = directories.map((directory) => readIdentity(runtime, directory));
   const first = identities.find((identity) => identity !== undefined);
-  const problems = folders.flatMap((folder, index) => {
+  const problems = directories.flatMap((directory, index) => {
     const identity = identities[index];
-    if (!found.includes(folder)) return `${folder} does not exist`;
-    if (identity === undefined) return `${folder} is not formatted.`;
+    if (!found.includes(directory)) return `${directory} does not exist`;
+    if (identity === undefined) return `${directory} is not formatted.`;
     if (identity.clusterId !== first?.clusterId)
       return "Mismatched cluster IDs between storage directories.";
     return identity.nodeId === first.nodeId
@@ -118,22 +123,22 @@ async function format(
   });
   const features = featuresOf(given);
   const users = await Promise.all(given.all("add-scram").map((word) => scramUserOf(word, runtime)));
-  const folders = config.folders.filter((folder) => isNew(folder, given, runtime));
-  if (folders.length === 0) return io.out("All of the log directories are already formatted.");
+  const directories = config.directories.filter((directory) => isNew(directory, given, runtime));
+  if (directories.length === 0) return io.out("All of the log directories are already formatted.");
   io.out(bootstrapLine(features, users));
   const version = metadataVersionName(features[0]!.level);
   const common = { clusterId, nodeId, features, users, voterEndpoint: null };
-  for (const folder of folders) {
-    const hasMetadata = folder === config.metadataFolder;
+  for (const directory of directories) {
+    const hasMetadata = directory === config.metadataDirectory;
     const voters = hasMetadata ? quorum : [];
     const own = voters.find(({ voterId }) => voterId === nodeId);
     const kind = `${voters.length > 0 ? "dynamic " : ""}${hasMetadata ? "metadata" : "data"}`;
     io.out(
-      `Formatting ${kind}${own === undefined ? "" : " voter"} directory ${folder} with metadata.version ${version}.`,
+      `Formatting ${kind}${own === undefined ? "" : " voter"} directory ${directory} with metadata.version ${version}.`,
     );
-    runtime.disk.makeFolder(folder);
+    runtime.disk.makeFolder(directory);
     const directoryId = own?.voterDirectoryId ?? randomUuid(runtime.random);
-    await formatFolder(runtime, { ...common, path: folder, directoryId, voters });
+    await formatDirectory(runtime, { ...common, path: directory, directoryId, voters });
   }
 }
 
@@ -141,18 +146,18 @@ async function format(
  * Returns whether a directory is unformatted. Throws if it is formatted, unless it belongs to this
  * cluster and --ignore-formatted is set.
  */
-function isNew(folder: string, given: Given, runtime: Runtime): boolean {
-  const present = readIdentity(runtime, folder);
+function isNew(directory: string, given: Given, runtime: Runtime): boolean {
+  const present = readIdentity(runtime, directory);
   if (present === undefined) return true;
   const clusterId = required(given, "cluster-id");
   if (present.clusterId !== clusterId) {
     throw new Error(
-      `Invalid cluster.id in: ${folder}/meta.properties. Expected ${clusterId}, but read ${present.clusterId}`,
+      `Invalid cluster.id in: ${directory}/meta.properties. Expected ${clusterId}, but read ${present.clusterId}`,
     );
   }
   if (given.has("ignore-formatted")) return false;
   throw new Error(
-    `Log directory ${folder} is already formatted. Use --ignore-formatted to ignore this directory and format the others.`,
+    `Log directory ${directory} is already formatted. Use --ignore-formatted to ignore this directory and format the others.`,
   );
 }
 

@@ -8,7 +8,7 @@ const URI_LENGTH_MAX = 2_048;
 const DEFAULT_DRAFT = 7;
 
 /** The position of a subschema. */
-export interface Place {
+export interface SchemaLocation {
   readonly base: string;
   readonly path: string;
   /** 4, 6, 7, 2019 or 2020. */
@@ -22,7 +22,7 @@ export class SchemaDocuments {
   readonly root: Json;
   /** The schema that each `$ref` points to, by the schema that contains the `$ref`. */
   readonly targets = new Map<JsonObject, Json>();
-  readonly places = new Map<JsonObject, Place>();
+  readonly places = new Map<JsonObject, SchemaLocation>();
   /** The references that have no target, by the schema that contains them. */
   readonly unresolved = new Map<JsonObject, string>();
   /** The first error. A serde can still use a schema if the error is in an unused definition. */
@@ -30,7 +30,7 @@ export class SchemaDocuments {
   readonly #byName = new Map<string, Json>();
   readonly #byUri = new Map<string, Json>();
   /** The objects under unknown keywords, which are schemas only if a `$ref` points to them. */
-  readonly #annotations = new Map<JsonObject, Place>();
+  readonly #annotations = new Map<JsonObject, SchemaLocation>();
 
   constructor({ text, references = [] }: SchemaSource) {
     this.root = parseJson(text);
@@ -73,7 +73,7 @@ export class SchemaDocuments {
     }
   }
 
-  #visit(schema: Json, outer: Place): void {
+  #visit(schema: Json, outer: SchemaLocation): void {
     if (typeof schema === "boolean") return;
     if (!(schema instanceof Map))
       return this.#report(outer, "a schema must be an object or a boolean");
@@ -83,7 +83,7 @@ export class SchemaDocuments {
     for (const [keyword, value] of schema) this.#visitKeyword(keyword, value, place);
   }
 
-  #visitKeyword(keyword: string, value: Json, place: Place): void {
+  #visitKeyword(keyword: string, value: Json, place: SchemaLocation): void {
     const syntax = keywords.get(keyword);
     if (syntax === undefined) {
       if (value instanceof Map) this.#annotations.set(value, place);
@@ -96,7 +96,7 @@ export class SchemaDocuments {
   }
 
   /** Indexes a schema by its identifiers. After draft 4, `id` does not start a resource. */
-  #identify(schema: JsonObject, outer: Place): Place {
+  #identify(schema: JsonObject, outer: SchemaLocation): SchemaLocation {
     const uri = uriOf(schema, outer) ?? outer.base;
     if (uri !== outer.base) this.#byUri.set(uri, schema);
     const base = uri.split("#")[0]!;
@@ -107,7 +107,7 @@ export class SchemaDocuments {
     return { ...outer, base, ...(isResource && { resource: schema, draft }) };
   }
 
-  #resolve(ref: string, place: Place): Json | undefined {
+  #resolve(ref: string, place: SchemaLocation): Json | undefined {
     const [name = "", fragment = ""] = ref.split("#");
     const uri = name === "" ? place.base : resolveUri(name, place);
     // A URI is not always unique, so the enclosing resource and the literal name come first.
@@ -136,7 +136,7 @@ export class SchemaDocuments {
     return target;
   }
 
-  #findInAnnotations(ref: string, from: Place): Json | undefined {
+  #findInAnnotations(ref: string, from: SchemaLocation): Json | undefined {
     for (const [object, place] of this.#annotations) {
       this.#annotations.delete(object);
       if (uriOf(object, place) !== undefined || object.has("$anchor")) this.#visit(object, place);
@@ -147,7 +147,7 @@ export class SchemaDocuments {
     return this.#resolve(ref, from);
   }
 
-  #report({ path }: Place, problem: string): void {
+  #report({ path }: SchemaLocation, problem: string): void {
     this.problem ??= `At ${quoted(path)}: ${problem}.`;
   }
 }
@@ -162,7 +162,7 @@ export function documentUri(name: string, { from = "" } = {}): string {
   return resolveUri(name, { base: resolveUri(from, { base: DEFAULT_BASE }) });
 }
 
-function uriOf(schema: JsonObject, outer: Place): string | undefined {
+function uriOf(schema: JsonObject, outer: SchemaLocation): string | undefined {
   const id = schema.get("$id") ?? schema.get("id");
   return typeof id === "string" ? resolveUri(id, outer) : undefined;
 }

@@ -16,7 +16,7 @@ import { topicsChanged } from "./group-epoch.ts";
 // Golden tests of the consumer group `g`. Each block has commands, a "----" line and the expected
 // output: responses, the group's state, and the records written (by type number). Members adopt
 // their assignments and report them in heartbeats, unless a command overrides that.
-const folder = new URL("./testdata/", import.meta.url);
+const directory = new URL("./testdata/", import.meta.url);
 
 type Command = (words: readonly string[], options: Options) => void | Promise<void>;
 
@@ -185,4 +185,4 @@ function settingsOf(options: Options): MemberSettings {
   };
 }
 
-testGoldenScripts(folder, () => new GoldenScript());
+testGoldenScripts(directory, () => new GoldenScript());

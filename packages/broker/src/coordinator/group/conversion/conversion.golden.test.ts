@@ -22,7 +22,7 @@ import {
 // Golden tests of a group `g` with members of both protocols. Each block has commands, a "----"
 // line and the expected output. Classic members use the commands join, sync, heartbeat and leave.
 // Members of the consumer protocol use beat and quit. Records are shown by type number.
-const folder = new URL("./testdata/", import.meta.url);
+const directory = new URL("./testdata/", import.meta.url);
 const GROUP = "g";
 const host = { clientHost: "/127.0.0.1" };
 
@@ -193,4 +193,4 @@ class GoldenScript {
   }
 }
 
-testGoldenScripts(folder, () => new GoldenScript());
+testGoldenScripts(directory, () => new GoldenScript());

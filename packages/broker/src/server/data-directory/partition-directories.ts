@@ -14,21 +14,25 @@ import { DataFolderError } from "./data-folder-error.ts";
  * As in Kafka, any other subdirectory fails the startup. Operating system directories are exempt,
  * because users often cannot remove them. Plain files are ignored.
  */
-export interface PartitionFolder {
+export interface PartitionDirectory {
   readonly name: string;
   readonly topic: string;
   readonly partition: number;
   readonly kind: "log" | "delete" | "stray" | "future";
 }
 
-export const METADATA_FOLDER = "__cluster_metadata-0";
+export const METADATA_DIRECTORY = "__cluster_metadata-0";
 /** The broker's metadata copy on a combined node. Kafka ignores all partitions of this topic. */
-export const METADATA_COPY_FOLDER = "__cluster_metadata-1";
+export const METADATA_COPY_DIRECTORY = "__cluster_metadata-1";
 
-const notPartitions = new Set([METADATA_FOLDER, METADATA_COPY_FOLDER, "remote-log-index-cache"]);
+const notPartitions = new Set([
+  METADATA_DIRECTORY,
+  METADATA_COPY_DIRECTORY,
+  "remote-log-index-cache",
+]);
 
 /** Directories that file systems and desktop environments create at the root of a volume. */
-const systemFolders = new Set([
+const systemDirectories = new Set([
   "lost+found",
   // Network file systems that keep snapshots.
   ".snapshot",
@@ -42,15 +46,15 @@ const systemFolders = new Set([
 ]);
 
 /** Returns whether a subdirectory belongs to the operating system instead of Kafka. */
-export function isSystemFolder(disk: Disk, path: string): boolean {
+export function isSystemDirectory(disk: Disk, path: string): boolean {
   const name = path.slice(path.lastIndexOf("/") + 1);
-  if (systemFolders.has(name)) return true;
+  if (systemDirectories.has(name)) return true;
   // A Linux per-user trash directory is named like a partition of the topic `.Trash`.
   return /^\.Trash-\d+$/.test(name) && disk.stat(`${path}/partition.metadata`) === undefined;
 }
 
 /** Parses the name of a partition directory. Returns undefined for any other name. */
-export function parsePartitionFolder(name: string): PartitionFolder | undefined {
+export function parsePartitionDirectory(name: string): PartitionDirectory | undefined {
   const match = /^(.+)-(\d{1,10})(?:\.[0-9a-f]{32}-(delete|stray|future))?$/.exec(name);
   if (match === null) return undefined;
   const [, topic, partition, kind] = match;
@@ -58,33 +62,33 @@ export function parsePartitionFolder(name: string): PartitionFolder | undefined 
     name,
     topic: topic!,
     partition: Number(partition),
-    kind: (kind as PartitionFolder["kind"] | undefined) ?? "log",
+    kind: (kind as PartitionDirectory["kind"] | undefined) ?? "log",
   };
 }
 
 /** Lists the partition directories in a data directory. Throws on an unrecognized subdirectory. */
-export function partitionFoldersIn(disk: Disk, path: string): PartitionFolder[] {
-  const folders: PartitionFolder[] = [];
+export function partitionDirectoriesIn(disk: Disk, path: string): PartitionDirectory[] {
+  const directories: PartitionDirectory[] = [];
   for (const { name, kind } of disk.list(path)) {
     if (kind !== "folder" || notPartitions.has(name)) continue;
-    if (isSystemFolder(disk, `${path}/${name}`)) continue;
-    const folder = parsePartitionFolder(name);
-    if (folder === undefined) {
+    if (isSystemDirectory(disk, `${path}/${name}`)) continue;
+    const directory = parsePartitionDirectory(name);
+    if (directory === undefined) {
       throw new DataFolderError(
         "NOT_A_DATA_FOLDER",
         `${path}/${name}: this directory is not a partition, expected <topic>-<number>. Apache ` +
           "Kafka also rejects it. Move it out of the data directory.",
       );
     }
-    folders.push(folder);
+    directories.push(directory);
   }
-  return folders;
+  return directories;
 }
 
 /** Returns the path of the broker's metadata log. A combined node's controller has its own. */
 export function brokerMetadataPath(disk: Disk, path: string): string {
-  const copy = `${path}/${METADATA_COPY_FOLDER}`;
-  return disk.stat(copy) === undefined ? `${path}/${METADATA_FOLDER}` : copy;
+  const copy = `${path}/${METADATA_COPY_DIRECTORY}`;
+  return disk.stat(copy) === undefined ? `${path}/${METADATA_DIRECTORY}` : copy;
 }
 
 /**
@@ -92,17 +96,17 @@ export function brokerMetadataPath(disk: Disk, path: string): string {
  * directory is renamed to `-stray` instead of deleted, in case the metadata is wrong.
  */
 export function strayReason(
-  folder: PartitionFolder & { readonly topicId: string | undefined },
+  directory: PartitionDirectory & { readonly topicId: string | undefined },
   topics: TopicsImage,
   brokerId: number,
 ): string | undefined {
-  if (folder.topicId === undefined) return "it has no readable partition.metadata";
-  const topic = topics.byId(folder.topicId);
-  if (topic === undefined) return `topic id ${folder.topicId} does not exist`;
-  if (topic.name !== folder.topic) {
-    return `topic id ${folder.topicId} is topic ${topic.name}`;
+  if (directory.topicId === undefined) return "it has no readable partition.metadata";
+  const topic = topics.byId(directory.topicId);
+  if (topic === undefined) return `topic id ${directory.topicId} does not exist`;
+  if (topic.name !== directory.topic) {
+    return `topic id ${directory.topicId} is topic ${topic.name}`;
   }
-  const partition = topic.partitions.get(folder.partition);
+  const partition = topic.partitions.get(directory.partition);
   if (partition === undefined) return "the topic has no such partition";
   if (!partition.replicas.includes(brokerId)) {
     return `broker ${brokerId} is not among its replicas ${partition.replicas.join(",")}`;

@@ -20,7 +20,7 @@
  */
 import { TextDecoder, type Disk } from "@naru/runtime";
 import type { BrokerImage } from "../../metadata/brokers-image.ts";
-import type { DataFolder } from "./data-folder.ts";
+import type { DataDirectory } from "./data-directory.ts";
 
 const SYNCED_INCARNATIONS = "naru-synced-incarnations";
 const FILE_BYTES_MAX = 4_096;
@@ -39,12 +39,12 @@ export interface LastIncarnation {
 /** Looks up `registered`, this broker's last registration in the metadata, in the file. */
 export function readLastIncarnation(
   disk: Disk,
-  folder: Pick<DataFolder, "path" | "cleanShutdown">,
+  directory: Pick<DataDirectory, "path" | "cleanShutdown">,
   registered: LastIncarnation["registered"],
 ): LastIncarnation {
   if (registered === undefined) return { isSynced: false, isUnknown: false, registered };
-  const cleanEpoch = folder.cleanShutdown?.brokerEpoch ?? -1;
-  const lines = readLines(disk, `${folder.path}/${SYNCED_INCARNATIONS}`);
+  const cleanEpoch = directory.cleanShutdown?.brokerEpoch ?? -1;
+  const lines = readLines(disk, `${directory.path}/${SYNCED_INCARNATIONS}`);
   const line = lines?.find((each) => each.startsWith(registered.incarnationId));
   const kind = line?.slice(registered.incarnationId.length);
   const isSynced = cleanEpoch === registered.epoch || kind === SYNCED || kind === "";
@@ -58,7 +58,7 @@ export function readLastIncarnation(
  */
 export async function writeIncarnation(
   disk: Disk,
-  folder: Pick<DataFolder, "path" | "writeOrPostpone">,
+  directory: Pick<DataDirectory, "path" | "writeOrPostpone">,
   next: { readonly incarnationId: string; readonly isSynced: boolean },
   last: LastIncarnation,
 ): Promise<void> {
@@ -66,13 +66,13 @@ export async function writeIncarnation(
   const lines = all.map(
     ({ incarnationId, isSynced }) => incarnationId + (isSynced ? SYNCED : UNSYNCED),
   );
-  if (await folder.writeOrPostpone(SYNCED_INCARNATIONS, `${lines.join("\n")}\n`)) return;
+  if (await directory.writeOrPostpone(SYNCED_INCARNATIONS, `${lines.join("\n")}\n`)) return;
   // The broker must start even on a full disk. Remove the outdated file, so that the directory is
   // not mistaken for an old copy. Until there is space, a crash counts as unclean.
-  const path = `${folder.path}/${SYNCED_INCARNATIONS}`;
+  const path = `${directory.path}/${SYNCED_INCARNATIONS}`;
   if (disk.stat(path) === undefined) return;
   await disk.unlink(path);
-  await disk.syncFolder(folder.path);
+  await disk.syncFolder(directory.path);
 }
 
 function readLines(disk: Disk, path: string): string[] | undefined {

@@ -6,9 +6,9 @@ export function straySuffix({ random }: Pick<Runtime, "random">): string {
 }
 
 /** Renames a metadata log to `-stray`, and returns its new path. */
-export async function setAside(runtime: Runtime, folder: string): Promise<string> {
-  const stray = folder + straySuffix(runtime);
-  await renameWhenFree(runtime.disk, folder, stray);
-  await runtime.disk.syncFolder(folder.slice(0, folder.lastIndexOf("/")));
+export async function setAside(runtime: Runtime, directory: string): Promise<string> {
+  const stray = directory + straySuffix(runtime);
+  await renameWhenFree(runtime.disk, directory, stray);
+  await runtime.disk.syncFolder(directory.slice(0, directory.lastIndexOf("/")));
   return stray;
 }

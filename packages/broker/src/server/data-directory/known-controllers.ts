@@ -6,8 +6,12 @@
 import { isDiskError, TextDecoder, type Disk } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { DataFolderError, LOST_MAJORITY, RESTORE_CONTROLLER } from "./data-folder-error.ts";
-import { BOOTSTRAP_CHECKPOINT } from "./format-folder.ts";
-import { METADATA_COPY_FOLDER, METADATA_FOLDER, partitionFoldersIn } from "./partition-folders.ts";
+import { BOOTSTRAP_CHECKPOINT } from "./format-directory.ts";
+import {
+  METADATA_COPY_DIRECTORY,
+  METADATA_DIRECTORY,
+  partitionDirectoriesIn,
+} from "./partition-directories.ts";
 
 const KNOWN_CONTROLLERS = "naru-controllers";
 const FILE_BYTES_MAX = 65_536;
@@ -43,9 +47,9 @@ export function checkOwnsMetadata(
   const has = (name: string): boolean => disk.stat(`${path}/${name}`) !== undefined;
   // With static voters, kafka-storage.sh creates no metadata log. The first startup does.
   const isUnused = (): boolean =>
-    has(BOOTSTRAP_CHECKPOINT) && partitionFoldersIn(disk, path).length === 0;
-  if (known === "" && (has(METADATA_FOLDER) || isUnused())) return;
-  if (has(METADATA_COPY_FOLDER)) {
+    has(BOOTSTRAP_CHECKPOINT) && partitionDirectoriesIn(disk, path).length === 0;
+  if (known === "" && (has(METADATA_DIRECTORY) || isUnused())) return;
+  if (has(METADATA_COPY_DIRECTORY)) {
     throw new DataFolderError(
       "WRONG_OWNER",
       `${path} belongs to one of several combined nodes, so it cannot start as a standalone ` +
@@ -55,7 +59,7 @@ export function checkOwnsMetadata(
   }
   const found =
     known === ""
-      ? `a previously used directory without ${METADATA_FOLDER}`
+      ? `a previously used directory without ${METADATA_DIRECTORY}`
       : "a broker's data directory";
   const controllers = `--controllers ${known === "" ? "HOST:PORT" : known}`;
   const advice = isBroker

@@ -31,15 +31,15 @@ const REFUSAL_LIMIT_MS = 10_000;
  * Alternates Naru and Apache Kafka on one data directory. Each must continue from the other's
  * state.
  */
-export const folderSwap: Suite = {
-  name: "folder-swap",
+export const directorySwap: Suite = {
+  name: "directory-swap",
   about: "Apache Kafka starts on Naru's data directory, and Naru starts on it afterwards",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 480_000,
-  async run({ check, folder }) {
+  async run({ check, directory }) {
     for (const end of ["stop", "kill"] as const) {
-      const shared = path.join(folder, `from-naru-${end}`);
+      const shared = path.join(directory, `from-naru-${end}`);
       const how = end === "stop" ? "stopped cleanly" : "killed";
       let filling: Filling | undefined;
       const filled = (): Filling => {
@@ -60,7 +60,7 @@ export const folderSwap: Suite = {
       });
     }
     for (const end of ["stop", "kill"] as const) {
-      const shared = path.join(folder, `from-kafka-${end}`);
+      const shared = path.join(directory, `from-kafka-${end}`);
       await check(`Naru opens a directory that Apache Kafka filled, after a ${end}`, async () => {
         const filling = await filledBy(startKafka, shared, end);
         await takeOver(startNaru, shared, filling, "stop");
@@ -70,14 +70,14 @@ export const folderSwap: Suite = {
     await check(
       "Naru does not start on a directory that Kafka or another Naru has locked",
       async () => {
-        await checkLocks(path.join(folder, "held"));
+        await checkLocks(path.join(directory, "held"));
       },
     );
   },
 };
 
-async function filledBy(start: Start, folder: string, end: End): Promise<Filling> {
-  await using broker = await start({ folder, settings });
+async function filledBy(start: Start, directory: string, end: End): Promise<Filling> {
+  await using broker = await start({ directory, settings });
   using connection = await WireConnection.open(broker);
   // Log start offsets may be checkpointed only once a minute, so a kill can undo DeleteRecords.
   const records = await fill(connection, { deletesRecords: end === "stop" });
@@ -98,11 +98,11 @@ async function filledBy(start: Start, folder: string, end: End): Promise<Filling
 
 async function takeOver(
   start: Start,
-  folder: string,
+  directory: string,
   { records, queue }: Filling,
   end: End,
 ): Promise<void> {
-  await using broker = await start({ folder, settings });
+  await using broker = await start({ directory, settings });
   using connection = await WireConnection.open(broker);
   await checkFilling(connection, records);
   await withClient(broker, async (kafka) => {
@@ -125,10 +125,10 @@ async function withClient(
   await work(kafka);
 }
 
-async function checkLocks(folder: string): Promise<void> {
+async function checkLocks(directory: string): Promise<void> {
   for (const start of [startKafka, startNaru]) {
-    await using holder = await start({ folder });
-    const second = await spawnNaru({ folder });
+    await using holder = await start({ directory });
+    const second = await spawnNaru({ directory });
     const exit = await within("the refusal", REFUSAL_LIMIT_MS, second.exited);
     assert.notEqual(exit.code, 0);
     assert.match(second.output, new RegExp(`lock.*${holder.pid}|${holder.pid}.*lock`, "is"));

@@ -12,10 +12,10 @@ import { trimStoppedLog } from "../../log/trim-stopped-log.ts";
 import { configResourceTypes } from "../../metadata/configs-image.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import type { TopicImage } from "../../metadata/topics-image.ts";
-import { readIdentity, readImage } from "../metadata-log/controller-folder.ts";
+import { readIdentity, readImage } from "../metadata-log/controller-directory.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
 import { DataFolderError } from "./data-folder-error.ts";
-import { METADATA_COPY_FOLDER, partitionFoldersIn } from "./partition-folders.ts";
+import { METADATA_COPY_DIRECTORY, partitionDirectoriesIn } from "./partition-directories.ts";
 
 /** The size of a topic's files in one data directory. */
 export interface TopicSize {
@@ -62,13 +62,13 @@ export class StoppedLogs {
   /** Removes the files of topics and segments that were already deleted. Returns their size. */
   async removeDeleted(): Promise<number> {
     let bytes = 0;
-    for (const { name, kind } of partitionFoldersIn(this.#disk, this.#path)) {
-      const folder = `${this.#path}/${name}`;
-      for (const file of this.#disk.list(folder)) {
+    for (const { name, kind } of partitionDirectoriesIn(this.#disk, this.#path)) {
+      const directory = `${this.#path}/${name}`;
+      for (const file of this.#disk.list(directory)) {
         const isDeleted = kind === "delete" || file.name.endsWith(DELETED_SUFFIX);
         // Keep empty files: the marker files of the journal and the log start have this suffix too.
         if (!isDeleted || file.bytes === 0) continue;
-        await this.#disk.unlink(`${folder}/${file.name}`);
+        await this.#disk.unlink(`${directory}/${file.name}`);
         bytes += file.bytes;
       }
     }
@@ -146,12 +146,12 @@ export class StoppedLogs {
   }
 
   #logs(): { name: string; topic: string }[] {
-    return partitionFoldersIn(this.#disk, this.#path).filter(({ kind }) => kind === "log");
+    return partitionDirectoriesIn(this.#disk, this.#path).filter(({ kind }) => kind === "log");
   }
 
   /** Prefers the broker's copy, because a combined node's controller may have its log elsewhere. */
   async #readImage(): Promise<MetadataImage> {
-    const copy = `${this.#path}/${METADATA_COPY_FOLDER}`;
+    const copy = `${this.#path}/${METADATA_COPY_DIRECTORY}`;
     if (this.#disk.stat(copy) === undefined) return await readImage(this.#runtime, this.#path);
 
     return (await readStoredMetadata(this.#disk, copy, silentLogger, { isReadOnly: true })).image;

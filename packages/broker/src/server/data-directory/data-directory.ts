@@ -13,18 +13,22 @@ import { readTopicId } from "../../log/partition-metadata.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
-import { formatFolder, stockVoterEndpoint } from "./format-folder.ts";
-import type { NewFolder, VoterEndpoint } from "./format-folder.ts";
+import { formatDirectory, stockVoterEndpoint } from "./format-directory.ts";
+import type { NewDirectory, VoterEndpoint } from "./format-directory.ts";
 import { readKnownControllers } from "./known-controllers.ts";
 import type { MetaProperties } from "./meta-properties.ts";
 import { META_PROPERTIES, formatMetaProperties, readMetaProperties } from "./meta-properties.ts";
-import type { PartitionFolder } from "./partition-folders.ts";
-import { METADATA_FOLDER, isSystemFolder, partitionFoldersIn } from "./partition-folders.ts";
+import type { PartitionDirectory } from "./partition-directories.ts";
+import {
+  METADATA_DIRECTORY,
+  isSystemDirectory,
+  partitionDirectoriesIn,
+} from "./partition-directories.ts";
 import { snapshotName } from "../metadata-log/snapshot-file.ts";
 import { checkRebuildComplete } from "../quorum-rebuild/rebuild-marker.ts";
 import { straySuffix } from "./set-aside.ts";
 
-export interface DataFolderOptions {
+export interface DataDirectoryOptions {
   readonly runtime: Runtime;
   readonly logger: Logger;
   /** Absolute path without a trailing slash. */
@@ -40,23 +44,23 @@ export interface DataFolderOptions {
    */
   readonly voterEndpoint?: VoterEndpoint | null | undefined;
   /** The initial feature levels of a new cluster. */
-  readonly features?: NewFolder["features"];
+  readonly features?: NewDirectory["features"];
   /**
    * Runs before any write, and may throw to reject the directory. `meta` is undefined if it is new.
    */
   readonly approve?: (meta: MetaProperties | undefined) => void | Promise<void>;
-  readonly held?: HeldFolder | undefined;
+  readonly held?: HeldDirectory | undefined;
 }
 
 /** A directory that the caller has already locked and formatted. */
-export interface HeldFolder {
+export interface HeldDirectory {
   readonly lock: DiskLock;
   /** Whether no broker has used it yet. */
   readonly isNew: boolean;
 }
 
 /** A partition directory found on disk, with the topic id stored in it. */
-export interface FoundPartition extends PartitionFolder {
+export interface FoundPartition extends PartitionDirectory {
   readonly path: string;
   /** Undefined if partition.metadata is missing or unreadable. */
   readonly topicId: string | undefined;
@@ -72,7 +76,7 @@ const SMALL_FILE_BYTES_MAX = 65_536;
 /**
  * A Kafka data directory that is formatted, belongs to this node, and is locked by this process.
  */
-export class DataFolder {
+export class DataDirectory {
   readonly #runtime: Runtime;
   readonly #lock: DiskLock;
   /** Contents of the files whose write was postponed by a full disk, by file name. */
@@ -87,7 +91,7 @@ export class DataFolder {
   readonly cleanShutdown: CleanShutdown | undefined;
 
   private constructor(
-    options: DataFolderOptions,
+    options: DataDirectoryOptions,
     lock: DiskLock,
     found: {
       readonly meta: MetaProperties & { readonly directoryId: string };
@@ -109,18 +113,18 @@ export class DataFolder {
    * Locks the directory, formats it if it is new, and removes the clean shutdown marker. From then
    * until `markClean`, any exit counts as unclean.
    */
-  static async open(options: DataFolderOptions): Promise<DataFolder> {
+  static async open(options: DataDirectoryOptions): Promise<DataDirectory> {
     const { disk } = options.runtime;
     const isMissing = disk.stat(options.path) === undefined;
     if (isMissing) await options.approve?.(undefined);
-    const lock = options.held?.lock ?? (await lockFolder(disk, options.path));
+    const lock = options.held?.lock ?? (await lockDirectory(disk, options.path));
     try {
       const existing = readMeta(options);
       if (!isMissing) await options.approve?.(existing);
       const meta = existing ?? (await format(options));
       const known = await withDirectoryId(options, meta);
       const cleanShutdown = await takeCleanShutdown(options);
-      return new DataFolder(options, lock, {
+      return new DataDirectory(options, lock, {
         meta: known,
         isNew: options.held?.isNew ?? existing === undefined,
         cleanShutdown,
@@ -136,9 +140,9 @@ export class DataFolder {
    */
   partitions(): FoundPartition[] {
     const { disk } = this.#runtime;
-    return partitionFoldersIn(disk, this.path).map((folder) => {
-      const path = `${this.path}/${folder.name}`;
-      return { ...folder, path, topicId: readTopicId(disk, path) };
+    return partitionDirectoriesIn(disk, this.path).map((directory) => {
+      const path = `${this.path}/${directory.name}`;
+      return { ...directory, path, topicId: readTopicId(disk, path) };
     });
   }
 
@@ -191,7 +195,7 @@ export class DataFolder {
 }
 
 /** Creates the directory if it is missing, and locks it. */
-export async function lockFolder(disk: Disk, path: string): Promise<DiskLock> {
+export async function lockDirectory(disk: Disk, path: string): Promise<DiskLock> {
   if (disk.stat(path) === undefined) {
     disk.makeFolder(path);
     await disk.syncFolder(parentOf(path));
@@ -203,7 +207,7 @@ export async function lockFolder(disk: Disk, path: string): Promise<DiskLock> {
  * Reads and validates meta.properties. Returns undefined if the directory is new or only partly
  * formatted.
  */
-export function readMeta(options: DataFolderOptions): MetaProperties | undefined {
+export function readMeta(options: DataDirectoryOptions): MetaProperties | undefined {
   const { runtime, path, nodeId, clusterId } = options;
   const metaPath = `${path}/${META_PROPERTIES}`;
   if (runtime.disk.stat(metaPath) === undefined) {
@@ -234,15 +238,15 @@ export function readMeta(options: DataFolderOptions): MetaProperties | undefined
  * Prevents formatting a directory that belongs to another program, or that has Kafka data but no
  * meta.properties. As in Kafka, unrelated plain files are ignored.
  */
-function checkSafeToFormat({ runtime, path }: DataFolderOptions): void {
+function checkSafeToFormat({ runtime, path }: DataDirectoryOptions): void {
   const { disk } = runtime;
-  const metadata = `${path}/${METADATA_FOLDER}`;
+  const metadata = `${path}/${METADATA_DIRECTORY}`;
   const unexpected = disk
     .list(path)
     .filter(({ name, kind }) =>
       kind === "file"
         ? name === CLEAN_SHUTDOWN || name.endsWith("-offset-checkpoint")
-        : name !== METADATA_FOLDER && !isSystemFolder(disk, `${path}/${name}`),
+        : name !== METADATA_DIRECTORY && !isSystemDirectory(disk, `${path}/${name}`),
     )
     .map(({ name }) => name);
   const origin = snapshotName({ endOffset: 0, epoch: 0 });
@@ -250,7 +254,7 @@ function checkSafeToFormat({ runtime, path }: DataFolderOptions): void {
   if (unexpected.length === 0 && disk.stat(metadata) !== undefined) {
     const inside = disk.list(metadata).map((entry) => entry.name);
     unexpected.push(
-      ...inside.filter((name) => !known.has(name)).map((name) => `${METADATA_FOLDER}/${name}`),
+      ...inside.filter((name) => !known.has(name)).map((name) => `${METADATA_DIRECTORY}/${name}`),
     );
   }
   if (unexpected.length === 0) return;
@@ -280,19 +284,19 @@ function nestedDataDirectory(disk: Disk, path: string): string | undefined {
   return isFound ? `${parent}/data` : undefined;
 }
 
-async function format(options: DataFolderOptions): Promise<MetaProperties> {
+async function format(options: DataDirectoryOptions): Promise<MetaProperties> {
   const { runtime, path, nodeId } = options;
   const directoryId = randomUuid(runtime.random);
   const clusterId = options.clusterId ?? options.newClusterId ?? randomUuid(runtime.random);
   const meta = { clusterId, nodeId, directoryId };
   const { voterEndpoint = stockVoterEndpoint, features } = options;
-  await formatFolder(runtime, { ...meta, path, voterEndpoint, features });
+  await formatDirectory(runtime, { ...meta, path, voterEndpoint, features });
   return meta;
 }
 
 /** Assigns a directory id if there is none (before Kafka 3.7), as Kafka does at startup. */
 async function withDirectoryId(
-  { runtime, path }: DataFolderOptions,
+  { runtime, path }: DataDirectoryOptions,
   meta: MetaProperties,
 ): Promise<MetaProperties & { directoryId: string }> {
   if (meta.directoryId !== undefined) return { ...meta, directoryId: meta.directoryId };
@@ -303,7 +307,9 @@ async function withDirectoryId(
   return known;
 }
 
-async function takeCleanShutdown(options: DataFolderOptions): Promise<CleanShutdown | undefined> {
+async function takeCleanShutdown(
+  options: DataDirectoryOptions,
+): Promise<CleanShutdown | undefined> {
   const { disk } = options.runtime;
   const path = `${options.path}/${CLEAN_SHUTDOWN}`;
   if (disk.stat(path) === undefined) return undefined;

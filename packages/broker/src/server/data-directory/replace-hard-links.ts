@@ -2,7 +2,7 @@ import { isDiskError, type Disk, type Logger } from "@naru/runtime";
 import type { DiskReserve } from "../../log/disk-reserve.ts";
 import { forEachConcurrently } from "../../log/for-each-concurrently.ts";
 import { PARTITION_METADATA, writeTopicId } from "../../log/partition-metadata.ts";
-import type { FoundPartition } from "./data-folder.ts";
+import type { FoundPartition } from "./data-directory.ts";
 
 const WRITES_AT_ONCE = 16;
 const BLOCK_BYTES = 4_096;

@@ -10,11 +10,11 @@ import type {
   Notice,
   Suspect,
 } from "./findings.ts";
-import { englishSuspects, type SuspectWords } from "./suspect-words.ts";
+import { englishSuspects, type SuspectWords } from "./suspect-messages.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from "./time-units.ts";
 
 export * from "./findings.ts";
-export type { SuspectWords } from "./suspect-words.ts";
+export type { SuspectWords } from "./suspect-messages.ts";
 export {
   /** @deprecated Internal to Naru, and exported by mistake. */
   DAY_MS,

@@ -3,7 +3,7 @@ import { suite, test } from "node:test";
 import type { Runtime } from "@naru/runtime";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import { DataFolder } from "./data-folder.ts";
+import { DataDirectory } from "./data-directory.ts";
 
 const PATH = "/data/kafka";
 const METADATA = `${PATH}/__cluster_metadata-0`;
@@ -11,8 +11,8 @@ const METADATA = `${PATH}/__cluster_metadata-0`;
 function open(
   runtime: Runtime,
   options: { nodeId?: number; clusterId?: string } = {},
-): Promise<DataFolder> {
-  return DataFolder.open({ runtime, logger: silentLogger, path: PATH, nodeId: 1, ...options });
+): Promise<DataDirectory> {
+  return DataDirectory.open({ runtime, logger: silentLogger, path: PATH, nodeId: 1, ...options });
 }
 
 function write(runtime: Runtime, path: string, text: string): void {
@@ -30,12 +30,12 @@ function read(runtime: Runtime, path: string): string {
 suite("a new data directory", () => {
   test("is formatted with the same files as kafka-storage writes", async () => {
     const sim = simulatedRuntime({ seed: 1 });
-    const folder = await sim.run(open(sim));
-    assert.equal(folder.isNew, true);
+    const directory = await sim.run(open(sim));
+    assert.equal(directory.isNew, true);
     assert.equal(
       read(sim, `${PATH}/meta.properties`),
-      `#\nversion=1\ncluster.id=${folder.clusterId}\nnode.id=1\n` +
-        `directory.id=${folder.directoryId}\n`,
+      `#\nversion=1\ncluster.id=${directory.clusterId}\nnode.id=1\n` +
+        `directory.id=${directory.directoryId}\n`,
     );
     const files = sim.disk.list(METADATA).map((entry) => entry.name);
     assert.deepEqual(files, ["00000000000000000000-0000000000.checkpoint", "partition.metadata"]);
@@ -48,8 +48,8 @@ suite("a new data directory", () => {
     const sim = simulatedRuntime({ seed: 2 });
     write(sim, `${PATH}/bootstrap.checkpoint`, "half");
     write(sim, `${METADATA}/00000000000000000000-0000000000.checkpoint.tmp`, "half");
-    const folder = await sim.run(open(sim));
-    assert.equal(folder.isNew, true);
+    const directory = await sim.run(open(sim));
+    assert.equal(directory.isNew, true);
     assert.equal(
       read(sim, `${METADATA}/partition.metadata`).includes("AAAAAAAAAAAAAAAAAAAAAQ"),
       true,
@@ -61,9 +61,9 @@ suite("a new data directory", () => {
     write(sim, `${PATH}/.gitkeep`, "");
     write(sim, `${PATH}/.snapshot/hourly/data`, "the file server's");
     write(sim, `${PATH}/.Trash-0/files/old.txt`, "a desktop's");
-    const folder = await sim.run(open(sim));
-    assert.equal(folder.isNew, true);
-    assert.deepEqual(folder.partitions(), []);
+    const directory = await sim.run(open(sim));
+    assert.equal(directory.isNew, true);
+    assert.deepEqual(directory.partitions(), []);
   });
 
   for (const found of ["src", "orders-0", "replication-offset-checkpoint", ".Trash-0"]) {
@@ -106,10 +106,10 @@ suite("an existing data directory", () => {
       `${PATH}/meta.properties`,
       properties("directory.id=sZ0bUBZpSUyqy2OsNa__QQ\ncluster.id = some\\:id\n"),
     );
-    const folder = await sim.run(open(sim));
-    assert.equal(folder.clusterId, "some:id");
-    assert.equal(folder.directoryId, "sZ0bUBZpSUyqy2OsNa__QQ");
-    assert.equal(folder.isNew, false);
+    const directory = await sim.run(open(sim));
+    assert.equal(directory.clusterId, "some:id");
+    assert.equal(directory.directoryId, "sZ0bUBZpSUyqy2OsNa__QQ");
+    assert.equal(directory.isNew, false);
   });
 
   test("is rejected for another node or cluster id, and can be locked only once", async () => {
@@ -123,9 +123,9 @@ suite("an existing data directory", () => {
       code: "WRONG_OWNER",
       message: /found cluster\.id=ours, expected theirs/,
     });
-    const folder = await sim.run(open(sim));
+    const directory = await sim.run(open(sim));
     await assert.rejects(sim.run(open(sim)), { code: "LOCKED" });
-    folder.release();
+    directory.release();
     (await sim.run(open(sim))).release();
   });
 
@@ -144,8 +144,8 @@ suite("an existing data directory", () => {
     const lines = `broker.id=1\ndirectory.id=${directoryId}\nversion=0\ncluster.id=ours\n`;
     write(sim, `${PATH}/meta.properties`, lines);
     write(sim, `${METADATA}/quorum-state`, "{}");
-    const folder = await sim.run(open(sim));
-    assert.deepEqual([folder.clusterId, folder.directoryId], ["ours", directoryId]);
+    const directory = await sim.run(open(sim));
+    assert.deepEqual([directory.clusterId, directory.directoryId], ["ours", directoryId]);
   });
 
   for (const [lines, finding] of [
@@ -180,13 +180,13 @@ suite("subdirectories", () => {
   test("are listed as logs or as deleted, stray or future replicas, with their topic ids", async () => {
     const sim = simulatedRuntime({ seed: 10 });
     const hex = "0123456789abcdef0123456789abcdef";
-    const folder = await sim.run(open(sim));
+    const directory = await sim.run(open(sim));
     write(sim, `${PATH}/a-b-10/partition.metadata`, "version: 0\ntopic_id: sZ0bUBZpSUyqy2OsNa__QQ");
     sim.disk.makeFolder(`${PATH}/gone-0.${hex}-delete`);
     sim.disk.makeFolder(`${PATH}/lost-1.${hex}-stray`);
     sim.disk.makeFolder(`${PATH}/moving-2.${hex}-future`);
     sim.disk.makeFolder(`${PATH}/remote-log-index-cache`);
-    const found = folder.partitions();
+    const found = directory.partitions();
     assert.deepEqual(
       found.map(({ topic, partition, kind, topicId }) => [topic, partition, kind, topicId]),
       [
@@ -196,14 +196,14 @@ suite("subdirectories", () => {
         ["moving", 2, "future", undefined],
       ],
     );
-    assert.match(folder.strayPath(found[0]!), /^\/data\/kafka\/a-b-10\.[0-9a-f]{32}-stray$/);
+    assert.match(directory.strayPath(found[0]!), /^\/data\/kafka\/a-b-10\.[0-9a-f]{32}-stray$/);
   });
 
   test("that are not partitions fail the startup, as in Kafka", async () => {
     const sim = simulatedRuntime({ seed: 11 });
-    const folder = await sim.run(open(sim));
+    const directory = await sim.run(open(sim));
     sim.disk.makeFolder(`${PATH}/backup`);
-    assert.throws(() => folder.partitions(), {
+    assert.throws(() => directory.partitions(), {
       code: "NOT_A_DATA_FOLDER",
       message: /\/data\/kafka\/backup: this directory is not a partition/,
     });

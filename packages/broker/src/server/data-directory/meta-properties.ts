@@ -1,7 +1,7 @@
 import { isUuid } from "@naru/protocol";
 import { TextDecoder, type Disk } from "@naru/runtime";
 import { DataFolderError } from "./data-folder-error.ts";
-import { METADATA_FOLDER } from "./partition-folders.ts";
+import { METADATA_DIRECTORY } from "./partition-directories.ts";
 
 /**
  * `meta.properties` identifies the owner of a data directory. It holds Java properties, in any
@@ -45,7 +45,7 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   const damaged = (finding: string): DataFolderError =>
     new DataFolderError("DAMAGED", `${path}: ${finding}`);
   const version = properties.get("version");
-  if (version === "0" && disk.stat(`${directory}/${METADATA_FOLDER}`) === undefined) {
+  if (version === "0" && disk.stat(`${directory}/${METADATA_DIRECTORY}`) === undefined) {
     throw damaged(
       "found version=0, and no metadata log. The directory belongs to a ZooKeeper cluster, and does not contain " +
         "its metadata. To keep the data, migrate the cluster to KRaft with Apache Kafka 3.9, then upgrade it to " +

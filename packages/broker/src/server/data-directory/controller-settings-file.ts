@@ -11,7 +11,7 @@ import { messageOf, TextDecoder, type Disk } from "@naru/runtime";
 import { controllerSettingsOf, type ControllerSettings } from "../../config/controller-settings.ts";
 import { readIfExists } from "../../log/checkpoint-file.ts";
 import { DataFolderError } from "./data-folder-error.ts";
-import type { DataFolder } from "./data-folder.ts";
+import type { DataDirectory } from "./data-directory.ts";
 
 export const CONTROLLER_SETTINGS = "naru-controller-settings.json";
 export const INHERITED_SETTINGS = "naru-inherited-settings.json";
@@ -49,14 +49,14 @@ export function readSettings(disk: Disk, file: string): ControllerSettings | und
 /** Records the settings of the current controller, or that they are unknown. */
 export async function recordSettings(
   disk: Disk,
-  folder: Pick<DataFolder, "path" | "writeOrPostpone">,
+  directory: Pick<DataDirectory, "path" | "writeOrPostpone">,
   settings: ControllerSettings | undefined,
 ): Promise<void> {
-  const file = `${folder.path}/${CONTROLLER_SETTINGS}`;
+  const file = `${directory.path}/${CONTROLLER_SETTINGS}`;
   if (settings !== undefined) {
     const text = formatSettings(settings);
     if (text === new TextDecoder().decode(readIfExists(disk, file, FILE_BYTES_MAX))) return;
-    if (await folder.writeOrPostpone(CONTROLLER_SETTINGS, text)) return;
+    if (await directory.writeOrPostpone(CONTROLLER_SETTINGS, text)) return;
   }
   // Delete the file, because missing settings cause a warning but stale ones would be trusted.
   if (disk.stat(file) !== undefined) await disk.unlink(file);

@@ -3,15 +3,15 @@ import { silentLogger, type Runtime } from "@naru/runtime";
 import type { ControllerSettings } from "../../config/controller-settings.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";
-import { CONTROLLER_SETTINGS, readSettings } from "../data-folder/controller-settings-file.ts";
-import type { Voter } from "../data-folder/format-folder.ts";
+import { CONTROLLER_SETTINGS, readSettings } from "../data-directory/controller-settings-file.ts";
+import type { Voter } from "../data-directory/format-directory.ts";
 import {
   formatMetaProperties,
   META_PROPERTIES,
   readMetaProperties,
   type MetaProperties,
-} from "../data-folder/meta-properties.ts";
-import { METADATA_FOLDER } from "../data-folder/partition-folders.ts";
+} from "../data-directory/meta-properties.ts";
+import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
 import { kraftVersion, kraftVoters } from "./control-records.ts";
 import { encodeControlBatch } from "./metadata-batch.ts";
 import { newSegment } from "./metadata-segments.ts";
@@ -48,7 +48,7 @@ export async function readNodes(
 ): Promise<{ readonly voters: readonly Voter[]; readonly brokerIds: readonly number[] }> {
   const { quorum, image } = await readStoredMetadata(
     disk,
-    `${path}/${METADATA_FOLDER}`,
+    `${path}/${METADATA_DIRECTORY}`,
     silentLogger,
   );
   const brokerIds = Array.from(image.brokers.values(), ({ id }) => id);
@@ -57,9 +57,9 @@ export async function readNodes(
 
 /** Returns the cluster metadata in a stopped node's directory, without changing any file. */
 export async function readImage({ disk }: Runtime, path: string): Promise<MetadataImage> {
-  const folder = `${path}/${METADATA_FOLDER}`;
-  if (disk.stat(folder) === undefined) return emptyImage;
-  return (await readStoredMetadata(disk, folder, silentLogger, { isReadOnly: true })).image;
+  const directory = `${path}/${METADATA_DIRECTORY}`;
+  if (disk.stat(directory) === undefined) return emptyImage;
+  return (await readStoredMetadata(disk, directory, silentLogger, { isReadOnly: true })).image;
 }
 
 /** Returns the settings of the controller that last ran in a directory, if it recorded them. */
@@ -80,8 +80,8 @@ export async function handOverQuorum(
   path: string,
   successor: Voter,
 ): Promise<void> {
-  const folder = `${path}/${METADATA_FOLDER}`;
-  const { quorum, end } = await readStoredMetadata(disk, folder, silentLogger);
+  const directory = `${path}/${METADATA_DIRECTORY}`;
+  const { quorum, end } = await readStoredMetadata(disk, directory, silentLogger);
   const joining = {
     ...successor,
     kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
@@ -99,8 +99,8 @@ export async function handOverQuorum(
     baseOffset += records.length;
     return encodeControlBatch(records, place);
   });
-  await replaceFile(disk, newSegment(folder, end.offset).path, Buffer.concat(batches));
+  await replaceFile(disk, newSegment(directory, end.offset).path, Buffer.concat(batches));
   // The quorum state still names the old voter as the leader.
-  const state = `${folder}/${QUORUM_STATE}`;
+  const state = `${directory}/${QUORUM_STATE}`;
   if (disk.stat(state) !== undefined) await disk.unlink(state);
 }

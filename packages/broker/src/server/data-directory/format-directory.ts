@@ -6,18 +6,18 @@ import {
   type ScramUpsertion,
 } from "../../controller/alter-scram-credentials.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { claimFolder } from "../../log/partition-metadata.ts";
-import { featuresOfNewFolders, type FeatureLevel } from "../../metadata/feature-levels.ts";
+import { claimDirectory } from "../../log/partition-metadata.ts";
+import { featuresOfNewDirectories, type FeatureLevel } from "../../metadata/feature-levels.ts";
 import { draftRecord } from "../../metadata/metadata-record.ts";
 import type { Quorum, SnapshotDraft } from "../metadata-log/snapshot-file.ts";
 import { encodeSnapshot, snapshotName } from "../metadata-log/snapshot-file.ts";
 import { META_PROPERTIES, formatMetaProperties } from "./meta-properties.ts";
-import { METADATA_FOLDER } from "./partition-folders.ts";
+import { METADATA_DIRECTORY } from "./partition-directories.ts";
 
 export const BOOTSTRAP_CHECKPOINT = "bootstrap.checkpoint";
 
 /** The settings for formatting a new data directory. */
-export interface NewFolder {
+export interface NewDirectory {
   readonly path: string;
   readonly clusterId: string;
   readonly nodeId: number;
@@ -28,7 +28,7 @@ export interface NewFolder {
   readonly voterEndpoint: VoterEndpoint | null;
   /** The initial voters of the quorum. Overrides `voterEndpoint`. */
   readonly voters?: readonly Voter[];
-  /** The initial feature levels of the cluster. Default: `featuresOfNewFolders`. */
+  /** The initial feature levels of the cluster. Default: `featuresOfNewDirectories`. */
   readonly features?: readonly FeatureLevel[] | undefined;
   /** The bootstrap records. Overrides `features`. */
   readonly records?: readonly MetadataRecordDraft[];
@@ -59,7 +59,7 @@ export const stockVoterEndpoint: VoterEndpoint = {
 };
 
 /** Returns the feature level records that `bootstrap.checkpoint` holds for a new cluster. */
-export function bootstrapRecords(features = featuresOfNewFolders): MetadataRecordDraft[] {
+export function bootstrapRecords(features = featuresOfNewDirectories): MetadataRecordDraft[] {
   return features.map(({ name, level }) =>
     draftRecord("FeatureLevelRecord", 0, { name, featureLevel: level }),
   );
@@ -69,22 +69,22 @@ export function bootstrapRecords(features = featuresOfNewFolders): MetadataRecor
  * Formats a data directory, like `kafka-storage format --standalone`. meta.properties is written
  * last, so after a crash the next startup formats the directory again from scratch.
  */
-export async function formatFolder(runtime: Runtime, folder: NewFolder): Promise<void> {
+export async function formatDirectory(runtime: Runtime, directory: NewDirectory): Promise<void> {
   const { disk } = runtime;
-  const { path, voterEndpoint, nodeId: voterId, directoryId: voterDirectoryId } = folder;
+  const { path, voterEndpoint, nodeId: voterId, directoryId: voterDirectoryId } = directory;
   const own =
     voterEndpoint === null ? [] : [{ voterId, voterDirectoryId, endpoints: [voterEndpoint] }];
-  const { voters = own } = folder;
-  if (voters.length > 0 || folder.users !== undefined) await writeBootstrap(runtime, folder);
+  const { voters = own } = directory;
+  if (voters.length > 0 || directory.users !== undefined) await writeBootstrap(runtime, directory);
   if (voters.length > 0) await formatMetadata(runtime, path, voters);
   await disk.syncFolder(path);
-  const meta = formatMetaProperties(folder);
+  const meta = formatMetaProperties(directory);
   await replaceFile(disk, `${path}/${META_PROPERTIES}`, Buffer.from(meta));
 }
 
 function writeBootstrap(
   { clock, crypto, disk }: Runtime,
-  { path, features, records: first = bootstrapRecords(features), users = [] }: NewFolder,
+  { path, features, records: first = bootstrapRecords(features), users = [] }: NewDirectory,
 ): Promise<void> {
   const records = [...first, ...users.map((user) => scramCredentialRecord(crypto, user))];
   return writeSnapshot(disk, `${path}/${BOOTSTRAP_CHECKPOINT}`, {
@@ -115,7 +115,7 @@ async function formatMetadata(
 ): Promise<void> {
   const { disk } = runtime;
   const timestampMs = runtime.clock.nowMs();
-  const metadata = `${path}/${METADATA_FOLDER}`;
+  const metadata = `${path}/${METADATA_DIRECTORY}`;
   disk.makeFolder(metadata);
   const origin = snapshotName({ endOffset: 0, epoch: 0 });
   await writeSnapshot(disk, `${metadata}/${origin}`, {
@@ -125,5 +125,5 @@ async function formatMetadata(
     quorum: dynamicQuorum(first),
     records: [],
   });
-  await claimFolder(disk, metadata, ONE_UUID);
+  await claimDirectory(disk, metadata, ONE_UUID);
 }

@@ -8,8 +8,8 @@ import {
 import type { MetadataRecord, MetadataRecordDraft } from "../../metadata/metadata-record.ts";
 import { readSnapshot, snapshotName } from "../metadata-log/snapshot-file.ts";
 import { DataFolderError } from "./data-folder-error.ts";
-import { BOOTSTRAP_CHECKPOINT, bootstrapRecords } from "./format-folder.ts";
-import { METADATA_FOLDER } from "./partition-folders.ts";
+import { BOOTSTRAP_CHECKPOINT, bootstrapRecords } from "./format-directory.ts";
+import { METADATA_DIRECTORY } from "./partition-directories.ts";
 
 /** A generous limit. The file holds only a few records, even with SCRAM users. */
 const BOOTSTRAP_BYTES_MAX = 16_777_216;
@@ -20,7 +20,7 @@ const BOOTSTRAP_BYTES_MAX = 16_777_216;
  * and earlier versions to `bootstrap.checkpoint`. As in Kafka, defaults apply if both are missing.
  */
 export function readBootstrapRecords(disk: Disk, path: string): readonly MetadataRecordDraft[] {
-  const origin = `${METADATA_FOLDER}/${snapshotName({ endOffset: 0, epoch: 0 })}`;
+  const origin = `${METADATA_DIRECTORY}/${snapshotName({ endOffset: 0, epoch: 0 })}`;
   for (const name of [origin, BOOTSTRAP_CHECKPOINT]) {
     const records = recordsIn(disk, `${path}/${name}`);
     if (records.length > 0) return records;

@@ -33,8 +33,8 @@ const ends = [
 type End = (typeof ends)[number];
 
 /** Populates a directory with each broker and opens it with both. All four results must match. */
-export const filledFolder: Suite = {
-  name: "filled-folder",
+export const filledDirectory: Suite = {
+  name: "filled-directory",
   about: "a data directory has the same records, offsets and transactions on both brokers",
   targets: bothTargets,
   needs: [apacheKafka, confluentKafka, command("kcat")],
@@ -47,7 +47,7 @@ export const filledFolder: Suite = {
     for (const end of ends) {
       let expected: readonly string[] | undefined;
       for (const filledBy of brokers) {
-        const data = path.join(context.folder, `${filledBy.name}-${end.end}`);
+        const data = path.join(context.directory, `${filledBy.name}-${end.end}`);
         await context.check(`${filledBy.name} is filled, and ${end.about}`, async () => {
           await fill(filledBy, data, end);
         });
@@ -66,8 +66,8 @@ export const filledFolder: Suite = {
   },
 };
 
-async function fill(target: Target, folder: string, { end, open: words }: End): Promise<void> {
-  await using broker = await target.start({ folder, settings });
+async function fill(target: Target, directory: string, { end, open: words }: End): Promise<void> {
+  await using broker = await target.start({ directory, settings });
   const all = [filler, broker.bootstrap, String(TRANSACTION_TIMEOUT_MS), ...words];
   assert.equal(await output(pythonCommand, all), "filled\n");
   await broker[end]();
@@ -75,15 +75,15 @@ async function fill(target: Target, folder: string, { end, open: words }: End): 
 
 /** Opens a copy of the directory, so that each broker starts from the same state. */
 async function open(
-  { folder, note }: SuiteContext,
+  { directory, note }: SuiteContext,
   target: Target,
   { data, tools, end }: { data: string; tools: KafkaTools; end: End },
 ): Promise<string[]> {
-  const copy = path.join(folder, "copy");
+  const copy = path.join(directory, "copy");
   fs.rmSync(copy, { recursive: true, force: true });
   fs.cpSync(data, copy, { recursive: true });
   if (target === kafkaTarget && end.end === "kill") await recoverWithoutAborting(copy);
-  await using broker = await target.start({ folder: copy, settings });
+  await using broker = await target.start({ directory: copy, settings });
   const facts = await factsOf(broker, tools, { limitMs: FACTS_LIMIT_MS });
   assert.equal(await countCommitted(broker), COMMITTED);
   note(`${facts.length} lines are the same`);
@@ -98,9 +98,12 @@ async function open(
  * If it aborts a transaction meanwhile, it treats the leaderless partitions as deleted and skips
  * their markers. The transaction then hangs.
  */
-async function recoverWithoutAborting(folder: string): Promise<void> {
+async function recoverWithoutAborting(directory: string): Promise<void> {
   const suspended = { "transaction.abort.timed.out.transaction.cleanup.interval.ms": "600000" };
-  await using broker = await kafkaTarget.start({ folder, settings: { ...settings, ...suspended } });
+  await using broker = await kafkaTarget.start({
+    directory,
+    settings: { ...settings, ...suspended },
+  });
   await broker.stop();
 }
 

@@ -6,10 +6,10 @@ import { SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 
 import { TOPIC_ID } from "../../log/log.fixture.ts";
 import { readTopicId, writeTopicId } from "../../log/partition-metadata.ts";
-import { parsePartitionFolder } from "./partition-folders.ts";
+import { parsePartitionDirectory } from "./partition-directories.ts";
 import { replaceHardLinks } from "./replace-hard-links.ts";
 
-const LOG = { ...parsePartitionFolder("orders-0")!, path: "/orders-0", topicId: TOPIC_ID };
+const LOG = { ...parsePartitionDirectory("orders-0")!, path: "/orders-0", topicId: TOPIC_ID };
 
 for (const code of ["ENOSPC", "EACCES", "EIO"] as const) {
   test(`${code} at any step is only logged, and a power loss there keeps the topic ID`, async () => {

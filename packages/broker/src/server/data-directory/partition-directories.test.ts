@@ -5,12 +5,12 @@ import { topicId, withTopic } from "../../apis/api.fixture.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { emptyImage } from "../../metadata/metadata-image.ts";
 import { readTopicId } from "../../log/partition-metadata.ts";
-import { parsePartitionFolder, strayReason } from "./partition-folders.ts";
+import { parsePartitionDirectory, strayReason } from "./partition-directories.ts";
 
 test("a log is stray unless the metadata assigns its topic id and partition to the broker", () => {
   const { topics } = withTopic(emptyImage, "orders", [{ replicas: [5, 7] }, { replicas: [5, 6] }]);
   const reason = (name: string, id: string | undefined): string =>
-    strayReason({ ...parsePartitionFolder(name)!, topicId: id }, topics, 7) ?? "not stray";
+    strayReason({ ...parsePartitionDirectory(name)!, topicId: id }, topics, 7) ?? "not stray";
 
   assert.equal(reason("orders-0", topicId("o")), "not stray");
   assert.match(reason("orders-1", topicId("o")), /broker 7 is not among its replicas/);
