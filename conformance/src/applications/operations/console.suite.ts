@@ -87,11 +87,8 @@ export const consoleSuite: Suite = {
       for (const text of [/This data is .* old/, "billing"]) await visitor.sees(text);
       await visitor.audit("outage");
     });
-    await using again = await target.start({
-      settings,
-      directory: broker.directory,
-      port: broker.port,
-    });
+    const restart = { settings, directory: broker.directory, port: broker.port };
+    await using again = await target.start(restart);
     await check("the console reconnects to its broker", () => visitor.sees(/^Connected/));
     await check("the search finds one topic among many", () =>
       findTopicAmongMany(visitor, kafka, isLong ? 10_000 : 120),
