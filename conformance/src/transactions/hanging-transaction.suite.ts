@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
+import { naruCommand } from "@naru/harness/brokers/naru";
 import type { RunningBroker } from "@naru/harness/brokers/target";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
@@ -79,8 +80,20 @@ export const hangingTransaction: Suite = {
     await check("find-hanging finds nothing after the abort", async () => {
       assert.deepEqual(rowsOf(await run("find-hanging --broker-id 1")), []);
     });
+    await check("naru transaction abort also ends a hanging transaction", () =>
+      abortWithNaru(connection, broker.bootstrap),
+    );
   },
 };
+
+async function abortWithNaru(connection: WireConnection, bootstrap: string): Promise<void> {
+  assert.equal(await produceWithoutAdding(connection, "hanging-too"), "NONE");
+  assert.equal(await lastStableOffset(connection, at), 5);
+
+  const flags = [`--bootstrap-server=${bootstrap}`, "--partition=payments:0", "--start-offset=5"];
+  await output(naruCommand, ["transaction", "abort", ...flags]);
+  assert.equal(await lastStableOffset(connection, at), 8);
+}
 
 /** Sends an hour-old transactional batch without adding its partition to the transaction. */
 async function produceWithoutAdding(

@@ -1,10 +1,20 @@
-import { findTransaction, PublicAdmin, throwFirstFailure, type Cluster } from "@naru/client/tools";
+import {
+  findTransaction,
+  PublicAdmin,
+  throwFirstFailure,
+  type Cluster,
+  type OpenTransaction,
+} from "@naru/client/tools";
+import { producerIdOf } from "@naru/protocol";
+import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import { nameOf } from "../name-of.ts";
 import { withCluster, type Services } from "../services.ts";
 import { noTopic } from "../topic/no-topic.ts";
 import { noTransactionalId } from "./no-transactional-id.ts";
 import type { AbortOptions } from "./transaction-options.ts";
+
+const CHECK_TIMEOUT_MS = 5_000;
 
 /** Runs `transaction abort`. Returns 0 if the transaction was aborted. */
 export async function abortTransaction(
@@ -69,6 +79,15 @@ async function abortHanging(
       `offsets of open transactions: ${starts === "" ? "none" : starts}.`
     );
   }
+
+  const id = await committableId(cluster, { ...where, producer });
+  if (id !== undefined) {
+    return (
+      `This transaction is not hanging. Transactional ID '${id}' could still commit it without ` +
+      `its records in ${nameOf(where)}. Use --id to abort the whole transaction.`
+    );
+  }
+
   const { producerId, exactProducerId, producerEpoch, coordinatorEpoch } = producer;
   const spec = {
     producerId,
@@ -78,4 +97,27 @@ async function abortHanging(
   };
   await admin.abortTransaction({ ...where, ...spec });
   return undefined;
+}
+
+/** Returns the transactional ID whose coordinator can still commit an open transaction. */
+async function committableId(cluster: Cluster, open: OpenTransaction): Promise<string | undefined> {
+  const admin = new PublicAdmin(cluster);
+  const options = { timeoutMs: CHECK_TIMEOUT_MS };
+
+  try {
+    const [listed] = await admin.listTransactions({
+      ...options,
+      producerIds: [producerIdOf(open.producer)],
+      states: ["Ongoing", "PrepareCommit"],
+    });
+    if (listed === undefined) return undefined;
+
+    const described = await admin.describeTransactions([listed.transactionalId], options);
+    return described.find(({ partitions }) => partitions.map(nameOf).includes(nameOf(open)))
+      ?.transactionalId;
+  } catch (error) {
+    // Operators need this command most when a coordinator is unavailable.
+    cluster.logger.warn(`Cannot check that the transaction is hanging. ${messageOf(error)}`);
+    return undefined;
+  }
 }

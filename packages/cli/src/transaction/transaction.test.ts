@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Kafka } from "@naru/client";
 import { CommandRig } from "../command.fixture.ts";
 
 test("a fenced transactional ID is listed and described with no open transaction", async () => {
@@ -36,6 +37,20 @@ test("abort --id fails for an unknown ID and does not create it", async () => {
   const rig = await CommandRig.start();
   assert.equal((await rig.line("transaction abort --id tyop")).code, 1);
   assert.equal((await rig.line("transaction list --json")).out, "[]\n");
+});
+
+test("abort --partition rejects a transaction that can still commit", async () => {
+  const rig = await CommandRig.start();
+  await rig.line("topic create orders");
+  const kafka = new Kafka({ runtime: rig.sim });
+  const tx = await rig.sim.run(kafka.producer({ transactionalId: "pay-0" }).beginTransaction());
+  await rig.sim.run(tx.send({ topic: "orders", partition: 0, value: "paid" }));
+
+  const { code, err } = await rig.line("transaction abort --partition orders:0 --start-offset 0");
+  await rig.sim.run(tx.commit().then(() => kafka.close()));
+
+  assert.equal(code, 1);
+  assert.match(err, /not hanging.*'pay-0'.*--id/);
 });
 
 test("find-hanging and list report empty results", async () => {
