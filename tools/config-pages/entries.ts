@@ -57,6 +57,7 @@ function factsOf(definition: ConfigDefinition): Facts {
   return {
     Default: defaultCell(definition),
     "Valid values": definition.valid && ruleCell(definition.valid).replace(/^of /, "any of "),
+    "Unsupported values": definition.notYetValues?.map((value) => `\`${value}\``).join(", "),
     Importance: definition.importance,
   };
 }

@@ -14,7 +14,10 @@ type RebalanceCallback = (partitions: readonly TopicPartition[]) => void | Promi
 
 /** Kafka's consumer configuration keys in camel case, plus the topics to consume. */
 export interface ConsumerOptions<T extends string | Topic = string> extends ConsumerKeys {
-  /** Topics to subscribe to: a list, a RegExp, or a `{ pattern }` that the broker matches. */
+  /**
+   * Topics to subscribe to: a list or a RegExp. A group with `groupProtocol: "consumer"` can also
+   * use a `{ pattern }` that the broker matches.
+   */
   readonly topics?: Topics<T> | undefined;
   /**
    * Awaited before records of the assigned partitions are delivered. The list is empty if the group

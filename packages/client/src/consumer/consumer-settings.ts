@@ -72,7 +72,7 @@ export function consumerSettings(
 ): ConsumerSettings {
   const {
     partitionAssignmentStrategy: strategy,
-    outOfRange = "reset",
+    outOfRange,
     maxDecompressedBatchBytes,
     groupId,
     flowControl,
@@ -101,7 +101,7 @@ export function consumerSettings(
   return {
     ...values,
     autoOffsetReset: parseOffsetReset(values.autoOffsetReset) ?? "latest",
-    outOfRange,
+    outOfRange: checkedOutOfRange(outOfRange ?? "reset"),
     flowControl,
     growsFetches: keys.maxPartitionFetchBytes === undefined,
     maxDecompressedBatchBytes: checkedBatchLimit(maxDecompressedBatchBytes),
@@ -116,6 +116,13 @@ const resetCheck: ConfigCheck<Values> = {
       ? `autoOffsetReset is ${autoOffsetReset}, expected earliest, latest, none or by_duration:PT1H.`
       : undefined,
 };
+
+function checkedOutOfRange(value: string): ConsumerSettings["outOfRange"] {
+  if (value === "reset" || value === "nearest") return value;
+
+  const problem = `outOfRange is ${value}, expected reset or nearest.`;
+  throw new ConfigError([{ key: "outOfRange", source: "consumer options", problem }]);
+}
 
 const INT32_MAX = 2 ** 31 - 1;
 

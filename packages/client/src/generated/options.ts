@@ -159,7 +159,8 @@ export interface ProducerOptions {
   readonly maxInFlightRequestsPerConnection?: number | undefined;
   /**
    * Maximum time to wait for a response. On timeout, the connection is closed. A longer value
-   * that is inherited from the client is shortened to fit delivery.timeout.ms.
+   * that is inherited from the client is shortened to fit delivery.timeout.ms, but not below 30
+   * seconds.
    *
    * Kafka: `request.timeout.ms`. Default: `30000`.
    */

@@ -174,7 +174,8 @@ export const producerConfigs = {
     state: "has-effect",
     doc:
       "Maximum time to wait for a response. On timeout, the connection is closed. A longer " +
-      "value that is inherited from the client is shortened to fit delivery.timeout.ms.",
+      "value that is inherited from the client is shortened to fit delivery.timeout.ms, but " +
+      "not below 30 seconds.",
   },
   "retry.backoff.ms": {
     type: "long",

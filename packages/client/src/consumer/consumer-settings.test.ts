@@ -1,0 +1,9 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { consumerSettings } from "./consumer-settings.ts";
+
+test("a misspelled outOfRange is rejected", () => {
+  assert.throws(() => consumerSettings({ outOfRange: "nearst" as never }), /reset or nearest/);
+  assert.equal(consumerSettings({ outOfRange: "nearest" }).outOfRange, "nearest");
+  assert.equal(consumerSettings({}).outOfRange, "reset");
+});
