@@ -61,7 +61,7 @@ export const container: Suite = {
           await useBroker(image, { KAFKA_NODE_ID_COMMAND: "echo $((2 + 3))" }, port),
           /Starting broker 5 .*\/own\./,
         );
-        fs.rmSync(directory, { recursive: true });
+        fs.rmSync(mounted, { recursive: true });
       },
     );
     await check("a Bitnami volume is used unless the image's own volume has data", () =>
