@@ -4,6 +4,7 @@ import {
   throwFirstFailure,
   type Cluster,
   type OpenTransaction,
+  type TopicPartition,
 } from "@naru/client/tools";
 import { producerIdOf } from "@naru/protocol";
 import { messageOf } from "@naru/runtime";
@@ -51,7 +52,7 @@ async function abortOf(cluster: Cluster, id: string): Promise<string | undefined
   return undefined;
 }
 
-/** Aborts the transaction that starts at `startOffset`, or returns an error message. */
+/** Validates the flags and aborts a hanging transaction, or returns an error message. */
 async function abortHanging(
   cluster: Cluster,
   word: string,
@@ -68,6 +69,15 @@ async function abortHanging(
   if (!view.partitions.some(({ index }) => index === where.partition)) {
     return `--partition: '${word}' does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
   }
+  return abortAt(cluster, where, startOffset);
+}
+
+/** Aborts the transaction that starts at `startOffset`, or returns an error message. */
+async function abortAt(
+  cluster: Cluster,
+  where: TopicPartition,
+  startOffset: number,
+): Promise<string | undefined> {
   const admin = new PublicAdmin(cluster);
   const [found] = await admin.describeProducers([where]).catch(throwFirstFailure);
   const open = found?.producers.filter((each) => each.transactionStartOffset !== undefined) ?? [];
