@@ -10,7 +10,7 @@ export const PARTITIONS = 40;
 export const RECORDS = 80;
 export const LIMIT_BYTES = 4 * MIB;
 /** One batch over the limit, compiled code, and the broker's read buffers. */
-export const SLACK_BYTES = 10 * MIB;
+export const SLACK_BYTES = 7 * MIB;
 
 export function assertWithinLimit(beforeBytes: number): void {
   const heldBytes = liveBytes() - beforeBytes;

@@ -39,6 +39,21 @@ for (const [what, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 
   });
 }
 
+test("a record drops its copies while it waits for a retry, and a running record keeps them", () => {
+  const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
+  worker.startAt({ offset: 0, done: [] });
+  const deliveries = deliveriesOf([0, 1].map((offset) => ({ offset, key: "k" })));
+  const dropped: number[] = [];
+  for (const { record } of deliveries)
+    Object.assign(record, { dropCopies: () => dropped.push(record.offset) });
+  worker.add(deliveries);
+
+  worker.take();
+  worker.park(worker.take()!);
+
+  assert.deepEqual(dropped, [1]);
+});
+
 test("a batch's bytes stay counted until its last record is done", () => {
   const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
   worker.startAt({ offset: 0, done: [] });

@@ -206,6 +206,7 @@ export class PartitionWorker implements TopicPartition {
 
   /** Parks a delivery until its next attempt. Later deliveries in its lane wait too. */
   park(delivery: Delivery): void {
+    dropCopies(delivery);
     this.#endInProgress(delivery);
   }
 
@@ -235,6 +236,7 @@ export class PartitionWorker implements TopicPartition {
    */
   split(batch: Delivery, remaining: readonly Delivery[]): void {
     const { previous, next, lane, memory } = batch;
+    dropCopies(batch);
 
     this.#rangeCount -= this.#countRangesAfter([previous, batch]);
     let before = previous;
@@ -426,6 +428,11 @@ export const DELIVERY_BYTES = 400;
 
 /** Only the consumer's own records have these members. Their size includes the headers. */
 type OwnRecord = RawRecord & { readonly sizeBytes?: number; dropCopies?(): void };
+
+/** Frees the keys, values and headers that an attempt copied, which `bytes` does not count. */
+function dropCopies(delivery: Delivery): void {
+  for (const record of recordsOf(delivery)) (record as OwnRecord).dropCopies?.();
+}
 
 function sizeOf(record: OwnRecord): number {
   return record.sizeBytes ?? record.serializedKeySize + record.serializedValueSize;

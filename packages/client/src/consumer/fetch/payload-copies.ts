@@ -30,6 +30,11 @@ export class PayloadCopies {
     }
     return Buffer.from(this.#memory, at + this.#shift, length);
   }
+
+  /** Releases the last copy if it has no bytes after `end`. It retains a slab of Node's pool. */
+  releaseUpTo(end: number): void {
+    if (this.#to <= end) this.#memory = undefined;
+  }
 }
 
 /** Returns a copy whose bytes are not shared with any other copy. */

@@ -166,6 +166,7 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
     this.#key = UNREAD;
     this.#value = UNREAD;
     this.#headers = undefined;
+    this.#source.copies.releaseUpTo(this.#keyAt + this.#sizeBytes);
   }
 
   toJSON(): object {
