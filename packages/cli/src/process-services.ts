@@ -1,9 +1,10 @@
 import * as fs from "node:fs";
+import type * as Client from "@naru/client/tools";
 import { decodeText } from "@naru/config";
 import { escapeControls, silentLogger } from "@naru/runtime";
 import type { Services } from "./services.ts";
 import { userShell } from "./shell.ts";
-import { stopSignal } from "./stop-signal.ts";
+import { exitOnSignal, stopSignal } from "./stop-signal.ts";
 
 /** Creates the `Services` for a real process. The client is imported on first use. */
 export async function processServices(): Promise<Services> {
@@ -11,19 +12,33 @@ export async function processServices(): Promise<Services> {
   const runtime = nodeRuntime();
   const logger = { ...silentLogger, warn: logToStderr, error: logToStderr };
   const own = { runtime, clientId: "naru-cli", logger };
+
+  let handlesStop = false;
+  const interrupt = (): void => {
+    if (stopSignal.aborted && !handlesStop) exitOnSignal(stopSignal.reason);
+  };
+  const importClient = async (): Promise<typeof Client> => {
+    interrupt();
+    stopSignal.addEventListener("abort", interrupt);
+    return import("@naru/client/tools");
+  };
+
   return {
     runtime,
     connect: async (bootstrapServers, { endpoints, ...options } = {}) => {
-      const { clusterOf } = await import("@naru/client/tools");
+      const { clusterOf } = await importClient();
       return clusterOf({ ...own, ...options, bootstrapServers }, endpoints);
     },
     kafka: async (bootstrapServers, options) => {
-      const { Kafka } = await import("@naru/client/tools");
+      const { Kafka } = await importClient();
       return new Kafka({ ...own, ...options, bootstrapServers });
     },
     readFile: (path) => fs.createReadStream(path),
     readText: async (path) => decodeText(await fs.promises.readFile(path), path),
-    stop: stopSignal,
+    get stop() {
+      handlesStop = true;
+      return stopSignal;
+    },
     commandName: commandName(),
   };
 }

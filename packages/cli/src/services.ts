@@ -22,7 +22,10 @@ export interface Services {
   readFile(path: string): AsyncIterable<Uint8Array>;
   /** Reads a text file in any of the encodings that `decodeText` accepts. */
   readonly readText: (path: string) => Promise<string>;
-  /** Aborts on SIGINT or SIGTERM, with the signal as its reason. A second signal exits at once. */
+  /**
+   * Aborts on SIGINT or SIGTERM, with the signal as its reason. A second signal exits at once. So
+   * does the first, if the command uses a client and has not read this property.
+   */
   readonly stop: AbortSignal;
   /** The command name to print in examples, such as `npx naru`. */
   readonly commandName: string;

@@ -7,7 +7,7 @@ let isInRepeatWindow = false;
 for (const signal of ["SIGINT", "SIGTERM"] as const) {
   process.on(signal, () => {
     if (isInRepeatWindow) return;
-    if (stop.signal.aborted) process.exit(signal === "SIGINT" ? 130 : 143);
+    if (stop.signal.aborted) exitOnSignal(signal);
 
     isInRepeatWindow = true;
     // oxlint-disable-next-line no-restricted-globals -- no Runtime is loaded yet
@@ -23,3 +23,8 @@ if (process.connected) process.on("disconnect", () => stop.abort("SIGTERM"));
  * because PID 1 in a container ignores signals that have no handler.
  */
 export const stopSignal: AbortSignal = stop.signal;
+
+/** Exits with the code that a shell reports for the signal. */
+export function exitOnSignal(signal: unknown): void {
+  process.exit(signal === "SIGINT" ? 130 : 143);
+}

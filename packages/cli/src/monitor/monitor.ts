@@ -46,8 +46,9 @@ export async function watch(
       );
     return outcomes.every(({ failure }) => failure === null) ? 0 : 1;
   }
+  const { stop } = services;
   const untilStopped = async (): Promise<void> => {
-    if (!services.stop.aborted) await once(services.stop, "abort");
+    if (!stop.aborted) await once(stop, "abort");
   };
   // Limit heap growth. On a machine with much memory, V8 allows four times the live size.
   setFlagsFromString("--heap-growing-percent=15");
