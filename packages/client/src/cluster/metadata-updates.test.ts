@@ -32,3 +32,31 @@ test("close leaves no timer running after a metadataChanged callback has request
   await clock.runUntilIdle();
   assert.equal(clock.monotonicMs(), 0);
 });
+
+for (const [code, expected] of [
+  ["CONNECTION_FAILED", 3],
+  ["SASL_AUTHENTICATION_FAILED", 1],
+] as const) {
+  test(`a refresh that fails with ${code} has ${expected} attempts in 25 s`, async () => {
+    const clock = new SimulatedClock();
+    let requestCount = 0;
+    const updates = new MetadataUpdates({
+      metadata: new Metadata(),
+      clock,
+      logger: silentLogger,
+      metadataMaxAgeMs: 300_000,
+      retryBackoffMs: 100,
+      requestMetadata: async () => {
+        requestCount += 1;
+        throw Object.assign(new Error("failed"), { code });
+      },
+    });
+    updates.follow({ followedTopics: ["t"] });
+
+    await updates.update();
+    clock.schedule(25_000, () => updates.close());
+    await clock.runUntilIdle();
+
+    assert.equal(requestCount, expected);
+  });
+}

@@ -26,6 +26,9 @@ export interface MetadataUpdatesOptions {
   ): Promise<ClusterView>;
 }
 
+/** Delay before a failed refresh is retried, if no caller requests an update sooner. */
+const RETRY_MS = 10_000;
+
 /** The topics of the next metadata update, and the promise that its callers await. */
 class Round {
   readonly names = new Set<string>();
@@ -146,8 +149,10 @@ export class MetadataUpdates {
     for (const follower of this.#followers) follower.metadataChanged?.();
     if (this.#next !== undefined) this.#begin();
     else if (!this.#isClosed) {
+      const isRetry = this.#hasFailed && this.refusal === undefined;
+      const waitMs = isRetry ? Math.min(metadataMaxAgeMs, RETRY_MS) : metadataMaxAgeMs;
       this.#timer?.cancel();
-      this.#timer = clock.schedule(metadataMaxAgeMs, () => void this.#refreshFollowedTopics());
+      this.#timer = clock.schedule(waitMs, () => void this.#refreshFollowedTopics());
     }
   }
 
