@@ -3,6 +3,7 @@ import type { SaslOptions } from "@naru/connection";
 import type { Logger, Runtime, TlsOptions } from "@naru/runtime";
 import { nodeRuntime, stderrLogger } from "@naru/runtime/node";
 import { Cluster, type ClusterOptions } from "./cluster/cluster.ts";
+import { completeLogger } from "./complete-logger.ts";
 import type { ClientKeyOptions, ConsumerKeyOptions } from "./generated/options.ts";
 import { clientConfigs } from "./options/client-configs.ts";
 import type { ProducerOptions } from "./producer/producer-options.ts";
@@ -45,7 +46,7 @@ export function clusterOf(
       timeoutMs: values.defaultApiTimeoutMs,
     },
     runtime: runtime ?? nodeRuntime(),
-    logger: logger ?? stderrLogger(),
+    logger: completeLogger(logger ?? stderrLogger(), stderrLogger()),
     tls: ssl === true ? {} : ssl === false ? undefined : ssl,
     sasl,
   });

@@ -230,6 +230,32 @@ test("a long poll does not delay a partition that is assigned later", async () =
   });
 });
 
+for (const [kind, options] of Object.entries(kinds)) {
+  test(`a consumer ${kind} reads an assignment that was not awaited`, async () => {
+    await besideBroker(1, async (_, kafka) => {
+      await write(kafka, { partitions: 1, count: 3 });
+      const consumer = kafka.consumer({ ...options, autoOffsetReset: "earliest" });
+
+      void consumer.assign([{ topic: "t", partition: 0 }]);
+
+      assert.equal((await consumer.poll({ timeoutMs: 20_000 })).length, 3);
+      assert.deepEqual(await consumer.poll({ timeoutMs: 20_000 }), []);
+      assert.equal(consumer.groupMetadata().memberId, "");
+    });
+  });
+}
+
+test("spreading consumed headers into an object fails with the correct form", async () => {
+  await besideBroker(1, async (_, kafka) => {
+    const producer = kafka.producer();
+    await producer.send({ topic: "t", value: "x", headers: { a: "1" } });
+    const [record] = await kafka.consumer(earliest).poll();
+    const headers = Object.fromEntries(Object.entries(record!.headers)) as never;
+
+    await assert.rejects(producer.send({ topic: "t", value: "x", headers }), /\[\.\.\.record\.h/);
+  });
+});
+
 test("a missing topic is logged once, and consumed when it is created", async () => {
   await besideBroker(1, async (sim, kafka) => {
     const told: string[] = [];

@@ -122,12 +122,15 @@ export class Membership implements PartitionOwner {
 
   async assign(partitions: readonly TopicPartition[]): Promise<void> {
     this.#choose("assign");
+    // A poll must not join the group, even if the caller does not await the assignment.
+    this.#isStarted = true;
+
     const { cluster, settings } = this.#options;
     await cluster.updates.update(
       partitions.map(({ topic }) => topic),
       { allowAutoTopicCreation: settings.allowAutoCreateTopics },
     );
-    this.#isStarted = true;
+
     this.#isAssigned = true;
     const kept = new Set(partitions.map(({ topic, partition }) => `${topic}-${partition}`));
     const gone = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));

@@ -162,8 +162,12 @@ function headersToWrite(headers: HeadersInit): HeaderToWrite[] {
   const pairs = Symbol.iterator in headers ? headers : Object.entries(headers);
   return Array.from(pairs, ([key, value]) => {
     if (value === null || isPayload(value)) return { key, value };
+
+    const hint = Array.isArray(value)
+      ? ' To copy or repeat headers, pass pairs, as in [...record.headers, ["name", "value"]].'
+      : "";
     throw new TypeError(
-      `header ${key}: its value is of type ${typeof value}, expected a string, bytes or null.`,
+      `header ${key}: its value is of type ${typeof value}, expected a string, bytes or null.${hint}`,
     );
   });
 }
