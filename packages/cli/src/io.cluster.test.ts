@@ -6,6 +6,8 @@ import { getEventListeners, once } from "node:events";
 import * as path from "node:path";
 import { after, test } from "node:test";
 import { startBroker, type Broker } from "@naru/broker";
+import { Kafka } from "@naru/client";
+import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { processIo } from "./io.ts";
 
 const main = path.join(import.meta.dirname, "main.ts");
@@ -15,6 +17,7 @@ let broker: Broker | undefined;
 after(async () => {
   for (const child of children) child.kill("SIGKILL");
   await broker?.close();
+  removeAllDirectories();
 });
 
 function naru(server: string, line: string): ChildProcess {
@@ -65,3 +68,32 @@ test("a write that waits for drain does not leak an abort listener", async (t) =
   await written;
   assert.deepEqual(getEventListeners(io.outputEnded, "abort"), []);
 });
+
+for (const [name, script, message] of [
+  ["a short write", 'ulimit -f 2; "$@" >out; echo "exit $?" >&2', /incomplete. EFBIG.*\nexit 1/],
+  ["a closed pipe", '"$@" | true', /^$/],
+] as const) {
+  test(
+    `records lost to ${name} are not committed`,
+    { skip: process.platform === "win32" },
+    async () => {
+      await using own = await startBroker({ config: { "group.initial.rebalance.delay.ms": 0 } });
+      await using kafka = new Kafka(own.clientOptions());
+      await kafka.producer().send({ topic: "t", value: "x".repeat(10_000) });
+
+      const line = `consume t --group g --from-beginning --exit-at-end --bootstrap-server ${own.bootstrapServers}`;
+      const words = [process.execPath, "--conditions=@naru/source", main, ...line.split(" ")];
+      const env = { ...process.env, NODE_DISABLE_COMPILE_CACHE: "1" };
+      const child = spawn("sh", ["-c", script, "sh", ...words], {
+        cwd: newDirectory("output"),
+        env,
+      });
+
+      assert.match((await child.stderr.toArray()).join(""), message);
+      const [committed] = await kafka
+        .consumer({ groupId: "g" })
+        .committed([{ topic: "t", partition: 0 }]);
+      assert.equal(committed?.offset ?? 0, 0);
+    },
+  );
+}

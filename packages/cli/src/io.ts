@@ -1,5 +1,6 @@
 import { once } from "node:events";
-import { escapeControls } from "@naru/runtime";
+import * as fs from "node:fs";
+import { escapeControls, messageOf } from "@naru/runtime";
 
 /** The standard streams of a command. Tests inject their own implementation. */
 export interface Io {
@@ -40,11 +41,29 @@ export function processIo(): Io {
   const { stdout, stderr } = process;
   const end = new AbortController();
   const { signal: outputEnded } = end;
+  const fail = (error: unknown): void => {
+    stderr.write(`naru: the output is incomplete. ${messageOf(error)}\n`);
+    process.exit(1);
+  };
+
   // Do not exit on a closed pipe. The command may need to finish a change or leave a group.
   stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code === "EPIPE" || (error.code === "EIO" && stdout.isTTY)) end.abort();
-    else if (!outputEnded.aborted) process.exit(1);
+    else if (!outputEnded.aborted) fail(error);
   });
+
+  // Node's stream for a file ignores short writes, which a nearly full disk causes.
+  const isFile = stdout.fd !== undefined && fs.fstatSync(stdout.fd).isFile();
+  const write = (data: string | Uint8Array): boolean => {
+    if (!isFile) return outputEnded.aborted || stdout.write(data);
+    try {
+      fs.writeFileSync(stdout.fd, data);
+    } catch (error) {
+      fail(error);
+    }
+    return true;
+  };
+
   let progressLength = 0;
   // Progress is suppressed once records go to the terminal, because the two would interleave.
   let isMixed = false;
@@ -53,16 +72,14 @@ export function processIo(): Io {
     progressLength = 0;
   };
   return {
-    out: (line) => {
-      if (!outputEnded.aborted) stdout.write(`${plainLine(line)}\n`);
-    },
+    out: (line) => void write(`${plainLine(line)}\n`),
     err: (line) => {
       clearProgress();
       stderr.write(`${plainLines(line)}\n`);
     },
     write: async (bytes) => {
       isMixed ||= stdout.isTTY;
-      if (outputEnded.aborted || stdout.write(bytes)) return;
+      if (write(bytes)) return;
       // The listener above handles errors.
       await once(stdout, "drain", { signal: outputEnded }).catch(() => {});
     },

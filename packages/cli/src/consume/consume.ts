@@ -29,7 +29,7 @@ export async function consume(
       progress.count(partition, (key?.length ?? 0) + (value?.length ?? 0));
     }
     await io.write(Buffer.concat(records.map(format)));
-    return records.length;
+    return io.outputEnded.aborted ? 0 : records.length;
   };
   const idleMs = options.timeout ?? Number.POSITIVE_INFINITY;
   const ends = {

@@ -78,6 +78,6 @@ export class Consumption {
     }
     this.#count += done;
     await io.write(Buffer.concat(parts));
-    return done;
+    return io.outputEnded.aborted ? 0 : done;
   }
 }
