@@ -10,6 +10,7 @@ import { appendContextOf } from "./append-validation.ts";
 import { BackgroundWrite } from "./background-write.ts";
 import { RESERVE_REACHED } from "./disk-reserve.ts";
 import type { LogCore } from "./log-core.ts";
+import { warnIfExpired } from "./retention.ts";
 import type { EpochEntry } from "./leader-epoch-cache.ts";
 import type { AppendClaim, ProducerVerdict } from "./append-rules/producer-rules.ts";
 import type { AbortedTransaction } from "./transaction-index.ts";
@@ -60,6 +61,7 @@ export class LogWriter implements StagedLog {
   #outcomes: WriteOutcome[] = [];
   /** Ensures that a full disk is logged once instead of on every append. */
   #isDiskFull = false;
+  #hasWarnedOfExpiry = false;
   #abortedTransactions: AbortedTransaction[] = [];
   #epochsBefore: readonly EpochEntry[] | undefined;
   #backgroundWrite: BackgroundWrite | undefined;
@@ -103,6 +105,7 @@ export class LogWriter implements StagedLog {
     });
     if (offsets === undefined) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
 
+    this.#hasWarnedOfExpiry ||= warnIfExpired(core, appendTimeMs ?? valid.maxTimestamp, nowMs);
     return acceptedAppend(offsets, {
       logAppendTimeMs: appendTimeMs ?? -1,
       logStartOffset: core.logStartOffset,

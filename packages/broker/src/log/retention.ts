@@ -39,6 +39,25 @@ export function prepareRetention(core: LogCore, nowMs: number): boolean {
   return count > 0 || belowStartCount(core) > 0;
 }
 
+/** Warns if a new batch is already past the retention time, and returns whether it is. */
+export function warnIfExpired(
+  core: LogCore,
+  timestamp: number | undefined,
+  nowMs: number,
+): boolean {
+  const { cleanupDelete, retentionMs } = core.config;
+  if (timestamp === undefined || timestamp < 0) return false;
+  if (!cleanupDelete || retentionMs < 0 || nowMs - timestamp <= retentionMs) return false;
+
+  core.parts.logger.warn(
+    `${core.parts.name}: new records are dated ${new Date(timestamp).toISOString()}, which is ` +
+      `older than retention.ms=${retentionMs}. The next retention check can delete them. Send ` +
+      "timestamps in milliseconds. To keep old records, increase retention.ms, or set " +
+      "message.timestamp.type=LogAppendTime before you send them.",
+  );
+  return true;
+}
+
 function expiredCount(core: LogCore, nowMs: number): number {
   const { retentionMs } = core.config;
   if (retentionMs < 0) return 0;

@@ -412,7 +412,7 @@ export class BrokerStartup {
     await logs.endRecovery();
     this.#throwIfFailed();
 
-    for (const warning of [logs.describeRecovery(), configs.describeOverriddenMinIsr()]) {
+    for (const warning of [logs.describeRecovery(), ...configs.describeDynamicOverrides()]) {
       if (warning !== undefined) this.#options.logger.warn(warning);
     }
   }

@@ -1,6 +1,7 @@
 import type { ConsumerGroupConfig } from "../coordinator/group/group-config.ts";
 import { resolveBrokerConfig, type BrokerConfig } from "../config/broker-config.ts";
 import type { BrokerConfigLayers, ConfigTexts } from "../config/config-layers.ts";
+import { describeDynamicOverrides } from "../config/dynamic-overrides.ts";
 import { effectiveGroupConfig } from "../config/group-config.ts";
 import { effectiveShareGroupConfig, type ShareGroupConfig } from "../config/share-group-config.ts";
 import { effectiveTopicConfig, type TopicConfig } from "../config/topic-config.ts";
@@ -56,16 +57,8 @@ export class ClusterConfigs {
     this.#topics = new WeakMap();
   }
 
-  /** Returns a warning if the cluster-wide min.insync.replicas overrides the static setting. */
-  describeOverriddenMinIsr(): string | undefined {
-    const key = "min.insync.replicas";
-    const [own, cluster] = [this.#fixed.get(key), this.#layers.clusterDefault.get(key)];
-    if (own === undefined || cluster === undefined || own === cluster) return undefined;
-    return (
-      `${key}=${own} has no effect: the cluster has one value for all brokers, ${cluster}. To change it: ` +
-      "kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type brokers " +
-      `--entity-default --add-config ${key}=${own}`
-    );
+  describeDynamicOverrides(): string[] {
+    return describeDynamicOverrides(this.#layers, this.#brokerName);
   }
 
   overridesOf(topic: string): ConfigTexts {

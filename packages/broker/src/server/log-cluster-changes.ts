@@ -2,6 +2,7 @@ import type { Logger } from "@naru/runtime";
 import { isSecretBrokerKey } from "../config/describe-configs.ts";
 import type { BrokerImage } from "../metadata/brokers-image.ts";
 import { configResourceTypes, type ConfigResource } from "../metadata/configs-image.ts";
+import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
 import { nameOfCode } from "../security/acl-codes.ts";
 
@@ -14,7 +15,11 @@ export function logClusterChanges(delta: MetadataDelta, logger: Logger): void {
     const state = stateOf(image.brokers.get(id));
     if (state !== stateOf(previous.brokers.get(id))) logger.info(`Broker ${id} is ${state}.`);
   }
-  for (const { name } of topics.deleted) logger.info(`Deleted topic ${name}.`);
+  for (const { name } of topics.deleted) {
+    if (isInternalTopic(name))
+      logger.warn(`Deleted internal topic ${name}. The coordinator state that it stored is lost.`);
+    else logger.info(`Deleted topic ${name}.`);
+  }
   for (const { name, partitions } of topics.created)
     logger.info(`Created topic ${name} with ${partitions.size} partition(s).`);
   for (const resource of delta.configs) {

@@ -7,6 +7,9 @@ import { keyValues } from "./key-values.ts";
 import { noTopic } from "./no-topic.ts";
 import type { AlterOptions } from "./topic-options.ts";
 
+const COMPACTION_NOTE =
+  "Warning: compaction also applies to existing records, and deletes all records without a key.";
+
 /** Runs `topic alter`. Returns 0 if all requested changes were applied. */
 export async function alterTopic(
   options: AlterOptions,
@@ -59,6 +62,7 @@ async function alterInPlace(options: AlterOptions, services: Services, io: Io): 
         const changes = { set: configs.pairs, delete: deleteConfig };
         throwIfFailed(await admin.alterConfigs({ type: "topic", name, ...changes }));
         io.out(`Configured topic ${name}.`);
+        if (configs.pairs["cleanup.policy"]?.includes("compact")) io.err(COMPACTION_NOTE);
       }
       if (partitions !== undefined) {
         const [outcome] = await admin.createPartitions([{ name, totalCount: partitions }]);

@@ -4,6 +4,10 @@ import { withCluster, type Services } from "../services.ts";
 import type { DeleteOptions } from "./topic-options.ts";
 import { noTopic } from "./no-topic.ts";
 
+const OFFSETS_DELETED =
+  "Warning: all consumer groups have lost their committed offsets. A consumer that starts with " +
+  "auto.offset.reset=latest skips its backlog. Run 'naru group reset-offsets' for each group first.";
+
 /** Runs `topic delete`. Returns 0 if every topic was deleted, or is missing with --if-exists. */
 export async function deleteTopics(
   options: DeleteOptions,
@@ -17,6 +21,7 @@ export async function deleteTopics(
   for (const { name, error, message } of outcomes) {
     if (error === "NONE") {
       io.out(`Deleted topic ${name}.`);
+      if (name === "__consumer_offsets") io.err(OFFSETS_DELETED);
     } else if (error === "UNKNOWN_TOPIC_OR_PARTITION") {
       if (options.ifExists) continue;
       io.err(noTopic(name));

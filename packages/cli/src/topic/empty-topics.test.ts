@@ -33,3 +33,14 @@ test("topic empty explains why a compacted, internal or missing topic is rejecte
   await rig.line("topic empty t --yes");
   assert.equal((await rig.line(READ)).out, "");
 });
+
+test("enabling compaction and deleting the offsets topic print what is lost", async () => {
+  const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+  await rig.line("produce t", "a\n");
+  await rig.line(`${READ} --group g`);
+
+  const altered = await rig.line("topic alter t --config cleanup.policy=compact");
+  assert.match(altered.err, /records without a key/);
+  assert.match((await rig.line("topic delete __consumer_offsets")).err, /skips its backlog/);
+  assert.equal((await rig.line("topic delete t")).err, "");
+});

@@ -82,6 +82,7 @@ class CleaningPass {
   #bytesAfter = 0;
   #recordsBefore = 0;
   #recordsAfter = 0;
+  #keylessCount = 0;
   readonly #transactions = new CleanedTransactions((transaction) => {
     this.#cleaned!.transactionIndex.append(transaction);
   });
@@ -131,6 +132,7 @@ class CleaningPass {
       bytesAfter: this.#bytesAfter,
       recordsBefore: this.#recordsBefore,
       recordsAfter: this.#recordsAfter,
+      keylessCount: this.#keylessCount,
       keys: map.state.count,
       elapsedMs: clock.monotonicMs() - startedMs,
     };
@@ -238,6 +240,7 @@ class CleaningPass {
       }
       this.#recordsBefore += filtered.recordsRead;
       this.#recordsAfter += filtered.recordsKept;
+      this.#keylessCount += filtered.keylessCount;
       await throttle.passed(read + filtered.bytes.length, signal);
       this.#checkInterrupted();
     }

@@ -10,6 +10,8 @@ export interface CleaningReport {
   readonly bytesAfter: number;
   readonly recordsBefore: number;
   readonly recordsAfter: number;
+  /** The number of removed records without a key. They predate the compact policy. */
+  readonly keylessCount: number;
   readonly keys: number;
   readonly elapsedMs: number;
 }

@@ -37,6 +37,8 @@ export interface FilteredBatches {
   readonly bytes: Uint8Array;
   readonly recordsRead: number;
   readonly recordsKept: number;
+  /** The number of records that were removed and have no key. */
+  readonly keylessCount: number;
   /** An error message if a batch is unreadable. The segment must then not be replaced. */
   readonly fault?: string;
 }
@@ -46,23 +48,27 @@ export function filterBatches(input: FilterInput): FilteredBatches {
   const kept: Uint8Array[] = [];
   let recordsRead = 0;
   let recordsKept = 0;
+  const removed = { keylessCount: 0 };
   let index = 0;
   for (const batch of batchesIn(input.bytes)) {
     const plan = input.plans[index]!;
     index += 1;
     recordsRead += batch.count;
     if (plan.whenEmpty === "delete") continue;
-    const filtered = filterBatch(batch, plan, { ...input, offsets: map });
+    const filtered = filterBatch(batch, plan, { ...input, offsets: map, removed });
     if (typeof filtered === "string") {
-      return { bytes: new Uint8Array(0), recordsRead, recordsKept, fault: filtered };
+      return { bytes: new Uint8Array(0), recordsRead, recordsKept, ...removed, fault: filtered };
     }
     recordsKept += filtered.count;
     if (filtered.bytes !== undefined) kept.push(filtered.bytes);
   }
-  return { bytes: joined(kept), recordsRead, recordsKept };
+  return { bytes: joined(kept), recordsRead, recordsKept, ...removed };
 }
 
-type Filter = FilterInput & { readonly offsets: OffsetMap };
+type Filter = FilterInput & {
+  readonly offsets: OffsetMap;
+  readonly removed: { keylessCount: number };
+};
 
 /** Returns the filtered batch, with undefined `bytes` if it is dropped, or an error message. */
 function filterBatch(
@@ -101,7 +107,10 @@ function keptRecords(
     if (!cursor.next()) {
       return `${nameOf(batch)} is damaged: record ${index} ${cursor.fault ?? "is missing"}.`;
     }
-    if (!shouldRetain(batch, cursor, plan, filter)) continue;
+    if (!shouldRetain(batch, cursor, plan, filter)) {
+      if (cursor.keyLength < 0) filter.removed.keylessCount += 1;
+      continue;
+    }
     isKept[index] = 1;
     count += 1;
     if (cursor.valueLength < 0) hasTombstone = true;

@@ -153,6 +153,8 @@ export class LogCleaner {
       await this.#options.checkpointCleanedOffsets();
       this.#lacksSpace.delete(log);
       logger.info(describeCleaning(name, report));
+      if (report.keylessCount > 0)
+        logger.warn(`${name}: compaction deleted ${report.keylessCount} record(s) without a key.`);
       return report.endOffset > report.startOffset;
     } catch (error) {
       if (!log.isClosed) this.#passFailed({ name, log }, error);
