@@ -23,6 +23,7 @@ import { sendAllOf, type RecordSource } from "./send-all.ts";
 import { ManySend, SingleSend } from "./send-calls.ts";
 import { sendError } from "./send-error.ts";
 import type { AnyRecords, SendOptions } from "./send-records.ts";
+import { sendWithTimeout } from "./send-timeout.ts";
 import { failWaitingRecord, WaitingRecords, type WaitingRecord } from "./waiting-records.ts";
 
 export interface RecordIntakeOptions {
@@ -65,6 +66,16 @@ export class RecordIntake {
 
   send(records: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords> {
     const signal = options?.signal;
+    const timeoutMs = options?.timeoutMs;
+    if (timeoutMs === undefined) return this.#send(records, signal);
+
+    return sendWithTimeout(this.#clock, { timeoutMs, signal }, this.#send.bind(this, records));
+  }
+
+  #send(
+    records: AnyRecords,
+    signal: AbortSignal | undefined,
+  ): Promise<RecordMetadata | SentRecords> {
     if (signal?.aborted === true) return Promise.reject(sendError(toError(signal.reason), false));
 
     // The waiting records are tracked only if a signal can cancel them.

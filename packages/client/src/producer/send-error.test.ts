@@ -91,6 +91,18 @@ test("an error that several sends share is true if it is for any of them", async
   assert.equal(await first, true);
 });
 
+test("timeoutMs limits the wait, and reports whether the record can still be written", async () => {
+  const { cluster, leaders, producer } = await start();
+  const send = (timeoutMs: number, topic = "t") =>
+    cluster.run(verdictOf(producer.send({ ...record, topic }, { timeoutMs })));
+  leaders.delayMs = 2_000;
+
+  assert.equal(await send(5_000), "delivered");
+  assert.equal(await send(500), true);
+  assert.equal(await send(500, "missing"), false);
+  assert.equal(await send(-1), false);
+});
+
 test("a signal has no effect once its record has left the queue for a batch", async () => {
   const { cluster, leaders, producer } = await start();
   const controller = new AbortController();

@@ -6,6 +6,11 @@ import type { Topic } from "../serdes/topic.ts";
 export interface SendOptions {
   /** Cancels records that are not in a batch yet. Has no effect on the others. */
   readonly signal?: AbortSignal | undefined;
+  /**
+   * Maximum time to wait for the result. The call then rejects with a TimeoutError. Records that
+   * are already in a batch are still sent, in which case `mayHaveBeenWritten` is true.
+   */
+  readonly timeoutMs?: number | undefined;
 }
 
 /** The argument of `send`: a record or an array of records. */
