@@ -231,6 +231,31 @@ test("a long poll does not delay a partition that is assigned later", async () =
 });
 
 for (const [kind, options] of Object.entries(kinds)) {
+  test(`a consumer ${kind} delivers nothing until onPartitionsAssigned succeeds`, async () => {
+    await besideBroker(1, async (sim, kafka) => {
+      await write(kafka, { partitions: 1, count: 5 });
+      const events: unknown[] = [];
+      const consumer = kafka.consumer({
+        ...options,
+        topics: ["t"],
+        onPartitionsAssigned: async (partitions) => {
+          await sim.clock.after(1_000);
+          for (const partition of partitions) {
+            if (events.length < 2) throw new Error("no database");
+            consumer.seek({ ...partition, offset: 3 });
+          }
+        },
+      });
+
+      const loop = async () => {
+        for await (const { offset } of consumer.records({ until: "end" })) events.push(offset);
+      };
+      for (const _ of [1, 2, 3]) await loop().catch((error: Error) => events.push(error.message));
+
+      assert.deepEqual(events, ["no database", "no database", 3, 4]);
+    });
+  });
+
   test(`a consumer ${kind} reads an assignment that was not awaited`, async () => {
     await besideBroker(1, async (_, kafka) => {
       await write(kafka, { partitions: 1, count: 3 });

@@ -25,6 +25,8 @@ export interface AssignmentReaderOptions {
   readonly committed: PositionsOptions["committed"];
   /** Must remove the partitions in `assignment.recreated`, and add them again. */
   readonly onRecreated?: () => void;
+  /** Called when the application waits for records, and has received all errors. */
+  readonly onRetry?: () => void;
   readonly watch?: FetchWatch;
   readonly serdesOf: (topic: string) => Topic | undefined;
 }
@@ -234,6 +236,7 @@ export class AssignmentReader implements MetadataFollower {
     if (error !== undefined) throw error;
 
     this.#retryFailed();
+    this.#options.onRetry?.();
   }
 
   close(): void {

@@ -3,6 +3,7 @@ import { toError, type Clock, type Timer } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics, type RebalanceMessage } from "../diagnostics.ts";
 import type { Topic } from "../serdes/topic.ts";
+import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerOptions } from "./consumer-options.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import { topicPartitionOf, type TopicPartition } from "./topic-partition.ts";
@@ -59,8 +60,10 @@ export class Membership implements PartitionOwner {
   #isLeavingLate = false;
   /** The number of rebalance steps in progress. */
   #stepCount = 0;
-  /** Set while the partitions of a recreated topic are being replaced. */
-  #replacing: Promise<void> | undefined;
+  /** The partitions whose onPartitionsAssigned failed. Their records are held back. */
+  readonly #uninitialized: AssignedPartition[] = [];
+  /** Set while callbacks run outside a rebalance, for a recreated topic or a retry. */
+  #localStep: Promise<void> | undefined;
   /** Set by `close`. Resolves when the member has left the group. */
   #left: Promise<void> | undefined;
 
@@ -72,6 +75,7 @@ export class Membership implements PartitionOwner {
       settings,
       serdesOf: options.serdesOf,
       onRecreated: () => void this.#replaceRecreated(),
+      onRetry: () => this.#retryInitialization(),
       committed: (partitions) => this.committed(partitions),
     });
     this.#member = memberFor(cluster, settings, this);
@@ -89,7 +93,7 @@ export class Membership implements PartitionOwner {
 
   /** Whether there is a current assignment, which may be empty. False during a rebalance. */
   get isAssigned(): boolean {
-    return this.#isAssigned && this.#replacing === undefined;
+    return this.#isAssigned && !this.#isBusy && this.#uninitialized.length === 0;
   }
 
   get isAssignedManually(): boolean {
@@ -205,13 +209,14 @@ export class Membership implements PartitionOwner {
     });
   }
 
-  /** Runs a rebalance step. Its callback never overlaps those of `#replaceRecreated`. */
+  /** Runs a rebalance step. Its callback never overlaps those of a local step. */
   async #step(apply: () => Promise<void>): Promise<void> {
     this.#stepCount += 1;
-    if (this.#replacing !== undefined) await this.#replacing;
+    if (this.#localStep !== undefined) await this.#localStep;
     await apply();
     this.#stepCount -= 1;
 
+    this.reader.changed();
     void this.#replaceRecreated();
   }
 
@@ -221,26 +226,55 @@ export class Membership implements PartitionOwner {
     await this.commits.restartRecreated();
     // Until the loop body ends, its commits and seeks refer to the deleted topic.
     await unprocessed.released(recreated);
-    const isBusy = this.#stepCount > 0 || this.#replacing !== undefined;
-    if (recreated.size === 0 || isBusy || this.reader.isClosed) return;
+    if (recreated.size === 0 || this.#isBusy || this.reader.isClosed) return;
     if (this.isAssignedManually) return this.reader.replaceRecreated();
 
     const partitions = Array.from(recreated, topicPartitionOf);
-    this.#replacing = this.#lose(partitions).then(() => this.#add(partitions));
-    await this.#replacing;
-    this.#replacing = undefined;
+    await this.#runLocalStep(this.#lose(partitions).then(() => this.#add(partitions)));
+  }
+
+  #retryInitialization(): void {
+    if (this.#uninitialized.length === 0 || this.#isBusy) return;
+
+    const retry = async (): Promise<void> => {
+      await this.#clock.after(INITIALIZATION_BACKOFF_MS);
+      const held = this.#uninitialized.splice(0).filter(({ isGone }) => !isGone);
+      if (held.length > 0 && this.#left === undefined)
+        await this.#initialize(held, held.map(topicPartitionOf));
+    };
+    void this.#runLocalStep(retry());
+  }
+
+  get #isBusy(): boolean {
+    return this.#stepCount > 0 || this.#localStep !== undefined;
+  }
+
+  async #runLocalStep(step: Promise<void>): Promise<void> {
+    this.#localStep = step;
+    await step;
+    this.#localStep = undefined;
 
     this.reader.changed();
     await this.#replaceRecreated();
   }
 
-  async #add(partitions: readonly TopicPartition[]): Promise<void> {
+  #add(partitions: readonly TopicPartition[]): Promise<void> {
     const added = this.reader.add(partitions);
     // Hold back records, so that a seek or pause in the callback applies from the first record.
     for (const partition of added) partition.isRevoked = true;
-    await this.#call("onPartitionsAssigned", partitions);
-    for (const partition of added) partition.isRevoked = false;
-    this.reader.changed();
+    return this.#initialize(added, partitions);
+  }
+
+  async #initialize(
+    held: readonly AssignedPartition[],
+    partitions: readonly TopicPartition[],
+  ): Promise<void> {
+    const succeeded = await this.#call("onPartitionsAssigned", partitions);
+
+    for (const partition of held) {
+      if (succeeded) partition.isRevoked = false;
+      else this.#uninitialized.push(partition);
+    }
   }
 
   async #revoke(partitions: readonly TopicPartition[]): Promise<void> {
@@ -363,21 +397,25 @@ export class Membership implements PartitionOwner {
     await this.commits.beforeLeaving(partitions);
   }
 
-  async #call(name: keyof Callbacks, partitions: readonly TopicPartition[]): Promise<void> {
+  /** Returns false if the callback throws. */
+  async #call(name: keyof Callbacks, partitions: readonly TopicPartition[]): Promise<boolean> {
     // As in Java, onPartitionsAssigned is called even for an empty assignment.
-    if (partitions.length === 0 && name !== "onPartitionsAssigned") return;
+    if (partitions.length === 0 && name !== "onPartitionsAssigned") return true;
     if (rebalances.hasSubscribers) {
       const { groupId } = this.#options.settings;
       rebalances.publish({ groupId, kind: kinds[name], partitions });
     }
     try {
       await this.#options.callbacks[name]?.(partitions);
+      return true;
     } catch (error) {
       // The rebalance continues, and the consume loop throws the callback's error.
       this.reader.fail(toError(error));
+      return false;
     }
   }
 }
 
 /** Timeout for leaving the group when the consumer is not being closed. */
 const LEAVE_MS = 30_000;
+const INITIALIZATION_BACKOFF_MS = 100;
