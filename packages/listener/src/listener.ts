@@ -74,7 +74,7 @@ export class Listener {
       handler: this.#module?.handle ?? (handler as AnyHandler),
       topics: this.#typedTopics,
     };
-    const handlerCall = isBatch ? new BatchCall(callOptions) : new HandlerCall(callOptions);
+    const handlerCall = isBatch ? new BatchCall(callOptions, logger) : new HandlerCall(callOptions);
     const instrument = (call: Call): Call =>
       this.#monitor.watched(
         traced(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),

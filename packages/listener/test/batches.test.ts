@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
-import { KafkaListeners, Reject } from "@naru/listener";
+import { KafkaListeners, Reject, type ListenerRecord } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
@@ -127,3 +127,41 @@ test("with fetchMinBytes a small batch waits for half a second, as in Kafka", ()
     assert.ok(waitedMs > 400 && waitedMs < 600, `${waitedMs} ms`);
     await listeners.close();
   }));
+
+const modifications: Record<string, <Item>(items: Item[]) => Item[]> = {
+  // oxlint-disable-next-line unicorn/no-array-reverse -- The test needs a change in place.
+  reverses: (items) => items.reverse(),
+  empties: (items) => items.splice(0).toReversed(),
+  rotates: (items) => {
+    items.push(items.shift()!);
+    return items;
+  },
+};
+
+for (const [verb, modify] of Object.entries(modifications)) {
+  for (const array of ["messages", "records"]) {
+    test(`batch.fail loses no record if the handler ${verb} its ${array}`, () =>
+      besideBroker(1, async (sim, kafka) => {
+        const listeners = new KafkaListeners(kafka);
+        const saved = new Set<string>();
+        listeners.listen("t", { groupId: "g", batch: true, consumer }, (messages, batch) => {
+          const { attempt } = batch.records[0]!;
+          const values =
+            array === "messages"
+              ? modify(messages as string[])
+              : modify(batch.records as ListenerRecord[]).map(({ value }) => String(value));
+          for (const [index, value] of values.entries()) {
+            if (value === "1" && attempt < 3) batch.fail(index, new Error("deadlock"));
+            else saved.add(value);
+          }
+        });
+
+        await sendNumbers(kafka, 4);
+        await listeners.start();
+        await sim.clock.after(30_000);
+        await kafka.close();
+
+        assert.deepEqual(saved, new Set(["0", "1", "2", "3"]));
+      }));
+  }
+}

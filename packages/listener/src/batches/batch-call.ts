@@ -1,8 +1,9 @@
 import type { Topic } from "@naru/client";
+import type { Logger } from "@naru/runtime";
 import { recordsOf, singlesOf, type Delivery } from "../delivery/delivery.ts";
 import type { FailedRecord } from "../delivery/failed-records.ts";
 import { serdeFailure, type HandlerCallOptions } from "../delivery/handler-call.ts";
-import { isSerdeUnavailable } from "../hold-and-reject.ts";
+import { isHold, isSerdeUnavailable } from "../hold-and-reject.ts";
 import { HandledRecord } from "../delivery/handled-record.ts";
 import { HandledBatch } from "./handled-batch.ts";
 import type { ListenerBatch } from "./listener-batch.ts";
@@ -13,8 +14,11 @@ type AnyBatchHandler = (messages: readonly unknown[], batch: ListenerBatch) => u
 export class BatchCall {
   readonly #topics: ReadonlyMap<string, Topic>;
   readonly #handler: AnyBatchHandler;
+  readonly #logger: Logger;
+  #hasWarned = false;
 
-  constructor({ handler, topics }: HandlerCallOptions) {
+  constructor({ handler, topics }: HandlerCallOptions, logger: Logger) {
+    this.#logger = logger;
     this.#topics = topics;
     this.#handler = handler as unknown as AnyBatchHandler;
   }
@@ -43,13 +47,30 @@ export class BatchCall {
         refusals.push({ offset: raw.offset, thrown });
       }
     }
-    const batch = new HandledBatch(delivery, records);
+    const batch = new HandledBatch(delivery, records, messages);
     if (messages.length > 0) await this.#handler(messages, batch);
     batch.end();
+    if (batch.hasAmbiguousFailures) this.#failAll(batch);
+
     const failures = Array.from(batch.failures, ([index, thrown]) => {
       return { offset: records[index]!.offset, thrown };
     });
     return failedIn(delivery, [...refusals, ...failures]);
+  }
+
+  /** Throws the handler's own error, because the retry options depend on its class. */
+  #failAll({ topic, failures }: HandledBatch): never {
+    if (!this.#hasWarned) {
+      this.#hasWarned = true;
+      this.#logger.warn(
+        `listener: a whole batch of ${topic} failed, because the handler modified messages or ` +
+          "batch.records in place, which makes the index of batch.fail ambiguous. Modify a " +
+          "copy, and pass the original index.",
+      );
+    }
+
+    const errors = [...failures.values()];
+    throw errors.find(isHold) ?? errors[0];
   }
 }
 

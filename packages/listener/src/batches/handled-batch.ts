@@ -10,13 +10,22 @@ export class HandledBatch implements ListenerBatch {
   /** The errors passed to `fail`, by message index. */
   readonly failures = new Map<number, unknown>();
   readonly #delivery: Delivery;
+  /** The handler can modify its arrays, so their original contents are kept. */
+  readonly #arrays: readonly Record<"given" | "original", readonly unknown[]>[];
+  readonly #recordCount: number;
+  #isModified = false;
   #isOver = false;
 
-  constructor(delivery: Delivery, records: readonly HandledRecord[]) {
+  constructor(delivery: Delivery, records: readonly HandledRecord[], messages: readonly unknown[]) {
     this.topic = delivery.record.topic;
     this.partition = delivery.record.partition;
-    this.records = records as unknown as ListenerBatch["records"];
+    this.records = [...records] as unknown as ListenerBatch["records"];
     this.#delivery = delivery;
+    this.#recordCount = records.length;
+    this.#arrays = [
+      { given: messages, original: [...messages] },
+      { given: this.records, original: records },
+    ];
   }
 
   get signal(): AbortSignal {
@@ -24,7 +33,7 @@ export class HandledBatch implements ListenerBatch {
   }
 
   fail(index: number, error: unknown): void {
-    const { length } = this.records;
+    const length = this.#recordCount;
     if (!Number.isInteger(index) || index < 0 || index >= length) {
       throw new RangeError(`batch.fail: found index ${index}, expected 0 to ${length - 1}.`);
     }
@@ -34,11 +43,27 @@ export class HandledBatch implements ListenerBatch {
           "returns.",
       );
     }
+
+    if (this.failures.size === 0) this.#checkArrays();
     this.failures.set(index, error);
   }
 
   /** Called when the handler has returned. Later calls to `fail` throw. */
   end(): void {
     this.#isOver = true;
+    if (this.failures.size > 0) this.#checkArrays();
+  }
+
+  /** Whether an index passed to `fail` may refer to either the original or a modified array. */
+  get hasAmbiguousFailures(): boolean {
+    return this.#isModified && this.#recordCount > 1;
+  }
+
+  #checkArrays(): void {
+    this.#isModified ||= this.#arrays.some(
+      ({ given, original }) =>
+        given.length !== original.length ||
+        original.some((each, index) => !Object.is(each, given[index])),
+    );
   }
 }

@@ -11,7 +11,8 @@ export interface ListenerBatch<T extends string | Topic = string> extends TopicP
   readonly signal: AbortSignal;
   /**
    * Marks only the message at this index as failed, so that it alone is retried or forwarded to the
-   * next topic. `error` is the error that a single-record handler would throw.
+   * next topic. `error` is the error that a single-record handler would throw. If the handler
+   * modifies `messages` or `records` in place, the index is ambiguous and the whole batch fails.
    */
   fail(index: number, error: unknown): void;
 }
