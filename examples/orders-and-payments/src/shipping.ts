@@ -36,10 +36,11 @@ export async function startShipping(options: ShippingOptions): Promise<Kafka> {
         heartbeatIntervalMs: Math.floor(sessionTimeoutMs / 4),
       },
     },
-    async (order, { key }) => {
+    async (order, record) => {
+      const { key } = record;
       const payment = payments.get(String(key));
       if (payment === undefined) throw new Hold("not paid yet");
-      await kafkaTemplate.send(SHIPMENTS, String(key), { order, payment });
+      await kafkaTemplate.inTransactionOf(record).send(SHIPMENTS, String(key), { order, payment });
     },
   );
 

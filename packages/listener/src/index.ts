@@ -37,7 +37,7 @@ export type {
   DeadLetterRoute,
   RetryableTopicOptions,
 } from "./retry-topics/retryable-topic-options.ts";
-export { KafkaTemplate } from "./template/kafka-template.ts";
+export { KafkaTemplate, type TransactionTemplate } from "./template/kafka-template.ts";
 export type { KeyFor, TemplateRecord, ValueFor } from "./template/template-record.ts";
 export type { ErrorClass } from "./retry-topics/error-kinds.ts";
 export type { RequestOptions } from "./template/requests.ts";

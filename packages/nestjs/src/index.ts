@@ -13,6 +13,7 @@ export type {
   ListenerRecord,
   ListenerState,
   RetryableTopicOptions,
+  TransactionTemplate,
 } from "@naru/listener";
 export { KafkaModule } from "./kafka-module.ts";
 export type { KafkaModuleExtras } from "./kafka-module.ts";

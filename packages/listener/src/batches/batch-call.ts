@@ -28,6 +28,7 @@ export class BatchCall {
    * deserialized, which are not passed to the handler. Rethrows the handler's error.
    */
   async call(delivery: Delivery): Promise<readonly FailedRecord[]> {
+    const { transaction } = delivery;
     const topic = this.#topics.get(delivery.record.topic);
     const refusals: { readonly offset: number; readonly thrown: unknown }[] = [];
     const messages: unknown[] = [];
@@ -40,6 +41,7 @@ export class BatchCall {
             : await HandledRecord.of(delivery, raw, topic);
         messages.push(topic === undefined ? (raw.value?.toString() ?? "") : record.value);
         records.push(record);
+        transaction?.attachTo(record);
       } catch (error) {
         const thrown = serdeFailure(raw, error);
         // The whole batch is retried, so that later records do not overtake this one.
@@ -48,6 +50,7 @@ export class BatchCall {
       }
     }
     const batch = new HandledBatch(delivery, records, messages);
+    transaction?.attachTo(batch);
     if (messages.length > 0) await this.#handler(messages, batch);
     batch.end();
     if (batch.hasAmbiguousFailures) this.#failAll(batch);

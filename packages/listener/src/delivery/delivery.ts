@@ -1,5 +1,6 @@
 import type { ConsumerBatch, ConsumerRecord, ProducerRecord, RecordMetadata } from "@naru/client";
 import type { Fifo, Timer } from "@naru/runtime";
+import type { HandlerTransaction } from "../transactions/handler-transaction.ts";
 import type { CopyForm } from "./forwarding-producer.ts";
 
 /** A consumed record before deserialization. The key and value are bytes. */
@@ -54,6 +55,8 @@ export class Delivery {
   failure: Failure | undefined;
   /** The pending outcome after a failure. Once it is set, the handler is not called again. */
   failureOutcome: Copy | "done" | undefined;
+  /** The transaction of the running attempt. Read it before any await, as attempts can overlap. */
+  transaction: HandlerTransaction | undefined;
   /** With transactions: how many forms of its copy were rejected. */
   rejectedFormCount = 0;
   /** The start time of the first attempt, in monotonic milliseconds. */

@@ -31,16 +31,20 @@ export class HandlerCall {
     if (topic !== undefined) return this.#decodeAndCall(delivery, topic);
 
     const handled = new HandledRecord(delivery, record);
+    delivery.transaction?.attachTo(handled);
     return this.#handler(record.value?.toString() ?? "", handled);
   }
 
   async #decodeAndCall(delivery: Delivery, topic: Topic): Promise<unknown> {
+    const { transaction } = delivery;
     let handled: HandledRecord;
     try {
       handled = await HandledRecord.of(delivery, delivery.record, topic);
     } catch (error) {
       throw serdeFailure(delivery.record, error);
     }
+
+    transaction?.attachTo(handled);
     return this.#handler(handled.value, handled);
   }
 }

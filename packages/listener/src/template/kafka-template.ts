@@ -1,6 +1,7 @@
 import type { Kafka, Producer, RecordMetadata, Serde, Topic } from "@naru/client";
+import type { Attempt } from "../listener-record.ts";
 import { traceSends } from "../telemetry/traced-sends.ts";
-import { currentTransaction } from "../transactions/handler-transaction.ts";
+import { transactionOf, type HandlerTransaction } from "../transactions/handler-transaction.ts";
 import { errorOf } from "./reply-headers.ts";
 import { Requests, type RequestOptions } from "./requests.ts";
 import { templateOptions, type KafkaTemplateOptions } from "./template-options.ts";
@@ -13,10 +14,13 @@ import {
 } from "./template-record.ts";
 import { TemplateTransactions } from "./template-transactions.ts";
 
+/** Sends records in one specific transaction, from any async context. */
+export type TransactionTemplate = Pick<KafkaTemplate, "send" | "sendDefault">;
+
 /**
  * Sends records, like Spring's `KafkaTemplate`. It creates its own producer on the first send, and
- * closes with its `Kafka`. Sends from the handler of a transactional listener join that transaction
- * instead.
+ * closes with its `Kafka`. A send joins the transaction of its async context, which queues and
+ * callback APIs do not preserve. In a transactional handler, use `inTransactionOf`.
  *
  * @example
  * ```ts
@@ -59,7 +63,7 @@ export class KafkaTemplate {
   ): Promise<RecordMetadata>;
   send<T extends string | Topic>(record: TemplateRecord<T>): Promise<RecordMetadata>;
   send(first: RecordOrTopic, ...parts: readonly unknown[]): Promise<RecordMetadata> {
-    return this.#send(first, parts);
+    return this.#send(first, parts, this.#transactions.ambient());
   }
 
   /** Sends to the topic set by the `defaultTopic` option or by `spring.kafka.template`. */
@@ -71,20 +75,34 @@ export class KafkaTemplate {
     value: ValueFor<string>,
   ): Promise<RecordMetadata>;
   async sendDefault(...parts: readonly unknown[]): Promise<RecordMetadata> {
-    const { defaultTopic } = this.#options;
-    if (defaultTopic !== undefined) return this.#send(defaultTopic, parts);
-    throw new TypeError(
-      "this template has no default topic. Set the defaultTopic option, or use send.",
-    );
+    return this.#send(this.#defaultTopic, parts, this.#transactions.ambient());
   }
 
   /**
    * Runs `callback` in a transaction and commits all its template sends atomically. If `callback`
    * throws, read_committed consumers see none of them. A nested call joins the enclosing
-   * transaction.
+   * transaction. Send with the argument of `callback`, which is bound to the transaction.
    */
-  executeInTransaction<Result>(callback: () => Promise<Result> | Result): Promise<Result> {
-    return this.#transactions.run(callback);
+  executeInTransaction<Result>(
+    callback: (transaction: TransactionTemplate) => Promise<Result> | Result,
+  ): Promise<Result> {
+    return this.#transactions.run((transaction) => callback(this.#boundTo(transaction)), {
+      isAmbient: callback.length === 0,
+    });
+  }
+
+  /**
+   * Returns a template that is bound to the transaction of a handler call. `input` is the record or
+   * batch that a transactional listener of the same `Kafka` passed to the handler.
+   */
+  inTransactionOf(input: Pick<Attempt, "signal">): TransactionTemplate {
+    const transaction = transactionOf(input);
+    if (transaction?.kafka === this.#kafka) return this.#boundTo(transaction);
+
+    throw new TypeError(
+      "inTransactionOf: the argument has no transaction of this template's Kafka instance. Set " +
+        "transactional: true on the listener, and pass the handler's record or batch, not a copy.",
+    );
   }
 
   /**
@@ -128,8 +146,31 @@ export class KafkaTemplate {
     return value && options.serde.deserialize(value, { topic: reply.topic, headers, isKey: false });
   }
 
-  #send(first: RecordOrTopic, parts: readonly unknown[]): Promise<RecordMetadata> {
-    const transaction = currentTransaction(this.#kafka);
+  #boundTo(transaction: HandlerTransaction): TransactionTemplate {
+    return {
+      send: (first: RecordOrTopic, ...parts: readonly unknown[]) =>
+        this.#send(first, parts, transaction),
+      sendDefault: (...parts: readonly unknown[]) => {
+        const send = async (): Promise<RecordMetadata> =>
+          this.#send(this.#defaultTopic, parts, transaction);
+        return transaction.include(send());
+      },
+    };
+  }
+
+  get #defaultTopic(): string {
+    const { defaultTopic } = this.#options;
+    if (defaultTopic !== undefined) return defaultTopic;
+    throw new TypeError(
+      "this template has no default topic. Set the defaultTopic option, or use send.",
+    );
+  }
+
+  #send(
+    first: RecordOrTopic,
+    parts: readonly unknown[],
+    transaction: HandlerTransaction | undefined,
+  ): Promise<RecordMetadata> {
     const send = async (by: Pick<Producer, "send">): Promise<RecordMetadata> =>
       by.send(recordOf(first, parts, this.#options));
     return transaction === undefined ? send(this.#records) : transaction.include(send(transaction));

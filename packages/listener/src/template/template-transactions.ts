@@ -1,14 +1,20 @@
 import type { Kafka } from "@naru/client";
 import { Fifo } from "@naru/runtime";
-import { currentTransaction } from "../transactions/handler-transaction.ts";
+import {
+  currentTransaction,
+  type HandlerTransaction,
+} from "../transactions/handler-transaction.ts";
 import { ListenerTransactions } from "../transactions/listener-transactions.ts";
 
-type Work<Result> = () => Promise<Result> | Result;
+type Work<Result> = (transaction: HandlerTransaction) => Promise<Result> | Result;
 
 /** Maximum concurrent transactions, each with its own producer and connections. Others wait. */
 const TRANSACTIONS_MAX = 10;
 /** With the commit timeout added, this is 60 s, the default of `transaction.timeout.ms`. */
 const WORK_TIMEOUT_MS = 55_000;
+
+/** The Kafka instances for which the warning has been logged. */
+const warned = new WeakSet<Kafka>();
 
 /** Runs the transactions of `executeInTransaction`. */
 export class TemplateTransactions {
@@ -16,6 +22,8 @@ export class TemplateTransactions {
   readonly #transactions: ListenerTransactions;
   readonly #waiting = new Fifo<() => void>();
   #openCount = 0;
+  /** The number of running callbacks that depend on the async context. */
+  #ambientCount = 0;
 
   constructor(kafka: Kafka, idPrefix = "kafka-template") {
     this.#kafka = kafka;
@@ -23,16 +31,34 @@ export class TemplateTransactions {
     this.#transactions = new ListenerTransactions(options);
   }
 
-  async run<Result>(work: Work<Result>): Promise<Result> {
+  /** Returns the transaction of the async context, and warns if it may be the wrong one. */
+  ambient(): HandlerTransaction | undefined {
+    const found = currentTransaction(this.#kafka);
+    if (found === undefined ? this.#ambientCount > 0 : found.isConcurrent) this.#warn();
+    return found;
+  }
+
+  async run<Result>(
+    work: Work<Result>,
+    { isAmbient }: { readonly isAmbient: boolean },
+  ): Promise<Result> {
     const outer = currentTransaction(this.#kafka);
+    if (outer?.isConcurrent === true) this.#warn();
     // A nested call cannot be rolled back separately, so its failure fails the outer transaction.
-    if (outer !== undefined) return outer.include(callLater(work));
+    if (outer !== undefined) return outer.include(callLater(work, outer));
+
     if (this.#openCount === TRANSACTIONS_MAX) {
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     } else this.#openCount += 1;
     try {
       await using transaction = await this.#transactions.begin();
-      const result = await transaction.run(work);
+      if (isAmbient) this.#ambientCount += 1;
+      const result = await transaction
+        .run(() => callLater(work, transaction))
+        .finally(() => {
+          if (isAmbient) this.#ambientCount -= 1;
+        });
+
       await transaction.commit();
       return result;
     } finally {
@@ -41,9 +67,24 @@ export class TemplateTransactions {
       else next();
     }
   }
+
+  #warn(): void {
+    if (warned.has(this.#kafka)) return;
+
+    warned.add(this.#kafka);
+    this.#kafka.logger.warn(
+      "listener: a KafkaTemplate was used while a transaction of another async context was open. " +
+        "If sends pass through a shared queue or a callback API, they can join the wrong " +
+        "transaction or none, which loses or duplicates records. In a transaction, send with " +
+        "template.inTransactionOf(record) or the argument of the executeInTransaction callback.",
+    );
+  }
 }
 
 /** Calls `work`, converting a synchronous exception to a rejection. */
-async function callLater<Result>(work: Work<Result>): Promise<Result> {
-  return work();
+async function callLater<Result>(
+  work: Work<Result>,
+  transaction: HandlerTransaction,
+): Promise<Result> {
+  return work(transaction);
 }

@@ -34,6 +34,17 @@ export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined
   return undefined;
 }
 
+/** The transactions whose handlers or callbacks are running. */
+const running = new WeakMap<Kafka, Set<HandlerTransaction>>();
+
+/** A registered symbol, because the template may come from another copy of this package. */
+const TRANSACTION = Symbol.for("naru.listener.transaction");
+
+/** Returns the transaction of the handler call that received this record or batch. */
+export function transactionOf(input: object | undefined): HandlerTransaction | undefined {
+  return (input as { readonly [TRANSACTION]?: HandlerTransaction } | undefined)?.[TRANSACTION];
+}
+
 export interface HandlerTransactionOptions {
   readonly kafka: Kafka;
   readonly producer: Producer;
@@ -48,6 +59,7 @@ export interface HandlerTransactionOptions {
  */
 export class HandlerTransaction implements AsyncDisposable {
   readonly #options: HandlerTransactionOptions;
+  readonly #running: Set<HandlerTransaction>;
   /** The error of the first failed send. */
   #failure: Error | undefined;
   #isHandlerDone = false;
@@ -55,6 +67,8 @@ export class HandlerTransaction implements AsyncDisposable {
 
   constructor(options: HandlerTransactionOptions) {
     this.#options = options;
+    this.#running = running.get(options.kafka) ?? new Set();
+    running.set(options.kafka, this.#running);
   }
 
   get kafka(): Kafka {
@@ -63,7 +77,18 @@ export class HandlerTransaction implements AsyncDisposable {
 
   /** Runs `work` in this transaction's async context, so that all its template sends join it. */
   run<Result>(work: () => Result): Result {
+    if (!this.#isHandlerDone) this.#running.add(this);
     return current.run(this, work);
+  }
+
+  /** Whether another handler of the same `Kafka` is running in a transaction too. */
+  get isConcurrent(): boolean {
+    return this.#running.size > 1;
+  }
+
+  /** Makes `transactionOf` return this transaction for a handler's record or batch. */
+  attachTo(input: object): void {
+    Object.defineProperty(input, TRANSACTION, { value: this });
   }
 
   readonly send = ((given: never, options?: never) => {
@@ -105,6 +130,7 @@ export class HandlerTransaction implements AsyncDisposable {
   async commit(offsets: readonly OffsetToCommit[] = [], group?: GroupMetadata): Promise<void> {
     const { transaction, producer } = this.#options;
     this.#isHandlerDone = true;
+    this.#running.delete(this);
     const ofGroup = group === undefined ? undefined : transaction.sendOffsets(offsets, group);
     await Promise.all([ofGroup, producer.flush()]);
     if (this.#failure !== undefined) throw this.#failure;
@@ -116,6 +142,7 @@ export class HandlerTransaction implements AsyncDisposable {
     const { transaction, onEnd } = this.#options;
     this.#isHandlerDone = true;
     this.#isEnding = true;
+    this.#running.delete(this);
     await transaction[Symbol.asyncDispose]();
     onEnd(transaction.error);
   }
@@ -141,8 +168,10 @@ export class HandlerTransaction implements AsyncDisposable {
 
   #refuse(): Promise<never> {
     const error = new TypeError(
-      "a record was not sent because its transactional handler had already returned. A " +
-        "handler must await every send.",
+      "a record was not sent because the handler of its transaction had already returned or " +
+        "timed out. Either the send was not awaited, or a shared queue or callback ran it in " +
+        "another handler's async context. Await every send, and use " +
+        "template.inTransactionOf(record) or the argument of the executeInTransaction callback.",
     );
     // Before the commit starts, the error fails the attempt and needs no separate log line.
     if (this.#isEnding) this.#options.kafka.logger.error(`listener: ${error.message}`);

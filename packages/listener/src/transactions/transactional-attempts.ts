@@ -80,7 +80,11 @@ export class TransactionalAttempts {
     const { call, transactions } = this.#options;
     const { delivery } = inProgress;
     await using transaction = await transactions.begin();
+
+    delivery.transaction = transaction;
     const failed = await transaction.run(() => failuresOf(call, delivery));
+    delivery.transaction = undefined;
+
     if (failed.length === recordsOf(delivery).length) {
       if (transaction.externalError !== undefined) throw transaction.externalError;
       return failed;

@@ -1,0 +1,95 @@
+// Method: a function that is bound to the test's async context stands in for a shared queue.
+import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
+import { test } from "node:test";
+import { serdes, topic, type Kafka } from "@naru/client";
+import { KafkaListeners, KafkaTemplate, type TransactionTemplate } from "@naru/listener";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withQueue } from "./share-cluster.ts";
+
+const consumer = { autoOffsetReset: "earliest", isolationLevel: "read_committed" } as const;
+
+async function committed(kafka: Kafka): Promise<string[]> {
+  await kafka.runtime.clock.after(10_000);
+
+  await using reader = kafka.consumer({ topics: ["out"], ...consumer });
+  const values: string[] = [];
+  for await (const { value } of reader.records({ until: "end" })) values.push(String(value));
+  return values;
+}
+
+for (const kind of ["record", "typed record", "batch"]) {
+  test(`a template that is bound to a ${kind} ignores the async context`, () =>
+    besideBroker(1, async (_sim, kafka) => {
+      const template = new KafkaTemplate(kafka, { defaultTopic: "out" });
+      const listeners = new KafkaListeners(kafka);
+      const queue = AsyncLocalStorage.snapshot();
+      const options = { groupId: "g", transactional: true, batch: kind === "batch", consumer };
+      const source = kind === "record" ? "t" : topic("t", { value: serdes.json() });
+      let attempt = 0;
+      listeners.listen(source, options, async (_: unknown, input: { signal: AbortSignal }) => {
+        attempt += 1;
+        await queue(() => template.inTransactionOf(input).sendDefault(`attempt ${attempt}`));
+        if (attempt === 1) throw new Error("deadlock");
+      });
+
+      await template.send("t", "1");
+      await listeners.start();
+
+      assert.deepEqual(await committed(kafka), ["attempt 2"]);
+      assert.throws(() => template.inTransactionOf(new AbortController()), /no transaction/);
+      await kafka.close();
+    }));
+}
+
+test("a bound send does not join the transaction of its async context", () =>
+  besideBroker(1, async (_sim, kafka) => {
+    const template = new KafkaTemplate(kafka);
+    const outside = AsyncLocalStorage.snapshot();
+
+    const ended = await template.executeInTransaction(async (first) => {
+      const abort = async (second: TransactionTemplate): Promise<void> => {
+        await first.send("out", "kept");
+        await outside(() => second.send("out", "aborted"));
+        throw new Error("rollback");
+      };
+      await assert.rejects(
+        outside(() => template.executeInTransaction(abort)),
+        /rollback/,
+      );
+      return first;
+    });
+
+    await assert.rejects(ended.send("out", "late"), /not awaited, or a shared queue/);
+    assert.deepEqual(await committed(kafka), ["kept"]);
+  }));
+
+for (const risk of ["concurrent transactions", "a send outside the transaction"]) {
+  test(`only unbound sends cause a warning about ${risk}`, () =>
+    withQueue(async ({ kafka }, _cluster, logs) => {
+      const template = new KafkaTemplate(kafka);
+      const outside = AsyncLocalStorage.snapshot();
+      const warningCount = (): number =>
+        logs.filter((line) => line.includes("wrong transaction")).length;
+      const send = async (sender: TransactionTemplate): Promise<void> => {
+        await sender.send("out", "a");
+        await kafka.runtime.clock.after(2_000);
+      };
+      const overlap = async (sender: TransactionTemplate, other: typeof send): Promise<void> => {
+        await send(sender);
+        await outside(() =>
+          risk === "concurrent transactions"
+            ? template.executeInTransaction(other)
+            : send(template),
+        );
+      };
+
+      for (const _ of [1, 2]) await template.executeInTransaction(() => send(template));
+      await template.executeInTransaction((bound) => overlap(bound, send));
+      assert.equal(warningCount(), 0);
+
+      for (const _ of [1, 2])
+        await template.executeInTransaction(() => overlap(template, () => send(template)));
+      assert.equal(warningCount(), 1);
+    }));
+}
