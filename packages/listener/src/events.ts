@@ -49,9 +49,12 @@ export interface ListenerEvents {
 /** Calls event callbacks, and logs the errors that they throw. */
 export class Emitter<Events extends object> {
   readonly #logger: Logger;
+  /** Runs a callback in the async context of the listener. */
+  readonly #run: (callback: () => void) => void;
   readonly #callbacks = new Map<keyof Events, Set<(event: never) => void>>();
 
-  constructor(logger: Logger) {
+  constructor(logger: Logger, run = (callback: () => void): void => callback()) {
+    this.#run = run;
     this.#logger = logger;
   }
 
@@ -68,7 +71,7 @@ export class Emitter<Events extends object> {
   emit<Name extends keyof Events>(name: Name, event: Events[Name]): void {
     for (const callback of this.#callbacks.get(name) ?? []) {
       try {
-        (callback as (event: Events[Name]) => void)(withEagerRecord(event));
+        this.#run(() => (callback as (event: Events[Name]) => void)(withEagerRecord(event)));
       } catch (error) {
         const { message } = toError(error);
         this.#logger.error(

@@ -1,5 +1,6 @@
 import type { Kafka, Topic } from "@naru/client";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
+import { HandlerScope } from "./delivery/handler-scope.ts";
 import { Listener } from "./listener.ts";
 import type { HandlerFor, ListenerOptions, ListenerTopics } from "./listener-options.ts";
 import type { ListenerState } from "./listener-state.ts";
@@ -26,6 +27,8 @@ export class KafkaListeners implements AsyncDisposable {
   /** Options from `spring.kafka` that apply to all listeners. */
   readonly #springOptions: ListenerOptions;
   readonly #listeners = new Map<string, Listener>();
+  /** The scopes that adopt the async context of the first `start`. undefined afterwards. */
+  #startupScopes: HandlerScope[] | undefined = [];
 
   constructor(kafka: Kafka) {
     this.#kafka = kafka;
@@ -51,7 +54,9 @@ export class KafkaListeners implements AsyncDisposable {
       others: Array.from(this.#listeners.values(), (each) => each.settings),
     });
 
-    const listener = new Listener(this.#kafka, settings, handler);
+    const scope = new HandlerScope();
+    const listener = new Listener(this.#kafka, settings, handler, scope);
+    if (settings.autoStartup) this.#startupScopes?.push(scope);
     this.#listeners.set(listener.id, listener);
     return listener;
   }
@@ -77,6 +82,9 @@ export class KafkaListeners implements AsyncDisposable {
   /** Starts all listeners with `autoStartup`, and resolves when they have joined their groups. */
   async start(): Promise<void> {
     traceSends();
+
+    for (const scope of this.#startupScopes ?? []) scope.recapture();
+    this.#startupScopes = undefined;
 
     const listeners = [...this.#listeners.values()].filter(({ settings }) => settings.autoStartup);
     await Promise.all(listeners.map((listener) => listener.start()));

@@ -4,6 +4,7 @@ import { BatchCall } from "./batches/batch-call.ts";
 import { HandlerCall, type AnyHandler } from "./delivery/handler-call.ts";
 import type { ContainerOptions } from "./delivery/container-options.ts";
 import type { Delivery } from "./delivery/delivery.ts";
+import type { HandlerScope } from "./delivery/handler-scope.ts";
 import { withHandlerTimeout } from "./delivery/handler-timeout.ts";
 import { ListenerContainer, type Container } from "./delivery/listener-container.ts";
 import { RetryInPlace } from "./delivery/retry-in-place.ts";
@@ -35,19 +36,26 @@ export class Listener {
   readonly #processing: RecordProcessing;
   readonly #retries: RetryContainers | undefined;
   readonly #typedTopics: Map<string, Topic>;
+  readonly #scope: HandlerScope;
   #stopCount = 0;
   #status: ListenerState["status"] = "stopped";
   #startError: string | undefined;
 
-  constructor(kafka: Kafka, settings: ListenerSettings, handler: AnyHandler | URL) {
+  constructor(
+    kafka: Kafka,
+    settings: ListenerSettings,
+    handler: AnyHandler | URL,
+    scope: HandlerScope,
+  ) {
     const { topics, consumer, groupId, batch: isBatch = false } = settings;
     const { logger } = kafka;
     const { clock } = kafka.runtime;
-    const events = new Emitter<ListenerEvents>(logger);
+    const events = new Emitter<ListenerEvents>(logger, (callback) => scope.run(callback));
 
     this.settings = settings;
     this.#kafka = kafka;
     this.#events = events;
+    this.#scope = scope;
     this.#processing = new RecordProcessing(kafka, settings);
     this.#monitor = new ListenerMonitor({
       clock,
@@ -77,7 +85,9 @@ export class Listener {
     const handlerCall = isBatch ? new BatchCall(callOptions, logger) : new HandlerCall(callOptions);
     const instrument = (call: Call): Call =>
       this.#monitor.watched(
-        traced(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),
+        scope.wrap(
+          traced(withHandlerTimeout(call, clock, settings.handlerTimeoutMs), settings, clock),
+        ),
       );
     const call = instrument((delivery) => handlerCall.call(delivery));
 
@@ -155,6 +165,8 @@ export class Listener {
    * Resolves when the listener has joined its groups and its retry and dead-letter topics exist.
    */
   async start(): Promise<void> {
+    this.#scope.freeze();
+
     const stopCount = this.#stopCount;
     if (this.state().status !== "running") this.#status = "starting";
 

@@ -10,7 +10,7 @@ import { OutageLog } from "@naru/client/parts";
 import { isErrorNamed, messageOf, toError } from "@naru/runtime";
 import { asyncContext } from "@naru/runtime/node";
 
-const current = asyncContext<HandlerTransaction>("listener.transaction");
+const current = asyncContext<HandlerTransaction | undefined>("listener.transaction");
 
 /** The Kafka instances for which the warning has been logged. */
 const warned = new WeakSet<Kafka>();
@@ -32,6 +32,11 @@ export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined
     );
   }
   return undefined;
+}
+
+/** Runs `work` without the caller's transaction. */
+export function outsideTransaction<Result>(work: () => Result): Result {
+  return current.get() === undefined ? work() : current.run(undefined, work);
 }
 
 /** The transactions whose handlers or callbacks are running. */

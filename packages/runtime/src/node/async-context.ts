@@ -1,4 +1,4 @@
-import { AsyncLocalStorage } from "node:async_hooks";
+import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
 
 /** A value that is visible to all work started within `run`, across awaits and callbacks. */
 export interface AsyncContext<Value> {
@@ -22,4 +22,12 @@ export function asyncContext<Value>(name: string): AsyncContext<Value> {
     get: () => storage.getStore(),
     run: (value, callback) => storage.run(value, callback),
   };
+}
+
+/** Returns a function that runs callbacks with the current values of every AsyncLocalStorage. */
+export function captureAsyncContext(): <Result>(callback: () => Result) => Result {
+  const captured = new AsyncResource("naru.context");
+  // Before Node 24, `enterWith` stores its value on the resource, so calls cannot share one.
+  return (callback) =>
+    captured.runInAsyncScope(() => new AsyncResource("naru.call").runInAsyncScope(callback));
 }

@@ -1,5 +1,5 @@
 export { appendToFile } from "./append-to-file.ts";
-export { asyncContext } from "./async-context.ts";
+export { asyncContext, captureAsyncContext } from "./async-context.ts";
 export type { AsyncContext } from "./async-context.ts";
 export { completeRuntime } from "./complete-runtime.ts";
 export { isDeepEqual } from "./deep-equal.ts";
