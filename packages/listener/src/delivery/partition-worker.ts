@@ -430,7 +430,7 @@ export const DELIVERY_BYTES = 400;
 type OwnRecord = RawRecord & { readonly sizeBytes?: number; dropCopies?(): void };
 
 /** Frees the keys, values and headers that an attempt copied, which `bytes` does not count. */
-function dropCopies(delivery: Delivery): void {
+export function dropCopies(delivery: Delivery): void {
   for (const record of recordsOf(delivery)) (record as OwnRecord).dropCopies?.();
 }
 

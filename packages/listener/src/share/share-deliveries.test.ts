@@ -359,3 +359,13 @@ test("a dead letter is written before other jobs start, and is retried even duri
     member.locks.get(2)!.lose();
     assert.deepEqual(await member.steps(1_000), ["release 2"]);
   }));
+
+test("a record drops its copies while it waits for a retry", () =>
+  run({}, async (member) => {
+    let dropCount = 0;
+    await member.acquire([1, 1, { dropCopies: () => (dropCount += 1) }]);
+    assert.equal(dropCount, 0);
+
+    await member.fail(1);
+    assert.equal(dropCount, 1);
+  }));

@@ -14,6 +14,7 @@ import type { ContainerOptions } from "../delivery/container-options.ts";
 import { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import { hasCode } from "../delivery/forwarding-producer.ts";
+import { dropCopies } from "../delivery/partition-worker.ts";
 import type { Outcome, PlainProcess, Verdict } from "../delivery/work-queue.ts";
 import { FailureBackpressure } from "./failure-backpressure.ts";
 import type { GroupLimits } from "./group-limits.ts";
@@ -146,6 +147,8 @@ export class ShareDeliveries {
     }
     job.isRunning = false;
     if (!this.jobs.has(job)) return;
+
+    if (outcome !== "done") dropCopies(delivery);
     if (typeof outcome === "object" && "remaining" in outcome) {
       const failed = new Set(outcome.remaining.map(({ record }) => record));
       for (const each of outcome.remaining) this.#apply(this.#open(each), outcome.verdict);
