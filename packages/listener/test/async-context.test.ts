@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+// oxlint-disable-next-line no-restricted-imports -- Async contexts involve no I/O.
 import { AsyncLocalStorage } from "node:async_hooks";
 import { test } from "node:test";
 import { KafkaListeners, type ListenerOptions } from "@naru/listener";

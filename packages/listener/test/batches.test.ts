@@ -129,7 +129,6 @@ test("with fetchMinBytes a small batch waits for half a second, as in Kafka", ()
   }));
 
 const modifications: Record<string, <Item>(items: Item[]) => Item[]> = {
-  // oxlint-disable-next-line unicorn/no-array-reverse -- The test needs a change in place.
   reverses: (items) => items.reverse(),
   empties: (items) => items.splice(0).toReversed(),
   rotates: (items) => {

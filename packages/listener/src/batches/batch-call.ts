@@ -61,7 +61,7 @@ export class BatchCall {
     return failedIn(delivery, [...refusals, ...failures]);
   }
 
-  /** Throws the handler's own error, because the retry options depend on its class. */
+  /** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
   #failAll({ topic, failures }: HandledBatch): never {
     if (!this.#hasWarned) {
       this.#hasWarned = true;

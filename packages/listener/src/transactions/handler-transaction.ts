@@ -47,7 +47,8 @@ const TRANSACTION = Symbol.for("naru.listener.transaction");
 
 /** Returns the transaction of the handler call that received this record or batch. */
 export function transactionOf(input: object | undefined): HandlerTransaction | undefined {
-  return (input as { readonly [TRANSACTION]?: HandlerTransaction } | undefined)?.[TRANSACTION];
+  const attached: { readonly [TRANSACTION]?: HandlerTransaction } | undefined = input;
+  return attached?.[TRANSACTION];
 }
 
 export interface HandlerTransactionOptions {
