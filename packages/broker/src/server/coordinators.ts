@@ -80,6 +80,7 @@ export function createCoordinators(options: CoordinatorsOptions): Coordinators {
   const transactions = transactionCoordinatorOf({
     clock,
     logger: componentLogger(logger, "transaction-coordinator"),
+    controller,
     publisher,
     replicas,
     others,

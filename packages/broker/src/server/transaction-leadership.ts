@@ -1,4 +1,7 @@
 import type { Clock, Logger } from "@naru/runtime";
+import { CoordinatorTopicCreation } from "../apis/coordinator-topic-creation.ts";
+import { transactionTopic } from "../apis/transaction-topic-creation.ts";
+import type { ControllerChannel } from "../controller/controller-channel.ts";
 import {
   TransactionCoordinator,
   type MarkerWriter,
@@ -19,6 +22,7 @@ export interface TransactionLeadershipOptions {
   readonly publisher: MetadataPublisher;
   readonly markers: MarkerWriter;
   readonly others: OtherBrokers;
+  readonly controller: ControllerChannel;
   readonly config: () => BrokerConfig;
   readonly onFailure: (error: unknown) => void;
   newProducerId(): number | undefined;
@@ -30,7 +34,9 @@ export interface TransactionLeadershipOptions {
 export function transactionCoordinatorOf(
   options: TransactionLeadershipOptions,
 ): TransactionCoordinator {
-  const { clock, logger, replicas, publisher, markers, others, config } = options;
+  const { clock, logger, replicas, publisher, markers, others, controller, config } = options;
+  const creation = new CoordinatorTopicCreation({ controller, logger, config }, transactionTopic);
+
   const coordinator = new TransactionCoordinator({
     clock,
     logger,
@@ -38,6 +44,7 @@ export function transactionCoordinatorOf(
     onFailure: options.onFailure,
     newProducerId: () => options.newProducerId(),
     partitionCount: () => publisher.image.topics.byName(TRANSACTION_TOPIC)?.partitions.size,
+    createTopic: () => void creation.create(),
     exists: ({ topic, partition }) =>
       publisher.image.topics.byName(topic)?.partitions.has(partition) === true,
     askElsewhere: (partition, written) =>

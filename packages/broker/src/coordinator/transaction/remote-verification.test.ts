@@ -29,3 +29,26 @@ test("an append that throws after a remote verification stops the broker, not th
 
   assert.deepEqual(failures, [error]);
 });
+
+test("a verification creates the missing state topic, and fails with a retriable error", () => {
+  const events: string[] = [];
+  const coordinator = new TransactionCoordinator({
+    clock: simulatedRuntime({ seed: 1 }).clock,
+    logger: silentLogger,
+    markers: { write: () => {} },
+    partitionCount: () => undefined,
+    createTopic: () => void events.push("create"),
+    exists: () => true,
+    newProducerId: () => undefined,
+    config: () => assert.fail("the config should not be read"),
+    onFailure: assert.ifError,
+  });
+  const producer = { transactionalId: "payments", producerId: 1, producerEpoch: 0 };
+  const partitions = [{ topic: "orders", partition: 0 }];
+
+  coordinator.addOrVerifyPartitions({ ...producer, partitions, verifyOnly: false }, (errors) =>
+    events.push(...errors),
+  );
+
+  assert.deepEqual(events, ["create", "COORDINATOR_NOT_AVAILABLE"]);
+});

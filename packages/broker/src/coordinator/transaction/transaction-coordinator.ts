@@ -44,6 +44,8 @@ export interface TransactionCoordinatorOptions extends TransactionShardOptions {
   readonly onFailure: (error: unknown) => void;
   /** Returns the partition count of `__transaction_state`, or undefined if it does not exist. */
   partitionCount(): number | undefined;
+  /** Starts creating `__transaction_state`. */
+  readonly createTopic?: () => void;
   exists(partition: TopicPartition): boolean;
   /** Sends the request to the transaction's coordinator if that is on another broker. */
   askElsewhere?(
@@ -85,7 +87,13 @@ export class TransactionCoordinator {
     const { transactionalId } = written;
     if (transactionalId === "") return done(failed("INVALID_REQUEST"));
     const partition = this.shards.partitionFor(transactionalId);
-    if (partition === undefined) return done(failed("COORDINATOR_NOT_AVAILABLE"));
+    if (partition === undefined) {
+      // A producer that outlived the cluster's data retries without sending FindCoordinator.
+      // Its id cannot be rejected here, because this broker's metadata may only be lagging.
+      this.#options.createTopic?.();
+      return done(failed("COORDINATOR_NOT_AVAILABLE"));
+    }
+
     if (this.shards.at(partition) === undefined && this.#options.askElsewhere !== undefined) {
       this.#options.askElsewhere(partition, written).then(done).catch(this.#options.onFailure);
       return;
