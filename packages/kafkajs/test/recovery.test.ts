@@ -169,3 +169,44 @@ test("a consumer restarted from its STOP listener shares no partition with the o
     await world.clock.after(30_000);
     assert.deepEqual(values.toSorted(), ["0", "1", "2", "3"]);
   }));
+
+test("pause, resume and seek during a pending restart apply to the restarted consumer", () =>
+  inWorld(async (world) => {
+    const values: string[] = [];
+    const run: ConsumerRunConfig = {
+      async eachMessage({ message }) {
+        if (message.offset === "0") throw new Error("the database is down");
+        values.push(String(message.value));
+      },
+    };
+    const restartOnFailure = () => world.clock.after(1_000).then(() => true);
+    const consumer = await world.member(run, { retry: { retries: 0, restartOnFailure } });
+    const [stops, crashes] = [payloads(consumer, "STOP"), payloads(consumer, "CRASH")];
+    await world.send("abc");
+
+    await world.until(() => stops.length);
+    consumer.pause([{ topic }]);
+    await world.until(() => crashes.length);
+    consumer.resume([{ topic, partitions: [0, 1] }]);
+    consumer.seek({ topic, partition: 0, offset: "2" });
+    assert.deepEqual(consumer.paused(), []);
+
+    await world.until(() => values.length);
+    assert.deepEqual([values, consumer.paused()], [["c"], [{ topic, partitions: [2, 3] }]]);
+  }));
+
+for (const outcome of ["declined", "cancelled"]) {
+  test(`resume throws after a restart is ${outcome}`, () =>
+    inWorld(async (world) => {
+      const consumer = await world.member(
+        { eachMessage: () => Promise.reject(new Error("the database is down")) },
+        { retry: { retries: 0, restartOnFailure: async () => outcome !== "declined" } },
+      );
+      const crashes = payloads(consumer, "CRASH");
+      await world.send("a");
+      await world.until(() => crashes.length);
+      if (outcome === "cancelled") await consumer.stop();
+
+      assert.throws(() => consumer.resume([{ topic }]), /not initialized/);
+    }));
+}

@@ -15,7 +15,7 @@ import { followTopics } from "../cluster/topic-metadata.ts";
 import { check, checkEach, isText, shown } from "../errors/check.ts";
 import { KafkaJSProtocolError } from "../errors/error-classes.ts";
 import { protocolError, translate } from "../errors/translate.ts";
-import { ConsumerLifecycle, type Start } from "./lifecycle.ts";
+import { ConsumerLifecycle } from "./lifecycle.ts";
 import { nonRetriable } from "./failures.ts";
 import { nameOf, offsetLists, validatedOffset } from "./offset-lists.ts";
 import { settingsOf } from "./consumer-settings.ts";
@@ -43,7 +43,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     (topicPartitions: PartitionChoice[] = []): void => {
       checkChoices(topicPartitions, verb);
       const isPaused = verb === "pause";
-      running(life).flowControl.set(topicPartitions, { isPaused });
+      initialized(life.flowControl).set(topicPartitions, { isPaused });
       logger
         .namespace("ConsumerGroup")
         .info(
@@ -60,7 +60,8 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     commitOffsets: (offsets) => commitOffsets(link, life, offsets),
     seek(given) {
       const place = validatedOffset(given, EARLIEST);
-      const { flowControl, group } = running(life);
+      const flowControl = initialized(life.flowControl);
+      const group = life.current?.group;
       const name = nameOf(place);
       if (!group?.dispatcher.isCallerStale(name)) flowControl.seek(name, place.offset);
     },
@@ -79,9 +80,9 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
   };
 }
 
-function running({ current }: ConsumerLifecycle): Start {
-  check(current, "Consumer group was not initialized, consumer#run must be called first");
-  return current;
+function initialized<State>(state: State | undefined): State {
+  check(state, "Consumer group was not initialized, consumer#run must be called first");
+  return state;
 }
 
 async function subscribe(
@@ -134,7 +135,7 @@ async function commitOffsets(
     );
     return { ...place, offset: String(place.offset), metadata };
   });
-  const start = running(life);
+  const start = initialized(life.current);
   await start.joined;
   try {
     // Reject it here. The coordinator would accept it, because the member has since rejoined.

@@ -31,6 +31,8 @@ export class ConsumerLifecycle {
   #restarts = new AbortController();
   /** The restart that a CRASH event has announced. Cleared when the consumer starts again. */
   #announced: { readonly delayMs: number; readonly config: ConsumerRunConfig } | undefined;
+  /** Collects the pauses and seeks between a crash and its restart. */
+  #nextFlowControl: FlowControl | undefined;
   #stopCount = 0;
 
   constructor(link: ClusterLink, settings: ConsumerSettings, assigners: readonly Assigner[]) {
@@ -38,6 +40,12 @@ export class ConsumerLifecycle {
     this.#settings = settings;
     this.#groupId = settings.groupId!;
     this.#assigners = assigners;
+  }
+
+  /** The flow control of the current run or of a pending restart, if there is either. */
+  get flowControl(): FlowControl | undefined {
+    if (this.current !== undefined) return this.current.flowControl;
+    return this.#restarts.signal.aborted ? undefined : this.#nextFlowControl;
   }
 
   /** Applications disconnect and connect in a CRASH listener, and still expect the restart. */
@@ -58,6 +66,8 @@ export class ConsumerLifecycle {
       });
       return;
     }
+
+    if (this.#restarts.signal.aborted) this.#nextFlowControl = undefined;
     this.#restarts.abort();
     this.#restarts = new AbortController();
     await this.#start({ ...config }, this.#restarts.signal);
@@ -76,8 +86,11 @@ export class ConsumerLifecycle {
   }
 
   async #start(config: ConsumerRunConfig, restarts: AbortSignal): Promise<void> {
+    const flowControl = this.#nextFlowControl ?? new FlowControl();
+    this.#nextFlowControl = undefined;
     this.#announced = undefined;
-    const start: Start = (this.current = { flowControl: new FlowControl() });
+
+    const start: Start = (this.current = { flowControl });
     let crashed: Promise<void> | undefined;
     const onCrash = (error: Error): void => {
       if (start.stopped === undefined) crashed = this.#crash(error, config, restarts);
@@ -144,10 +157,14 @@ export class ConsumerLifecycle {
     const { retryCount, retryTime = retry.options.initialRetryTime, stack } = error;
     const groupId = this.#groupId;
     logger.error(`Crash: ${error.name}: ${error.message}`, { groupId, retryCount, stack });
+
+    const next = (this.#nextFlowControl = new FlowControl());
     await this.#stopCurrent();
     this.#close();
+
     const restart = mayRestart(error) && (await this.#wantsRestart(error)) && !restarts.aborted;
     if (restart) this.#announced = { delayMs: retryTime, config };
+    else if (this.#nextFlowControl === next) this.#nextFlowControl = undefined;
     events.emit("CRASH", { error, groupId, restart });
     if (!restart) return;
     logger.error(`Restarting the consumer in ${retryTime}ms`, { retryCount, retryTime, groupId });
