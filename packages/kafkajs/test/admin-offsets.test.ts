@@ -166,3 +166,34 @@ test("describeGroups returns the subscription and assignment of a KIP-848 group'
       [topic]: [0, 1, 2, 3],
     });
   }));
+
+for (const autoCommit of [true, false]) {
+  test(`an offset of -2 overrides fromBeginning for its partition (autoCommit: ${autoCommit})`, () =>
+    inWorld(async (world) => {
+      await world.send("ab", 0);
+      await world.send("cd", 1);
+      await world.kafka.admin().setOffsets({ groupId, topic, partitions: [at(0, "-2")] });
+
+      const values: string[] = [];
+      const consumer = world.kafka.consumer({ groupId });
+      await consumer.subscribe({ topic });
+      await consumer.run({ ...into(values), autoCommit });
+      await world.clock.after(10_000);
+
+      assert.deepEqual(values, ["a", "b"]);
+    }));
+}
+
+test("a reset to the latest offset warns that fromBeginning overrides it", () =>
+  inWorld(async (world) => {
+    const lines: string[] = [];
+    const kafka = world.newKafka({
+      logLevel: logLevel.WARN,
+      logCreator: () => (entry) => void lines.push(entry.log.message),
+    });
+
+    for (const earliest of [true, false])
+      await kafka.admin().resetOffsets({ groupId, topic, earliest });
+
+    assert.match(lines.join("\n"), /^Offset -1 .*fromBeginning.*resolveOffsets.*$/);
+  }));

@@ -59,7 +59,7 @@ export class AssignedPartition implements TopicPartition {
   isGone = false;
   /** Whether a new topic has taken the name. Nothing more is fetched, delivered or committed. */
   isRecreated = false;
-  /** Whether "latest" does not apply, because the topic was recreated during the subscription. */
+  /** Whether "latest" does not apply, because the topic was recreated or the group was reset. */
   startsAtEarliest = false;
   /** Orders the partitions of an assignment from the least recently read. */
   readOrder = 0;

@@ -118,7 +118,7 @@ export class AssignmentReader implements MetadataFollower {
 
   #bindTopicId(partition: AssignedPartition): void {
     partition.topicId = topicIdOf(this.#options.cluster.metadata, partition.topic);
-    partition.startsAtEarliest = this.recreatedTopics.isUnread(partition);
+    partition.startsAtEarliest ||= this.recreatedTopics.isUnread(partition);
   }
 
   /**

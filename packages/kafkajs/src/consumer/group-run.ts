@@ -76,7 +76,7 @@ export class GroupRun implements PartitionOwner {
       watch: this.#events,
       onRecreated: () => this.#replaceRecreated(),
       serdesOf: () => undefined,
-      committed: (partitions) => fetchCommitted(cluster, settings, partitions),
+      committed: (partitions) => this.#fetchCommitted(partitions),
     });
     const { earliestTopics } = settings;
     const partitions = { held: this.#held, assignment: this.#reader.assignment };
@@ -150,6 +150,20 @@ export class GroupRun implements PartitionOwner {
     this.#replaceRecreated();
     this.#events.joined(this.#member.metadata, this.assignment);
     this.#started.resolve();
+  }
+
+  /** Returns the committed offsets, and marks the partitions that were reset to the earliest. */
+  async #fetchCommitted(
+    partitions: readonly AssignedPartition[],
+  ): ReturnType<typeof fetchCommitted> {
+    const { cluster, settings } = this.#options;
+    const reset = new Set<string>();
+    const committed = await fetchCommitted(cluster, settings, partitions, (each) =>
+      reset.add(nameOf(each)),
+    );
+
+    for (const assigned of partitions) assigned.startsAtEarliest ||= reset.has(assigned.name);
+    return committed;
   }
 
   #hold(added: readonly AssignedPartition[]): void {
