@@ -259,3 +259,10 @@ test("close fails all pending writes, sends nothing more and closes its own conn
   assert.deepEqual(leaders.values, ["a", "other"]);
   assert.equal(cluster.closedCount, 1);
 });
+
+test("a partition beyond the topic's count is reported as unknown, not as leaderless", async () => {
+  const { cluster, write, outcomes } = await start({ countsUnreachable: true, retries: 0 });
+  write("a", 2);
+  await cluster.pass(1);
+  assert.deepEqual(outcomes, ["a UNKNOWN_TOPIC_OR_PARTITION"]);
+});

@@ -33,6 +33,9 @@ export interface WriteOutcome {
   failed(error: Error, mayHaveBeenWritten?: boolean): void;
 }
 
+/** How long writes wait for a partition that a recreated topic lacks, in case a broker lags. */
+const RECREATED_TIMEOUT_MS = 1_000;
+
 /** Makes lane names unique, so that each producer has dedicated connections. */
 let producerCount = 0;
 
@@ -54,6 +57,8 @@ export class PartitionProducer implements MetadataFollower {
   /** The time at which each partition with queued writes disappeared from the metadata. */
   #missingSinceMs = new Map<PartitionQueue, number>();
   readonly #queues = new Map<string, PartitionQueue[]>();
+  /** The id that each partition's topic had at the latest write. */
+  readonly #topicIds = new Map<PartitionQueue, string | undefined>();
   #identified: Deferred<void> | undefined;
 
   constructor(cluster: Cluster, options: PartitionProducerOptions) {
@@ -147,6 +152,7 @@ export class PartitionProducer implements MetadataFollower {
     let queues = this.#queues.get(topic);
     if (queues === undefined) this.#queues.set(topic, (queues = []));
     const queue = (queues[partition] ??= this.#accumulator.queue(topic, partition));
+    this.#topicIds.set(queue, this.#cluster.metadata.topic(topic)?.topicId);
 
     const batch = this.#accumulator.batchFor(queue, writeSettings, this.#cluster.runtime.clock);
     batch.appendAll(records, new WriteCall(queue, outcome));
@@ -180,6 +186,13 @@ export class PartitionProducer implements MetadataFollower {
     return partition >= count || metadata.errorOf(topic) === "UNKNOWN_TOPIC_OR_PARTITION";
   }
 
+  /** Whether the topic was recreated after the partition was chosen. */
+  #isRecreated(queue: PartitionQueue): boolean {
+    const before = this.#topicIds.get(queue);
+    const now = this.#cluster.metadata.topic(queue.topic)?.topicId;
+    return before !== undefined && now !== undefined && before !== now;
+  }
+
   /** Fails the writes to partitions that have been missing for too long. */
   #expire(missing: readonly PartitionQueue[]): void {
     const { logger, runtime } = this.#cluster;
@@ -191,7 +204,9 @@ export class PartitionProducer implements MetadataFollower {
       const { topic, partition } = queue;
       const message = `${topic}-${partition}: the partition no longer exists.`;
       if (!before.has(queue)) logger.warn(`producer: ${message} Retrying.`);
-      if (nowMs - sinceMs < this.#missingTimeoutMs) continue;
+
+      const timeoutMs = this.#isRecreated(queue) ? RECREATED_TIMEOUT_MS : this.#missingTimeoutMs;
+      if (nowMs - sinceMs < timeoutMs) continue;
       const error = new ProtocolError("UNKNOWN_TOPIC_OR_PARTITION", message, { topic, partition });
       this.#sender.failQueue(queue, error);
     }

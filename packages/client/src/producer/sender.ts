@@ -162,11 +162,25 @@ export class Sender {
     for (const queue of accumulator.queuedPartitions.toArray()) {
       const { topic, partition } = queue;
       if ((cluster.metadata.leaderOf(topic, partition) ?? -1) !== -1) continue;
-      const code = cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
-      const message = `${topic}-${partition}: the partition has no leader (${code}).`;
-      this.#outcomes.reportDelay(queue, new ProtocolError(code, message, { topic, partition }));
+      this.#outcomes.reportDelay(queue, this.#noLeaderError(queue));
     }
     this.wake();
+  }
+
+  #noLeaderError({ topic, partition }: PartitionQueue): ProtocolError {
+    const { metadata } = this.#options.cluster;
+    const count = metadata.topic(topic)?.partitions.length ?? Number.POSITIVE_INFINITY;
+    const exists = partition < count;
+    const code =
+      metadata.errorOf(topic) ?? (exists ? "LEADER_NOT_AVAILABLE" : "UNKNOWN_TOPIC_OR_PARTITION");
+
+    const reason = exists
+      ? "the partition has no leader"
+      : `the topic's partition count is now ${count}`;
+    return new ProtocolError(code, `${topic}-${partition}: ${reason} (${code}).`, {
+      topic,
+      partition,
+    });
   }
 
   /** Sends the ready batches. Returns whether a ready partition has no known leader. */
@@ -211,12 +225,10 @@ export class Sender {
    * Counts a failed attempt if `countsUnreachable` is set. Without `error`, the leader is unknown.
    */
   #countUnreachable(queues: readonly PartitionQueue[], leaderId: number, error?: unknown): void {
-    const { settings, cluster } = this.#options;
-    if (settings.countsUnreachable !== true) return;
+    if (this.#options.settings.countsUnreachable !== true) return;
 
     for (const queue of queues) {
-      const code = cluster.metadata.errorOf(queue.topic) ?? "LEADER_NOT_AVAILABLE";
-      this.#outcomes.countUnsentAttempt(queue, leaderId, error ?? new ProtocolError(code));
+      this.#outcomes.countUnsentAttempt(queue, leaderId, error ?? this.#noLeaderError(queue));
     }
   }
 

@@ -6,7 +6,7 @@ import {
   type PartitionProducerOptions,
   type WriteSettings,
 } from "@naru/client/parts";
-import type { RecordToWrite } from "@naru/protocol";
+import { isProtocolError, type ProtocolError, type RecordToWrite } from "@naru/protocol";
 import { deferred, toError, type Deferred, type Timer } from "@naru/runtime";
 import type { ProducerBatch, RecordMetadata, TopicMessages } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
@@ -183,7 +183,19 @@ export class MessageSender {
   /** A retriable error reaches this point only after the retries are exhausted. */
   #failure(thrown: Error): Error {
     const error = translate(thrown);
+    if (isProtocolError(thrown)) error.message += this.#partitionCountAdvice(thrown);
     return isRetriable(error) ? this.#link.retry.exceeded(error) : error;
+  }
+
+  /** Returns advice if the error is for a partition that its topic no longer has, or else "". */
+  #partitionCountAdvice({ topic = "", partition = -1 }: ProtocolError): string {
+    const count = this.#cluster.metadata.topic(topic)?.partitions.length;
+    if (count === undefined || partition < count) return "";
+
+    return (
+      `: ${topic}-${partition}. The topic's partition count is now ${count}, which the next send ` +
+      "will use. Messages for other partitions may have been written."
+    );
   }
 
   #ended(): void {
