@@ -34,3 +34,21 @@ for (const [api, error, times, expected] of failures) {
       assert.match(lines.filter((line) => !line.includes("coordinator of")).join("\n"), expected);
     }));
 }
+
+test("a send with an unknown producer id logs how to recover", () =>
+  inWorld(async (world) => {
+    const lines: string[] = [];
+    const kafka = world.newKafka({
+      logLevel: logLevel.WARN,
+      logCreator: () => (entry) => void lines.push(entry.log.message),
+    });
+    const producer = kafka.producer({ transactionalId: "payments" });
+    await producer.connect();
+    const transaction = await producer.transaction();
+
+    const type = "INVALID_PRODUCER_ID_MAPPING";
+    world.cluster.failNext({ api: "Produce", error: type });
+    await assert.rejects(transaction.send({ topic, messages: [{ value: "a" }] }), { type });
+
+    assert.match(lines.join("\n"), /disconnect and connect/);
+  }));

@@ -182,6 +182,14 @@ export class MessageSender {
 
   /** A retriable error reaches this point only after the retries are exhausted. */
   #failure(thrown: Error): Error {
+    if (isProtocolError(thrown) && thrown.code === "INVALID_PRODUCER_ID_MAPPING") {
+      this.#link.logger.warn(
+        "The coordinator rejected the producer id. The id may have expired, or the cluster's data " +
+          "may have been reset. If no other producer uses this transactionalId, disconnect and " +
+          "connect the producer to get a new id.",
+      );
+    }
+
     const error = translate(thrown);
     if (isProtocolError(thrown)) error.message += this.#partitionCountAdvice(thrown);
     return isRetriable(error) ? this.#link.retry.exceeded(error) : error;
