@@ -62,7 +62,10 @@ export interface DamageReport {
 /** Checks all replicas of this broker, and logs an error for each damaged one. */
 export async function findDamage(check: DamageCheck): Promise<DamageReport> {
   const { logger, directory, logs, topics, last } = check;
-  const partitionDirs = directory.partitions().filter(({ kind }) => kind === "log");
+  const allDirs = directory.partitions();
+  logStraysOfCurrentTopics(check, allDirs);
+
+  const partitionDirs = allDirs.filter(({ kind }) => kind === "log");
   const found = new Map(partitionDirs.map((each) => [each.name, each]));
   const damaged: AssignedReplica[] = [];
   const unchecked: AssignedReplica[] = [];
@@ -99,6 +102,27 @@ export async function findDamage(check: DamageCheck): Promise<DamageReport> {
     );
   }
   return { damaged, unchecked };
+}
+
+/** Reports the `*-stray` directories of partitions whose only replica is on this broker. */
+function logStraysOfCurrentTopics(
+  { logger, directory, topics }: DamageCheck,
+  partitionDirs: readonly FoundPartition[],
+): void {
+  for (const { kind, path, topicId, partition } of partitionDirs) {
+    if (kind !== "stray" || topicId === undefined) continue;
+
+    const topic = topics.byId(topicId);
+    const replicas = topic?.partitions.get(partition)?.replicas;
+    if (replicas?.length !== 1 || replicas[0] !== directory.nodeId) continue;
+
+    const name = nameOf({ topic: topic!.name, partition });
+    logger.error(
+      `${path} has the topic ID of ${name}, but is not served. To serve its records, stop the broker, move ${name} ` +
+        `out of the data directory, rename this directory to ${name}, and delete .kafka_cleanshutdown. ` +
+        "Otherwise move this directory out of the data directory.",
+    );
+  }
 }
 
 export function* assignedReplicas(

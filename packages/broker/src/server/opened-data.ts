@@ -9,6 +9,7 @@ import { UncleanElections } from "../metadata/elections.ts";
 import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
 import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
 import { readBootstrapRecords } from "./data-directory/bootstrap-checkpoint.ts";
+import { checkMetadataHistory } from "./data-directory/check-metadata-history.ts";
 import { recordSettings } from "./data-directory/controller-settings-file.ts";
 import { DataDirectory } from "./data-directory/data-directory.ts";
 import type { VoterEndpoint } from "./data-directory/format-directory.ts";
@@ -144,10 +145,11 @@ function openDirectory(
     voterEndpoint,
     features: isBroker ? undefined : featuresOfNewControllers,
     newClusterId: config.naruClusterId,
-    approve: (meta) => {
+    approve: async (meta) => {
       if (meta === undefined) return;
       checkClusterId(config, { owner: path, clusterId: meta.clusterId });
-      return checkOwnsMetadata(runtime.disk, path, { ...meta, isBroker });
+      checkOwnsMetadata(runtime.disk, path, { ...meta, isBroker });
+      await checkMetadataHistory(runtime.disk, path);
     },
   });
 }

@@ -38,5 +38,10 @@ export const UPGRADE_FROM_KAFKA_3 =
   "Start Apache Kafka 4 on this directory, run 'kafka-features.sh --bootstrap-server HOST:PORT " +
   "upgrade --release-version 4.0', stop Kafka, and start Naru again. Kafka 3.x cannot open the upgraded directory.";
 
+/** Advice for a single node whose metadata log is missing. */
+export const RESTORE_SINGLE_NODE =
+  "On a single node, put the missing metadata files back, or restore a backup into an empty directory. " +
+  'To recover the records without either, see "Lost metadata" in docs/operating/damaged-data.md.';
+
 /** Advice for a corrupt metadata log. */
 export const RESTORE_METADATA = `${RESTORE_CONTROLLER} Only a single node may be restored from a backup.`;

@@ -5,7 +5,12 @@
  */
 import { isDiskError, TextDecoder, type Disk } from "@naru/runtime";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { DataFolderError, LOST_MAJORITY, RESTORE_CONTROLLER } from "./data-folder-error.ts";
+import {
+  DataFolderError,
+  LOST_MAJORITY,
+  RESTORE_CONTROLLER,
+  RESTORE_SINGLE_NODE,
+} from "./data-folder-error.ts";
 import { BOOTSTRAP_CHECKPOINT } from "./format-directory.ts";
 import {
   METADATA_COPY_DIRECTORY,
@@ -59,15 +64,15 @@ export function checkOwnsMetadata(
   }
   const found =
     known === ""
-      ? `a previously used directory without ${METADATA_DIRECTORY}`
-      : "a broker's data directory";
+      ? `a previously used directory without ${METADATA_DIRECTORY}, so its metadata is lost or its controllers run elsewhere,`
+      : "a broker's data directory, so its controllers run elsewhere";
   const controllers = `--controllers ${known === "" ? "HOST:PORT" : known}`;
   const advice = isBroker
     ? `Start the broker with its controllers: naru start ${controllers} --node-id ${nodeId} --data-dir ${path}`
     : `Run the controllers with 'naru quorum start', and start the brokers with ${controllers} (this also works with --brokers).`;
   throw new DataFolderError(
     "WRONG_OWNER",
-    `${path}: found ${found}, so its controllers run elsewhere and it cannot start as a standalone cluster. ${advice}` +
-      (known === "" ? ` ${RESTORE_CONTROLLER}` : ""),
+    `${path}: found ${found} and it cannot start as a standalone cluster. ${advice}` +
+      (known === "" ? ` ${RESTORE_CONTROLLER} ${RESTORE_SINGLE_NODE}` : ""),
   );
 }
