@@ -7,7 +7,7 @@ import type { Log } from "../log/log.ts";
 import { removeFiles } from "../log/segment-removal.ts";
 
 /** Kafka's checkpoint files, in the order in which they are written. */
-const fileNames = {
+export const checkpointFileNames = {
   logStart: "log-start-offset-checkpoint",
   recoveryPoint: "recovery-point-offset-checkpoint",
   highWatermark: "replication-offset-checkpoint",
@@ -21,8 +21,8 @@ const STALE_MARKER = "naru-stale-checkpoints";
 const PAUSE_MS_PER_LOG = 0.5;
 const PAUSE_MS_MIN = 10;
 
-export type Checkpoint = keyof typeof fileNames;
-const checkpoints = Object.keys(fileNames) as Checkpoint[];
+export type Checkpoint = keyof typeof checkpointFileNames;
+const checkpoints = Object.keys(checkpointFileNames) as Checkpoint[];
 
 interface CheckpointedLog {
   readonly topic: string;
@@ -287,7 +287,7 @@ export class OffsetCheckpoints {
   }
 
   #pathOf(checkpoint: Checkpoint): string {
-    return `${this.#options.path}/${fileNames[checkpoint]}`;
+    return `${this.#options.path}/${checkpointFileNames[checkpoint]}`;
   }
 }
 

@@ -10,6 +10,7 @@ import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
 import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
 import { readBootstrapRecords } from "./data-directory/bootstrap-checkpoint.ts";
 import { checkMetadataHistory } from "./data-directory/check-metadata-history.ts";
+import { checkSingleHistory } from "./data-directory/check-single-history.ts";
 import { recordSettings } from "./data-directory/controller-settings-file.ts";
 import { DataDirectory } from "./data-directory/data-directory.ts";
 import type { VoterEndpoint } from "./data-directory/format-directory.ts";
@@ -150,6 +151,7 @@ function openDirectory(
       checkClusterId(config, { owner: path, clusterId: meta.clusterId });
       checkOwnsMetadata(runtime.disk, path, { ...meta, isBroker });
       await checkMetadataHistory(runtime.disk, path);
+      checkSingleHistory(runtime.disk, path);
     },
   });
 }
