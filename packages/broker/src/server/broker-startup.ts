@@ -469,10 +469,10 @@ export class BrokerStartup {
 }
 
 function describeStartup({ directory }: OpenedData): string {
-  const { nodeId, clusterId, path, isNew, cleanShutdown } = directory;
+  const { nodeId, clusterId, path, isUnused, cleanShutdown } = directory;
   const starting = `Starting broker ${nodeId} of cluster ${clusterId}`;
 
-  if (isNew) return `${starting} in the new data directory ${path}.`;
+  if (isUnused) return `${starting} in the new data directory ${path}.`;
   return cleanShutdown === undefined
     ? `${starting}. Recovering the logs in ${path} after an unclean shutdown.`
     : `${starting}. Loading the logs in ${path} after a clean shutdown.`;

@@ -203,7 +203,7 @@ export class Logs {
   /** Returns a log message that summarizes the recovery, or undefined after a clean shutdown. */
   describeRecovery(): string | undefined {
     const { directory } = this.#options;
-    if (directory.isNew || directory.cleanShutdown !== undefined) return undefined;
+    if (directory.isUnused || directory.cleanShutdown !== undefined) return undefined;
     const reports = Array.from(this.#open.values(), ({ log }) => log.recovery);
     return describeRecoveries(reports, this.#setAsideCount);
   }

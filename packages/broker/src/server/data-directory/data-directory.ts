@@ -10,6 +10,7 @@ import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { probeDisk } from "../../log/disk-space.ts";
 import { readTopicId } from "../../log/partition-metadata.ts";
+import { wasNeverWritten } from "../../log/segment-files.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
@@ -22,6 +23,7 @@ import type { PartitionDirectory } from "./partition-directories.ts";
 import {
   METADATA_DIRECTORY,
   isSystemDirectory,
+  parsePartitionDirectory,
   partitionDirectoriesIn,
 } from "./partition-directories.ts";
 import { snapshotName } from "../metadata-log/snapshot-file.ts";
@@ -87,6 +89,8 @@ export class DataDirectory {
   readonly directoryId: string;
   /** Whether the directory was formatted during this startup. */
   readonly isNew: boolean;
+  /** Whether the directory has no logs yet, as after `kafka-storage.sh format`. */
+  readonly isUnused: boolean;
   /** The previous shutdown's marker, or undefined if that shutdown was unclean. */
   readonly cleanShutdown: CleanShutdown | undefined;
 
@@ -106,6 +110,7 @@ export class DataDirectory {
     this.nodeId = found.meta.nodeId;
     this.directoryId = found.meta.directoryId;
     this.isNew = found.isNew;
+    this.isUnused = found.isNew || (found.cleanShutdown === undefined && !hasLogs(options));
     this.cleanShutdown = found.cleanShutdown;
   }
 
@@ -192,6 +197,15 @@ export class DataDirectory {
   release(): void {
     this.#lock.release();
   }
+}
+
+function hasLogs({ runtime: { disk }, path }: DataDirectoryOptions): boolean {
+  const metadata = `${path}/${METADATA_DIRECTORY}`;
+  if (disk.stat(metadata) !== undefined && !wasNeverWritten(disk, metadata)) return true;
+
+  return disk
+    .list(path)
+    .some(({ name }) => name !== METADATA_DIRECTORY && parsePartitionDirectory(name) !== undefined);
 }
 
 /** Creates the directory if it is missing, and locks it. */
