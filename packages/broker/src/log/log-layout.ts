@@ -2,6 +2,7 @@ import { RecordBatch } from "@naru/protocol";
 
 import type { LogCore } from "./log-core.ts";
 import { locate } from "./log-reader.ts";
+import { checkNotRemoved } from "./removed-files.ts";
 import { walkHeaders } from "./segment-scan.ts";
 
 /** Offsets that are missing between two segments. `endOffset` is exclusive. */
@@ -15,9 +16,29 @@ export interface Gap {
 /** Queries about the position of records in a log's segment files. */
 export class LogLayout {
   readonly #core: LogCore;
+  #checkedEndOffset: number;
 
   constructor(core: LogCore) {
     this.#core = core;
+    this.#checkedEndOffset = core.writtenEndOffset;
+  }
+
+  /** Whether the log was written since the last `checkFilesExist`. */
+  get hasUncheckedWrites(): boolean {
+    return this.#checkedEndOffset !== this.#core.writtenEndOffset;
+  }
+
+  /** Throws if the active segment, or one that was written since the last call, was removed. */
+  checkFilesExist(): void {
+    const { segments, parts, writtenEndOffset, isTruncating } = this.#core;
+    if (isTruncating) return;
+
+    for (let index = segments.count - 1; index >= 0; index -= 1) {
+      const segment = segments.all[index]!;
+      checkNotRemoved(parts.runtime.disk, segment.fileIfOpen);
+      if (segment.baseOffset < this.#checkedEndOffset) break;
+    }
+    this.#checkedEndOffset = writtenEndOffset;
   }
 
   /** The base offset of the oldest segment. */

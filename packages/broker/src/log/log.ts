@@ -20,6 +20,7 @@ import { LogWriter, type AppendOptions, type FollowerAppendOptions } from "./log
 import { openCore } from "./open-core.ts";
 import { producerView, type ProducerView } from "./producer-view.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
+import { restoreRemovedSegments } from "./removed-files.ts";
 import { prepareRetention, retain } from "./retention.ts";
 import { claimUrgentRoll } from "./roll.ts";
 import { markDirectoryDeleted } from "./segment-removal.ts";
@@ -423,6 +424,7 @@ export class Log {
 
     await core.exclusively(async () => {
       await this.#writer.awaitBackgroundWrite();
+      await restoreRemovedSegments(core);
       if (options.clean && core.failure === undefined) await finishLog(core);
 
       const { name, epochCheckpoint } = core.parts;

@@ -164,6 +164,11 @@ export class Segment {
     return this.#file;
   }
 
+  /** The log file, unless it is closed or the segment is deleted. */
+  get fileIfOpen(): DiskFile | undefined {
+    return this.isDeleted ? undefined : this.#file;
+  }
+
   /** False while the file is not open, because only a synchronous write reports a failed open. */
   get canAppendInBackground(): boolean {
     return this.#file?.appendInBackground !== undefined;

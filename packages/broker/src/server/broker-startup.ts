@@ -418,7 +418,7 @@ export class BrokerStartup {
   }
 
   #startHousekeeping(
-    { directory }: OpenedData,
+    { directory, checkMetadataExists }: OpenedData,
     { configs, logs, replicas, publisher }: LocalState,
   ): Housekeeping {
     const { runtime, logger } = this.#options;
@@ -430,6 +430,10 @@ export class BrokerStartup {
       directory,
       publisher,
       config: () => configs.broker,
+      checkFilesExist: () => {
+        logs.checkFilesExist();
+        checkMetadataExists?.();
+      },
       catchingUp: () => replicas.outOfSync(directory.nodeId),
       onFailure: (error) => this.#fail(error),
     });

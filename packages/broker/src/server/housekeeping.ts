@@ -12,6 +12,7 @@ import type { MetadataPublisher } from "./metadata-publisher.ts";
 const MAINTAIN_MS_MAX = 1_000;
 /** Interval of retention and compaction while disk space is short. */
 const URGENT_MS = 1_000;
+const FILE_CHECK_MS = 1_000;
 const WARNING_INTERVAL_MS = 3_600_000;
 
 export interface HousekeepingOptions {
@@ -23,6 +24,8 @@ export interface HousekeepingOptions {
   config: () => BrokerConfig;
   /** Returns the names of the logs that are not in their ISR. */
   catchingUp(): string[];
+  /** Throws if an open segment was removed. */
+  checkFilesExist(): void;
   onFailure(error: unknown): void;
 }
 
@@ -74,6 +77,10 @@ export class Housekeeping {
         publisher.createPostponedLogs();
         return options.directory.writePostponed();
       },
+    );
+    every(
+      () => FILE_CHECK_MS,
+      () => options.checkFilesExist(),
     );
     every(
       () => config().producerIdExpirationCheckIntervalMs,

@@ -61,6 +61,8 @@ const DELETIONS_AT_ONCE = 200;
 const CLOSES_AT_ONCE = 16;
 /** One block each for the directory, `partition.metadata` and the leader epoch checkpoint. */
 const NEW_LOG_BYTES = 3 * 4_096;
+/** An idle log takes part in one of this many checks for removed segments. */
+const IDLE_CHECK_ROUNDS = 60;
 
 /** The logs of a data directory, and their checkpoints. */
 export class Logs {
@@ -83,6 +85,7 @@ export class Logs {
   /** Set only while logs are being recovered after an unclean shutdown. */
   #recoveryWorkers: Workers | undefined;
   #setAsideCount = 0;
+  #checkRound = 0;
 
   constructor(options: LogsOptions) {
     this.#options = options;
@@ -317,6 +320,18 @@ export class Logs {
   maintain(): void {
     this.reserve?.refresh();
     for (const { log } of this.#open.values()) log.maintain();
+  }
+
+  /** Throws if an active segment was removed. Checks the written logs, and idle ones in turn. */
+  checkFilesExist(): void {
+    this.#checkRound += 1;
+
+    let slot = this.#checkRound;
+    for (const { log } of this.#open.values()) {
+      if (log.layout.hasUncheckedWrites || slot % IDLE_CHECK_ROUNDS === 0)
+        log.layout.checkFilesExist();
+      slot += 1;
+    }
   }
 
   expireProducers(expirationMs: number): void {

@@ -36,6 +36,8 @@ export interface OpenedData {
   readonly uncleanElections: UncleanElections;
   /** The address of the embedded controller, if it has a listener. */
   readonly controllerEndpoint?: VoterEndpoint | undefined;
+  /** Throws if the active segment of the embedded controller was removed. */
+  readonly checkMetadataExists?: () => void;
   /** Closes gracefully, waiting for in-flight controller requests. */
   close(): Promise<void>;
   /** Closes immediately, after a failure. */
@@ -75,12 +77,14 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
     await listener?.close();
     security.close();
     await controller?.close();
+    await metadataLog?.restoreIfRemoved();
     metadataLog?.close();
   };
   const abandon = async (): Promise<void> => {
     await listener?.close();
     security.close();
     void controller?.close();
+    await metadataLog?.restoreIfRemoved();
     metadataLog?.close();
   };
 
@@ -116,18 +120,22 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
   }
 
   const { kraftVersion } = metadataLog.quorum;
-  const uncleanElections = new UncleanElections();
-  controller.subscribe((delta) => uncleanElections.take(delta));
-
   return {
     directory,
     controller,
     controllerEndpoint: listener?.endpoint,
     kraftVersion: () => kraftVersion,
-    uncleanElections,
+    uncleanElections: trackUncleanElections(controller),
+    checkMetadataExists: () => metadataLog.checkExists(),
     close,
     abandon,
   };
+}
+
+function trackUncleanElections(controller: EmbeddedController): UncleanElections {
+  const elections = new UncleanElections();
+  controller.subscribe((delta) => elections.take(delta));
+  return elections;
 }
 
 function openDirectory(

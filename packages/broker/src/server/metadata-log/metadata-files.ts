@@ -36,6 +36,11 @@ export class MetadataFiles {
     return this.#end;
   }
 
+  /** The open segment. Undefined from a roll until the next append. */
+  get activeFile(): DiskFile | undefined {
+    return this.#active;
+  }
+
   /** Makes the batches that were read after an unclean shutdown durable. */
   async recover(): Promise<void> {
     const last = this.snapshots.segments.at(-1);

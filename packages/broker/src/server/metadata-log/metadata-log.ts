@@ -7,6 +7,7 @@ import type {
 } from "../../apis/controller/api-controller.ts";
 import { METADATA_BATCH_BYTES_MAX } from "../../controller/controller-log.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
+import { checkNotRemoved, restoreIfRemoved } from "../../log/removed-files.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
@@ -164,11 +165,25 @@ export class MetadataLog implements MetadataSource {
     return this.#reads.onNextAppend(callback);
   }
 
+  /** Throws if the active segment was removed. */
+  checkExists(): void {
+    checkNotRemoved(this.#options.runtime.disk, this.#files.activeFile);
+  }
+
+  /** Writes the active segment back if it was removed. Call it just before `close`. */
+  async restoreIfRemoved(): Promise<void> {
+    const { runtime, logger } = this.#options;
+    const file = this.#files.activeFile;
+    if (file !== undefined) await restoreIfRemoved(runtime.disk, file, logger);
+  }
+
   close(): void {
     this.#files.close();
   }
 
   async #write(count: number, encode: (at: BatchPosition) => Uint8Array): Promise<AppendOutcome> {
+    this.checkExists();
+
     const { epoch, endOffset: baseOffset } = this;
     const timestampMs = this.#options.runtime.clock.nowMs();
     const bytes = encode({ baseOffset, epoch, timestampMs });
