@@ -6,7 +6,7 @@ import {
   type BrokerConfigLayers,
 } from "./config-layers.ts";
 
-/** Returns startup warnings about dynamic values, which a restart with new settings does not reset. */
+/** Returns startup warnings about dynamic values, which outlast a restart with new settings. */
 export function describeDynamicOverrides(layers: BrokerConfigLayers, nodeId: string): string[] {
   const { broker, clusterDefault, fixed } = layers;
   const keys = [...new Set([...broker.keys(), ...clusterDefault.keys()])].filter(
