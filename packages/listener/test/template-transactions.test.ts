@@ -97,3 +97,27 @@ test("the default topic and the transactional id prefix come from Spring's setti
     assert.match(transaction!.transactionalId, /^shop-/);
     await assert.rejects(new KafkaTemplate(kafka).sendDefault("a"), /no default topic/);
   }));
+
+test("a template's transactions use the producer's transactionTimeoutMs", () =>
+  besideBroker(1, async (sim) => {
+    await using kafka = new Kafka({
+      bootstrapServers: `${BROKER}:9092`,
+      runtime: sim.node("app"),
+      producer: { transactionTimeoutMs: 300_000 },
+    });
+
+    await new KafkaTemplate(kafka).executeInTransaction(async (transaction) => {
+      await transaction.send("t", "slow");
+      await sim.clock.after(120_000);
+    });
+
+    assert.deepEqual(await committed(kafka), ["slow"]);
+  }));
+
+test("a complete record can be sent with a timeout", () =>
+  besideBroker(1, async (sim, kafka) => {
+    sim.links.crash(BROKER);
+    const sent = new KafkaTemplate(kafka).send({ topic: "t", value: "v" }, { timeoutMs: 500 });
+
+    await assert.rejects(sent, /timed out after 500 ms/);
+  }));

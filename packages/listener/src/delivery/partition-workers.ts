@@ -136,8 +136,8 @@ export class PartitionWorkers {
       const place = `${nameOf(worker)} at offset ${worker.progress().offset}`;
       logger.warn(
         `listener: ${place} was still being processed after ${timeoutMs} ms, so its signal ` +
-          "was aborted. The record will be redelivered. Awaiting close() inside a handler " +
-          "blocks until this timeout.",
+          "was aborted. The record will be redelivered. Awaiting stop() or close() inside a " +
+          "handler blocks until this timeout, so call it without await.",
       );
       queue.abandon(worker, `the listener waited for ${timeoutMs} ms.`);
     }

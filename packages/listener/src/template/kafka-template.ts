@@ -1,4 +1,4 @@
-import type { Kafka, Producer, RecordMetadata, Serde, Topic } from "@naru/client";
+import type { Kafka, Producer, RecordMetadata, SendOptions, Serde, Topic } from "@naru/client";
 import type { Attempt } from "../listener-record.ts";
 import { traceSends } from "../telemetry/traced-sends.ts";
 import { transactionOf, type HandlerTransaction } from "../transactions/handler-transaction.ts";
@@ -6,6 +6,7 @@ import { errorOf } from "./reply-headers.ts";
 import { Requests, type RequestOptions } from "./requests.ts";
 import { templateOptions, type KafkaTemplateOptions } from "./template-options.ts";
 import {
+  isRecord,
   recordOf,
   type KeyFor,
   type RecordOrTopic,
@@ -61,7 +62,10 @@ export class KafkaTemplate {
     key: KeyFor<T>,
     value: ValueFor<T>,
   ): Promise<RecordMetadata>;
-  send<T extends string | Topic>(record: TemplateRecord<T>): Promise<RecordMetadata>;
+  send<T extends string | Topic>(
+    record: TemplateRecord<T>,
+    options?: SendOptions,
+  ): Promise<RecordMetadata>;
   send(first: RecordOrTopic, ...parts: readonly unknown[]): Promise<RecordMetadata> {
     return this.#send(first, parts, this.#transactions.ambient());
   }
@@ -171,8 +175,9 @@ export class KafkaTemplate {
     parts: readonly unknown[],
     transaction: HandlerTransaction | undefined,
   ): Promise<RecordMetadata> {
+    const options = isRecord(first, parts) ? (parts[0] as SendOptions | undefined) : undefined;
     const send = async (by: Pick<Producer, "send">): Promise<RecordMetadata> =>
-      by.send(recordOf(first, parts, this.#options));
+      by.send(recordOf(first, parts, this.#options), options);
     return transaction === undefined ? send(this.#records) : transaction.include(send(transaction));
   }
 

@@ -33,12 +33,17 @@ export function recordOf(
   parts: readonly unknown[],
   options: PayloadOptions,
 ): AnyRecord {
-  if (typeof first === "object" && parts.length === 0) {
+  if (isRecord(first, parts)) {
     return clientRecord(first as TemplateRecord<string | Topic>, options);
   }
   const topic = first as string | Topic;
   const [value, key, partition] = parts.toReversed() as [unknown, AnyRecord["key"], number?];
   return clientRecord({ topic, partition, key, value } as TemplateRecord<string | Topic>, options);
+}
+
+/** Returns whether the arguments are a complete record, which only send options can follow. */
+export function isRecord(first: RecordOrTopic, parts: readonly unknown[]): boolean {
+  return typeof first === "object" && (parts.length === 0 || "topic" in Object(first));
 }
 
 function clientRecord(given: TemplateRecord<string | Topic>, options: PayloadOptions): AnyRecord {

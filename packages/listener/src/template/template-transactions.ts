@@ -4,14 +4,14 @@ import {
   currentTransaction,
   type HandlerTransaction,
 } from "../transactions/handler-transaction.ts";
-import { ListenerTransactions } from "../transactions/listener-transactions.ts";
+import { COMMIT_TIMEOUT_MS, ListenerTransactions } from "../transactions/listener-transactions.ts";
 
 type Work<Result> = (transaction: HandlerTransaction) => Promise<Result> | Result;
 
 /** Maximum concurrent transactions, each with its own producer and connections. Others wait. */
 const TRANSACTIONS_MAX = 10;
-/** With the commit timeout added, this is 60 s, the default of `transaction.timeout.ms`. */
-const WORK_TIMEOUT_MS = 55_000;
+/** The default of `transaction.timeout.ms`. */
+const TRANSACTION_TIMEOUT_MS = 60_000;
 
 /** The Kafka instances for which the warning has been logged. */
 const warned = new WeakSet<Kafka>();
@@ -27,7 +27,8 @@ export class TemplateTransactions {
 
   constructor(kafka: Kafka, idPrefix = "kafka-template") {
     this.#kafka = kafka;
-    const options = { kafka, idPrefix, handlerTimeoutMs: WORK_TIMEOUT_MS };
+    const { transactionTimeoutMs = TRANSACTION_TIMEOUT_MS } = kafka.defaults.producer ?? {};
+    const options = { kafka, idPrefix, handlerTimeoutMs: transactionTimeoutMs - COMMIT_TIMEOUT_MS };
     this.#transactions = new ListenerTransactions(options);
   }
 

@@ -12,7 +12,7 @@ export interface ListenerTransactionsOptions {
 }
 
 /** Added to the handler timeout to give the transaction timeout. */
-const COMMIT_TIMEOUT_MS = 5_000;
+export const COMMIT_TIMEOUT_MS = 5_000;
 /** Time allowed for aborts on close. The listener has already waited for its handlers. */
 const CLOSE_TIMEOUT_MS = 1_000;
 /** The first TxnOffsetCommit version that fences a former owner (KIP-447, Kafka 2.5). */
