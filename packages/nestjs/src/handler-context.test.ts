@@ -56,7 +56,18 @@ test("an error is rethrown if the exception filter returns an error", async () =
 });
 
 test("an error counts as handled if the exception filter returns a value that is not an error", async () => {
-  assert.equal(await filtered(down, () => "skipped"), "skipped");
+  const warnings: string[] = [];
+  const warn = (line: string) => void warnings.push(line);
+
+  assert.equal(await filtered(down, () => "skipped", { warn }), "skipped");
+  assert.match(warnings.join(), /committed without a retry/);
+});
+
+test("an async exception filter can return a failing Observable", async () => {
+  await assert.rejects(
+    filtered(down, async (error) => throwError(() => error)),
+    down,
+  );
 });
 
 test("commitOnReturnedError counts a returned error as handled", async () => {

@@ -6,6 +6,7 @@ import {
   type ContextCreators,
   type GlobalEnhancerOptions,
 } from "./global-enhancers.ts";
+import { restoreMetadata } from "./wrapped-methods.ts";
 
 export type Called = (...words: unknown[]) => unknown;
 
@@ -17,6 +18,10 @@ const PAYLOAD = 3;
 const CONTEXT = 4;
 /** The context type that guards and interceptors for microservices expect. */
 const CONTEXT_TYPE = "rpc";
+
+const HANDLED_BY_FILTER =
+  "An exception filter returned a value, so a failed Kafka record is committed without a retry " +
+  "or a dead letter. To retry such records, rethrow the error. This is logged once.";
 
 /** Without parameter decorators a method gets the message and the record. */
 const MESSAGE_AND_RECORD = {
@@ -78,6 +83,8 @@ export class HandlerContext {
 
   /** Returns a function that the listener calls with the message and the record. */
   wrap({ instance, method, contextId, providerId }: HandlerMethod): Called {
+    restoreMetadata(instance, method);
+
     const { constructor } = instance;
     const own: unknown = Reflect.getMetadata(NEST_PARAMETERS, constructor, method);
     Reflect.defineMetadata(PARAMETERS, own ?? MESSAGE_AND_RECORD, constructor, method);
@@ -96,7 +103,8 @@ export class HandlerContext {
 }
 
 /** Unwraps an Observable. One that completes without a value is not a failure. */
-async function resultOf(result: unknown): Promise<unknown> {
+async function resultOf(returned: unknown): Promise<unknown> {
+  const result = await returned;
   return isObservable(result) ? lastValueFrom(result, { defaultValue: undefined }) : result;
 }
 
@@ -106,6 +114,8 @@ async function resultOf(result: unknown): Promise<unknown> {
  * errors, which the listener already does.
  */
 function rethrowingErrorProxy(nest: ErrorProxy, options: HandlerOptions): ErrorProxy {
+  let hasWarned = false;
+
   return {
     createProxy(target, filters, type) {
       const next = async (error: unknown, host: unknown): Promise<unknown> => {
@@ -114,6 +124,9 @@ function rethrowingErrorProxy(nest: ErrorProxy, options: HandlerOptions): ErrorP
         // Filters written for GraphQL pass an error on by returning it.
         const isFailure = answer === error || isError(answer);
         if (isFailure && options.commitOnReturnedError !== true) throw answer;
+
+        if (!hasWarned) options.warn?.(HANDLED_BY_FILTER);
+        hasWarned = true;
         return answer;
       };
       return nest.createProxy(target, { next }, type);

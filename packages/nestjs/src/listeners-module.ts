@@ -9,7 +9,7 @@ import {
 } from "@nestjs/common";
 import { DiscoveryModule, ModuleRef, ModulesContainer } from "@nestjs/core";
 import type { HandlerOptions } from "./handler-context.ts";
-import { registerProviders } from "./register-providers.ts";
+import { registerProviders, watchLazyModules } from "./register-providers.ts";
 
 const OPTIONS = Symbol("ListenersOptions");
 const closedLater = new WeakSet<Kafka>();
@@ -43,6 +43,8 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
   async onApplicationBootstrap(): Promise<void> {
     const warn = (message: string): void => this.#kafka.logger.warn(message);
     registerProviders(this.#listeners, this.#moduleRef, { ...this.#options, warn });
+    watchLazyModules(this.#moduleRef, warn);
+
     await this.#listeners.start();
   }
 

@@ -4,6 +4,7 @@ import {
   ContextIdFactory,
   DiscoveryService,
   ExternalContextCreator,
+  LazyModuleLoader,
   type ContextId,
   type ModuleRef,
 } from "@nestjs/core";
@@ -17,28 +18,68 @@ export function registerProviders(
   moduleRef: ModuleRef,
   options: HandlerOptions,
 ): void {
-  const discovery = moduleRef.get(DiscoveryService, { strict: false });
   const context = new HandlerContext(
     moduleRef.get(ExternalContextCreator, { strict: false }),
     options,
   );
-  const seen = new Set<object>();
-  for (const provider of [...discovery.getProviders(), ...discovery.getControllers()]) {
-    const isStatic = provider.isDependencyTreeStatic() && !provider.isTransient;
-    const instance: unknown = isStatic ? provider.instance : provider.metatype?.prototype;
-    // `useExisting` registers one instance under several tokens.
-    if (typeof instance !== "object" || instance === null || seen.has(instance)) continue;
-    seen.add(instance);
-    if (!isDecorated(instance)) continue;
 
+  for (const [instance, provider] of listenerProviders(moduleRef)) {
     if (options.inheritAppConfig !== false) addScopedGlobals(provider, moduleRef, options);
     listeners.register(instance, (name) => {
       const method = String(name);
-      return isStatic
+      return isStatic(provider)
         ? context.wrap({ instance, method })
         : perRecord(provider, moduleRef, (place) => context.wrap({ ...place, method }));
     });
   }
+}
+
+/** Warns about the listeners of lazy modules, for which Nest calls no lifecycle hooks. */
+export function watchLazyModules(moduleRef: ModuleRef, warn: (message: string) => void): void {
+  const loader = moduleRef.get(LazyModuleLoader, { strict: false });
+  const load = loader.load.bind(loader);
+  const known = new Set(listenerProviders(moduleRef).keys());
+  const checked = new WeakSet<ModuleRef>();
+
+  loader.load = async (...args) => {
+    const loaded = await load(...args);
+    if (loaded === undefined || checked.has(loaded)) return loaded;
+    checked.add(loaded);
+
+    for (const [instance, { name }] of listenerProviders(moduleRef)) {
+      if (known.has(instance)) continue;
+
+      known.add(instance);
+      warn(
+        `KafkaModule does not start the listeners of ${String(name)}, because its module was loaded lazily. Import that module at startup.`,
+      );
+    }
+    return loaded;
+  };
+}
+
+/** Returns the providers with listeners, by their instance or, if they are scoped, prototype. */
+function listenerProviders(moduleRef: ModuleRef): Map<object, Provider> {
+  const discovery = moduleRef.get(DiscoveryService, { strict: false });
+  const found = new Map<object, Provider>();
+
+  for (const provider of [...discovery.getProviders(), ...discovery.getControllers()]) {
+    const instance: unknown = isStatic(provider) ? provider.instance : prototypeOf(provider);
+    // `useExisting` registers one instance under several tokens.
+    if (typeof instance !== "object" || instance === null || found.has(instance)) continue;
+    if (isDecorated(instance)) found.set(instance, provider);
+  }
+  return found;
+}
+
+function isStatic(provider: Provider): boolean {
+  return provider.isDependencyTreeStatic() && !provider.isTransient;
+}
+
+/** A scoped factory has not run at startup, so only its token can name the class. */
+function prototypeOf({ isFactory, isAlias, token, metatype }: Provider): unknown {
+  const type = isFactory && !isAlias ? token : metatype;
+  return typeof type === "function" ? type.prototype : undefined;
 }
 
 /** Nest creates request-scoped global enhancers only for controllers. */
@@ -56,7 +97,7 @@ function addScopedGlobals(
   ].filter((enhancer) => !provider.getEnhancersMetadata()?.includes(enhancer));
 
   for (const enhancer of missing) {
-    if (!provider.isDependencyTreeStatic() || provider.isTransient) {
+    if (!isStatic(provider)) {
       provider.addEnhancerMetadata(enhancer);
     } else {
       warn?.(

@@ -1,0 +1,82 @@
+// Goal: a listener runs with its guards however it is provided or wrapped, or else is reported.
+// oxlint-disable typescript/no-extraneous-class -- a Nest module has only metadata
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { KafkaListener, KafkaModule, KafkaTemplate } from "@naru/nestjs";
+import { silentLogger } from "@naru/runtime";
+import { Scope, UseGuards, type Provider } from "@nestjs/common";
+import { LazyModuleLoader, NestFactory } from "@nestjs/core";
+
+const decorators: Record<string, MethodDecorator> = {
+  listener: KafkaListener({ topics: "t", groupId: "g" }),
+  deny: UseGuards({ canActivate: () => false }),
+  allow: UseGuards({ canActivate: () => true }),
+  wrapper(_target, _name, descriptor: PropertyDescriptor) {
+    const { value } = descriptor;
+    descriptor.value = (...args: unknown[]) => value(...args);
+  },
+};
+
+function ordersWith(names: string) {
+  const saved: string[] = [];
+  class Orders {
+    save(order: string): void {
+      saved.push(order);
+    }
+  }
+
+  const { prototype } = Orders;
+  const method = Object.getOwnPropertyDescriptor(prototype, "save")!;
+  for (const name of names.split(" ").toReversed()) decorators[name]!(prototype, "save", method);
+  Object.defineProperty(prototype, "save", method);
+  return { Orders, saved };
+}
+
+/** Sends one record to an application, and returns its log. */
+async function run(providers: Provider[], lazy: Provider[] = []): Promise<string> {
+  const lines: string[] = [];
+  const log = (line: string) => void lines.push(line);
+
+  await besideBroker(1, async (sim) => {
+    const logger = { ...silentLogger, warn: log, error: log };
+    const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app"), logger };
+    const app = await NestFactory.createApplicationContext(
+      { module: class App {}, imports: [KafkaModule.forRoot(options)], providers },
+      { logger: false, abortOnError: false },
+    );
+    await app.get(LazyModuleLoader).load(() => ({ module: class Lazy {}, providers: lazy }));
+
+    await app.get(KafkaTemplate).send("t", "book");
+    await sim.clock.after(2_000);
+    await app.close();
+  });
+  return lines.join("\n");
+}
+
+for (const order of [
+  "wrapper listener deny",
+  "listener wrapper deny",
+  "allow wrapper deny listener",
+]) {
+  test(`a guard applies with the decorators ${order}`, async () => {
+    const { Orders, saved } = ordersWith(order);
+
+    assert.match(await run([Orders]), /Forbidden resource/);
+    assert.deepEqual(saved, []);
+  });
+}
+
+test("a request-scoped factory provides a listener", async () => {
+  const { Orders, saved } = ordersWith("listener");
+
+  assert.equal(
+    await run([{ provide: Orders, useFactory: () => new Orders(), scope: Scope.REQUEST }]),
+    "",
+  );
+  assert.deepEqual(saved, ["book"]);
+});
+
+test("a listener in a lazy module is reported", async () => {
+  assert.match(await run([], [ordersWith("listener").Orders]), /listeners of Orders.* lazily/);
+});
