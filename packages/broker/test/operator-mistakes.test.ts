@@ -103,3 +103,18 @@ test("the advice for a dynamic max.connections=0 restores access", async () => {
 
   assert.equal(await run((kafka) => kafka.admin().listTopics()), "");
 });
+
+test("a retention time that is also set in a smaller unit is reported", async () => {
+  const warnings = await machine()(idle, {
+    "log.retention.ms": "3000",
+    "log.retention.hours": "720",
+  });
+
+  assert.match(warnings, /^.*log.retention.hours has no effect, because log.retention.ms .*$/);
+});
+
+test("an unknown dynamic key is reported", async () => {
+  const warnings = await machine()(alterBroker({ set: { "retention.ms": "-1" } }));
+
+  assert.match(warnings, /retention.ms is not a known broker configuration/);
+});

@@ -101,7 +101,7 @@ function refuseBroker<Resource extends AlteredResource>(
   const scope = resourceName === "" ? "clusterDefault" : "broker";
   const result = alter(broker.configLayers(), scope, resource);
   if (result.error !== undefined) return result;
-  for (const note of result.notes) broker.logger.info(note);
+  for (const note of result.notes) broker.logger.warn(note);
   return (
     wrongCordons(broker.configLayers(), result.updates) ??
     storeRefusal(broker, resource, result.updates)

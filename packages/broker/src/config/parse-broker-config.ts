@@ -15,7 +15,12 @@ import {
   quorumConfigOf,
 } from "./combined-node.ts";
 import { failedChecks } from "./config-checks.ts";
-import { emptyLayers, listenerConfigBase, type BrokerConfigLayers } from "./config-layers.ts";
+import {
+  brokerSynonyms,
+  emptyLayers,
+  listenerConfigBase,
+  type BrokerConfigLayers,
+} from "./config-layers.ts";
 import { isListenerKey } from "./listener-config.ts";
 import { resolveListeners, type BrokerListeners, type ListenerProblem } from "./listeners.ts";
 
@@ -68,7 +73,23 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
       notes.push(`${source}: ${key} is ignored: no listener is named ${name}.`);
   }
   const unknownKeys = findings.flatMap(({ unknown }) => unknown ?? []);
-  return { config, listeners, layers, unknownKeys, notes: [...notes, ...combinedNotes(config)] };
+  return {
+    config,
+    listeners,
+    layers,
+    unknownKeys,
+    notes: [...notes, ...unitNotes(byKey), ...combinedNotes(config)],
+  };
+}
+
+/** Reports the durations that are also set in a smaller unit, which always takes precedence. */
+function unitNotes(entries: ReadonlyMap<string, ConfigEntry>): string[] {
+  return [...entries.values()].flatMap(({ key, source }) => {
+    if (!/^log\..*\.(hours|minutes)$/.test(key)) return [];
+
+    const winner = brokerSynonyms(key).find((synonym) => entries.has(synonym));
+    return winner === key ? [] : `${source}: ${key} has no effect, because ${winner} is also set.`;
+  });
 }
 
 /** Sets node.id and broker.id to the same value, so that DescribeConfigs matches Kafka. */
