@@ -52,7 +52,7 @@ test("records that are expired on arrival are reported once", async () => {
     await producer.send({ topic: "current", value: "" });
   });
 
-  assert.match(warnings, /^t-0: new records are dated 1970-01-21.* in milliseconds.*$/);
+  assert.match(warnings, /^t-0: new records have the timestamp 1800000000,.* in milliseconds.*$/);
 });
 
 test("compaction reports the records that it deletes for lack of a key", async () => {

@@ -105,7 +105,8 @@ export class LogWriter implements StagedLog {
     });
     if (offsets === undefined) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
 
-    this.#hasWarnedOfExpiry ||= warnIfExpired(core, appendTimeMs ?? valid.maxTimestamp, nowMs);
+    if (!this.#hasWarnedOfExpiry)
+      this.#hasWarnedOfExpiry = warnIfExpired(core, appendTimeMs ?? valid.maxTimestamp, nowMs);
     return acceptedAppend(offsets, {
       logAppendTimeMs: appendTimeMs ?? -1,
       logStartOffset: core.logStartOffset,

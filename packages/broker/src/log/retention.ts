@@ -50,7 +50,7 @@ export function warnIfExpired(
   if (!cleanupDelete || retentionMs < 0 || nowMs - timestamp <= retentionMs) return false;
 
   core.parts.logger.warn(
-    `${core.parts.name}: new records are dated ${new Date(timestamp).toISOString()}, which is ` +
+    `${core.parts.name}: new records have the timestamp ${timestamp}, which is ` +
       `older than retention.ms=${retentionMs}. The next retention check can delete them. Send ` +
       "timestamps in milliseconds. To keep old records, increase retention.ms, or set " +
       "message.timestamp.type=LogAppendTime before you send them.",
