@@ -5,12 +5,14 @@ import type {
   Batch,
   ConsumerRunConfig,
   EachBatchHandler,
+  EachBatchPayload,
   EachMessageHandler,
 } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { offsetOf } from "../errors/check.ts";
 import { KafkaJSError } from "../errors/error-classes.ts";
 import { protocolError } from "../errors/translate.ts";
+import { within } from "../within.ts";
 import { batchEventOf, batchOf } from "./batch-of.ts";
 import type { Commits } from "./commits.ts";
 import { failureOf } from "./failures.ts";
@@ -30,8 +32,25 @@ export interface RunParts {
   readonly isRunning: () => boolean;
 }
 
-/** The async context that identifies the handler call of the running code. */
-export const currentCall = asyncContext<object>("kafkajs.handler");
+/** One call of `eachMessage` or `eachBatch`. */
+interface HandlerCall {
+  readonly batch: BatchCall;
+  readonly offset: number;
+  /** When the call began, or last called `heartbeat`. */
+  activeMs: number;
+  hasWarned: boolean;
+}
+
+/**
+ * The handler call that started the running code, or only the batch in an event listener. A timer
+ * keeps this context after the call has returned.
+ */
+export const currentCall = asyncContext<Pick<HandlerCall, "batch">>("kafkajs.handler");
+
+/**
+ * How long `stop` waits for the handler that called it, since that handler may be awaiting `stop`.
+ */
+const OWN_HANDLER_MS = 1_000;
 
 /** Passes one batch to the application's handler. */
 export class BatchCall {
@@ -39,7 +58,10 @@ export class BatchCall {
   /** Resolves when `stop` and rebalances no longer need to wait for this call. */
   readonly released = deferred<void>();
   readonly #parts: RunParts;
+  #running: HandlerCall | undefined;
+  #isAbandoned = false;
   #hasReportedStale = false;
+  #hasReportedStop = false;
   #hasEnded = false;
 
   constructor(parts: RunParts, held: HeldPartition) {
@@ -55,12 +77,48 @@ export class BatchCall {
       await reader.prepare();
       await this.#yieldIfDue();
       if (this.#mayDeliver(this.#parts.link.clock.monotonicMs()))
-        await currentCall.run(this, () => this.#handle(reader));
+        await currentCall.run({ batch: this }, () => this.#handle(reader));
     } finally {
       held.endBatch(reader.endOffset);
       this.#hasEnded = true;
       this.released.resolve();
     }
+  }
+
+  /** If called from inside the running handler call, limits how long `stop` waits for that call. */
+  async limitWaitForCaller(): Promise<void> {
+    const call = this.#running;
+    if (call === undefined || call !== currentCall.get()) return;
+
+    await within(this.#parts.link.clock, OWN_HANDLER_MS, this.released.promise);
+    this.released.resolve();
+    this.warnIfAbandoned("the handler called stop() or disconnect()");
+  }
+
+  /** Called when the consumer stops waiting for the handler. */
+  warnIfAbandoned(reason: string): void {
+    if (this.#running === undefined || this.#isAbandoned) return;
+
+    this.#isAbandoned = true;
+    this.#warn(
+      `Abandoned a running handler, because ${reason}. Its uncommitted records will be redelivered.`,
+      this.#running.offset,
+    );
+  }
+
+  /** Warns once per handler call, at the point where KafkaJS's session would have expired. */
+  warnIfStuck(sessionTimeoutMs: number): void {
+    const call = this.#running;
+    if (call === undefined || call.hasWarned) return;
+    if (this.#parts.link.clock.monotonicMs() - call.activeMs < sessionTimeoutMs) return;
+
+    call.hasWarned = true;
+    this.#warn(
+      `A handler has neither returned nor called heartbeat() for ${sessionTimeoutMs} ms ` +
+        "(sessionTimeout), and is blocking later records. Set timeouts on the calls that it " +
+        "awaits, or call heartbeat() during long work.",
+      call.offset,
+    );
   }
 
   async #handle(reader: MessageReader): Promise<void> {
@@ -94,16 +152,13 @@ export class BatchCall {
     let nowMs = clock.monotonicMs();
     for (let message = reader.next(); message !== undefined; message = reader.next()) {
       if (!this.#mayDeliver(nowMs)) return;
+      const payload = { topic, partition, message, heartbeat: this.#heartbeat, pause: this.#pause };
       try {
-        await handler({
-          topic,
-          partition,
-          message,
-          heartbeat: this.#heartbeat,
-          pause: this.#pause,
-        });
+        await currentCall.run(this.#begin(reader.offset, nowMs), () => handler(payload));
       } catch (error) {
         throw this.#logged(error, "eachMessage", String(reader.offset));
+      } finally {
+        this.#running = undefined;
       }
       this.held.resolve(reader.offset + 1);
       nowMs = clock.monotonicMs();
@@ -125,30 +180,61 @@ export class BatchCall {
     } = this.#parts;
     const lastMessage = Number(batch.messages.at(-1)!.offset);
     const endOffset = Number(batch.lastOffset()) + 1;
+    const startOffset = this.held.resolved;
+    const payload: EachBatchPayload = {
+      batch,
+      // Resolving the last message also covers trailing markers, or the lag would never reach 0.
+      resolveOffset: (given) => {
+        const offset = offsetOf(given);
+        this.#resolve(offset === lastMessage ? endOffset : Math.max(0, offset + 1));
+      },
+      heartbeat: this.#heartbeat,
+      pause: this.#pause,
+      commitOffsetsIfNecessary: async (offsets) => {
+        if (!offsets && !commits.isDue(clock.monotonicMs())) return;
+        if (this.held.assigned.isGone) throw protocolError("REBALANCE_IN_PROGRESS");
+        await commits.commit(offsets?.topics);
+      },
+      uncommittedOffsets: commits.uncommitted,
+      isRunning: () => {
+        this.#hasReportedStop ||= !isRunning();
+        return isRunning();
+      },
+      isStale: () => (this.#hasReportedStale ||= this.#isStale(clock.monotonicMs())),
+    };
+
     try {
-      await handler({
-        batch,
-        // Resolving the last message also covers trailing markers, or the lag would never reach 0.
-        resolveOffset: (given) => {
-          const offset = offsetOf(given);
-          this.#resolve(offset === lastMessage ? endOffset : Math.max(0, offset + 1));
-        },
-        heartbeat: this.#heartbeat,
-        pause: this.#pause,
-        commitOffsetsIfNecessary: async (offsets) => {
-          if (!offsets && !commits.isDue(clock.monotonicMs())) return;
-          if (this.held.assigned.isGone) throw protocolError("REBALANCE_IN_PROGRESS");
-          await commits.commit(offsets?.topics);
-        },
-        uncommittedOffsets: commits.uncommitted,
-        isRunning,
-        isStale: () => (this.#hasReportedStale ||= this.#isStale(clock.monotonicMs())),
-      });
+      const call = this.#begin(Number(batch.messages[0]!.offset), clock.monotonicMs());
+      await currentCall.run(call, () => handler(payload));
     } catch (error) {
       throw this.#logged(error, "eachBatch", batch.firstOffset());
+    } finally {
+      this.#running = undefined;
     }
-    // If `isStale` returned true, the handler has skipped the rest of the batch.
-    if ((config.eachBatchAutoResolve ?? true) && !this.#hasReportedStale) this.#resolve(endOffset);
+
+    // After either report, the handler is expected to have skipped the rest of the batch.
+    if (this.#hasReportedStale || this.#hasReportedStop) return;
+    if (!(config.eachBatchAutoResolve ?? true)) return;
+    if (this.held.resolved > startOffset) this.#warnIfInterrupted(lastMessage);
+    this.#resolve(endOffset);
+  }
+
+  /** Only warns, because a handler may also finish its batch after a pause or a revocation. */
+  #warnIfInterrupted(lastOffset: number): void {
+    const { assigned, resolved } = this.held;
+    if (resolved > lastOffset || this.#isStale(this.#parts.link.clock.monotonicMs())) return;
+    if (!assigned.isRevoked && !this.#parts.flowControl.isPaused(assigned)) return;
+
+    this.#warn(
+      `eachBatch returned during a pause or rebalance without resolving offsets ${resolved} to ` +
+        `${lastOffset}, so they were resolved automatically. If the handler can return early, ` +
+        "set eachBatchAutoResolve to false to have such records redelivered.",
+      resolved,
+    );
+  }
+
+  #begin(offset: number, nowMs: number): HandlerCall {
+    return (this.#running = { batch: this, offset, activeMs: nowMs, hasWarned: false });
   }
 
   /** An application may resolve after its handler has returned, but then only forward. */
@@ -175,7 +261,10 @@ export class BatchCall {
 
   /** Heartbeats run on their own timer. This yields to it, and throws if a rebalance has begun. */
   readonly #heartbeat = async (): Promise<void> => {
-    if (this.#parts.slice.isSpent()) await this.#yieldIfDue();
+    const nowMs = this.#parts.link.clock.monotonicMs();
+    if (this.#running !== undefined) this.#running.activeMs = nowMs;
+
+    if (this.#parts.slice.isSpent(nowMs)) await this.#yieldIfDue();
     const mustEnd = this.held.assigned.isRevoked || this.#parts.lease.hasLapsed();
     if (mustEnd && !this.#hasEnded) throw protocolError("REBALANCE_IN_PROGRESS");
   };
@@ -192,6 +281,13 @@ export class BatchCall {
     const { slice, lease } = this.#parts;
     await lease.awaitOverdueHeartbeat();
     while (slice.isSpent()) await slice.pause();
+  }
+
+  #warn(message: string, offset: number): void {
+    const { topic, partition } = this.held.assigned;
+    this.#parts.link.logger
+      .namespace("Runner")
+      .warn(message, { topic, partition, offset: String(offset) });
   }
 
   #logged(error: unknown, handler: string, offset: string | null): unknown {

@@ -1,7 +1,6 @@
 import type { AssignmentReader } from "@naru/client/parts";
 import { numberOf } from "../cluster/cluster-options.ts";
 import { offsetsAt, NEW_TOPIC_ERRORS } from "../cluster/topic-metadata.ts";
-import { within } from "../within.ts";
 import { BatchCall, currentCall, type RunParts } from "./batch-call.ts";
 import { failureOf, meansRejoin, nonRetriable, type Failure } from "./failures.ts";
 import type { HeldPartition } from "./assigned-partition.ts";
@@ -12,11 +11,6 @@ export interface DispatcherOptions extends RunParts {
   readonly isCommittedOnly: boolean;
   readonly onCrash: (error: Error) => void;
 }
-
-/**
- * How long `stop` waits for the handler that called it, since that handler may be awaiting `stop`.
- */
-const OWN_HANDLER_MS = 1_000;
 
 /**
  * Dispatches fetched batches to handlers, one call per partition at a time, and retries failures.
@@ -80,11 +74,11 @@ export class Dispatcher {
 
   /** If called from inside a handler, limits how long `stop` waits for that handler. */
   limitWaitForCaller(): void {
-    const released = this.#caller?.released;
-    if (released !== undefined)
-      void within(this.#options.link.clock, OWN_HANDLER_MS, released.promise).then(
-        released.resolve,
-      );
+    this.#caller?.limitWaitForCaller().catch(this.#crash);
+  }
+
+  warnOfStuckHandlers(sessionTimeoutMs: number): void {
+    for (const call of this.#calls.values()) call.warnIfStuck(sessionTimeoutMs);
   }
 
   /**
@@ -98,12 +92,13 @@ export class Dispatcher {
   /** Cleans up after a removed partition, including a pending seek that no longer applies. */
   dropped(held: HeldPartition): void {
     held.backoff?.cancel();
+    this.#calls.get(held.name)?.warnIfAbandoned("its partition was revoked or lost");
     if (this.#calls.has(held.name) || held.assigned.isRecreated)
       this.#options.flowControl.seeks.delete(held.name);
   }
 
   get #caller(): BatchCall | undefined {
-    return [...this.#calls.values()].find((call) => call === currentCall.get());
+    return [...this.#calls.values()].find((call) => call === currentCall.get()?.batch);
   }
 
   /** Returns undefined during a handler call or a seek, whose end revisits the partition. */

@@ -232,6 +232,7 @@ export class GroupRun implements PartitionOwner {
     const hadLapsed = this.#lease.hasLapsed();
     this.#lease.renew(sentMs, { isStable: error === "NONE" });
     if (hadLapsed) this.#reader.changed();
+    this.dispatcher.warnOfStuckHandlers(this.#options.settings.sessionTimeoutMs);
     if (error !== "NONE") return;
     this.#events.heartbeat(this.#member.metadata);
     // Retry the failed commit here, because no further batch may arrive to trigger one.
