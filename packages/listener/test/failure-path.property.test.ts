@@ -62,3 +62,44 @@ test("a caller gets an error reply, whatever the handler throws", () =>
       await assert.rejects(reply, ({ name }: Error) => name !== "TimeoutError");
     }
   }));
+
+const batchValues = ["a", "b", "c", "d", "e"];
+const orders = fc.shuffledSubarray(batchValues, { minLength: batchValues.length });
+
+test("a failed record becomes a dead letter, however the handler reorders its batch", () =>
+  fc.assert(
+    fc.asyncProperty(orders, fc.constantFrom(...batchValues), (order, failing) =>
+      besideBroker(1, async (_sim, kafka) => {
+        await kafka.admin().createTopic({ name: "letters", numPartitions: 1 });
+        const producer = kafka.producer();
+        await Promise.all(batchValues.map((value) => producer.send({ topic: "letters", value })));
+
+        const dead = new Set<string>();
+        const processed = new Set<string>();
+        await using listeners = new KafkaListeners(kafka);
+        listeners.listen(
+          "letters",
+          {
+            groupId: "g",
+            batch: true,
+            consumer: { autoOffsetReset: "earliest" },
+            retryableTopic: { attempts: 2 },
+            dltHandler: (message) => void dead.add(message),
+          },
+          (messages, batch) => {
+            (messages as string[]).sort((a, b) => order.indexOf(a) - order.indexOf(b));
+            for (const [index, message] of messages.entries()) {
+              if (message === failing) batch.fail(index, new Error("invalid"));
+              else processed.add(message);
+            }
+          },
+        );
+        await listeners.start();
+        await kafka.runtime.clock.after(30_000);
+
+        assert.ok(dead.has(failing), `${failing} was lost`);
+        assert.equal(processed.size, batchValues.length - 1);
+      }),
+    ),
+    { seed: 32, numRuns: 8, endOnFailure: true },
+  ));
