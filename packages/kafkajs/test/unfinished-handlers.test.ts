@@ -18,7 +18,7 @@ async function subscribed(world: World): Promise<{ consumer: Consumer; warnings:
   return { consumer, warnings };
 }
 
-test("disconnect from the timer of a finished call waits for the running handler", () =>
+test("disconnect from the timer of the same batch abandons the handler with a warning", () =>
   inWorld(async (world) => {
     const { consumer, warnings } = await subscribed(world);
     await consumer.run({
@@ -29,8 +29,8 @@ test("disconnect from the timer of a finished call waits for the running handler
     });
 
     await world.clock.after(10_000);
-    assert.equal((await world.committed())[0], "2");
-    assert.deepEqual(warnings, []);
+    assert.equal((await world.committed())[0], "1");
+    assert.match(warnings.join("\n"), /^orders-0@1 Abandoned .*timer.*$/);
   }));
 
 test("a handler that awaits disconnect is abandoned with one warning", () =>

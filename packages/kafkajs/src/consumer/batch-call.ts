@@ -34,18 +34,14 @@ export interface RunParts {
 
 /** One call of `eachMessage` or `eachBatch`. */
 interface HandlerCall {
-  readonly batch: BatchCall;
   readonly offset: number;
   /** When the call began, or last called `heartbeat`. */
   activeMs: number;
   hasWarned: boolean;
 }
 
-/**
- * The handler call that started the running code, or only the batch in an event listener. A timer
- * keeps this context after the call has returned.
- */
-export const currentCall = asyncContext<Pick<HandlerCall, "batch">>("kafkajs.handler");
+/** The batch that started the running code. A context for each record would be too expensive. */
+export const currentCall = asyncContext<object>("kafkajs.handler");
 
 /**
  * How long `stop` waits for the handler that called it, since that handler may be awaiting `stop`.
@@ -77,7 +73,7 @@ export class BatchCall {
       await reader.prepare();
       await this.#yieldIfDue();
       if (this.#mayDeliver(this.#parts.link.clock.monotonicMs()))
-        await currentCall.run({ batch: this }, () => this.#handle(reader));
+        await currentCall.run(this, () => this.#handle(reader));
     } finally {
       held.endBatch(reader.endOffset);
       this.#hasEnded = true;
@@ -85,14 +81,11 @@ export class BatchCall {
     }
   }
 
-  /** If called from inside the running handler call, limits how long `stop` waits for that call. */
+  /** Limits how long `stop` waits for this batch, whose handler has called it. */
   async limitWaitForCaller(): Promise<void> {
-    const call = this.#running;
-    if (call === undefined || call !== currentCall.get()) return;
-
     await within(this.#parts.link.clock, OWN_HANDLER_MS, this.released.promise);
     this.released.resolve();
-    this.warnIfAbandoned("the handler called stop() or disconnect()");
+    this.warnIfAbandoned("a handler of its batch, or its timer, called stop() or disconnect()");
   }
 
   /** Called when the consumer stops waiting for the handler. */
@@ -154,7 +147,8 @@ export class BatchCall {
       if (!this.#mayDeliver(nowMs)) return;
       const payload = { topic, partition, message, heartbeat: this.#heartbeat, pause: this.#pause };
       try {
-        await currentCall.run(this.#begin(reader.offset, nowMs), () => handler(payload));
+        this.#begin(reader.offset, nowMs);
+        await handler(payload);
       } catch (error) {
         throw this.#logged(error, "eachMessage", String(reader.offset));
       } finally {
@@ -204,8 +198,8 @@ export class BatchCall {
     };
 
     try {
-      const call = this.#begin(Number(batch.messages[0]!.offset), clock.monotonicMs());
-      await currentCall.run(call, () => handler(payload));
+      this.#begin(Number(batch.messages[0]!.offset), clock.monotonicMs());
+      await handler(payload);
     } catch (error) {
       throw this.#logged(error, "eachBatch", batch.firstOffset());
     } finally {
@@ -233,8 +227,8 @@ export class BatchCall {
     );
   }
 
-  #begin(offset: number, nowMs: number): HandlerCall {
-    return (this.#running = { batch: this, offset, activeMs: nowMs, hasWarned: false });
+  #begin(offset: number, nowMs: number): void {
+    this.#running = { offset, activeMs: nowMs, hasWarned: false };
   }
 
   /** An application may resolve after its handler has returned, but then only forward. */

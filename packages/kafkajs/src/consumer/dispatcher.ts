@@ -98,7 +98,7 @@ export class Dispatcher {
   }
 
   get #caller(): BatchCall | undefined {
-    return [...this.#calls.values()].find((call) => call === currentCall.get()?.batch);
+    return [...this.#calls.values()].find((call) => call === currentCall.get());
   }
 
   /** Returns undefined during a handler call or a seek, whose end revisits the partition. */
