@@ -43,10 +43,14 @@ for (const [lost, from] of [
         const removed = segmentsIn(disk, METADATA).slice(from);
         for (const { path } of removed) await disk.unlink(path);
 
-        const { path } = removed.at(-1)!;
-        await assert.rejects(world.restart(), new RegExp(`create the empty file ${path}`));
+        if (lost === "any segment") {
+          const { path } = removed.at(-1)!;
+          await assert.rejects(world.restart(), new RegExp(`create the empty file ${path}`));
+          await replaceFile(disk, path, new Uint8Array());
+        }
+        await assert.rejects(world.restart(), /delete \/data\/.kafka_cleanshutdown/);
 
-        await replaceFile(disk, path, new Uint8Array());
+        await disk.unlink("/data/.kafka_cleanshutdown");
         assert.equal((await valuesOf(await world.restart(), orders)).join(""), "012345678");
       },
       { config },
@@ -70,3 +74,22 @@ test("a stray directory of a current partition is reported, and can be attached"
     });
     assert.equal((await valuesOf(third, orders)).join(""), "012345678");
   }));
+
+for (const [place, extraBytes] of [
+  ["between batches", 0],
+  ["inside a batch", 30],
+] as const) {
+  test(`a cleanly closed metadata log that was truncated ${place} is rejected unchanged`, () =>
+    inWorld(async (world) => {
+      const { disk } = world.machine;
+      await fillSegments(world, orders);
+      const { path, bytes } = segmentsIn(disk, METADATA)[0]!;
+      await world.client.createTopic("later");
+      await world.broker.close();
+      disk.open(path, { mode: "existing" }).truncate(bytes + extraBytes);
+      const before = [disk.list("/data"), disk.list(METADATA)];
+
+      await assert.rejects(world.restart(), /ends at offset \d+, but ended at offset \d+/);
+      assert.deepEqual([disk.list("/data"), disk.list(METADATA)], before);
+    }));
+}

@@ -38,6 +38,8 @@ export interface OpenedData {
   readonly controllerEndpoint?: VoterEndpoint | undefined;
   /** Throws if the active segment of the embedded controller was removed. */
   readonly checkMetadataExists?: () => void;
+  /** Returns the end offset of the embedded controller's log. */
+  readonly metadataEndOffset?: () => number;
   /** Closes gracefully, waiting for in-flight controller requests. */
   close(): Promise<void>;
   /** Closes immediately, after a failure. */
@@ -127,6 +129,7 @@ export async function openData(options: OpenDataOptions): Promise<OpenedData> {
     kraftVersion: () => kraftVersion,
     uncleanElections: trackUncleanElections(controller),
     checkMetadataExists: () => metadataLog.checkExists(),
+    metadataEndOffset: () => metadataLog.endOffset,
     close,
     abandon,
   };

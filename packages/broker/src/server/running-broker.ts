@@ -206,7 +206,10 @@ export class RunningBroker implements Broker {
 
     this.#throwIfFailed();
     if (!logs.hasUnrecovered)
-      await data.directory.markClean({ brokerEpoch: lifecycle.brokerEpoch });
+      await data.directory.markClean({
+        brokerEpoch: lifecycle.brokerEpoch,
+        metadataEndOffset: data.metadataEndOffset?.(),
+      });
     await this.#release();
   }
 

@@ -1,32 +1,48 @@
 import { silentLogger, type Disk } from "@naru/runtime";
-import { readTopicId } from "../../log/partition-metadata.ts";
 import { segmentsIn } from "../../log/segment-files.ts";
-import { newSegment } from "../metadata-log/metadata-segments.ts";
+import { newSegment, readSegment } from "../metadata-log/metadata-segments.ts";
 import { parseSnapshotName } from "../metadata-log/snapshot-file.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
-import { CLEAN_SHUTDOWN } from "./clean-shutdown.ts";
+import { CLEAN_SHUTDOWN, readCleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_SINGLE_NODE } from "./data-folder-error.ts";
 import { METADATA_DIRECTORY, partitionDirectoriesIn } from "./partition-directories.ts";
 
-/** Throws if a node with an embedded controller has partition logs, but lost their metadata. */
+/** Throws if a node with an embedded controller has lost its metadata log, or the end of it. */
 export async function checkMetadataHistory(disk: Disk, path: string): Promise<void> {
   const directory = `${path}/${METADATA_DIRECTORY}`;
   if (disk.stat(directory) === undefined) return;
 
-  const snapshots = disk.list(directory).flatMap(({ name }) => parseSnapshotName(name) ?? []);
-  const snapshotEnd = snapshots.at(-1)?.endOffset ?? 0;
-  const segments = segmentsIn(disk, directory).filter(
-    ({ baseOffset, bytes }) => baseOffset > 0 || bytes > 0,
-  );
-  if (segments.some(({ baseOffset }) => baseOffset >= snapshotEnd)) return;
+  checkHasSegments(disk, path);
 
-  const logNames = partitionDirectoriesIn(disk, path)
+  const expected = readCleanShutdown(disk, path)?.metadataEndOffset;
+  if (expected === undefined || lastSegmentEnd(disk, directory) >= expected) return;
+
+  // A snapshot may contain the records that the segments lack.
+  const { end } = await readStoredMetadata(disk, directory, silentLogger, { isReadOnly: true });
+  if (end.offset >= expected) return;
+
+  throw new DataFolderError(
+    "DAMAGED",
+    `${directory}: the metadata log ends at offset ${end.offset}, but ended at offset ${expected} at the last clean shutdown. ` +
+      `No data was changed. ${RESTORE_SINGLE_NODE} To start without the later changes to topics, configurations, ` +
+      `users and ACLs, copy the data directory, and then delete ${path}/${CLEAN_SHUTDOWN}. ` +
+      "Earlier retention settings then apply, and can delete records.",
+  );
+}
+
+/** Retention never removes the last segment, so even a snapshot does not explain an empty log. */
+function checkHasSegments(disk: Disk, path: string): void {
+  const directory = `${path}/${METADATA_DIRECTORY}`;
+  if (segmentsIn(disk, directory).some(({ baseOffset, bytes }) => baseOffset > 0 || bytes > 0))
+    return;
+
+  const affected = partitionDirectoriesIn(disk, path)
     .filter(({ kind }) => kind === "log")
     .map(({ name }) => name);
-  // Retention never removes the last segment, so even a snapshot does not explain an empty log.
-  const affected = segments.length === 0 ? logNames : await logsAfterSnapshot(disk, path, logNames);
   if (affected.length === 0) return;
 
+  const snapshots = disk.list(directory).flatMap(({ name }) => parseSnapshotName(name) ?? []);
+  const snapshotEnd = snapshots.at(-1)?.endOffset ?? 0;
   const problem =
     snapshotEnd === 0
       ? "is missing or empty"
@@ -43,21 +59,17 @@ export async function checkMetadataHistory(disk: Disk, path: string): Promise<vo
   );
 }
 
-/** Returns the logs of unknown topics, if the metadata ends with a snapshot. */
-async function logsAfterSnapshot(
-  disk: Disk,
-  path: string,
-  logNames: readonly string[],
-): Promise<string[]> {
-  // After a crash, such a log may be left from an interrupted topic deletion.
-  if (disk.stat(`${path}/${CLEAN_SHUTDOWN}`) === undefined) return [];
+/** Returns the end offset of the last segment, without the cost of replaying its records. */
+function lastSegmentEnd(disk: Disk, directory: string): number {
+  const segment = segmentsIn(disk, directory).at(-1);
+  if (segment === undefined) return 0;
 
-  const directory = `${path}/${METADATA_DIRECTORY}`;
-  const stored = await readStoredMetadata(disk, directory, silentLogger, { isReadOnly: true });
-  if (stored.bytesSinceSnapshot > 0) return [];
-
-  return logNames.filter((name) => {
-    const topicId = readTopicId(disk, `${path}/${name}`);
-    return topicId !== undefined && stored.image.topics.byId(topicId) === undefined;
-  });
+  const file = disk.open(segment.path, { mode: "existing" });
+  try {
+    const options = { file, segment, isLast: true, isReadOnly: true, logger: silentLogger };
+    const start = { offset: segment.baseOffset, epoch: 0, timestampMs: 0 };
+    return readSegment(options, start, () => {}).offset;
+  } finally {
+    file.close();
+  }
 }

@@ -1,17 +1,10 @@
-import {
-  isDiskError,
-  TextDecoder,
-  type Disk,
-  type DiskLock,
-  type Logger,
-  type Runtime,
-} from "@naru/runtime";
+import { isDiskError, type Disk, type DiskLock, type Logger, type Runtime } from "@naru/runtime";
 import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { probeDisk } from "../../log/disk-space.ts";
 import { readTopicId } from "../../log/partition-metadata.ts";
 import { wasNeverWritten } from "../../log/segment-files.ts";
-import { CLEAN_SHUTDOWN, formatCleanShutdown, parseCleanShutdown } from "./clean-shutdown.ts";
+import { CLEAN_SHUTDOWN, formatCleanShutdown, readCleanShutdown } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
 import { formatDirectory, stockVoterEndpoint } from "./format-directory.ts";
@@ -72,8 +65,6 @@ const LOCK = ".lock";
 const PROBE = "naru-probe.tmp";
 /** About the largest batch that a topic accepts by default. */
 const PROBE_BYTES = 1_048_576;
-/** Size limit for small marker files, which hold a few short lines. */
-const SMALL_FILE_BYTES_MAX = 65_536;
 
 /**
  * A Kafka data directory that is formatted, belongs to this node, and is locked by this process.
@@ -325,13 +316,13 @@ async function takeCleanShutdown(
   options: DataDirectoryOptions,
 ): Promise<CleanShutdown | undefined> {
   const { disk } = options.runtime;
-  const path = `${options.path}/${CLEAN_SHUTDOWN}`;
-  if (disk.stat(path) === undefined) return undefined;
-  const text = new TextDecoder().decode(disk.readWhole(path, SMALL_FILE_BYTES_MAX));
-  await disk.unlink(path);
+  const cleanShutdown = readCleanShutdown(disk, options.path);
+  if (cleanShutdown === undefined) return undefined;
+
+  await disk.unlink(`${options.path}/${CLEAN_SHUTDOWN}`);
   // Sync the removal before any other write, so that a crash cannot pass for a clean shutdown.
   await disk.syncFolder(options.path);
-  return parseCleanShutdown(text);
+  return cleanShutdown;
 }
 
 function parentOf(path: string): string {
