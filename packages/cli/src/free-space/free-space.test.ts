@@ -68,3 +68,17 @@ test("free-space shows stray directories and saved records, and keeps them", asy
   assert.match(out, new RegExp(`\n${stray} +900 B\n${saved} +50 B\n$`));
   assert.match(err, /move them to another volume/);
 });
+
+for (const entity of ["--broker-defaults", "--broker 1"]) {
+  test(`free-space rejects a topic that inherits compaction from ${entity}`, async () => {
+    const rig = await CommandRig.startCluster("a");
+    await rig.kafkaTool(
+      "kafka-configs",
+      `--bootstrap-server localhost:9092 --alter ${entity} --add-config log.cleanup.policy=compact`,
+    );
+    await rig.line("topic create prices");
+    await rig.sim.run(rig.brokers.get(1)!.close());
+
+    assert.match((await rig.line(`${COMMAND} --topic prices --yes`)).err, /is compacted/);
+  });
+}

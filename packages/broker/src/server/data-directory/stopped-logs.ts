@@ -6,6 +6,7 @@ import {
   type Runtime,
 } from "@naru/runtime";
 import { isInternalTopic } from "../../apis/find-leader.ts";
+import { readOffsetCheckpoint } from "../../log/checkpoint-file.ts";
 import { DELETED_SUFFIX } from "../../log/file-names.ts";
 import { segmentsIn } from "../../log/segment-files.ts";
 import { trimStoppedLog } from "../../log/trim-stopped-log.ts";
@@ -14,6 +15,7 @@ import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import type { TopicImage } from "../../metadata/topics-image.ts";
 import { readIdentity, readImage } from "../metadata-log/controller-directory.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
+import { checkpointFileNames } from "../offset-checkpoints.ts";
 import { DataFolderError } from "./data-folder-error.ts";
 import { METADATA_COPY_DIRECTORY, partitionDirectoriesIn } from "./partition-directories.ts";
 
@@ -45,17 +47,20 @@ export class StoppedLogs {
   readonly #runtime: Runtime;
   readonly #disk: Disk;
   readonly #path: string;
+  readonly #nodeId: number;
   readonly #lock: DiskLock;
 
   /** Locks the directory until `release`. Throws if a broker is using it. */
   constructor(runtime: Runtime, path: string) {
-    if (readIdentity(runtime, path) === undefined) {
+    const identity = readIdentity(runtime, path);
+    if (identity === undefined) {
       const message = `${path} is not a data directory: meta.properties is missing. Check --data-dir.`;
       throw new DataFolderError("NOT_A_DATA_FOLDER", message);
     }
     this.#runtime = runtime;
     this.#disk = runtime.disk;
     this.#path = path;
+    this.#nodeId = identity.nodeId;
     this.#lock = runtime.disk.lock(`${path}/.lock`);
   }
 
@@ -157,14 +162,27 @@ export class StoppedLogs {
     return (await readStoredMetadata(this.#disk, copy, silentLogger, { isReadOnly: true })).image;
   }
 
+  #wasCompacted(name: string): boolean {
+    const path = `${this.#path}/${checkpointFileNames.cleanedOffset}`;
+    return readOffsetCheckpoint(this.#disk, path).offsets.some(({ topic }) => topic === name);
+  }
+
   async #deletableTopic(name: string): Promise<TopicImage> {
     const { topics, configs } = await this.#readImage();
     const topic = topics.byName(name);
     if (topic === undefined) {
       throw new Error(`Topic ${name} does not exist. Omit --topic to list the topics.`);
     }
-    const policy = configs.of(configResourceTypes.TOPIC, name).get("cleanup.policy") ?? "delete";
-    if (isInternalTopic(name) || !policy.includes("delete")) {
+
+    const { TOPIC, BROKER } = configResourceTypes;
+    const policy =
+      configs.of(TOPIC, name).get("cleanup.policy") ??
+      configs.of(BROKER, String(this.#nodeId)).get("log.cleanup.policy") ??
+      configs.of(BROKER, "").get("log.cleanup.policy");
+    // The static default is not stored in the data directory, so only its effect is visible.
+    const isCompacted =
+      policy === undefined ? this.#wasCompacted(name) : !policy.includes("delete");
+    if (isInternalTopic(name) || isCompacted) {
       throw new Error(
         `Topic ${name} is compacted or internal, so its oldest records may be current state. ` +
           "Choose another topic, or enlarge the volume.",
