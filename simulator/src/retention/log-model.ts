@@ -5,7 +5,8 @@
  *   written ──── must be kept ────┼──── either ────┼──── must be gone ────▶
  *
  * The model has no segments, because each replica rolls its own. It assumes only that a segment
- * spans at most `segment.ms` until it is compacted, and that the active segment is not compacted.
+ * spans at most `segment.ms` until it is compacted, and that the active segment is not compacted
+ * before `max.compaction.lag.ms`.
  */
 import type { Rule } from "./audit.ts";
 import { HOUR_MS, isPast, isWithin, type Round } from "./scenario.ts";
@@ -21,6 +22,7 @@ export interface Policy {
   readonly "retention.bytes": number;
   readonly "delete.retention.ms": number;
   readonly "min.compaction.lag.ms": number;
+  readonly "max.compaction.lag.ms"?: number;
 }
 
 export interface WrittenRecord {
@@ -141,9 +143,13 @@ export class LogModel {
   }
 
   #isCleanable({ timestamp }: ModelRecord): boolean {
+    const isRolled =
+      isPast(this.#lastWriteMs - timestamp, SEGMENT_MS) ||
+      isPast(this.#nowMs - timestamp, this.policy["max.compaction.lag.ms"] ?? Infinity);
+
     return (
       this.#has("compact") &&
-      isPast(this.#lastWriteMs - timestamp, SEGMENT_MS) &&
+      isRolled &&
       isPast(this.#nowMs - timestamp, SEGMENT_MS + this.policy["min.compaction.lag.ms"])
     );
   }

@@ -61,6 +61,11 @@ describe("the retention model detects an injected bug", () => {
     return assertFound(context, /lost record within min.compaction.lag.ms/);
   });
 
+  test("an idle log ignores max.compaction.lag.ms", (context) => {
+    plant(context, [Log.prototype, "roll"], () => () => {});
+    return assertFound(context, /leftover overwritten value/);
+  });
+
   test("tombstones expire after segment.ms", (context) => {
     plantInCleaner(context, ({ segmentMs }) => ({ deleteRetentionMs: segmentMs }));
     return assertFound(context, /lost tombstone/);

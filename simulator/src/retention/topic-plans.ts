@@ -38,6 +38,7 @@ export const topicPlans: readonly TopicPlan[] = [
   { name: "recreated", policies: [unlimited], operation: "recreate" },
   { name: "compacted", policies: [compact] },
   { name: "transactional", policies: [compactWithoutLag], hasTransactions: true },
+  { name: "max-lag", policies: [{ ...compactWithoutLag, "max.compaction.lag.ms": 11 * HOUR_MS }] },
   { name: "windowed", policies: [compactAndDelete] },
   { name: "reconfigured", policies: [unlimited, byTime, bySize, compact] },
 ];

@@ -22,7 +22,7 @@ import { producerView, type ProducerView } from "./producer-view.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
 import { restoreRemovedSegments } from "./removed-files.ts";
 import { prepareRetention, retain } from "./retention.ts";
-import { claimUrgentRoll } from "./roll.ts";
+import { claimOverdueRoll, claimUrgentRoll } from "./roll.ts";
 import { markDirectoryDeleted } from "./segment-removal.ts";
 import {
   findByTimestamp,
@@ -394,9 +394,9 @@ export class Log {
     }
   }
 
-  /** Begins a new segment, unless the active one is empty. */
-  roll(): void {
-    if (!this.#isClosed) this.#writer.roll();
+  /** Begins a new segment, unless the active one is empty. `ifOverdue` checks compaction lag. */
+  roll({ ifOverdue = false } = {}): void {
+    if (!this.#isClosed && (!ifOverdue || claimOverdueRoll(this.#core))) this.#writer.roll();
   }
 
   takeProducerSnapshot(): void {

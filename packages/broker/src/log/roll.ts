@@ -54,6 +54,20 @@ export function claimUrgentRoll({ config, activeSegment, parts: { reserve } }: L
   );
 }
 
+/** Like `claimUrgentRoll`, for an active segment that is older than `max.compaction.lag.ms`. */
+export function claimOverdueRoll(core: LogCore): boolean {
+  if (core.isTruncating) return false;
+
+  const { config, activeSegment, parts } = core;
+  const dueBeforeMs = parts.runtime.clock.nowMs() - config.maxCompactionLagMs;
+  // If max.compaction.lag.ms is not set, avoid reading any timestamps.
+  if (!config.cleanupCompact || dueBeforeMs <= 0 || activeSegment.sizeBytes === 0) return false;
+
+  const { firstTimestamp, createdMs } = activeSegment;
+  const startMs = firstTimestamp >= 0 ? firstTimestamp : createdMs;
+  return startMs < dueBeforeMs && (parts.reserve?.claim("compact", ROLL_BYTES) ?? true);
+}
+
 /** Whether `segment.ms` has passed since the first batch of the segment. */
 function isTooOld(active: Segment, next: NextBatch, { config, clock }: RollContext): boolean {
   if (active.sizeBytes === 0) return false;

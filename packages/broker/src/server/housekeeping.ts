@@ -89,6 +89,9 @@ export class Housekeeping {
     every(
       () => config().logRetentionCheckIntervalMs,
       async () => {
+        // At a shorter interval, a backfill with old timestamps would create many small segments.
+        for (const { log } of logs.named()) log.roll({ ifOverdue: true });
+
         const removed = await logs.retain();
         if (removed > 0) logger.info(`Retention removed ${removed} segments.`);
         await logs.saved.expire(options.catchingUp());

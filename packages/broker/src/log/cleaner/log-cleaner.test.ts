@@ -92,6 +92,17 @@ test("a log is due for compaction when a dirty record is older than max.compacti
   assert.ok(isDue(rig));
 });
 
+test("an idle log is rolled once, after max.compaction.lag.ms", async () => {
+  const rig = await openCompacted({ config: { maxCompactionLagMs: 60_000 } });
+  await put(rig, pairs([["k", "v"]]));
+
+  for (const segmentCount of [1, 2, 2, 2]) {
+    await rig.clock.advance(40_000);
+    rig.log.roll({ ifOverdue: true });
+    assert.equal(rig.log.segmentCount, segmentCount);
+  }
+});
+
 test("a tombstone is retained for delete.retention.ms after the first pass that sees it", async () => {
   const rig = await openCompacted({ config: { deleteRetentionMs: 5_000 } });
   await put(rig, pairs([["gone", "v"]]));
