@@ -21,4 +21,6 @@ export interface TlsServer {
   /** The certificate's validity period, in milliseconds since the epoch. */
   readonly validFromMs: number;
   readonly validToMs: number;
+  /** The other certificates of the chain, in the order in which they are sent. */
+  readonly issuers?: readonly Pick<TlsServer, "subject" | "validFromMs" | "validToMs">[];
 }

@@ -31,6 +31,7 @@ export class NodeTlsServer implements TlsServer {
   readonly alternativeNames: readonly string[];
   readonly validFromMs: number;
   readonly validToMs: number;
+  readonly issuers: NonNullable<TlsServer["issuers"]>;
   readonly #options: TlsServerOptions;
   readonly #authorities: readonly X509Certificate[];
   readonly #chain: readonly X509Certificate[];
@@ -55,6 +56,12 @@ export class NodeTlsServer implements TlsServer {
     this.alternativeNames = own.subjectAltName?.split(", ") ?? [];
     this.validFromMs = RealDate.parse(own.validFrom);
     this.validToMs = RealDate.parse(own.validTo);
+    this.issuers = this.#chain.slice(1).map(({ subject, validFrom, validTo }) => ({
+      // Node returns undefined for an empty subject.
+      subject: (subject as string | undefined)?.replaceAll("\n", ",") ?? "",
+      validFromMs: RealDate.parse(validFrom),
+      validToMs: RealDate.parse(validTo),
+    }));
   }
 
   trustsItself(): boolean {

@@ -13,6 +13,8 @@ import { subjectOf } from "../../security/distinguished-name.ts";
 import { principalMapping, type PrincipalMapping } from "../../security/principal-mapping.ts";
 import { readTlsSettings, type TlsSettings } from "./tls-settings.ts";
 
+const EXPIRY_WARNING_MS = 14 * 86_400_000;
+
 export interface ListenerCertificatesOptions {
   readonly runtime: Pick<Runtime, "clock" | "crypto" | "disk">;
   readonly logger: Logger;
@@ -37,6 +39,7 @@ export class ListenerCertificates implements ListenerTls {
   readonly #mapping: PrincipalMapping;
   #loaded: Loaded;
   #lastError: string | undefined;
+  #chainProblems: readonly string[] = [];
 
   /** Throws if the listener's TLS configuration is invalid. */
   constructor(options: ListenerCertificatesOptions, config: BrokerConfig) {
@@ -50,6 +53,7 @@ export class ListenerCertificates implements ListenerTls {
     const invalid = this.#invalidity(this.server);
     if (invalid !== undefined)
       options.logger.error(`Listener ${options.listenerName}: ${invalid} Clients will reject it.`);
+    this.#warnAboutChain();
   }
 
   get server(): TlsServer {
@@ -90,6 +94,8 @@ export class ListenerCertificates implements ListenerTls {
         logger.error(`Listener ${listenerName} is keeping its current certificates: ${message}`);
       this.#lastError = message;
     }
+
+    this.#warnAboutChain();
   }
 
   /** Loads the stores of a configuration. Throws if they may not replace the current ones. */
@@ -123,6 +129,28 @@ export class ListenerCertificates implements ListenerTls {
       );
     }
     return next;
+  }
+
+  /** Only warns, because clients may have another path to a root, as with cross-signed CAs. */
+  #warnAboutChain(): void {
+    const { runtime, logger, listenerName } = this.#options;
+    const nowMs = runtime.clock.nowMs();
+    const problems = (this.server.issuers ?? []).flatMap(({ subject, validFromMs, validToMs }) => {
+      if (nowMs < validFromMs)
+        return `${subject} is not valid before ${dateAt(validFromMs).toISOString()}`;
+      if (nowMs > validToMs) return `${subject} expired at ${dateAt(validToMs).toISOString()}`;
+      if (nowMs > validToMs - EXPIRY_WARNING_MS)
+        return `${subject} expires at ${dateAt(validToMs).toISOString()}`;
+      return [];
+    });
+
+    for (const problem of problems.filter((each) => !this.#chainProblems.includes(each))) {
+      logger.warn(
+        `Listener ${listenerName}: the chain certificate ${problem}. Clients that depend on it ` +
+          "cannot connect while it is invalid. Replace it in the keystore.",
+      );
+    }
+    this.#chainProblems = problems;
   }
 
   #invalidity({ validFromMs, validToMs }: TlsServer): string | undefined {
