@@ -20,6 +20,8 @@ export interface Disk {
   stat(path: string): DiskEntry | undefined;
   /** Lists the entries of a directory, sorted by name. */
   list(path: string): DiskEntry[];
+  /** Lists the symbolic links in a directory whose targets do not exist. `list` omits them. */
+  danglingLinks?(path: string): { readonly name: string; readonly target: string }[];
   /** Creates a directory and any missing parents. */
   makeFolder(path: string): void;
   /** Renames an entry, replacing `to` if it exists. Durable once the directory is synced. */

@@ -58,6 +58,16 @@ export class NodeDisk implements Disk {
     return entries;
   }
 
+  danglingLinks(directory: string): { readonly name: string; readonly target: string }[] {
+    return diskCall("list", directory, () =>
+      fs
+        .readdirSync(directory, { withFileTypes: true })
+        .filter((entry) => entry.isSymbolicLink())
+        .filter(({ name }) => this.stat(path.join(directory, name)) === undefined)
+        .map(({ name }) => ({ name, target: fs.readlinkSync(path.join(directory, name)) })),
+    );
+  }
+
   makeFolder(directory: string): void {
     diskCall("mkdir", directory, () => {
       try {

@@ -4,6 +4,7 @@ import { replaceFile } from "../../log/checkpoint-file.ts";
 import { probeDisk } from "../../log/disk-space.ts";
 import { readTopicId } from "../../log/partition-metadata.ts";
 import { wasNeverWritten } from "../../log/segment-files.ts";
+import { checkLinks } from "./check-links.ts";
 import { CLEAN_SHUTDOWN, formatCleanShutdown, readCleanShutdown } from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
@@ -116,6 +117,7 @@ export class DataDirectory {
     const lock = options.held?.lock ?? (await lockDirectory(disk, options.path));
     try {
       const existing = readMeta(options);
+      checkLinks(disk, options.path);
       if (!isMissing) await options.approve?.(existing);
       const meta = existing ?? (await format(options));
       const known = await withDirectoryId(options, meta);
