@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-// oxlint-disable-next-line no-restricted-imports -- Async contexts involve no I/O.
 import { AsyncLocalStorage } from "node:async_hooks";
 import { test } from "node:test";
 import { KafkaListeners, type ListenerOptions } from "@naru/listener";

@@ -1,6 +1,5 @@
 // Method: a function that is bound to the test's async context stands in for a shared queue.
 import assert from "node:assert/strict";
-// oxlint-disable-next-line no-restricted-imports -- Async contexts involve no I/O.
 import { AsyncLocalStorage } from "node:async_hooks";
 import { test } from "node:test";
 import { serdes, topic, type Kafka } from "@naru/client";
