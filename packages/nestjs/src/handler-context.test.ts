@@ -1,7 +1,8 @@
 import "reflect-metadata";
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Module } from "@nestjs/common";
+import { DltHandler, KafkaListener } from "@naru/listener";
+import { Module, UseGuards } from "@nestjs/common";
 import { APP_FILTER, ExternalContextCreator, NestFactory } from "@nestjs/core";
 import { of, throwError } from "rxjs";
 import { HandlerContext, type HandlerOptions } from "./handler-context.ts";
@@ -81,3 +82,26 @@ test("an error thrown by the exception filter is propagated", async () => {
     /no response/,
   );
 });
+
+for (const [name, decorator] of Object.entries({
+  DltHandler: DltHandler(),
+  KafkaListener: KafkaListener({ topics: "orders" }),
+})) {
+  test(`a wrapped @${name} method keeps its guards`, async (t) => {
+    class Orders {
+      save() {}
+    }
+    const wrapper = () => ({ value: () => "unguarded" });
+    const decorators = [wrapper, UseGuards({ canActivate: () => false }), decorator];
+    const declared = Object.getOwnPropertyDescriptor(Orders.prototype, "save");
+    const wrapped = Reflect.decorate(decorators as never, Orders.prototype, "save", declared);
+    Object.defineProperty(Orders.prototype, "save", wrapped);
+    Module({})(Orders);
+    const app = await NestFactory.createApplicationContext(Orders, { logger: false });
+    t.after(() => app.close());
+
+    const context = new HandlerContext(app.get(ExternalContextCreator), {});
+    const handler = context.wrap({ instance: app.get(Orders), method: "save" });
+    await assert.rejects(async () => handler("order", {}), /Forbidden/);
+  });
+}

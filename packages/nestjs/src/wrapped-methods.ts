@@ -2,23 +2,14 @@
 // function loses them. The listener is found by its name, and would then run without its guards.
 import "reflect-metadata";
 
-const ORIGINALS = "naru:originals";
+/** The key under which the listener decorators record each method's functions before wrapping. */
+const ORIGINALS = Symbol.for("naru.listener.originals");
 const ENHANCER_LISTS = new Set<unknown>([
   "__guards__",
   "__interceptors__",
   "__pipes__",
   "__exceptionFilters__",
 ]);
-
-/** Records the functions of a method that a legacy decorator can see. */
-export function recordOriginals(
-  prototype: object,
-  name: string | symbol,
-  { value }: PropertyDescriptor,
-): void {
-  // The prototype keeps the declared function until all decorators have run.
-  Reflect.defineMetadata(ORIGINALS, [value, Reflect.get(prototype, name)], prototype, name);
-}
 
 /** Copies the metadata that wrappers have dropped to the current function of a method. */
 export function restoreMetadata(instance: object, name: string): void {
@@ -43,6 +34,6 @@ function originalsOf(object: object, name: string): readonly object[] {
   if (prototype === null) return [];
 
   return Object.hasOwn(prototype, name)
-    ? (Reflect.getOwnMetadata(ORIGINALS, prototype, name) ?? [])
+    ? (Object.getOwnPropertyDescriptor(prototype, ORIGINALS)?.value.get(name) ?? [])
     : originalsOf(prototype, name);
 }

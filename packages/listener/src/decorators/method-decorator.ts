@@ -32,6 +32,8 @@ type Marks = Map<string | symbol, MethodMarks>;
  * that several copies of this package share it.
  */
 const MARKS = Symbol.for("naru.listener.marks");
+/** The key of each method's functions before wrapping. `@naru/nestjs` reads their guards. */
+const ORIGINALS = Symbol.for("naru.listener.originals");
 /** The names of the decorators already applied to each method. */
 const decorated = new WeakMap<object, Set<string>>();
 
@@ -48,7 +50,11 @@ export function methodDecorator<Method>(marks: MethodMarks): ListenerDecorator<M
       throw new TypeError(`${place}: expected a method that is neither static nor private.`);
     }
     refuseSecond(method, decorator, place);
-    if (typeof where !== "object") return mark(target as object, name, marks);
+
+    if (typeof where !== "object") {
+      recordOriginals(target as object, name, method);
+      return mark(target as object, name, marks);
+    }
     (where as ClassMethodDecoratorContext).addInitializer(function markObject(this: unknown) {
       mark(this as object, name, marks);
     });
@@ -80,6 +86,16 @@ function mark(holder: object, name: string | symbol, marks: MethodMarks): void {
     Object.defineProperty(holder, MARKS, { value: all });
   }
   all.set(name, { ...all.get(name), ...marks });
+}
+
+function recordOriginals(prototype: object, name: string | symbol, method: object): void {
+  if (!Object.hasOwn(prototype, ORIGINALS)) {
+    Object.defineProperty(prototype, ORIGINALS, { value: new Map() });
+  }
+
+  // The prototype keeps the declared function until all legacy decorators have run.
+  const originals: Map<string | symbol, object[]> = Reflect.get(prototype, ORIGINALS);
+  originals.set(name, [method, ...(originals.get(name) ?? [Reflect.get(prototype, name)])]);
 }
 
 function ownMarks(holder: object): Marks | undefined {
