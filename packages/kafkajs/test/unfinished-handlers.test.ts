@@ -58,11 +58,11 @@ test("a batch that ends because isRunning() is false commits only its resolved o
   }));
 
 for (const [resolved, expected] of [
-  [undefined, /^$/],
+  [undefined, /^orders-0@0 .* offsets 0 to 3,.*$/],
   ["0", /^orders-0@1 .* offsets 1 to 3,.*$/],
   ["3", /^$/],
 ] as const) {
-  test(`a paused batch warns only if partly resolved (resolved offset: ${resolved})`, () =>
+  test(`a paused batch warns unless it is fully resolved (resolved offset: ${resolved})`, () =>
     inWorld(async (world) => {
       const { consumer, warnings } = await subscribed(world);
       await consumer.run({

@@ -48,6 +48,8 @@ export const currentCall = asyncContext<object>("kafkajs.handler");
  */
 const OWN_HANDLER_MS = 1_000;
 
+const warnedOfAutoResolve = new WeakSet<ConsumerRunConfig>();
+
 /** Passes one batch to the application's handler. */
 export class BatchCall {
   readonly held: HeldPartition;
@@ -58,6 +60,7 @@ export class BatchCall {
   #isAbandoned = false;
   #hasReportedStale = false;
   #hasReportedStop = false;
+  #hasReportedRebalance = false;
   #hasEnded = false;
 
   constructor(parts: RunParts, held: HeldPartition) {
@@ -174,7 +177,6 @@ export class BatchCall {
     } = this.#parts;
     const lastMessage = Number(batch.messages.at(-1)!.offset);
     const endOffset = Number(batch.lastOffset()) + 1;
-    const startOffset = this.held.resolved;
     const payload: EachBatchPayload = {
       batch,
       // Resolving the last message also covers trailing markers, or the lag would never reach 0.
@@ -209,7 +211,7 @@ export class BatchCall {
     // After either report, the handler is expected to have skipped the rest of the batch.
     if (this.#hasReportedStale || this.#hasReportedStop) return;
     if (!(config.eachBatchAutoResolve ?? true)) return;
-    if (this.held.resolved > startOffset) this.#warnIfInterrupted(lastMessage);
+    this.#warnIfInterrupted(lastMessage);
     this.#resolve(endOffset);
   }
 
@@ -217,12 +219,14 @@ export class BatchCall {
   #warnIfInterrupted(lastOffset: number): void {
     const { assigned, resolved } = this.held;
     if (resolved > lastOffset || this.#isStale(this.#parts.link.clock.monotonicMs())) return;
-    if (!assigned.isRevoked && !this.#parts.flowControl.isPaused(assigned)) return;
+    if (!this.#hasReportedRebalance && !this.#parts.flowControl.isPaused(assigned)) return;
+    if (warnedOfAutoResolve.has(this.#parts.config)) return;
 
+    warnedOfAutoResolve.add(this.#parts.config);
     this.#warn(
       `eachBatch returned during a pause or rebalance without resolving offsets ${resolved} to ` +
         `${lastOffset}, so they were resolved automatically. If the handler can return early, ` +
-        "set eachBatchAutoResolve to false to have such records redelivered.",
+        "set eachBatchAutoResolve to false to have such records redelivered. This is logged once.",
       resolved,
     );
   }
@@ -260,7 +264,10 @@ export class BatchCall {
 
     if (this.#parts.slice.isSpent(nowMs)) await this.#yieldIfDue();
     const mustEnd = this.held.assigned.isRevoked || this.#parts.lease.hasLapsed();
-    if (mustEnd && !this.#hasEnded) throw protocolError("REBALANCE_IN_PROGRESS");
+    if (!mustEnd || this.#hasEnded) return;
+
+    this.#hasReportedRebalance = true;
+    throw protocolError("REBALANCE_IN_PROGRESS");
   };
 
   readonly #pause = (): (() => void) => {
