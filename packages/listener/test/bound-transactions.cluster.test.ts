@@ -47,14 +47,14 @@ test("a bound send does not join the transaction of its async context", () =>
     const template = new KafkaTemplate(kafka);
     const outside = AsyncLocalStorage.snapshot();
 
-    const ended = await template.executeInTransaction(async (first) => {
+    const ended = await template.inTransaction(async (first) => {
       const abort = async (second: TransactionTemplate): Promise<void> => {
         await first.send("out", "kept");
         await outside(() => second.send("out", "aborted"));
         throw new Error("rollback");
       };
       await assert.rejects(
-        outside(() => template.executeInTransaction(abort)),
+        outside(() => template.inTransaction(abort)),
         /rollback/,
       );
       return first;
@@ -78,14 +78,12 @@ for (const risk of ["concurrent transactions", "a send outside the transaction"]
       const overlap = async (sender: TransactionTemplate, other: typeof send): Promise<void> => {
         await send(sender);
         await outside(() =>
-          risk === "concurrent transactions"
-            ? template.executeInTransaction(other)
-            : send(template),
+          risk === "concurrent transactions" ? template.inTransaction(other) : send(template),
         );
       };
 
       for (const _ of [1, 2]) await template.executeInTransaction(() => send(template));
-      await template.executeInTransaction((bound) => overlap(bound, send));
+      await template.inTransaction((bound) => overlap(bound, send));
       assert.equal(warningCount(), 0);
 
       for (const _ of [1, 2])

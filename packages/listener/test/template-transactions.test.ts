@@ -22,7 +22,8 @@ async function committed(kafka: Kafka): Promise<string[]> {
 test("the sends of a transaction are committed atomically", () =>
   besideBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
-    const result = await template.executeInTransaction(async () => {
+    const result = await template.executeInTransaction(async (...args) => {
+      assert.deepEqual(args, []);
       void template.send("t", "a1");
       return (await template.send("t", "a2")).topic;
     });
@@ -106,7 +107,7 @@ test("a template's transactions use the producer's transactionTimeoutMs", () =>
       producer: { transactionTimeoutMs: 300_000 },
     });
 
-    await new KafkaTemplate(kafka).executeInTransaction(async (transaction) => {
+    await new KafkaTemplate(kafka).inTransaction(async (transaction) => {
       await transaction.send("t", "slow");
       await sim.clock.after(120_000);
     });

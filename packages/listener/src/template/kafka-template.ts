@@ -85,13 +85,18 @@ export class KafkaTemplate {
   /**
    * Runs `callback` in a transaction and commits all its template sends atomically. If `callback`
    * throws, read_committed consumers see none of them. A nested call joins the enclosing
-   * transaction. Send with the argument of `callback`, which is bound to the transaction.
+   * transaction. The sends depend on the async context, so prefer `inTransaction`.
    */
-  executeInTransaction<Result>(
+  executeInTransaction<Result>(callback: () => Promise<Result> | Result): Promise<Result> {
+    return this.#transactions.run(() => callback(), { isAmbient: true });
+  }
+
+  /** Like `executeInTransaction`, but passes a template that is bound to the transaction. */
+  inTransaction<Result>(
     callback: (transaction: TransactionTemplate) => Promise<Result> | Result,
   ): Promise<Result> {
     return this.#transactions.run((transaction) => callback(this.#boundTo(transaction)), {
-      isAmbient: callback.length === 0,
+      isAmbient: false,
     });
   }
 

@@ -77,7 +77,7 @@ export class TemplateTransactions {
       "listener: a KafkaTemplate was used while a transaction of another async context was open. " +
         "If sends pass through a shared queue or a callback API, they can join the wrong " +
         "transaction or none, which loses or duplicates records. In a transaction, send with " +
-        "template.inTransactionOf(record) or the argument of the executeInTransaction callback.",
+        "template.inTransactionOf(record) or the argument of the inTransaction callback.",
     );
   }
 }

@@ -177,7 +177,7 @@ export class HandlerTransaction implements AsyncDisposable {
       "a record was not sent because the handler of its transaction had already returned or " +
         "timed out. Either the send was not awaited, or a shared queue or callback ran it in " +
         "another handler's async context. Await every send, and use " +
-        "template.inTransactionOf(record) or the argument of the executeInTransaction callback.",
+        "template.inTransactionOf(record) or the argument of the inTransaction callback.",
     );
     // Before the commit starts, the error fails the attempt and needs no separate log line.
     if (this.#isEnding) this.#options.kafka.logger.error(`listener: ${error.message}`);
