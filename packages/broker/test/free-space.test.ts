@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedDisk, simulatedRuntime } from "@naru/runtime/simulated";
-import { writeOffsetCheckpoint } from "../src/log/checkpoint-file.ts";
 import { trimStoppedLog } from "../src/log/trim-stopped-log.ts";
 import { StoppedLogs } from "../src/server/data-directory/stopped-logs.ts";
 import { connect, machineOf, orders, startAt } from "./crash-workload.ts";
@@ -85,17 +84,4 @@ test("removeDeleted frees the files of deleted topics and segments, and returns 
     assert.ok(before.bills > 0 && sizeOf("orders") < before.orders);
     assert.equal(freedBytes, before.bills + before.orders - sizeOf("orders"));
     assert.equal((await valuesOf(await world.restart(disk), orders)).join(), "3,4,5,6,7,8");
-  }));
-
-test("a topic that was compacted under a static default is rejected", () =>
-  inWorld(async (world) => {
-    await world.client.createTopic("orders");
-    await world.client.createTopic("clicks", { configs: { "cleanup.policy": "delete" } });
-    await world.broker.close();
-    const offsets = ["orders", "clicks"].map((topic) => ({ topic, partition: 0, offset: 0 }));
-    await writeOffsetCheckpoint(world.machine.disk, "/data/cleaner-offset-checkpoint", offsets);
-
-    const logs = new StoppedLogs(world.machine, "/data");
-    await assert.rejects(logs.plan("orders", 1), /is compacted/);
-    await assert.doesNotReject(logs.plan("clicks", 1));
   }));

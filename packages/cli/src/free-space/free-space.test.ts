@@ -82,3 +82,17 @@ for (const entity of ["--broker-defaults", "--broker 1"]) {
     assert.match((await rig.line(`${COMMAND} --topic prices --yes`)).err, /is compacted/);
   });
 }
+
+test("free-space warns before the confirmation if a static default may compact the topic", async () => {
+  const rig = await filled();
+  const declined = async () => (await rig.line(`${COMMAND} --topic orders`, "no\n")).err;
+  assert.match(await declined(), /uses the broker's log.cleanup.policy/);
+
+  const { disk } = rig.sim;
+  disk.open("/broker-1/next", { mode: "new" }).append([Buffer.from("0\n1\norders 0 1\n")]);
+  disk.rename("/broker-1/next", "/broker-1/cleaner-offset-checkpoint");
+  assert.match(await declined(), /has been compacted/);
+
+  // The default may be compact,delete.
+  assert.equal((await rig.line(`${COMMAND} --topic orders --yes`)).code, 0);
+});

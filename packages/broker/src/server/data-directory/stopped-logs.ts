@@ -40,6 +40,10 @@ export interface Deletion {
   readonly bytes: number;
   /** Whether the topic has other replicas. They adopt the new start offset if this one leads. */
   readonly isReplicated: boolean;
+  /** Whether the topic uses the static `log.cleanup.policy`, which the directory does not store. */
+  readonly isPolicyUnknown?: boolean;
+  /** Whether the cleaner has compacted a partition of the topic. */
+  readonly wasCompacted?: boolean;
 }
 
 /** Frees space in the data directory of a stopped broker. No method needs a free block. */
@@ -105,8 +109,9 @@ export class StoppedLogs {
 
   /** Selects the oldest segments of a topic, until they total `bytesMin` or none is left. */
   async plan(topic: string, bytesMin: number): Promise<Deletion[]> {
-    const { partitions } = await this.#deletableTopic(topic);
+    const { partitions, isPolicyUnknown } = await this.#deletableTopic(topic);
     const isReplicated = [...partitions.values()].some(({ replicas }) => replicas.length > 1);
+    const wasCompacted = this.#wasCompacted(topic);
 
     const logs = this.#logs()
       .filter((log) => log.topic === topic)
@@ -131,6 +136,8 @@ export class StoppedLogs {
         beforeOffset: kept[0]?.baseOffset,
         bytes,
         isReplicated,
+        isPolicyUnknown,
+        wasCompacted,
       }));
   }
 
@@ -167,7 +174,9 @@ export class StoppedLogs {
     return readOffsetCheckpoint(this.#disk, path).offsets.some(({ topic }) => topic === name);
   }
 
-  async #deletableTopic(name: string): Promise<TopicImage> {
+  async #deletableTopic(
+    name: string,
+  ): Promise<Pick<TopicImage, "partitions"> & { isPolicyUnknown: boolean }> {
     const { topics, configs } = await this.#readImage();
     const topic = topics.byName(name);
     if (topic === undefined) {
@@ -179,16 +188,13 @@ export class StoppedLogs {
       configs.of(TOPIC, name).get("cleanup.policy") ??
       configs.of(BROKER, String(this.#nodeId)).get("log.cleanup.policy") ??
       configs.of(BROKER, "").get("log.cleanup.policy");
-    // The static default is not stored in the data directory, so only its effect is visible.
-    const isCompacted =
-      policy === undefined ? this.#wasCompacted(name) : !policy.includes("delete");
-    if (isInternalTopic(name) || isCompacted) {
+    if (isInternalTopic(name) || policy?.includes("delete") === false) {
       throw new Error(
         `Topic ${name} is compacted or internal, so its oldest records may be current state. ` +
           "Choose another topic, or enlarge the volume.",
       );
     }
 
-    return topic;
+    return { partitions: topic.partitions, isPolicyUnknown: policy === undefined };
   }
 }
