@@ -1,5 +1,5 @@
-// Simulates a consumer group under faults: process kills, membership changes, dropped connections
-// and broker power loss.
+// Simulates a consumer group under faults: process kills, membership changes, dropped connections,
+// broker power loss and failed assignment callbacks.
 import assert from "node:assert/strict";
 import type { ConsumerOptions, Kafka } from "@naru/client";
 import {
@@ -15,6 +15,7 @@ const RECORDS = 300;
 const MEMBERS_MAX = 3;
 const PAUSE_MS_MAX = 4_000;
 const GROUP = "g";
+const CALLBACK_FAILURE = new Error("the database is unavailable");
 
 /** Counts of the events in one run, so that a test can check that faults occurred. */
 export interface GroupOutcome {
@@ -88,17 +89,30 @@ export class GroupUnderFaults {
   #join(): void {
     this.#counts.members += 1;
     const machine = this.#sim.node(`member ${this.#counts.members}`);
+    const unprepared = new Set<number>();
     const consumer = clientOn(machine).consumer({
       groupId: GROUP,
       topics: ["numbers"],
       autoOffsetReset: "earliest",
       autoCommitIntervalMs: 500,
+      onPartitionsAssigned: (partitions) => {
+        for (const { partition } of partitions) unprepared.add(partition);
+        if (this.#random.next() < 0.2) throw CALLBACK_FAILURE;
+        for (const { partition } of partitions) unprepared.delete(partition);
+      },
       ...this.#options,
     });
+
     const read = async (): Promise<void> => {
-      for await (const { partition, offset } of consumer) {
-        await machine.clock.after(this.#random.integer(20));
-        this.#done.add(`${partition}-${offset}`);
+      try {
+        for await (const { partition, offset } of consumer) {
+          assert.ok(!unprepared.has(partition), `seed ${this.#seed}: delivered after a failure`);
+          await machine.clock.after(this.#random.integer(20));
+          this.#done.add(`${partition}-${offset}`);
+        }
+      } catch (error) {
+        if (error !== CALLBACK_FAILURE) throw error;
+        await read();
       }
     };
     const reading = read();
