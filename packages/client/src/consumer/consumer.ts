@@ -118,6 +118,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     return this.#membership.unsubscribe();
   }
 
+  /** A Node.js stream or RxJS reads ahead of its sink, so commit manually with those. */
   [Symbol.asyncIterator](): AsyncIterableIterator<R> {
     return this.records();
   }
@@ -441,6 +442,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
           this.#isLooping = false;
           this.#isStopped = false;
           stopOffsets?.forget();
+          this.#reader.changed();
         },
       },
       options.signal,
