@@ -111,6 +111,8 @@ export const emptyDeclaration = {
   summary: "Delete all records of topics, and keep the topics.",
   details:
     "Partitions, configuration and committed offsets are kept, and offsets do not restart at 0. " +
+    "A group that had lag applies auto.offset.reset when it next reads, so with latest it also " +
+    "skips the records that were written in between. " +
     "Internal topics and topics with cleanup.policy=compact cannot be emptied.",
   arguments: [names],
   options: [

@@ -173,7 +173,9 @@ test("an offset out of range is reset or moved to the nearest offset, with a war
     await outOfRange(offset);
     assert.deepEqual([a.position, a.done, a.fetchEpoch], [expected, expected, 3]);
     const warning = `t-0: offset ${offset} is out of range. Resetting to offset ${expected}.`;
-    assert.deepEqual(cluster.warnings, [warning]);
+    const isLatest = "autoOffsetReset" in settings && settings.autoOffsetReset === "latest";
+    const skipped = " auto.offset.reset is latest, so any records before that offset are skipped.";
+    assert.deepEqual(cluster.warnings, [isLatest ? warning + skipped : warning]);
   }
 });
 

@@ -81,9 +81,13 @@ export class Positions {
         ? await this.#moveToNearest(partition)
         : await this.#reset([partition], `offset ${position} is out of range`);
       if (isMoved) {
+        const isLatest = !isNearest && this.#options.settings.autoOffsetReset === "latest";
+        const consequence = isLatest
+          ? " auto.offset.reset is latest, so any records before that offset are skipped."
+          : "";
         this.#options.cluster.logger.warn(
           `${partition.name}: offset ${position} is out of range. Resetting to offset ` +
-            `${partition.position}.`,
+            `${partition.position}.${consequence}`,
         );
       }
     });
