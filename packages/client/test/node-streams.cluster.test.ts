@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { test } from "node:test";
+import type { ConsumerRecord } from "@naru/client";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 const options = { groupId: "g", topics: ["t"], autoOffsetReset: "earliest" } as const;
@@ -21,12 +22,13 @@ test("with manual commits, the records in the buffer of a failed sink are redeli
   besideBroker(1, async (_sim, kafka) => {
     await kafka.producer().send(Array.from({ length: 50 }, () => ({ topic: "t", value: "v" })));
     const consumer = kafka.consumer({ ...options, enableAutoCommit: false });
+    const save = async (record: ConsumerRecord) => {
+      if (record.offset === 5) throw new Error("the database is down");
+      await consumer.commit(record);
+    };
     const sink = new Writable({
       objectMode: true,
-      write(record, _encoding, done) {
-        if (record.offset === 5) done(new Error("the database is down"));
-        else consumer.commit(record).then(() => done(), done);
-      },
+      write: (record, _encoding, done) => void save(record).then(() => done(), done),
     });
 
     await assert.rejects(pipeline(consumer, sink), /database is down/);
@@ -34,3 +36,29 @@ test("with manual commits, the records in the buffer of a failed sink are redeli
 
     assert.equal((await kafka.consumer(options).records().next()).value.offset, 5);
   }));
+
+for (const kind of ["records", "batches"] as const) {
+  test(`a commit of earlier ${kind} excludes later ones, and moves back only after a seek`, () =>
+    besideBroker(1, async (_sim, kafka) => {
+      await kafka.producer().send(Array.from({ length: 9 }, () => ({ topic: "t", value: "v" })));
+      const consumer = kafka.consumer({ ...options, enableAutoCommit: false, maxPollRecords: 1 });
+      const readAll = async () => {
+        const items = [];
+        for await (const item of consumer[kind]({ until: "end" })) items.push(item);
+        return items;
+      };
+      const committed = async () => (await kafka.admin().listConsumerGroupOffsets("g"))[0]?.offset;
+
+      const items = await readAll();
+      await Promise.all([consumer.commit(items[4]), consumer.commit(items[2])]);
+      assert.equal(await committed(), 5);
+
+      consumer.seek(items[0]!);
+      await consumer.commit((await readAll())[1]);
+      assert.equal(await committed(), 2);
+
+      await consumer.commit();
+      await consumer.commit(items[3]);
+      assert.equal(await committed(), 9);
+    }));
+}

@@ -42,6 +42,8 @@ export class AssignedPartition implements TopicPartition {
   /** -1 until a committed offset, an offset reset or a seek sets the starting position. */
   position = -1;
   done = -1;
+  /** The commit of a record does not go below this offset, so late commits cannot undo others. */
+  commitFloor = -1;
   fetchOffset = -1;
   /** The leader epoch of the last record before `fetchOffset`; -1 when it is not known. */
   fetchEpoch = -1;
@@ -169,10 +171,11 @@ export class AssignedPartition implements TopicPartition {
 
   /** The leader epoch of the last record before `done`; -1 when it is not known. */
   get doneEpoch(): number {
-    return this.#epochBefore(this.done);
+    return this.epochBefore(this.done);
   }
 
-  #epochBefore(offset: number): number {
+  /** Returns the leader epoch of the record before an offset, or -1 if it is not known. */
+  epochBefore(offset: number): number {
     return this.#epochs.find(({ from, to }) => from < offset && offset <= to)?.leaderEpoch ?? -1;
   }
 
@@ -216,6 +219,7 @@ export class AssignedPartition implements TopicPartition {
 
   /** Sets the position and discards buffered records. */
   seek(offset: number, leaderEpoch = -1): void {
+    if (this.commitFloor < 0 || offset < this.commitFloor) this.commitFloor = offset;
     this.position = offset;
     this.done = offset;
     this.fetchOffset = offset;
@@ -259,7 +263,7 @@ export class AssignedPartition implements TopicPartition {
     // A long poll for the old offset must not delay the new fetch.
     this.leaveRequest();
 
-    this.fetchEpoch = this.#epochBefore(this.position);
+    this.fetchEpoch = this.epochBefore(this.position);
     this.#epochs = this.#epochs.filter(({ from }) => from < this.position);
     for (const span of this.#epochs) span.to = Math.min(span.to, this.position);
     this.changed();

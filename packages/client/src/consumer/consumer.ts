@@ -464,7 +464,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       groupMetadata: () => this.groupMetadata(),
       giveBack: () => assignment.unprocessed.rewind(),
       committed: () => {
-        partition.doneUpTo(records.at(-1)!.offset + 1);
+        partition.commitFloor = records.at(-1)!.offset + 1;
+        partition.doneUpTo(partition.commitFloor);
       },
     };
   }

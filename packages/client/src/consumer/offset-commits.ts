@@ -79,7 +79,14 @@ export class OffsetCommits {
     if (!isOfTopic(place, partition.topicId)) throw deletedBeforeCommit(place);
 
     partition.done = Math.max(partition.done, lastOffsetOf(place) + 1);
-    await this.commitDone([partition], options);
+
+    // `done` is further ahead if the application requested more records before it finished this one.
+    const offset = Math.max(
+      lastOffsetOf(place) + 1,
+      Math.min(partition.commitFloor, partition.done),
+    );
+    if (!this.#isDue(partition, offset)) return;
+    await this.commit([offsetToCommit(partition, offset)], { ...options, of: [partition] });
   }
 
   /** Commits the processed offsets of these partitions, skipping any recently committed. */
@@ -87,16 +94,17 @@ export class OffsetCommits {
     partitions: Iterable<AssignedPartition>,
     options: { readonly signal?: AbortSignal | undefined } = {},
   ): Promise<void> {
-    const open = [...partitions].filter((partition) => this.#isDue(partition));
-    await this.commit(open.map(processedOffsetOf), { ...options, of: open });
+    const open = [...partitions].filter((partition) => this.#isDue(partition, partition.done));
+    const offsets = open.map((partition) => offsetToCommit(partition, partition.done));
+    await this.commit(offsets, { ...options, of: open });
   }
 
-  #isDue(partition: AssignedPartition): boolean {
-    const { done, committed, lastCommit } = partition;
-    if (done < 0 || isPartitionMissing(this.#options.cluster.metadata, partition)) return false;
+  #isDue(partition: AssignedPartition, offset: number): boolean {
+    const { committed, lastCommit } = partition;
+    if (offset < 0 || isPartitionMissing(this.#options.cluster.metadata, partition)) return false;
 
     const nowMs = this.#options.cluster.runtime.clock.monotonicMs();
-    return done !== committed || nowMs - (lastCommit?.atMs ?? nowMs) >= RECOMMIT_MS;
+    return offset !== committed || nowMs - (lastCommit?.atMs ?? nowMs) >= RECOMMIT_MS;
   }
 
   /** Commits are serialized, so that the retry of an older offset cannot overwrite a newer one. */
@@ -109,6 +117,11 @@ export class OffsetCommits {
     } = {},
   ): Promise<void> {
     if (offsets.length === 0) return Promise.resolve();
+
+    for (const each of offsets) {
+      const assigned = this.#options.assignment.find(each);
+      if (assigned !== undefined) assigned.commitFloor = each.offset;
+    }
 
     const { metadata } = this.#options.cluster;
     const readIds = this.#readTopicIds(offsets);
@@ -263,9 +276,10 @@ export class OffsetCommits {
 }
 
 /** An unchanged offset keeps the leader epoch and the metadata of its last commit. */
-function processedOffsetOf(assigned: AssignedPartition): OffsetToCommit {
-  const { topic, partition, done: offset, committed, doneEpoch, lastCommit } = assigned;
-  if (offset !== committed) return { topic, partition, offset, leaderEpoch: doneEpoch };
+function offsetToCommit(assigned: AssignedPartition, offset: number): OffsetToCommit {
+  const { topic, partition, committed, lastCommit } = assigned;
+  if (offset !== committed)
+    return { topic, partition, offset, leaderEpoch: assigned.epochBefore(offset) };
   return {
     topic,
     partition,
