@@ -10,16 +10,16 @@ import { loggerInto } from "../crash-guarantees.ts";
 const DAY_MS = 86_400_000;
 const VALIDITY_MS = 3_653 * DAY_MS;
 
-test("a chain certificate is reported once before and once after it expires, and still loads", async () => {
+test("a chain certificate is reported once when it is expiring, expired or omitted", async () => {
   const runtime = simulatedRuntime({ seed: 1 });
   const nowMs = runtime.clock.nowMs();
   const issuer = await makeCertificate({ subject: "CN=Old", nowMs: nowMs - VALIDITY_MS + DAY_MS });
-  const renew = async (): Promise<BrokerConfig> => {
+  const renew = async (chain = issuer.certificate): Promise<BrokerConfig> => {
     const leaf = await makeCertificate({ subject: "CN=a", names: ["a"], issuer, nowMs });
     const config = {
       "ssl.keystore.type": "PEM",
       "ssl.keystore.key": leaf.key,
-      "ssl.keystore.certificate.chain": leaf.certificate + issuer.certificate,
+      "ssl.keystore.certificate.chain": leaf.certificate + chain,
     };
     return readBrokerOptions({ dataDir: "/data", config }).config;
   };
@@ -43,4 +43,7 @@ test("a chain certificate is reported once before and once after it expires, and
 
   assert.notEqual(certificates.server, first);
   assert.deepEqual(lines.join().match(/CN=Old \w+/g), ["CN=Old expires", "CN=Old expired"]);
+
+  for (const _ of [1, 2]) certificates.reload(await renew(""));
+  assert.equal(lines.filter((line) => /no chain certificates.*CN=Old/.test(line)).length, 1);
 });

@@ -86,6 +86,7 @@ export class ListenerCertificates implements ListenerTls {
       const next = this.successor(config);
       if (next.server !== this.server)
         logger.info(`Listener ${listenerName} loaded new certificates.`);
+      this.#warnIfChainIsLost(next.server);
       this.#loaded = next;
       this.#lastError = undefined;
     } catch (error) {
@@ -124,11 +125,25 @@ export class ListenerCertificates implements ListenerTls {
       after.trustsItself() === false
     ) {
       throw new Error(
-        "the certificate's CA is not in the truststore, so nodes would reject each other. Add " +
+        "the certificate's CA is not in the truststore, so nodes would reject each other. Include " +
+          "any intermediate certificates in the keystore. If the CA has changed, add " +
           "the new CA to the truststore first, and remove the old CA last.",
       );
     }
     return next;
+  }
+
+  /** Only warns, because the new certificate may need no intermediate. */
+  #warnIfChainIsLost(next: TlsServer): void {
+    const { logger, listenerName } = this.#options;
+    const [issuer] = this.server.issuers ?? [];
+    if (issuer === undefined || next.issuers?.length !== 0 || next.trustsItself() === true) return;
+
+    logger.warn(
+      `Listener ${listenerName}: the new keystore has no chain certificates, but the previous ` +
+        `one had ${issuer.subject}. If an intermediate CA issued the certificate, add the ` +
+        "intermediate to the keystore, or clients that trust only the root cannot connect.",
+    );
   }
 
   /** Only warns, because clients may have another path to a root, as with cross-signed CAs. */
