@@ -9,8 +9,7 @@ export function keepingOwner(runtime: Runtime, dataDir: string): Runtime {
   const { disk } = runtime;
   // The directory itself may be a mount point that belongs to root.
   const ownedFile = `${dataDir}/meta.properties`;
-  const isRoot = process.geteuid?.() === 0;
-  if (!isRoot || disk.outlivesProcess !== true || !existsSync(ownedFile)) return runtime;
+  if (!isRoot() || disk.outlivesProcess !== true || !existsSync(ownedFile)) return runtime;
 
   const { uid, gid } = statSync(ownedFile);
   const creating = <Result>(path: string, create: () => Result): Result => {
@@ -26,4 +25,28 @@ export function keepingOwner(runtime: Runtime, dataDir: string): Runtime {
     makeFolder: (path) => creating(path, () => disk.makeFolder(path)),
   };
   return { ...runtime, disk: Object.assign(Object.create(disk) as Disk, overrides) };
+}
+
+/** Returns a warning if root is about to run a node in another user's data directory. */
+export function ownerWarning(dataDir: string): string | undefined {
+  const ownedFile = `${dataDir}/meta.properties`;
+  if (!existsSync(ownedFile) || !isRoot()) return undefined;
+
+  const { uid, gid } = statSync(ownedFile);
+  if (uid === 0) return undefined;
+
+  return (
+    `This node runs as root, but the data in ${dataDir} belongs to user ${uid}. New files will ` +
+    `belong to root. Before that user starts the node again, run chown -R ${uid}:${gid} on the ` +
+    "data directory and any secure directory."
+  );
+}
+
+function isRoot(): boolean {
+  try {
+    return process.geteuid?.() === 0;
+  } catch {
+    // Deno needs --allow-sys to read the user id.
+    return false;
+  }
 }

@@ -6,6 +6,7 @@ import { Kafka } from "@naru/client";
 import { cliOutput } from "@naru/harness/cli-process";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { silentLogger as logger } from "@naru/runtime";
+import { ownerWarning } from "../src/keeping-owner.ts";
 
 const OWNER = 1_000;
 const skip = process.geteuid?.() !== 0 && "needs root";
@@ -34,3 +35,14 @@ for (const command of ["free-space --topic orders", "quorum rebuild --voters a,b
     );
   });
 }
+
+test("root is warned only about the data of another user", { skip }, () => {
+  const dataDir = newDirectory("owner");
+  assert.equal(ownerWarning(dataDir), undefined);
+
+  fs.writeFileSync(`${dataDir}/meta.properties`, "");
+  assert.equal(ownerWarning(dataDir), undefined);
+
+  fs.chownSync(`${dataDir}/meta.properties`, OWNER, OWNER);
+  assert.match(ownerWarning(dataDir)!, /chown -R 1000:1000/);
+});

@@ -33,6 +33,7 @@ import { untilStopped } from "./until-stopped.ts";
 import type { StartOptions } from "./start-options.ts";
 import { startOutput, type StartOutput } from "./start-output.ts";
 import { environmentWarnings } from "./environment-entries.ts";
+import { ownerWarning } from "../keeping-owner.ts";
 import { handleHangup } from "./handle-hangup.ts";
 
 const DEFAULT_DATA_DIR = "naru-data";
@@ -95,12 +96,24 @@ async function startNodes(
   if (options.brokers !== undefined) return startCluster(options, services, io, secure);
 
   const entries = secure?.entries ?? (await plainEntries(options, services, io));
+  if (!options.memory) warnAboutOwner(options, entries, io);
+
   // Listeners from --secure and --host already include the port. The option would replace them.
   const nodeOptions = hasListeners(entries) ? { ...options, port: undefined } : options;
 
   return isController(options, entries)
     ? runController(nodeOptions, entries, services, io)
     : runBroker(nodeOptions, entries, services, io, secure);
+}
+
+function warnAboutOwner(
+  { dataDir }: StartOptions,
+  entries: readonly ConfigEntry[],
+  { logger }: StartOutput,
+): void {
+  const logDir = entries.findLast(({ key }) => /^log\.dirs?$/.test(key))?.value;
+  const warning = ownerWarning(dataDir ?? logDir ?? DEFAULT_DATA_DIR);
+  if (warning !== undefined) logger.warn(warning);
 }
 
 async function plainEntries(
