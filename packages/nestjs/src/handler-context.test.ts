@@ -1,11 +1,22 @@
 import "reflect-metadata";
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { DltHandler, KafkaListener } from "@naru/listener";
-import { Module, UseGuards } from "@nestjs/common";
+import { Module, UseGuards, UseInterceptors, type CallHandler } from "@nestjs/common";
 import { APP_FILTER, ExternalContextCreator, NestFactory } from "@nestjs/core";
-import { of, throwError } from "rxjs";
-import { HandlerContext, type HandlerOptions } from "./handler-context.ts";
+import {
+  catchError,
+  EMPTY,
+  of,
+  retry,
+  Subject,
+  take,
+  takeUntil,
+  throwError,
+  type Observable,
+} from "rxjs";
+import { HandlerContext, type Called, type HandlerOptions } from "./handler-context.ts";
 
 /** Calls a handler that throws, with a global exception filter installed. */
 async function filtered(
@@ -105,3 +116,71 @@ for (const [name, decorator] of Object.entries({
     await assert.rejects(async () => handler("order", {}), /Forbidden/);
   });
 }
+
+/** Wraps a decorated method, and collects the warnings. */
+async function handlerWith(
+  t: TestContext,
+  decorators: unknown[],
+  body: () => unknown,
+): Promise<{ call: Called; warnings: string[] }> {
+  class Orders {
+    save(): unknown {
+      return body();
+    }
+  }
+  const declared = Object.getOwnPropertyDescriptor(Orders.prototype, "save");
+  Reflect.decorate(decorators as never, Orders.prototype, "save", declared);
+  Module({})(Orders);
+  const app = await NestFactory.createApplicationContext(Orders, { logger: false });
+  t.after(() => app.close());
+
+  const warnings: string[] = [];
+  const warn = (line: string): void => void warnings.push(line);
+  const context = new HandlerContext(app.get(ExternalContextCreator), { warn });
+  return { call: context.wrap({ instance: app.get(Orders), method: "save" }), warnings };
+}
+
+type Operator = (handled: Observable<unknown>) => Observable<unknown>;
+
+function intercepted(operator: Operator): MethodDecorator {
+  return UseInterceptors({ intercept: (_: unknown, next: CallHandler) => operator(next.handle()) });
+}
+
+const interceptions: [name: string, operator: Operator, warningCount: number][] = [
+  ["returns a value", catchError(() => of({ ok: false })), 1],
+  ["returns EMPTY", catchError(() => EMPTY), 1],
+  ["retries successfully", (handled) => handled.pipe(retry(2), take(1)), 0],
+  ["passes the error on", (handled) => handled, 0],
+  ["skips the handler", () => EMPTY, 0],
+];
+for (const [name, operator, warningCount] of interceptions) {
+  test(`a failing handler logs ${warningCount} warnings if an interceptor ${name}`, async (t) => {
+    for (const fail of [() => Promise.reject(down), () => throwError(() => down)]) {
+      let callCount = 0;
+      const body = (): unknown => (++callCount <= 2 ? fail() : of("saved"));
+      const { call, warnings } = await handlerWith(t, [intercepted(operator)], body);
+
+      await Promise.allSettled([call("first", {})]);
+      await Promise.allSettled([call("second", {})]);
+
+      assert.equal(warnings.length, warningCount);
+      for (const line of warnings) assert.match(line, /Orders.save.* without a retry.*down/);
+    }
+  });
+}
+
+test("a handler that fails after its interceptor has completed logs a warning", async (t) => {
+  const timeout = new Subject<void>();
+  const saving = Promise.withResolvers<void>();
+  const { call, warnings } = await handlerWith(t, [intercepted(takeUntil(timeout))], () => {
+    queueMicrotask(() => timeout.next());
+    return saving.promise;
+  });
+  await call("order", {});
+  assert.equal(warnings.length, 0);
+
+  saving.reject(down);
+  await setImmediate();
+
+  assert.equal(warnings.length, 1);
+});

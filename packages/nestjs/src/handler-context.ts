@@ -1,11 +1,12 @@
 import "reflect-metadata";
 import type { ExternalContextCreator } from "@nestjs/core";
-import { isObservable, lastValueFrom } from "rxjs";
 import {
   listenerContextCreators,
   type ContextCreators,
   type GlobalEnhancerOptions,
 } from "./global-enhancers.ts";
+import { resultOf } from "./observe.ts";
+import { watchSuppressedErrors, type InterceptorsConsumer } from "./suppressed-errors.ts";
 import { restoreMetadata } from "./wrapped-methods.ts";
 
 export type Called = (...words: unknown[]) => unknown;
@@ -36,11 +37,12 @@ const parameters = {
   },
 };
 
-/** The members of ExternalContextCreator that are overridden. `externalErrorProxy` is private. */
+/** The members of ExternalContextCreator that are overridden. The two fields are private. */
 interface Creator extends ContextCreators {
   getParamValue(value: unknown, metadata: { type: unknown }, pipes: unknown[]): Promise<unknown>;
   transformToResult(result: unknown): Promise<unknown>;
   readonly externalErrorProxy: ErrorProxy;
+  readonly interceptorsConsumer: InterceptorsConsumer;
 }
 
 interface ErrorProxy {
@@ -77,6 +79,7 @@ export class HandlerContext {
       getParamValue: async (value: unknown, metadata: { type: unknown }, pipes: unknown[]) =>
         metadata.type === CONTEXT ? value : nest.getParamValue(value, metadata, pipes),
       transformToResult: resultOf,
+      interceptorsConsumer: watchSuppressedErrors(nest.interceptorsConsumer, options.warn),
       externalErrorProxy: rethrowingErrorProxy(nest.externalErrorProxy, options),
     });
   }
@@ -100,12 +103,6 @@ export class HandlerContext {
       CONTEXT_TYPE,
     );
   }
-}
-
-/** Unwraps an Observable. One that completes without a value is not a failure. */
-async function resultOf(returned: unknown): Promise<unknown> {
-  const result = await returned;
-  return isObservable(result) ? lastValueFrom(result, { defaultValue: undefined }) : result;
 }
 
 /**
