@@ -54,6 +54,15 @@ export class KafkaListeners implements AsyncDisposable {
       others: Array.from(this.#listeners.values(), (each) => each.settings),
     });
 
+    if ("groupId" in options && settings.groupId === undefined) {
+      this.#kafka.logger.warn(
+        `listener '${settings.id}': groupId is undefined, so the listener commits no offsets ` +
+          "and by default rereads its topics at every start. If groupId comes from an " +
+          "environment variable, load the variable before the listener's file is imported. " +
+          "To read without a group, omit groupId.",
+      );
+    }
+
     const scope = new HandlerScope();
     const listener = new Listener(this.#kafka, settings, handler, scope);
     if (settings.autoStartup) this.#startupScopes?.push(scope);

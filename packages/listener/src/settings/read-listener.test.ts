@@ -182,3 +182,15 @@ test("Spring's transaction-id-prefix makes every eligible listener transactional
   const byKey = listeners.listen("refunds", { groupId: "h", ordering: "key" }, handler);
   assert.equal(byKey.settings.transactional, undefined);
 });
+
+test("an explicitly undefined groupId logs a warning, unless a default group applies", () => {
+  const { listeners, log } = listenersOf();
+  listeners.listen("cache", {}, handler);
+  listeners.listen("orders", { groupId: undefined }, handler);
+  assert.equal(log.length, 1);
+  assert.match(log[0]!, /'orders': groupId is undefined/);
+
+  const withDefault = listenersOf({ consumer: { groupId: "g" } });
+  withDefault.listeners.listen("orders", { groupId: undefined }, handler);
+  assert.deepEqual(withDefault.log, []);
+});
