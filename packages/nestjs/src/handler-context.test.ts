@@ -3,7 +3,14 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { DltHandler, KafkaListener } from "@naru/listener";
-import { Module, UseGuards, UseInterceptors, type CallHandler } from "@nestjs/common";
+import {
+  BadRequestException,
+  Module,
+  UseGuards,
+  UseInterceptors,
+  UsePipes,
+  type CallHandler,
+} from "@nestjs/common";
 import { APP_FILTER, ExternalContextCreator, NestFactory } from "@nestjs/core";
 import {
   catchError,
@@ -183,4 +190,22 @@ test("a handler that fails after its interceptor has completed logs a warning", 
   await setImmediate();
 
   assert.equal(warnings.length, 1);
+});
+
+test("a pipe that rejects a dead letter is logged with its details, and keeps its error", async (t) => {
+  const invalid = new BadRequestException(["total must be an integer"]);
+  const reject = (): Promise<never> => Promise.reject(invalid);
+  const pipe = UsePipes({ transform: reject });
+  const logOf = async (...decorators: unknown[]): Promise<string> => {
+    const { call, warnings } = await handlerWith(t, decorators, reject);
+    await assert.rejects(
+      async () => call("order", {}),
+      (error) => error === invalid,
+    );
+    return warnings.join();
+  };
+
+  assert.match(await logOf(DltHandler(), pipe), /before.* Orders.save ran.*total must be an/);
+  assert.equal(await logOf(DltHandler(), UsePipes({ transform: String })), "");
+  assert.equal(await logOf(KafkaListener({ topics: "orders" }), pipe), "");
 });

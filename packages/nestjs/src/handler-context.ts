@@ -1,5 +1,6 @@
 import "reflect-metadata";
 import type { ExternalContextCreator } from "@nestjs/core";
+import { isDltHandler, pipeFailureWarning } from "./dead-letter-pipes.ts";
 import {
   listenerContextCreators,
   type ContextCreators,
@@ -70,9 +71,11 @@ export interface HandlerMethod {
 /** Applies Nest's guards, interceptors, pipes and exception filters to listener methods. */
 export class HandlerContext {
   readonly #creator: ExternalContextCreator;
+  readonly #warn: HandlerOptions["warn"];
 
   constructor(creator: ExternalContextCreator, options: HandlerOptions) {
     const nest = creator as unknown as Creator;
+    this.#warn = options.warn;
     this.#creator = Object.assign(Object.create(creator) as ExternalContextCreator, {
       ...listenerContextCreators(nest, options),
       // Pipes apply only to the message, because they cannot handle the record argument.
@@ -91,7 +94,11 @@ export class HandlerContext {
     const { constructor } = instance;
     const own: unknown = Reflect.getMetadata(NEST_PARAMETERS, constructor, method);
     Reflect.defineMetadata(PARAMETERS, own ?? MESSAGE_AND_RECORD, constructor, method);
-    return this.#creator.create(
+
+    const creator = isDltHandler(instance, method)
+      ? this.#deadLetterCreator(`${constructor.name}.${method}`)
+      : this.#creator;
+    return creator.create(
       instance,
       (instance as Record<string, Called>)[method]!,
       method,
@@ -102,6 +109,21 @@ export class HandlerContext {
       { guards: true, interceptors: true, filters: true },
       CONTEXT_TYPE,
     );
+  }
+
+  /** Logs a pipe's error and rethrows it unchanged, because exception filters match on it. */
+  #deadLetterCreator(handlerName: string): ExternalContextCreator {
+    const creator = this.#creator as unknown as Creator;
+    const getParamValue: Creator["getParamValue"] = async (value, metadata, pipes) => {
+      try {
+        return await creator.getParamValue(value, metadata, pipes);
+      } catch (error) {
+        if (pipes.length > 0) this.#warn?.(pipeFailureWarning(handlerName, error));
+        throw error;
+      }
+    };
+
+    return Object.assign(Object.create(creator) as ExternalContextCreator, { getParamValue });
   }
 }
 
