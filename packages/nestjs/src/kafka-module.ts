@@ -7,13 +7,15 @@ import {
   type OnApplicationShutdown,
   Logger as NestLogger,
 } from "@nestjs/common";
-import { isClosedLater, listenersModule } from "./listeners-module.ts";
+import { closeClient, isClosedLater, listenersModule } from "./listeners-module.ts";
 import { checkNestVersion } from "./nest-version.ts";
 
 /** Options that `forRoot` and `forRootAsync` accept in addition to the `Kafka` options. */
 export interface KafkaModuleExtras {
   /** Time in ms to wait for running handlers at shutdown. Default: 30,000. */
   readonly closeTimeoutMs: number;
+  /** Time in ms to wait for pending sends after the last shutdown hook. Default: 30,000. */
+  readonly clientCloseTimeoutMs?: number | undefined;
   /** Whether to commit a record when an exception filter returns an Error. Default: false. */
   readonly commitOnReturnedError?: boolean | undefined;
   /** Whether global guards, interceptors, pipes and filters apply to listeners. Default: true. */
@@ -33,6 +35,7 @@ const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaOptions>(
   .setExtras<KafkaModuleExtras>(
     {
       closeTimeoutMs: 30_000,
+      clientCloseTimeoutMs: undefined,
       commitOnReturnedError: false,
       inheritAppConfig: true,
       lossyJson: false,
@@ -57,7 +60,7 @@ export class KafkaModule extends ConfigurableModuleClass implements OnApplicatio
 
   /** Runs after the other modules' hooks, so that they can still send. */
   onApplicationShutdown(): Promise<void> {
-    return isClosedLater(this.#kafka) ? Promise.resolve() : this.#kafka.close();
+    return isClosedLater(this.#kafka) ? Promise.resolve() : closeClient(this.#kafka);
   }
 }
 Inject(Kafka)(KafkaModule, undefined, 0);

@@ -13,10 +13,12 @@ import { registerProviders, watchLazyModules } from "./register-providers.ts";
 
 const OPTIONS = Symbol("ListenersOptions");
 const closedLater = new WeakSet<Kafka>();
+const clientCloseTimeoutsMs = new WeakMap<Kafka, number | undefined>();
 let moduleCount = 0;
 
 interface ListenersOptions extends HandlerOptions {
   readonly closeTimeoutMs: number;
+  readonly clientCloseTimeoutMs?: number | undefined;
 }
 
 /** Starts the listeners after the application is ready, and closes them before other providers. */
@@ -52,6 +54,7 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
     if (this.#isClosing) return;
 
     this.#isClosing = true;
+    clientCloseTimeoutsMs.set(this.#kafka, this.#options.clientCloseTimeoutMs);
     await this.#listeners.close({ timeoutMs: this.#options.closeTimeoutMs });
   }
 
@@ -62,7 +65,7 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
   }
 
   async onApplicationShutdown(): Promise<void> {
-    if (isClosedLater(this.#kafka)) await this.#kafka.close();
+    if (isClosedLater(this.#kafka)) await closeClient(this.#kafka);
   }
 
   get #kafka(): Kafka {
@@ -104,8 +107,15 @@ export function isClosedLater(kafka: Kafka): boolean {
   return closedLater.has(kafka);
 }
 
+/** Closes the client within the `clientCloseTimeoutMs` of its application. */
+export function closeClient(kafka: Kafka): Promise<void> {
+  const timeoutMs = clientCloseTimeoutsMs.get(kafka);
+  return kafka.close(timeoutMs === undefined ? {} : { timeoutMs });
+}
+
 export function listenersModule({
   closeTimeoutMs,
+  clientCloseTimeoutMs,
   commitOnReturnedError,
   inheritAppConfig,
 }: ListenersOptions): DynamicModule {
@@ -118,7 +128,13 @@ export function listenersModule({
     providers: [
       {
         provide: OPTIONS,
-        useValue: { closeTimeoutMs, commitOnReturnedError, inheritAppConfig, moduleCount },
+        useValue: {
+          closeTimeoutMs,
+          clientCloseTimeoutMs,
+          commitOnReturnedError,
+          inheritAppConfig,
+          moduleCount,
+        },
       },
     ],
   };

@@ -136,8 +136,8 @@ export class PartitionWorkers {
       const place = `${nameOf(worker)} at offset ${worker.progress().offset}`;
       logger.warn(
         `listener: ${place} was still being processed after ${timeoutMs} ms, so its signal ` +
-          "was aborted. The record will be redelivered. Awaiting stop() or close() inside a " +
-          "handler blocks until this timeout, so call it without await.",
+          "was aborted. The record will be redelivered. Check what the handler is waiting for. " +
+          "If the handler awaits its own listener's stop() or close(), remove that await.",
       );
       queue.abandon(worker, `the listener waited for ${timeoutMs} ms.`);
     }

@@ -1,0 +1,45 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { KafkaListeners, KafkaModule, KafkaTemplate } from "@naru/nestjs";
+import { silentLogger } from "@naru/runtime";
+import { NestFactory } from "@nestjs/core";
+
+const quiet = { logger: false, abortOnError: false } as const;
+
+for (const [extras, waitMs] of [
+  [{}, 30_000],
+  [{ clientCloseTimeoutMs: 2_000 }, 2_000],
+] as const) {
+  test(`shutdown waits ${waitMs} ms for a send with ${JSON.stringify(extras)}`, () =>
+    besideBroker(1, async (sim) => {
+      const options = { bootstrapServers: `${BROKER}:1`, runtime: sim.node("app") };
+      const module = KafkaModule.forRoot({ ...options, closeTimeoutMs: 1_000, ...extras });
+      const app = await NestFactory.createApplicationContext(module, quiet);
+      const failed = assert.rejects(app.get(KafkaTemplate).send("t", "book"), /not delivered/);
+
+      const startMs = sim.clock.monotonicMs();
+      await app.close();
+
+      assert.equal(Math.round(sim.clock.monotonicMs() - startMs), waitMs);
+      await failed;
+    }));
+}
+
+test("the warning about a slow handler does not assume that it awaits close()", () =>
+  besideBroker(1, async (sim) => {
+    const lines: string[] = [];
+    const logger = { ...silentLogger, warn: (line: string) => void lines.push(line) };
+    const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app"), logger };
+    const app = await NestFactory.createApplicationContext(KafkaModule.forRoot(options), quiet);
+    await app
+      .get(KafkaListeners)
+      .listen("t", { groupId: "g" }, () => new Promise(() => {}))
+      .start();
+    await app.get(KafkaTemplate).send("t", "book");
+    await sim.clock.after(2_000);
+
+    await app.close();
+
+    assert.match(lines.join(), /redelivered\. Check what the handler is waiting for\. If /);
+  }));
