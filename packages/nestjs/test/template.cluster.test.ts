@@ -27,3 +27,13 @@ test("the module's template sends NaN only with lossyJson", () =>
     for await (const { value } of consumer.records({ until: "end" })) values.push(String(value));
     assert.deepEqual(values, ['{"mean":null}', '{"mean":null}']);
   }));
+
+test("the error for an object key suggests String(key) before a serde", () =>
+  besideBroker(1, async (_sim, kafka) => {
+    const id = { toString: () => "507f" };
+
+    await assert.rejects(
+      new KafkaTemplate(kafka).send("t", id as never, "book"),
+      /String\(key\).*serdes\.json.*different partition/,
+    );
+  }));

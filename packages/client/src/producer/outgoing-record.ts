@@ -122,10 +122,15 @@ function fill(
 
 function checked(topic: string, part: string, payload: unknown): Payload | null {
   if (payload === null || isPayload(payload)) return payload;
+
+  const serde = `a serde, as in topic("${topic}", { ${part}: serdes.json() })`;
+  const advice =
+    part === "key"
+      ? `For an ID such as a number or an ObjectId, pass String(key). For a structured key, give the topic ${serde}. ` +
+        "JSON adds quotes to a string ID, which can select a different partition."
+      : `Give the topic ${serde}.`;
   throw new TypeError(
-    `topic ${topic}: the ${part} is of type ${typeof payload}, expected a string, bytes ` +
-      `or null. Give the topic a serde, as in topic("${topic}", { ${part}: serdes.json() ` +
-      "}).",
+    `topic ${topic}: the ${part} is of type ${typeof payload}, expected a string, bytes or null. ${advice}`,
   );
 }
 
