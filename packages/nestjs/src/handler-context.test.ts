@@ -1,8 +1,8 @@
 import "reflect-metadata";
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
-import { setImmediate } from "node:timers/promises";
 import { DltHandler, KafkaListener } from "@naru/listener";
+import { deferred } from "@naru/runtime";
 import {
   BadRequestException,
   Module,
@@ -129,7 +129,7 @@ async function handlerWith(
   t: TestContext,
   decorators: unknown[],
   body: () => unknown,
-): Promise<{ call: Called; warnings: string[] }> {
+): Promise<{ call: Called; warnings: string[]; warned: Promise<string> }> {
   class Orders {
     save(): unknown {
       return body();
@@ -142,9 +142,17 @@ async function handlerWith(
   t.after(() => app.close());
 
   const warnings: string[] = [];
-  const warn = (line: string): void => void warnings.push(line);
+  const first = deferred<string>();
+  const warn = (line: string): void => {
+    warnings.push(line);
+    first.resolve(line);
+  };
   const context = new HandlerContext(app.get(ExternalContextCreator), { warn });
-  return { call: context.wrap({ instance: app.get(Orders), method: "save" }), warnings };
+  return {
+    call: context.wrap({ instance: app.get(Orders), method: "save" }),
+    warnings,
+    warned: first.promise,
+  };
 }
 
 type Operator = (handled: Observable<unknown>) => Observable<unknown>;
@@ -178,8 +186,8 @@ for (const [name, operator, warningCount] of interceptions) {
 
 test("a handler that fails after its interceptor has completed logs a warning", async (t) => {
   const timeout = new Subject<void>();
-  const saving = Promise.withResolvers<void>();
-  const { call, warnings } = await handlerWith(t, [intercepted(takeUntil(timeout))], () => {
+  const saving = deferred<void>();
+  const { call, warnings, warned } = await handlerWith(t, [intercepted(takeUntil(timeout))], () => {
     queueMicrotask(() => timeout.next());
     return saving.promise;
   });
@@ -187,9 +195,8 @@ test("a handler that fails after its interceptor has completed logs a warning", 
   assert.equal(warnings.length, 0);
 
   saving.reject(down);
-  await setImmediate();
 
-  assert.equal(warnings.length, 1);
+  assert.match(await warned, /suppressed an error/);
 });
 
 test("a pipe that rejects a dead letter is logged with its details, and keeps its error", async (t) => {

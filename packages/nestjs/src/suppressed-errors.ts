@@ -1,3 +1,4 @@
+import { of } from "rxjs";
 import { describeError } from "./describe-error.ts";
 import { observe, resultOf } from "./observe.ts";
 
@@ -64,5 +65,7 @@ async function runWatched({ run, next, report }: WatchedRun): Promise<unknown> {
 
   // After an interceptor's timeout, the handler is still running and can fail later.
   void lastFailure?.then(report).catch(() => {});
-  return result;
+
+  // Nest unwraps one Observable, and the result may itself be one.
+  return of(result);
 }
