@@ -84,7 +84,8 @@ async function deleteOldest(
     io.err(
       wasCompacted
         ? `Warning: topic ${topic} has been compacted, so these records may be current state.`
-        : `Topic ${topic} uses the broker's log.cleanup.policy, which this command cannot read. If you set it to compact, these records may be current state.`,
+        : `Topic ${topic} uses the broker's log.cleanup.policy, which this command cannot read. ` +
+            "If you set it to compact, these records may be current state.",
     );
   }
 
