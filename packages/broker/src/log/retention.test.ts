@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
 
 import { DIRECTORY, LogRig, batch } from "./log.fixture.ts";
@@ -162,3 +163,23 @@ test("raising the log start offset truncates the leader epoch cache from the sta
   assert.deepEqual(rig.log.endOffsetForEpoch(1), { epoch: 1, endOffset: 10 });
   assert.deepEqual(rig.log.endOffsetForEpoch(2), { epoch: 2, endOffset: 12 });
 });
+
+for (const [retentionMs, leadHours, warningCount] of [
+  [1, 500, 2],
+  [1, 1, 0],
+  [-1, 500, 0],
+] as const) {
+  test(`a timestamp ${leadHours} h ahead logs ${warningCount} warnings in two days with retention.ms=${retentionMs}`, async () => {
+    const lines: string[] = [];
+    const rig = await LogRig.open({
+      logger: { ...silentLogger, warn: (line) => void lines.push(line) },
+      config: { retentionMs, messageTimestampAfterMaxMs: HOUR_MS * 1000 },
+    });
+    const nowMs = rig.clock.nowMs();
+    await rig.append(batch({ timestamp: nowMs + leadHours * HOUR_MS }));
+
+    for (let hour = 0; hour < 48; hour += 1) rig.log.prepareRetention(nowMs + hour * HOUR_MS);
+
+    assert.equal(lines.filter((line) => line.includes("future timestamp")).length, warningCount);
+  });
+}

@@ -2,6 +2,10 @@ import type { LogCore } from "./log-core.ts";
 import { removeLater } from "./segment-removal.ts";
 import type { Segment } from "./segment.ts";
 
+/** The default of `message.timestamp.after.max.ms`. A smaller lead is ordinary clock skew. */
+const CLOCK_SKEW_MS_MAX = 3_600_000;
+const FUTURE_WARNING_INTERVAL_MS = 86_400_000;
+
 /**
  * Deletes old segments, and returns their number. Time and size retention apply if `cleanup.policy`
  * includes "delete". Segments below the log start offset are always deleted. Segments with records
@@ -36,6 +40,7 @@ export function prepareRetention(core: LogCore, nowMs: number): boolean {
   const { config, segments, logEndOffset } = core;
   const count = config.cleanupDelete ? Math.max(expiredCount(core, nowMs), surplusCount(core)) : 0;
   if (count > 0) core.raiseLogStart(segments.endOffset(count - 1, logEndOffset));
+  warnIfInFuture(core, segments.all[count], nowMs);
   return count > 0 || belowStartCount(core) > 0;
 }
 
@@ -56,6 +61,23 @@ export function warnIfExpired(
       "message.timestamp.type=LogAppendTime before you send them.",
   );
   return true;
+}
+
+/** Warns if the oldest segment that retention keeps has a future timestamp. */
+function warnIfInFuture(core: LogCore, oldest: Segment | undefined, nowMs: number): void {
+  const { cleanupDelete, retentionMs } = core.config;
+  if (oldest === undefined || !cleanupDelete || retentionMs < 0) return;
+
+  const { timestamp, offset } = oldest.largest;
+  if (timestamp - nowMs <= CLOCK_SKEW_MS_MAX) return;
+  if (nowMs - core.futureWarningMs < FUTURE_WARNING_INTERVAL_MS) return;
+
+  core.futureWarningMs = nowMs;
+  core.parts.logger.warn(
+    `${core.parts.name}: the batch at offset ${offset} has the future timestamp ${timestamp}. ` +
+      `Until it expires, retention.ms=${retentionMs} deletes neither its segment nor later ones. ` +
+      "retention.bytes and DeleteRecords still apply. To reject such records, lower message.timestamp.after.max.ms.",
+  );
 }
 
 function expiredCount(core: LogCore, nowMs: number): number {
