@@ -191,3 +191,17 @@ for (const keptBytes of [26, 4_096, 10_000, 1_048_576]) {
     });
   });
 }
+
+test("the records of a directory with another topic ID are not reported as lost", () =>
+  inWorld(async (world) => {
+    await fillSegments(world, orders);
+    await world.broker.close();
+    const again = await afterKill(world, (disk) => {
+      const file = disk.open("/data/orders-0/partition.metadata", { mode: "existing" });
+      file.truncate(0);
+      file.append([Buffer.from("version: 0\ntopic_id: rs0qX5o5RCS7TOnx9kv9iw")]);
+    });
+
+    assert.deepEqual(losses(again), []);
+    assert.match(again.lines.join(), /kept as \*-stray.*Attaching a stray or old log/);
+  }));

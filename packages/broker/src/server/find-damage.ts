@@ -35,6 +35,9 @@ import { nameOf, type Logs } from "./logs.ts";
 
 const LOST =
   "This is the only replica, so the missing records are lost. The remaining records are served.";
+const FOREIGN =
+  "This is the only replica, so the partition starts empty. The directory is kept as *-stray. " +
+  'To serve its records, see "Attaching a stray or old log" in docs/operating/damaged-data.md.';
 
 export interface DamageCheck {
   readonly logger: Logger;
@@ -85,7 +88,7 @@ export async function findDamage(check: DamageCheck): Promise<DamageReport> {
     if (damage === undefined && !last.isUnknown && !check.isJournalLost) return;
     damaged.push(replica);
     if (damage === undefined) return;
-    logger.error(`${nameOf(replica)}: ${damage} ${consequenceOf(replica)}`);
+    logger.error(`${nameOf(replica)}: ${damage} ${consequenceOf(replica, partitionDir)}`);
   });
   if (last.isUnknown) {
     logger.error(
@@ -169,7 +172,9 @@ export function isReplicated({ image }: AssignedReplica): boolean {
   return image.replicas.length > 1;
 }
 
-function consequenceOf(replica: AssignedReplica): string {
+function consequenceOf(replica: AssignedReplica, partitionDir: FoundPartition | undefined): string {
+  const isForeign = partitionDir?.topicId !== undefined && partitionDir.topicId !== replica.topicId;
+  if (!isReplicated(replica) && isForeign) return FOREIGN;
   if (!isReplicated(replica)) return isRebuilt(replica.image) ? "This is the only replica." : LOST;
 
   return "This replica will copy the records from the leader, and cannot become leader while another replica may have more records.";

@@ -66,7 +66,7 @@ suite("a new data directory", () => {
     assert.deepEqual(directory.partitions(), []);
   });
 
-  for (const found of ["src", "orders-0", "replication-offset-checkpoint", ".Trash-0"]) {
+  for (const found of ["src", "replication-offset-checkpoint"]) {
     test(`is not formatted if it contains ${found}`, async () => {
       const sim = simulatedRuntime({ seed: 3 });
       const isFile = found.endsWith("checkpoint");
@@ -86,6 +86,18 @@ suite("a new data directory", () => {
       const sim = simulatedRuntime({ seed: 3 });
       write(sim, `${nested}/meta.properties`, "version=1");
       await assert.rejects(sim.run(open(sim)), new RegExp(`${nested} is a data dir.*log.dirs`));
+    });
+  }
+
+  for (const name of ["orders-0", ".Trash-0"]) {
+    test(`is not formatted if it has the log ${name}, and the error names the repair`, async () => {
+      const sim = simulatedRuntime({ seed: 3 });
+      write(sim, `${PATH}/${name}/partition.metadata`, "data");
+      await assert.rejects(
+        sim.run(open(sim)),
+        /keep them, and restore this node's meta.properties/,
+      );
+      assert.equal(sim.disk.stat(`${PATH}/meta.properties`), undefined);
     });
   }
 

@@ -268,7 +268,7 @@ function checkSafeToFormat({ runtime, path }: DataDirectoryOptions): void {
   const nested = nestedDataDirectory(disk, path);
   const advice =
     nested === undefined
-      ? "Choose another data directory."
+      ? adviceWithoutMeta(unexpected)
       : `${nested} is a data directory. To use it, set log.dirs (KAFKA_LOG_DIRS in a container) or --data-dir to that path.`;
   const some = unexpected.slice(0, 3).join(", ");
   throw new DataFolderError(
@@ -278,6 +278,17 @@ function checkSafeToFormat({ runtime, path }: DataDirectoryOptions): void {
       (readKnownControllers(disk, path).length === 0
         ? ""
         : " This directory belonged to a broker in a cluster. Keep it. With another directory, that broker copies its replicas again."),
+  );
+}
+
+function adviceWithoutMeta(names: readonly string[]): string {
+  const isLog = (name: string): boolean =>
+    name.startsWith(METADATA_DIRECTORY) || parsePartitionDirectory(name) !== undefined;
+  if (!names.some(isLog)) return "Choose another data directory.";
+
+  return (
+    `If these are partition logs, keep them, and restore this node's ${META_PROPERTIES} from a backup, ` +
+    'or see "Lost metadata" in docs/operating/damaged-data.md. Otherwise choose another data directory.'
   );
 }
 
