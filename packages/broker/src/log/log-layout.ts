@@ -1,8 +1,8 @@
 import { RecordBatch } from "@naru/protocol";
 
+import { checkFileAtPath, checkNoLeadingHole } from "./changed-files.ts";
 import type { LogCore } from "./log-core.ts";
 import { locate } from "./log-reader.ts";
-import { checkNotRemoved } from "./removed-files.ts";
 import { walkHeaders } from "./segment-scan.ts";
 
 /** Offsets that are missing between two segments. `endOffset` is exclusive. */
@@ -28,14 +28,21 @@ export class LogLayout {
     return this.#checkedEndOffset !== this.#core.writtenEndOffset;
   }
 
-  /** Throws if the active segment, or one that was written since the last call, was removed. */
+  /** Throws if the active segment, or a newly written one, was removed, truncated or replaced. */
   checkFilesExist(): void {
     const { segments, parts, writtenEndOffset, isTruncating } = this.#core;
     if (isTruncating) return;
 
     for (let index = segments.count - 1; index >= 0; index -= 1) {
       const segment = segments.all[index]!;
-      checkNotRemoved(parts.runtime.disk, segment.fileIfOpen);
+      const file = segment.fileIfOpen;
+      if (file !== undefined) {
+        checkFileAtPath(parts.runtime.disk, file, segment.sizeBytes);
+        // Only a write creates a hole, and a read of an idle segment could wait for the disk.
+        const wasWritten = segments.endOffset(index, writtenEndOffset) > this.#checkedEndOffset;
+        if (wasWritten && segment.sizeBytes > 0) checkNoLeadingHole(file);
+      }
+
       if (segment.baseOffset < this.#checkedEndOffset) break;
     }
     this.#checkedEndOffset = writtenEndOffset;

@@ -24,7 +24,7 @@ import type { Replayed } from "./segment-recovery.ts";
 import { Segment } from "./segment.ts";
 import type { SegmentContext, SegmentFiles } from "./segment.ts";
 
-export interface LoadOptions extends Pick<LogOptions, "highWatermark" | "setAside"> {
+export interface LoadOptions extends Pick<LogOptions, "highWatermark" | "setAside" | "saveRest"> {
   readonly context: SegmentContext;
   readonly pool: BufferPool;
   readonly recoveryWorkers?: Workers | undefined;
@@ -190,7 +190,7 @@ class LogLoader {
     const recoveryPoint = this.#options.cleanShutdown
       ? Number.POSITIVE_INFINITY
       : this.#options.recoveryPoint;
-    const { acceptsGaps = false, recoveryWorkers } = this.#options;
+    const { acceptsGaps = false, recoveryWorkers, saveRest } = this.#options;
     let endOffset = trustedEnd;
     for (let index = from; index < this.#found.length; index += 1) {
       const { segment } = this.#found[index]!;
@@ -198,7 +198,7 @@ class LogLoader {
       if (endOffset < segment.baseOffset) await this.#skipProducersTo(segment.baseOffset);
       const startOffset = Math.max(endOffset, segment.baseOffset);
       const nextBaseOffset = this.#found[index + 1]?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
-      const limits = { startOffset, nextBaseOffset, recoveryPoint, acceptsGaps };
+      const limits = { startOffset, nextBaseOffset, recoveryPoint, acceptsGaps, saveRest };
       const verified = await verifySegment(segment, state, limits, recoveryWorkers);
       endOffset = verified.endOffset;
       this.#segmentsVerified += 1;

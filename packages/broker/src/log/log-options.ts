@@ -2,6 +2,7 @@ import type { DiskError, Logger, Runtime, Workers } from "@naru/runtime";
 
 import type { DiskReserve } from "./disk-reserve.ts";
 import type { FileLimits } from "./file-limits.ts";
+import type { SegmentRest } from "./find-intact-batch.ts";
 import type { HotTail } from "./hot-tail.ts";
 import type { Journal } from "./journal/journal.ts";
 import type { LogConfig } from "./log-config.ts";
@@ -34,6 +35,8 @@ export interface LogOptions {
   readonly highWatermark?: number;
   /** Moves the segments after a truncation out of the log. Without it, recovery deletes them. */
   readonly setAside?: (segments: readonly Pick<Segment, "path" | "baseOffset">[]) => Promise<void>;
+  /** Copies the valid batches that follow damage in a segment, before recovery truncates it. */
+  readonly saveRest?: ((rest: SegmentRest) => Promise<void>) | undefined;
   /** From `log-start-offset-checkpoint`; 0 when not known. */
   readonly logStartOffset: number;
   /** From `cleaner-offset-checkpoint`; undefined for a log that was never cleaned. */

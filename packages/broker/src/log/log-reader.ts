@@ -1,7 +1,10 @@
 import { batchFrameAt, batchLastOffset, batchLengthBytes } from "@naru/protocol";
 import type { ErrorName } from "@naru/protocol";
+import type { Logger } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
+import { isShorterThan } from "./changed-files.ts";
+import { CorruptLogError } from "./corrupt-log-error.ts";
 import type { LogTail } from "./log-tail.ts";
 import type { FoundBatch } from "./segment-scan.ts";
 import type { SegmentList } from "./segment-list.ts";
@@ -39,6 +42,7 @@ export interface ReadableLog {
   readonly segments: SegmentList;
   readonly tail: LogTail;
   readonly pool: BufferPool;
+  readonly parts: { readonly logger: Logger };
 }
 
 interface LocatedBatch {
@@ -58,9 +62,38 @@ export function readLog(log: ReadableLog, options: ReadOptions): ReadResult | Pr
   }
 
   const found = locate(log, startOffset);
+  if (found === undefined || found.batch.baseOffset > startOffset) {
+    checkSkippedSegments(log, startOffset, found?.segment);
+  }
+
   if (found === undefined || found.batch.lastOffset >= maxOffset) return NOTHING;
   if (found.batch.bytes > options.maxBytes && !options.minOneBatch) return NOTHING;
   return readSegment(log.pool, found, options, maxOffset);
+}
+
+/** Throws if a search for `offset` passed a segment before `next` because it is unreadable. */
+function checkSkippedSegments(
+  { segments, parts }: ReadableLog,
+  offset: number,
+  next: Segment | undefined,
+): void {
+  for (let index = segments.indexAt(offset); index < segments.count; index += 1) {
+    const segment = segments.all[index]!;
+    if (segment === next) return;
+
+    // A closed segment that was already cut off at startup is a reported gap, which readers skip.
+    const { endOffset, isWhole } = segment.readEndOffset();
+    const hasLostEnd =
+      !isWhole && (segment === segments.active || isShorterThan(segment.file, segment.sizeBytes));
+    if (endOffset <= Math.max(offset, segment.baseOffset) && !hasLostEnd) continue;
+
+    const { path } = segment;
+    const message = `${path}: offset ${offset} cannot be read, because the file is corrupt or was truncated.`;
+    const hint = 'Keep the file, and see "What to do" in docs/operating/damaged-data.md.';
+    if (!segment.hasLoggedCorruption) parts.logger.error(`${message} ${hint}`);
+    segment.hasLoggedCorruption = true;
+    throw new CorruptLogError(message, { path, hint });
+  }
 }
 
 function readSegment(

@@ -3,21 +3,13 @@
  * file still succeed, and its descriptor is the last copy. The broker stops, and writes the file
  * back before it closes the descriptor.
  *
- * Not handled: a file that was replaced, and a removed directory, which is never recreated.
+ * Not restored: a file that was replaced, and a removed directory, which is never recreated.
  */
-import { DiskError, messageOf, type Disk, type DiskFile, type Logger } from "@naru/runtime";
+import { messageOf, type Disk, type DiskFile, type Logger } from "@naru/runtime";
 import { parentOf } from "./file-names.ts";
 import type { LogCore } from "./log-core.ts";
 
 const CHUNK_BYTES = 1_048_576;
-
-/** Throws if the path of an open file no longer exists. */
-export function checkNotRemoved(disk: Disk, file: DiskFile | undefined): void {
-  if (file === undefined || disk.stat(file.path) !== undefined) return;
-
-  const { path } = file;
-  throw new DiskError(`${path} was removed while it was in use.`, { code: "ENOENT", path });
-}
 
 /** Writes back the removed segments of a log that accepts no more appends. */
 export async function restoreRemovedSegments({ segments, parts }: LogCore): Promise<void> {

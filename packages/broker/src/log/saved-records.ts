@@ -8,7 +8,7 @@
  *   uncommitted   truncated above the high watermark; deleted early when space is needed
  *   committed     truncated below the high watermark
  *   damaged       a segment of a damaged log; does not count toward the size limit
- *   detached      a segment after a gap in the only replica; never counted or deleted
+ *   detached      the batches after a gap in the only replica; never counted or deleted
  */
 import { batchesIn } from "@naru/protocol";
 import { renameWhenFree, type Runtime } from "@naru/runtime";
@@ -106,16 +106,22 @@ export class SavedRecords {
     await runtime.disk.syncFolder(path);
   }
 
-  /** Copies a segment's file before recovery truncates it. */
-  async copySegment(logName: string, segment: { path: string; baseOffset: number }): Promise<void> {
+  /** Copies a segment's file from `position` on, and returns the path of the copy. */
+  async copySegment(
+    logName: string,
+    segment: { path: string; baseOffset: number; position?: number },
+    kind: "damaged" | "detached" = "damaged",
+  ): Promise<string> {
+    const path = this.#newPath(logName, segment.baseOffset, kind);
     const source = this.#options.runtime.disk.open(segment.path, { mode: "existing" });
     const chunk = new Uint8Array(CHUNK_BYTES);
-    await this.#write(this.#newPath(logName, segment.baseOffset, "damaged"), async (append) => {
-      for (let at = 0, read = 1; read > 0 && at < source.bytes; at += read) {
+    await this.#write(path, async (append) => {
+      for (let at = segment.position ?? 0, read = 1; read > 0 && at < source.bytes; at += read) {
         read = await source.readCold(chunk, at);
         append([chunk.subarray(0, read)]);
       }
     }).finally(() => source.close());
+    return path;
   }
 
   /** Deletes old files, except those of the logs that are still catching up. */

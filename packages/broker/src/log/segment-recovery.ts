@@ -12,7 +12,9 @@ import type { DiskFile, Workers } from "@naru/runtime";
 
 import type { BufferPool } from "./buffer-pool.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
+import { findIntactBatch } from "./find-intact-batch.ts";
 import type { LeaderEpochCache } from "./leader-epoch-cache.ts";
+import type { LogOptions } from "./log-options.ts";
 import type { ProducerState } from "./producer-state.ts";
 import { isOldMessage } from "./old-message.ts";
 import { rewriteFile } from "./rewrite-file.ts";
@@ -34,7 +36,7 @@ export interface Replayed {
   readonly pool: BufferPool;
 }
 
-export interface SegmentLimits {
+export interface SegmentLimits extends Pick<LogOptions, "saveRest"> {
   readonly startOffset: number;
   readonly nextBaseOffset: number;
   readonly recoveryPoint: number;
@@ -106,6 +108,8 @@ export async function verifySegment(
   const bytesTruncated = fileBytes - end.position;
   if (end.found !== "end") {
     checkTruncation(segment, { ...end, problem, endOffset }, limits);
+    const rest = await findIntactBatch(segment, end.position);
+    if (rest !== undefined) await limits.saveRest?.(rest);
     segment.file.truncate(end.position);
   }
   segment.sizeBytes = end.position;
@@ -214,9 +218,10 @@ function corruption(
       path: segment.path,
       segmentOffset: segment.baseOffset,
       hint:
-        "This is the only replica. Restore the file from a backup. To discard the rest of " +
+        "This is the only replica. Copy the file first, because it may have records that no " +
+        "backup has. Restore the file from a backup. To discard the rest of " +
         "this segment, lower the partition's offset in recovery-point-offset-checkpoint " +
-        "and remove .kafka_cleanshutdown.",
+        "and remove .kafka_cleanshutdown. Valid batches after the damage are then saved as *.detached.log.",
     },
   );
 }

@@ -145,3 +145,13 @@ export function findBatch(
   });
   return found;
 }
+
+/** Returns the position at which the well-formed batches of a range end. */
+export function endOfBatches(file: DiskFile, range: { from: number; to: number }): number {
+  let end = range.from;
+  walkHeaders(file, range, (bytes, position, filePosition) => {
+    end = filePosition + batchLengthBytes(bytes, position);
+    return false;
+  });
+  return end;
+}

@@ -23,7 +23,7 @@ import type { LogConfig } from "./log-config.ts";
 import type { OpenSegments } from "./open-segments.ts";
 import type { OffsetPosition } from "./offset-index.ts";
 import { renameSegmentFiles } from "./rename-segment-files.ts";
-import { findBatch, scanBatches, walkHeaders } from "./segment-scan.ts";
+import { endOfBatches, findBatch, scanBatches, walkHeaders } from "./segment-scan.ts";
 import type { FoundBatch } from "./segment-scan.ts";
 import { TimeIndex } from "./time-index.ts";
 import type { TimestampOffset } from "./time-index.ts";
@@ -72,6 +72,7 @@ export class Segment {
   isDeleted = false;
   /** Whether the offset index pointed past the end of the log file when it was loaded. */
   wasLonger = false;
+  hasLoggedCorruption = false;
   readonly #context: SegmentContext;
   #path: string;
   #file: DiskFile | undefined;
@@ -272,6 +273,10 @@ export class Segment {
     this.#checkOpen();
     let entry = this.offsetIndex.lookup(offset);
     if (!this.#isPlausible(entry)) {
+      // If the log file is damaged, only the existing index leads to the batches after the damage.
+      const all = { from: 0, to: this.sizeBytes };
+      if (endOfBatches(this.file, all) < all.to) return findBatch(this.file, all, offset);
+
       this.#context.warn(
         `${this.offsetIndex.file.path}: entry for offset ${entry.offset} points at byte ` +
           `${entry.position}, which is not the start of that batch. The index will be rebuilt.`,

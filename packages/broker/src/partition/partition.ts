@@ -1,4 +1,4 @@
-import { assert, isDiskError, type Clock } from "@naru/runtime";
+import { assert, isDiskError, isErrorNamed, type Clock } from "@naru/runtime";
 import type { ErrorName } from "@naru/protocol";
 import { rejectedAppend } from "../log/append-result.ts";
 import type {
@@ -328,6 +328,7 @@ export class Partition {
   /** Maps an exception from `read` or `lookUp` to a protocol error. */
   errorOf(exception: unknown): ErrorName {
     if (!this.isLeader) return "NOT_LEADER_OR_FOLLOWER";
+    if (isErrorNamed(exception, "CorruptLogError")) return "CORRUPT_MESSAGE";
     return isDiskError(exception) ? "KAFKA_STORAGE_ERROR" : "UNKNOWN_SERVER_ERROR";
   }
 

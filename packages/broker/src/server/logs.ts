@@ -1,6 +1,7 @@
 import { isDiskError, renameWhenFree } from "@naru/runtime";
 import type { Logger, Runtime, Timer, Workers } from "@naru/runtime";
 import type { DiskReserve } from "../log/disk-reserve.ts";
+import type { SegmentRest } from "../log/find-intact-batch.ts";
 import type { HotTail } from "../log/hot-tail.ts";
 import { JOURNAL_BYTES_MIN, Journal } from "../log/journal/journal.ts";
 import { JOURNAL_FILE } from "../log/journal/journal-format.ts";
@@ -395,6 +396,15 @@ export class Logs {
     this.#setAsideCount += segments.length;
   }
 
+  async #saveRest(name: string, rest: SegmentRest, kind: "damaged" | "detached"): Promise<void> {
+    const path = await this.saved.copySegment(name, rest, kind);
+    this.#setAsideCount += 1;
+    this.#options.logger.warn(
+      `${rest.path} is truncated at an invalid batch. The later batches, from offset ` +
+        `${rest.baseOffset}, are no longer part of the log, and are saved as ${path}.`,
+    );
+  }
+
   async #close(name: string): Promise<void> {
     await this.#open.get(name)?.log.close({ clean: false });
     this.#open.delete(name);
@@ -423,6 +433,7 @@ export class Logs {
     if (this.#open.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);
 
     const highWatermark = this.checkpoints.offsetOf("highWatermark", name) ?? 0;
+    const savedKind = how.acceptsGaps === true ? "detached" : "damaged";
     const log = await Log.open({
       ...replica,
       ...how,
@@ -430,8 +441,9 @@ export class Logs {
       logger,
       directory: path,
       highWatermark,
-      setAside: (segments) =>
-        this.#setAside(replica, segments, how.acceptsGaps === true ? "detached" : "damaged"),
+      setAside: (segments) => this.#setAside(replica, segments, savedKind),
+      // `openCut` does not set `acceptsGaps`, and has already copied the whole segment.
+      saveRest: "acceptsGaps" in how ? (rest) => this.#saveRest(name, rest, savedKind) : undefined,
       logStartOffset: this.checkpoints.offsetOf("logStart", name) ?? 0,
       cleanedOffset: this.checkpoints.offsetOf("cleanedOffset", name),
       // Worker threads cannot access an in-memory disk.

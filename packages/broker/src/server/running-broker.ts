@@ -1,4 +1,5 @@
 import { deferred, isDiskError, messageOf, type Logger, type Runtime } from "@naru/runtime";
+import { ChangedFileError } from "../log/changed-files.ts";
 import type { ListenerAddress, SocketServer } from "../network/socket-server.ts";
 import type { BrokerLifecycle } from "./broker-lifecycle.ts";
 import type { SharePartitions } from "../share-partition/share-partitions.ts";
@@ -137,14 +138,7 @@ export class RunningBroker implements Broker {
     if (this.#failure !== undefined || this.#isDirectoryReleased) return;
     this.#failure = { error };
 
-    const isMissing = isDiskError(error) && error.code === "ENOENT";
-    this.#environment.logger.error(
-      `Stopping the broker: ${messageOf(error)} ` +
-        (isMissing
-          ? "Files were removed from the data directory, or its volume is gone. Check the volume and " +
-            "start the broker again: it copies missing logs from the other replicas, if there are any."
-          : "Acknowledged records are kept, and the next start verifies the last writes."),
-    );
+    this.#environment.logger.error(`Stopping the broker: ${describeFailure(error)}`);
 
     // This also ends the controlled shutdown, if a clean shutdown is in progress.
     this.#components.lifecycle.stop();
@@ -201,6 +195,8 @@ export class RunningBroker implements Broker {
     // Cancel the remaining reads first, or they would mistake a closed log for a disk failure.
     replicas.retireAll();
     this.#throwIfFailed();
+    logs.checkFilesExist();
+    data.checkMetadataExists?.();
     await logs.close({ clean: true });
     await data.close();
 
@@ -251,6 +247,17 @@ export class RunningBroker implements Broker {
     await metricsEndpoint?.close();
     if (ownsRuntime) await runtime.workers.close();
   }
+}
+
+function describeFailure(error: unknown): string {
+  if (error instanceof ChangedFileError) return error.message;
+
+  const isMissing = isDiskError(error) && error.code === "ENOENT";
+  const advice = isMissing
+    ? "Files were removed from the data directory, or its volume is gone. Check the volume and " +
+      "start the broker again: it copies missing logs from the other replicas, if there are any."
+    : "Acknowledged records are kept, and the next start verifies the last writes.";
+  return `${messageOf(error)} ${advice}`;
 }
 
 /** Returns a host to connect to: `localhost` for a wildcard, and IPv6 in brackets. */

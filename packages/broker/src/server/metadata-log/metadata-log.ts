@@ -7,7 +7,8 @@ import type {
 } from "../../apis/controller/api-controller.ts";
 import { METADATA_BATCH_BYTES_MAX } from "../../controller/controller-log.ts";
 import { replaceFile } from "../../log/checkpoint-file.ts";
-import { checkNotRemoved, restoreIfRemoved } from "../../log/removed-files.ts";
+import { checkFileAtPath } from "../../log/changed-files.ts";
+import { restoreIfRemoved } from "../../log/removed-files.ts";
 import type { MetadataImage } from "../../metadata/metadata-image.ts";
 import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import { METADATA_DIRECTORY } from "../data-directory/partition-directories.ts";
@@ -165,9 +166,13 @@ export class MetadataLog implements MetadataSource {
     return this.#reads.onNextAppend(callback);
   }
 
-  /** Throws if the active segment was removed. */
+  /** Throws if the active segment was removed, truncated or replaced. */
   checkExists(): void {
-    checkNotRemoved(this.#options.runtime.disk, this.#files.activeFile);
+    const file = this.#files.activeFile;
+    if (file === undefined) return;
+
+    // Every write checks first, so a truncation shows in the size.
+    checkFileAtPath(this.#options.runtime.disk, file, file.bytes);
   }
 
   /** Writes the active segment back if it was removed. Call it just before `close`. */
