@@ -63,6 +63,8 @@ export class AssignedPartition implements TopicPartition {
   isRecreated = false;
   /** Whether "latest" does not apply, because the topic was recreated or the group was reset. */
   startsAtEarliest = false;
+  /** Whether the partition was created while the consumer ran, and was not assigned before. */
+  isAddedToTopic = false;
   /** Orders the partitions of an assignment from the least recently read. */
   readOrder = 0;
   /** The fetch request or fetch session that includes the partition. */

@@ -4,6 +4,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import type { MetadataFollower } from "../cluster/metadata-updates.ts";
 import type { Topic } from "../serdes/topic.ts";
 import { TimeSlice } from "../time-slice.ts";
+import { AddedPartitions } from "./added-partitions.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Assignment, type PartitionRecords } from "./assignment.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
@@ -35,6 +36,7 @@ export interface AssignmentReaderOptions {
 export class AssignmentReader implements MetadataFollower {
   readonly assignment = new Assignment();
   readonly recreatedTopics = new RecreatedTopics();
+  readonly addedPartitions = new AddedPartitions();
   /** Shared by the loops that deliver these records. */
   readonly slice: TimeSlice;
   readonly #options: AssignmentReaderOptions;
@@ -110,6 +112,7 @@ export class AssignmentReader implements MetadataFollower {
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
     const added = this.assignment.add(partitions);
     for (const partition of added) this.#bindTopicId(partition);
+    this.addedPartitions.mark(added, this.#options.cluster.metadata);
 
     if (added.length > 0) void this.#positions.find(added);
     this.#fetcher.preconnect(added);

@@ -119,6 +119,8 @@ export class Membership implements PartitionOwner {
       );
     }
     this.#choose("subscribe");
+    // Only the topics of the previous subscription can have grown while they were consumed.
+    this.reader.addedPartitions.retain((topic) => this.#topicNames.includes(topic));
     this.#topicNames = subscription.kind === "topics" ? subscription.topics : [];
     this.reader.recreatedTopics.retain((topic) => this.#topicNames.includes(topic));
     if (this.#member.subscribe(subscription)) this.#isAssigned = false;
@@ -140,6 +142,7 @@ export class Membership implements PartitionOwner {
     const gone = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));
     await this.commits.beforeLeaving(gone);
     this.reader.assignment.remove(gone);
+    this.reader.addedPartitions.retain(() => false);
     this.reader.recreatedTopics.retain(() => false);
     this.reader.add(partitions);
     this.reader.changed();

@@ -207,12 +207,13 @@ export class Positions {
     const onFound = (offsets: readonly OffsetAndTimestamp[]): void => {
       const atEnd: AssignedPartition[] = [];
       for (const found of offsets) {
-        const { assigned, position } = findQuery(found)!;
+        const { assigned, position, timestamp: queried } = findQuery(found)!;
         // A concurrent seek takes precedence.
         if (assigned.position !== position) continue;
 
         if (found.offset >= 0) {
           assigned.move(found.offset, found.leaderEpoch);
+          if (queried === LATEST && position < 0) this.#warnIfAdded(assigned);
           this.#resolved(assigned);
         } else if (timestamp !== LATEST && timestamp !== EARLIEST) atEnd.push(assigned);
       }
@@ -222,5 +223,22 @@ export class Positions {
 
     await this.#listOffsets(queries, { onFound });
     await Promise.all(endLookups);
+  }
+
+  /** Warns if a partition that was added to a consumed topic starts after its first records. */
+  #warnIfAdded({ name, position, isAddedToTopic, isGone }: AssignedPartition): void {
+    const { cluster, settings } = this.#options;
+    if (!isAddedToTopic || isGone || position === 0 || settings.autoOffsetReset !== "latest")
+      return;
+
+    const remedy =
+      settings.earliestTopics === undefined
+        ? "set autoOffsetReset to earliest"
+        : "subscribe with fromBeginning: true";
+    cluster.logger.warn(
+      `${name}: skipping offsets 0 to ${position - 1}. The partition is new and has no committed ` +
+        "offset, so it starts at the latest offset. To process the records, seek to offset 0. " +
+        `To prevent this, ${remedy} before you add partitions.`,
+    );
   }
 }
