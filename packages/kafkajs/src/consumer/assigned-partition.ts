@@ -11,6 +11,8 @@ export class HeldPartition {
   /** Set while the partition waits for its next attempt. */
   backoff: Timer | undefined;
   isSeeking = false;
+  /** Whether the application has set the position with `seek`. */
+  hasSought = false;
   /** The batch being processed, and the offset after its last resolved record. */
   #currentBatch: FetchedChunk | undefined;
   #resolvedInBatch = -1;

@@ -126,6 +126,7 @@ export class Dispatcher {
     const { link, commits, isCommittedOnly } = this.#options;
     const { topic, partition } = held.assigned;
     held.isSeeking = true;
+    held.hasSought = true;
     const query = { topic, partitions: [partition], timestamp: offset, isCommittedOnly };
     const [end] =
       offset < 0 ? await link.call((cluster) => offsetsAt(cluster, query), NEW_TOPIC_ERRORS) : [];

@@ -33,11 +33,13 @@ import { GroupEvents } from "./group-events.ts";
 import { HeldPartition } from "./assigned-partition.ts";
 import { Lease } from "./lease.ts";
 import { nameOf } from "./offset-lists.ts";
+import type { SkippedOffsets } from "./skipped-offsets.ts";
 
 export interface GroupRunOptions extends Pick<RunParts, "link" | "config" | "flowControl"> {
   readonly cluster: Cluster;
   readonly settings: ConsumerSettings;
   readonly topics: string[];
+  readonly skipped: SkippedOffsets;
   /** Called at most once, and never after `stop`. It must stop the run. */
   readonly onCrash: (error: Error) => void;
 }
@@ -148,8 +150,15 @@ export class GroupRun implements PartitionOwner {
     this.#hasJoined = true;
     this.#hold(added);
     this.#replaceRecreated();
-    this.#events.joined(this.#member.metadata, this.assignment);
+    this.#reportAssignment();
     this.#started.resolve();
+  }
+
+  #reportAssignment(): void {
+    const { skipped, flowControl } = this.#options;
+    // A GROUP_JOIN listener may seek, so the event comes first.
+    this.#events.joined(this.#member.metadata, this.assignment);
+    skipped.report(this.#held, flowControl.seeks);
   }
 
   /** Returns the committed offsets, and marks the partitions that were reset to the earliest. */
@@ -201,8 +210,7 @@ export class GroupRun implements PartitionOwner {
     await this.commits.handOver(restarts).catch((error: unknown) => this.membershipFailed(error));
 
     // With the consumer protocol no join follows a revocation, so emit GROUP_JOIN here.
-    if (settings.groupProtocol === "consumer" && this.#isRunning)
-      this.#events.joined(this.#member.metadata, this.assignment);
+    if (settings.groupProtocol === "consumer" && this.#isRunning) this.#reportAssignment();
   }
 
   async partitionsLost(partitions: readonly TopicPartition[]): Promise<void> {
@@ -262,10 +270,15 @@ export class GroupRun implements PartitionOwner {
   }
 
   #drop(partitions: readonly TopicPartition[]): void {
+    const { settings, skipped } = this.#options;
     this.#reader.assignment.remove(partitions);
+
     for (const name of partitions.map(nameOf)) {
       const held = this.#held.get(name);
-      if (held !== undefined) this.dispatcher.dropped(held);
+      if (held === undefined) continue;
+
+      if (!settings.earliestTopics?.has(held.assigned.topic)) skipped.released(held);
+      this.dispatcher.dropped(held);
       this.#held.delete(name);
     }
   }

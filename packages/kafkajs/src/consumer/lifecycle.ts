@@ -7,6 +7,7 @@ import { translate } from "../errors/translate.ts";
 import { mayRestart } from "./failures.ts";
 import { GroupRun } from "./group-run.ts";
 import { FlowControl } from "./flow-control.ts";
+import { SkippedOffsets } from "./skipped-offsets.ts";
 
 /** The state of one `run` call or restart. `group` is set once the consumer is connected. */
 export interface Start {
@@ -26,6 +27,7 @@ export class ConsumerLifecycle {
   readonly #link: ClusterLink;
   readonly #settings: ConsumerSettings;
   readonly #groupId: string;
+  readonly #skipped: SkippedOffsets;
   readonly #assigners: readonly Assigner[];
   /** Aborts when the application stops or runs the consumer, which cancels any pending restart. */
   #restarts = new AbortController();
@@ -40,6 +42,7 @@ export class ConsumerLifecycle {
     this.#settings = settings;
     this.#groupId = settings.groupId!;
     this.#assigners = assigners;
+    this.#skipped = new SkippedOffsets(link.logger, this.#groupId);
   }
 
   /** The flow control of the current run or of a pending restart, if there is either. */
@@ -124,6 +127,7 @@ export class ConsumerLifecycle {
       topics,
       config,
       flowControl: start.flowControl,
+      skipped: this.#skipped,
       onCrash,
     });
     const joined = start.group.start();
