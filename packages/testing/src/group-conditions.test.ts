@@ -32,3 +32,24 @@ for (const [software, cause] of [
     await assert.rejects(cluster.waitUntilConsumed("billing", { timeoutMs: 1_000 }), cause);
   });
 }
+
+test("a timeout reports that a new partition is not assigned", async () => {
+  await using cluster = await startCluster({ time: "virtual", brokers: 1 });
+  await cluster.createTopic("orders", { numPartitions: 1 });
+  const on = (name: string): Kafka =>
+    new Kafka({ ...cluster.clientOptions(), runtime: cluster.runtime(name) });
+  const consumer = on("shop").consumer({ groupId: "billing", topics: ["orders"] });
+  await cluster.run(consumer.poll({ timeoutMs: 10_000 }));
+
+  await cluster.run(
+    on("admin")
+      .admin()
+      .createPartitions([{ name: "orders", totalCount: 2 }]),
+  );
+  await cluster.send({ topic: "orders", partition: 1, value: "book" });
+
+  await assert.rejects(
+    cluster.waitUntilConsumed("billing", { timeoutMs: 1_000 }),
+    /Likely cause: orders-1 is not assigned to any member/,
+  );
+});

@@ -46,6 +46,11 @@ function whyNotAssigned(progress: GroupProgress, group: Group): string | undefin
 /** Returns the likely reason why a group has not committed the record at a position. */
 function likelyCause(progress: GroupProgress, group: Group, position: Position): string {
   if (group.members.length === 0) return "the consumer has stopped or crashed";
+  if (!assignmentOf(group).some((each) => nameOf(each) === nameOf(position)))
+    return (
+      `${nameOf(position)} is not assigned to any member. A new partition may not be assigned ` +
+      "until the consumer refreshes its metadata (metadata.max.age.ms, or metadataMaxAge in KafkaJS)"
+    );
   if (group.isShare) return "the handler is still running or failing, or does not acknowledge";
 
   const startOffset = progress.startOffset(group, position) ?? 0;
