@@ -14,6 +14,7 @@ import {
   type ClusterOptions,
 } from "./cluster-options.ts";
 import type { Cluster } from "./cluster.ts";
+import { defaultLogger } from "./default-logger.ts";
 import { freePorts } from "./free-ports.ts";
 import type { Machine, World } from "./machine.ts";
 import { RealWorld } from "./real-world.ts";
@@ -66,7 +67,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 
 async function start(environment: Environment, options: ClusterOptions): Promise<Cluster> {
   const { world, drive, time, ports } = environment;
-  const { brokers: count = BROKERS, racks = [], dataDir, logger } = options;
+  const { brokers: count = BROKERS, racks = [], dataDir, logger = defaultLogger() } = options;
   const isVirtual = time !== undefined;
   const security = withSuperuser(options.security, world.runtime.random);
   const { timeline, note } = timelineOf(world.runtime.clock);
@@ -95,7 +96,7 @@ async function start(environment: Environment, options: ClusterOptions): Promise
         return program({
           ...placed(machine, { port, isVirtual }),
           dataDir: directory,
-          ...(logger && { logger }),
+          logger,
           security,
         });
       },

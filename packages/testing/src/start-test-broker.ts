@@ -3,6 +3,7 @@ import type { HookedBrokerOptions } from "@naru/broker/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { checkOptionNames } from "./check-options.ts";
 import { containerConfig, hostListeners, warnAboutContainers } from "./container-access.ts";
+import { defaultLogger } from "./default-logger.ts";
 import { LinkedClients } from "./linked-clients.ts";
 import { Observer } from "./observer.ts";
 import { FETCH_MAX_WAIT_MS, RequestInterceptor } from "./request-interceptor.ts";
@@ -79,6 +80,7 @@ export async function startTestBroker(options: TestBrokerOptions = {}): Promise<
   });
   const hooked: HookedBrokerOptions = {
     ...own,
+    logger: own.logger ?? defaultLogger(),
     config: { ...testConfig, ...containerConfig(containers), ...own.config },
     testHooks: interceptor,
   };
