@@ -22,7 +22,7 @@ test("with manual commits, the records in the buffer of a failed sink are redeli
   besideBroker(1, async (_sim, kafka) => {
     await kafka.producer().send(Array.from({ length: 50 }, () => ({ topic: "t", value: "v" })));
     const consumer = kafka.consumer({ ...options, enableAutoCommit: false });
-    const save = async (record: ConsumerRecord) => {
+    const save = async (record: ConsumerRecord<"t">) => {
       if (record.offset === 5) throw new Error("the database is down");
       await consumer.commit(record);
     };

@@ -80,7 +80,7 @@ export class OffsetCommits {
 
     partition.done = Math.max(partition.done, lastOffsetOf(place) + 1);
 
-    // `done` is further ahead if the application requested more records before it finished this one.
+    // `done` is further ahead if the application has already requested later records.
     const offset = Math.max(
       lastOffsetOf(place) + 1,
       Math.min(partition.commitFloor, partition.done),
