@@ -209,3 +209,35 @@ test("connect requests a producer id again after each failure", () =>
     await producer.connect();
     await producer.send(one("sent"));
   }));
+
+for (const stallMs of [10_000, 100_000]) {
+  test(`disconnect waits a limited time for a backlog behind a response that takes ${stallMs} ms`, () =>
+    inWorld(async (world) => {
+      const producer = await producerOf(world);
+      world.cluster.brokers[0]!.pause();
+      const healed = world.clock.after(stallMs).then(() => world.cluster.heal());
+      const sends = Promise.allSettled(
+        Array.from({ length: 12 }, () => producer.send(one("x".repeat(70_000)))),
+      );
+
+      assert.ok((await world.timeOf(() => producer.disconnect())) < 34_000);
+      const delivered = (await sends).filter(({ status }) => status === "fulfilled");
+      assert.equal(delivered.length, stallMs < 30_000 ? 12 : 0);
+      await healed;
+    }));
+}
+
+test("disconnect waits as long as sends are being delivered", (context) =>
+  inWorld(async (world) => {
+    const compression = CompressionTypes.LZ4;
+    const builtIn = CompressionCodecs[compression]();
+    context.mock.method(CompressionCodecs, String(compression) as never, () => ({
+      compress: (encoder: { buffer: Buffer }) =>
+        world.clock.after(2_000).then(() => builtIn.compress(encoder)),
+    }));
+    const producer = await producerOf(world);
+
+    const record = { ...one("x".repeat(70_000)), compression };
+    const sends = Array.from({ length: 25 }, () => producer.send(record));
+    await Promise.all([...sends, producer.disconnect()]);
+  }));

@@ -51,6 +51,7 @@ export class PartitionProducer implements MetadataFollower {
   readonly #identity: IdentitySource;
   readonly #accumulator: RecordAccumulator;
   readonly #sender: Sender;
+  readonly #counts = new ProducerCounts();
   readonly #lane: string;
   readonly #mayCreateTopics: boolean;
   readonly #missingTimeoutMs: number;
@@ -100,7 +101,7 @@ export class PartitionProducer implements MetadataFollower {
       cluster,
       settings,
       accumulator: this.#accumulator,
-      counts: new ProducerCounts(),
+      counts: this.#counts,
       leaders: new LeaderAvailability(0),
       identity: this.#identity,
       lane: this.#lane,
@@ -115,6 +116,15 @@ export class PartitionProducer implements MetadataFollower {
 
   get followedTopics(): Iterable<string> {
     return this.#queues.keys();
+  }
+
+  /** The number of records delivered so far, and of Produce requests in flight. */
+  get progress(): { readonly deliveredCount: number; readonly inFlightCount: number } {
+    const metrics = this.#counts.metrics({ totalBytes: 0, usedBytes: 0 });
+    return {
+      deliveredCount: metrics["record-send-total"],
+      inFlightCount: metrics["requests-in-flight"],
+    };
   }
 
   metadataChanged(): void {

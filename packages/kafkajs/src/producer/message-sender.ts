@@ -18,7 +18,7 @@ import { recordOf } from "./record-of.ts";
 import { SendOutcome } from "./send-outcome.ts";
 import { WriteSettingsCache } from "./write-settings-cache.ts";
 
-/** How long pending sends are still retried after `disconnect` is called. */
+/** How long `disconnect` retries pending sends while none is delivered. */
 const CLOSING_RETRIES_MS = 3_000;
 /** How long to wait for requests in flight after that. */
 const CLOSING_RESPONSE_MS = 30_000;
@@ -79,14 +79,29 @@ export class MessageSender {
     if (this.#openCount > 0) await (this.#idle ??= deferred()).promise;
   }
 
-  /** Waits for pending sends to complete, and rejects those that do not finish in time. */
+  /** Waits for pending sends to complete, and rejects those that make no progress. */
   async close(): Promise<void> {
-    await this.#link.drain(CLOSING_RETRIES_MS, this.flush());
+    await this.#flushUntilStalled();
+
     this.#closedBy = new KafkaJSNonRetriableError(
       "The producer was disconnected before the messages were acknowledged",
     );
-    await this.#link.drain(CLOSING_RESPONSE_MS, this.producer.abort(this.#closedBy));
+    void this.producer.abort(this.#closedBy);
     await this.#link.drain(CLOSING_RETRIES_MS, this.producer.close(this.#closedBy));
+  }
+
+  /** Terminates because a disconnecting producer accepts no new sends. */
+  async #flushUntilStalled(): Promise<void> {
+    let stalledMs = 0;
+    while (this.#openCount > 0 && stalledMs <= CLOSING_RESPONSE_MS) {
+      const before = this.producer.progress;
+      await this.#link.drain(CLOSING_RETRIES_MS, this.flush());
+
+      const { deliveredCount, inFlightCount } = this.producer.progress;
+      if (deliveredCount > before.deliveredCount) stalledMs = 0;
+      else if (inFlightCount > 0) stalledMs += CLOSING_RETRIES_MS;
+      else return;
+    }
   }
 
   readonly #isReady = (each: TopicMessages): boolean =>
