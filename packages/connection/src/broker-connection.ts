@@ -143,6 +143,8 @@ export class BrokerConnection implements Receiver {
   versions: BrokerVersions = new Map();
   /** The shortest response time so far, which approximates the network's round-trip time. */
   fastestResponseMs: number = Number.POSITIVE_INFINITY;
+  /** Called when the broker or the network closes the connection. */
+  onLost: (() => void) | undefined;
 
   private constructor(address: BrokerAddress, options: ConnectionOptions) {
     this.address = address;
@@ -372,6 +374,7 @@ export class BrokerConnection implements Receiver {
   }
 
   closed(error: NetworkError | undefined): void {
+    if (this.isOpen) this.onLost?.();
     const why = error === undefined ? this.#disconnectReason() : error.message;
     this.#fail(connectionFailure(error, this.#name, why));
   }

@@ -9,6 +9,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics } from "../diagnostics.ts";
 import { isRetriable } from "../retry.ts";
 import type { ErrorReporter } from "../error-reporter.ts";
+import type { LossWarnings } from "./loss-warnings.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
 import { isTooLarge, outcomeOf } from "./produce-outcome.ts";
 import { partitionResponses, produceError, recordErrorOf } from "./produce-request.ts";
@@ -27,6 +28,7 @@ export interface BatchOutcomesOptions {
   readonly accumulator: RecordAccumulator;
   readonly identity: IdentitySource;
   readonly errorReporter: ErrorReporter;
+  readonly lossWarnings: LossWarnings;
   readonly counts: ProducerCounts;
   readonly onBufferAvailable: () => void;
 }
@@ -92,6 +94,13 @@ export class BatchOutcomes {
       this.#options.counts.delivered(batch);
       this.#release(batch, () => batch.complete(-1, -1));
     }
+  }
+
+  /** Completes acks=0 batches whose probe got no response. A retry could duplicate them. */
+  completeInDoubt(batches: readonly ProducerBatch[], error: unknown): void {
+    this.#options.lossWarnings.warn(error);
+    this.completeWithoutAcks(batches);
+    void this.#options.cluster.updates.update();
   }
 
   handleResponse(
@@ -239,6 +248,13 @@ export class BatchOutcomes {
 
   #failRejected(batch: ProducerBatch, result: PartitionResponse): void {
     const place = this.#placeOf(batch);
+    if (batch.writeSettings?.acks === 0) {
+      // The response belongs to a probe. The caller expects no errors from the broker.
+      this.#options.lossWarnings.warn(produceError(place, result));
+      this.#release(batch, () => batch.complete(-1, -1));
+      return;
+    }
+
     this.#abandon(batch, produceError(place, result), recordErrorOf(place, result));
     this.#release(batch);
   }

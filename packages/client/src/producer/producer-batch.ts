@@ -59,7 +59,7 @@ export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   readonly growth: BatchGrowth;
   /** Number of batches that await a response. */
   inFlightCount: number;
-  /** The grown batch in flight that is larger than any that the topic has accepted. */
+  /** The merged batch in flight that is larger than any that the topic has accepted. */
   probe: ProducerBatch | undefined;
   /** The log start offset from the last successful response. */
   logStartOffset?: number;

@@ -180,8 +180,10 @@ export class RecordAccumulator {
   ): ProducerBatch {
     const last = queue.batches.at(-1);
     if (last !== undefined && last.closedBy === undefined) {
-      if (last.writeSettings === writeSettings && last.sizeBytes < this.#options.batchSize)
-        return last;
+      const { batchSize } = this.#options;
+      const limitBytes =
+        writeSettings.acks === 0 ? Math.min(batchSize, queue.growth.sharedBytesMax) : batchSize;
+      if (last.writeSettings === writeSettings && last.sizeBytes < limitBytes) return last;
       last.closedBy = "full";
     }
 
@@ -226,6 +228,10 @@ export class RecordAccumulator {
     const { queue, sizeBytes } = batch;
     this.#ratio.observe(batch.builder.sizeBytes, sizeBytes);
     if (batch.hasGrown && !queue.growth.isKnownToFit(sizeBytes)) queue.probe = batch;
+
+    // Writes that each fit in `max.message.bytes` must not be lost because they share a batch.
+    const isSharedWithoutAcks = batch.writeSettings?.acks === 0 && batch.splitIndex > 0;
+    if (isSharedWithoutAcks && sizeBytes > queue.growth.acknowledgedBytes) queue.probe = batch;
   }
 
   /** Requeues a batch for a retry, ahead of all batches with a higher or no sequence. */

@@ -7,6 +7,7 @@ import { ErrorReporter } from "../error-reporter.ts";
 import { BatchOutcomes } from "./batch-outcomes.ts";
 import { GrowthBudget } from "./growth-budget.ts";
 import type { LeaderAvailability } from "./leader-availability.ts";
+import { LossWarnings } from "./loss-warnings.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
 import { produceCallFor, produceRequest } from "./produce-request.ts";
 import type { ClosedBy, PartitionQueue, ProducerBatch } from "./producer-batch.ts";
@@ -41,6 +42,7 @@ const BUSY_LINGER_MS = 5;
 export class Sender {
   readonly #options: SenderOptions;
   readonly #outcomes: BatchOutcomes;
+  readonly #lossWarnings: LossWarnings;
   /** The number of requests in flight, by leader id. */
   readonly #inFlightCounts = new Map<number, number>();
   readonly #connecting = new Set<number>();
@@ -57,12 +59,14 @@ export class Sender {
   constructor(options: SenderOptions) {
     const { cluster, settings, accumulator, identity, counts, onBufferAvailable } = options;
     this.#options = options;
+    this.#lossWarnings = new LossWarnings(cluster.logger, this.#clock);
     this.#outcomes = new BatchOutcomes({
       cluster,
       settings,
       accumulator,
       identity,
       counts,
+      lossWarnings: this.#lossWarnings,
       errorReporter: new ErrorReporter(cluster.logger, "producer", this.#clock),
       onBufferAvailable,
     });
@@ -383,13 +387,19 @@ export class Sender {
     this.#outcomes.markInFlight(batches, leaderId);
     counts.requested(batches);
     const sentMs = this.#clock.monotonicMs();
+    let isAcksRaised = false;
 
     try {
       const options = { acks, timeoutMs: writeSettings?.timeoutMs ?? timeoutMs, transactionalId };
-      const request = produceRequest(batches, cluster.metadata, options);
+      let request = produceRequest(batches, cluster.metadata, options);
       for (const batch of batches) accumulator.built(batch);
 
-      const isUnanswered = acks === 0;
+      // Only a response shows whether the topic accepts the size of a probe.
+      isAcksRaised = acks === 0 && batches.some((batch) => batch.queue.probe === batch);
+      if (isAcksRaised) request = { ...request, acks: 1 };
+
+      const isUnanswered = request.acks === 0;
+      if (isUnanswered) this.#lossWarnings.watch(connection, timeoutMs);
       this.#hasSentWithoutAcks ||= isUnanswered;
       const call = produceCallFor(request, identity);
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
@@ -401,7 +411,8 @@ export class Sender {
       if (isUnanswered) this.#outcomes.completeWithoutAcks(batches);
       else this.#outcomes.handleResponse(batches, request, response);
     } catch (error) {
-      this.#outcomes.handleRequestFailure(batches, error);
+      if (isAcksRaised) this.#outcomes.completeInDoubt(batches, error);
+      else this.#outcomes.handleRequestFailure(batches, error);
     }
 
     counts.responded(this.#clock.monotonicMs() - sentMs);
