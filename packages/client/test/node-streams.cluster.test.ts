@@ -62,3 +62,17 @@ for (const kind of ["records", "batches"] as const) {
       assert.equal(await committed(), 9);
     }));
 }
+
+test("a commit of the last delivered record includes the transaction marker after it", () =>
+  besideBroker(1, async (_sim, kafka) => {
+    const transaction = await kafka.producer({ transactionalId: "tx" }).beginTransaction();
+    await transaction.send({ topic: "t", value: "v" });
+    await transaction.commit();
+    const consumer = kafka.consumer({ ...options, enableAutoCommit: false });
+
+    const queue = [];
+    for await (const record of consumer.records({ until: "end" })) queue.push(record);
+    await consumer.commit(queue[0]);
+
+    assert.equal((await kafka.admin().listConsumerGroupOffsets("g"))[0]?.offset, 2);
+  }));

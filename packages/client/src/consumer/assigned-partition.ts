@@ -42,6 +42,8 @@ export class AssignedPartition implements TopicPartition {
   /** -1 until a committed offset, an offset reset or a seek sets the starting position. */
   position = -1;
   done = -1;
+  /** The offset of the last record that `next` returned. */
+  lastDelivered = -1;
   /** The commit of a record does not go below this offset, so late commits cannot undo others. */
   commitFloor = -1;
   fetchOffset = -1;
@@ -323,6 +325,7 @@ export class AssignedPartition implements TopicPartition {
           return undefined;
         }
         if (record !== undefined) {
+          this.lastDelivered = record.offset;
           this.position = record.offset + 1;
           return record;
         }

@@ -78,13 +78,12 @@ export class OffsetCommits {
     if (partition === undefined) throw movedBeforeCommit(place);
     if (!isOfTopic(place, partition.topicId)) throw deletedBeforeCommit(place);
 
-    partition.done = Math.max(partition.done, lastOffsetOf(place) + 1);
+    const last = lastOffsetOf(place);
+    partition.done = Math.max(partition.done, last + 1);
 
-    // `done` is further ahead if the application has already requested later records.
-    const offset = Math.max(
-      lastOffsetOf(place) + 1,
-      Math.min(partition.commitFloor, partition.done),
-    );
+    // `done` covers trailing transaction markers, but also any later records that were read ahead.
+    const { done, commitFloor, lastDelivered } = partition;
+    const offset = last === lastDelivered ? done : Math.max(last + 1, Math.min(commitFloor, done));
     if (!this.#isDue(partition, offset)) return;
     await this.commit([offsetToCommit(partition, offset)], { ...options, of: [partition] });
   }
