@@ -9,6 +9,7 @@ const kinds = {
   range: {},
   "cooperative-sticky": { partitionAssignmentStrategy: "cooperative-sticky" },
   "the consumer protocol": { groupProtocol: "consumer" },
+  "manual commits from a worker": { enableAutoCommit: false },
 } as const;
 
 for (const [kind, options] of Object.entries(kinds)) {

@@ -1,7 +1,7 @@
 // Simulates a consumer group under faults: process kills, membership changes, dropped connections,
 // broker power loss and failed assignment callbacks.
 import assert from "node:assert/strict";
-import type { ConsumerOptions, Kafka } from "@naru/client";
+import type { ConsumerOptions, ConsumerRecord, Kafka } from "@naru/client";
 import {
   SimulatedRandom,
   simulatedRuntime,
@@ -72,7 +72,8 @@ export class GroupUnderFaults {
     await writing;
     while (this.#done.size < RECORDS) await this.#sim.clock.after(100);
     // A killed member's uncommitted records are committed after another member reprocesses them.
-    if (this.#counts.killed > 0) await this.#sim.clock.after(TAKE_OVER_MS);
+    const mayReprocess = this.#counts.killed > 0 || this.#options.enableAutoCommit === false;
+    if (mayReprocess) await this.#sim.clock.after(TAKE_OVER_MS);
     await Promise.all(this.#members.map(({ close }) => close()));
     const committed = await this.#checkCommits(kafka);
     assert.equal(committed, RECORDS, `seed ${this.#seed}: uncommitted records remain after close`);
@@ -103,12 +104,21 @@ export class GroupUnderFaults {
       ...this.#options,
     });
 
+    // With manual commits, the loop reads ahead of a worker, which commits each record.
+    const isManual = this.#options.enableAutoCommit === false;
+    let worker = Promise.resolve();
+    const handle = async (record: ConsumerRecord): Promise<void> => {
+      await machine.clock.after(this.#random.integer(isManual ? 200 : 20));
+      this.#done.add(`${record.partition}-${record.offset}`);
+      if (isManual) await Promise.allSettled([consumer.commit(record)]);
+    };
+
     const read = async (): Promise<void> => {
       try {
-        for await (const { partition, offset } of consumer) {
-          assert.ok(!unprepared.has(partition), `seed ${this.#seed}: delivered after a failure`);
-          await machine.clock.after(this.#random.integer(20));
-          this.#done.add(`${partition}-${offset}`);
+        for await (const record of consumer) {
+          assert.ok(!unprepared.has(record.partition), `seed ${this.#seed}: unprepared partition`);
+          worker = worker.then(() => handle(record));
+          if (!isManual) await worker;
         }
       } catch (error) {
         if (error !== CALLBACK_FAILURE) throw error;
