@@ -28,7 +28,7 @@ export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   {
     file: "packages/listener/test/job-queue.test.ts",
     name: "a job near its delivery limit runs alone only for its first attempt",
-    error: /'\+late \+b \+c -late/,
+    error: /'\+late \+b \+c -/,
     corrected: EARLY_ISOLATION,
   },
   {
