@@ -241,3 +241,18 @@ test("disconnect waits as long as sends are being delivered", (context) =>
     const sends = Array.from({ length: 25 }, () => producer.send(record));
     await Promise.all([...sends, producer.disconnect()]);
   }));
+
+for (const end of ["commit", "abort"] as const) {
+  test(`after ${end}, a transaction reports that it has ended before it validates arguments`, () =>
+    inWorld(async (world) => {
+      const producer = await producerOf(world, { transactionalId: "t" });
+      const transaction = await producer.transaction();
+      await transaction[end]();
+
+      const ended = { message: "Cannot continue to use transaction once ended" };
+      for (const method of ["send", "sendBatch"] as const) {
+        for (const argument of [one("late"), { acks: 1 }, undefined])
+          await assert.rejects(transaction[method](argument as never), ended);
+      }
+    }));
+}

@@ -16,30 +16,37 @@ import type { MessageSender } from "./message-sender.ts";
 export function sendFunctions({
   sender,
   isIdempotent,
+  checkOpen,
 }: {
   sender: () => MessageSender;
   isIdempotent: boolean;
+  /** Throws if the transaction has ended. As in KafkaJS, it runs before arguments are validated. */
+  checkOpen?: () => void;
 }): Sender {
   // Not async, so that each of many concurrent sends allocates only one promise.
   function sendAll(
-    topics: readonly TopicMessages[],
     options: ProducerBatch,
+    singleTopic?: [TopicMessages],
   ): Promise<RecordMetadata[]> {
     try {
+      checkOpen?.();
+
+      const topics = singleTopic ?? options.topicMessages ?? [];
       for (const { topic } of topics) check(topic, "Invalid topic");
       check(
         !isIdempotent || (options.acks ?? -1) === -1,
         "Not requiring ack for all messages invalidates the idempotent producer's EoS guarantees",
       );
       for (const each of topics) checkMessages(each);
+
       return sender().send(topics.length > 1 ? merged(topics) : topics, options);
     } catch (error) {
       return Promise.reject(sendError(toError(error), false));
     }
   }
   return {
-    send: (record) => sendAll([record], record),
-    sendBatch: async (batch) => sendAll(batch.topicMessages ?? [], batch),
+    send: (record) => sendAll(record, [record]),
+    sendBatch: async (batch) => sendAll(batch),
   };
 }
 

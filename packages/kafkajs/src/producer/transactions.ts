@@ -50,13 +50,14 @@ export class Transactions {
       progress.state = "ended";
       throw translate(error);
     }
+
+    const checkOpen = (): void => check(progress.state === "open", ENDED);
     const sender = (): MessageSender => {
-      check(progress.state === "open", ENDED);
       this.#checkConnected();
       return this.#sender;
     };
     return {
-      ...sendFunctions({ sender, isIdempotent: true }),
+      ...sendFunctions({ sender, isIdempotent: true, checkOpen }),
       sendOffsets: (offsets) => this.#sendOffsets(progress, offsets),
       commit: () => this.#end(progress, "commit"),
       abort: () => this.#end(progress, "abort"),
