@@ -1,7 +1,7 @@
 import type { ToolName } from "@naru/harness/apache-kafka/tools";
 import { questions as transactionQuestions } from "../parity/transactions.ts";
 import type { CommandOptions } from "./compare-output.ts";
-import { sortLines, withoutIds, withoutNumbers } from "./normalize-output.ts";
+import { sortLines, withDurationInHours, withoutIds, withoutNumbers } from "./normalize-output.ts";
 import { withoutNewerApis } from "../../newer-kafka/newer-apis.ts";
 
 export type Question = readonly [tool: ToolName, words: string, options?: CommandOptions];
@@ -117,7 +117,7 @@ export const configQuestions: readonly Question[] = [
 export const transactionQuestionsOfBoth: readonly Question[] = transactionQuestions.map((words) => [
   "kafka-transactions",
   words,
-  { plain: sortLines, isKafkaToolOnly: true },
+  { plain: (text) => sortLines(withDurationInHours(text)), isKafkaToolOnly: true },
 ]);
 
 export const clusterQuestions: readonly Question[] = [

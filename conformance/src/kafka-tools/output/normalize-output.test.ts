@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maskVariableText, withoutIds } from "./normalize-output.ts";
+import { maskVariableText, withDurationInHours, withoutIds } from "./normalize-output.ts";
 
 test("an ID is masked even if it contains text that looks like a name prefix or a time", () => {
   for (const part of ["-k-", "-n-", "-1700000000000-"]) {
@@ -22,4 +22,14 @@ test("a word that is as long as an ID is not masked, but a UUID inside a longer 
     ),
     "UnknownServerException consumer-%-busy-1-<uuid>",
   );
+});
+
+const hanging = (offset: number, minutes: number) =>
+  withDurationInHours(`StartOffset\tDuration(min)\t\n${offset}  \t${minutes}  \t\n`);
+
+test("hanging transactions may differ by a minute, but not by an hour or in other columns", () => {
+  assert.equal(hanging(1, 60), hanging(1, 61));
+  assert.notEqual(hanging(1, 60), hanging(1, 0));
+  assert.notEqual(hanging(1, 60), hanging(2, 60));
+  assert.equal(withDurationInHours("StartOffset\t\n61\t\n"), "StartOffset\t\n61\t\n");
 });

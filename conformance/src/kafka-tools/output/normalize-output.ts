@@ -37,3 +37,10 @@ export function withoutNumbers(text: string): string {
 export function withoutIds(text: string): string {
   return text.replaceAll(ID, "<id>");
 }
+
+/** Converts the last column of `find-hanging` to whole hours. Its minutes advance during a run. */
+export function withDurationInHours(text: string): string {
+  if (!text.includes("Duration(min)")) return text;
+
+  return text.replaceAll(/\d+(?= *\t$)/gm, (minutes) => `<${Math.floor(Number(minutes) / 60)} h>`);
+}

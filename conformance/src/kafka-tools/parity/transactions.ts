@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { Check } from "../../runner/suite.ts";
+import { withDurationInHours } from "../output/normalize-output.ts";
 import type { BothTools } from "./both-tools.ts";
 
 const TOOL = "kafka-transactions";
@@ -45,7 +46,9 @@ const mistakes: readonly string[] = [
 /** Compares bin/kafka-transactions.sh with Kafka's tool, on a hanging and an open transaction. */
 export async function compareTransactions(both: BothTools, check: Check): Promise<void> {
   for (const words of questions) {
-    await check(`${TOOL} ${words}`, () => both.same(TOOL, words.split(" "), { code: 0 }));
+    await check(`${TOOL} ${words}`, () =>
+      both.same(TOOL, words.split(" "), { code: 0, plain: withDurationInHours }),
+    );
   }
   for (const words of mistakes) {
     await check(`${TOOL} ${words}: rejected`, () =>
