@@ -2,10 +2,11 @@ import { once } from "node:events";
 import * as net from "node:net";
 
 /**
- * The range is below the ephemeral ports, so that a restarted broker finds its port free. A process
- * reserves a block of ports by listening on the block's first port.
+ * The range is below the ephemeral ports, so that a restarted broker finds its port free. It is
+ * above 10080, the highest port that `fetch` and browsers refuse to connect to. A process reserves
+ * a block of ports by listening on the block's first port.
  */
-const FIRST = 10_000;
+const FIRST = 10_100;
 const LAST = 19_999;
 const BLOCK_COUNT = 100;
 
