@@ -9,6 +9,8 @@ import type { Call, WireConnection } from "./connection.ts";
 import type { PartitionName } from "./topic.ts";
 
 const LIMIT_MS = 20_000;
+/** The default `transaction.max.timeout.ms`, so that a transaction stays open for a whole suite. */
+const TRANSACTION_TIMEOUT_MS = 900_000;
 const TRANSACTION_KEY_TYPE = 1;
 const READ_COMMITTED = 1;
 const LATEST = -1;
@@ -30,7 +32,7 @@ export function transactionalProducer(
       keyType: TRANSACTION_KEY_TYPE,
       coordinatorKeys,
     });
-    const draft = { transactionalId, transactionTimeoutMs: 60_000 };
+    const draft = { transactionalId, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS };
     const response = await connection.response(calls.initProducerId, 4, draft);
     return response.errorCode === 0 ? response : undefined;
   });
