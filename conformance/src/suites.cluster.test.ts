@@ -26,8 +26,11 @@ test("every suite is in exactly one shard", async () => {
   assert.equal(new Set(suites.map(({ name }) => name)).size, suites.length);
 });
 
-/** Runs a copy of .ci/run with stub commands. A stub fails if its arguments contain `failing`. */
-function runCi(args: readonly string[], failing = "nothing") {
+/**
+ * Runs a copy of .ci/run with stub commands. A stub fails if its arguments contain `failing`.
+ * `scripts` replaces commands by name.
+ */
+function runCi(args: readonly string[], failing = "nothing", scripts: Record<string, string> = {}) {
   const root = newDirectory("ci");
   const bin = path.join(root, "node_modules/.bin");
   const stub = `#!/bin/sh\necho "ran \${0##*/} $*"\ncase "$*" in *${failing}*) exit 1 ;; esac\n`;
@@ -35,6 +38,8 @@ function runCi(args: readonly string[], failing = "nothing") {
   fs.mkdirSync(bin, { recursive: true });
   for (const name of ["npm", "node", "python3", "apt-get", "sudo"])
     fs.writeFileSync(path.join(bin, name), stub, { mode: 0o755 });
+  for (const [name, script] of Object.entries(scripts))
+    fs.writeFileSync(path.join(bin, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 
   const env = { PATH: `${bin}:${process.env["PATH"]}`, NARU_CONFORMANCE_SEED: "7" };
   return spawnSync(path.join(root, ".ci/run"), args, { env, encoding: "utf8" });
@@ -69,5 +74,14 @@ describe(".ci/run", { skip: process.platform !== "linux" && "it needs GNU tools"
       assert.equal(status, 1);
       assert.match(stdout, new RegExp(`ran npm run conformance[^]*ci: failed: .*${failing}`));
     }
+  });
+
+  test("a step ends only after its output is printed and logged", () => {
+    const delayed = 'sleep 0.3; command -p "${0##*/}" "$@"';
+    const { stdout, stderr } = runCi(["test"], "test", { tee: delayed, tail: delayed });
+
+    assert.equal(stderr, "");
+    assert.match(stdout, /ran npm test\n=== npm test: ended with 1/);
+    assert.match(stdout, /=== failures of npm test\nran npm test\n/);
   });
 });
