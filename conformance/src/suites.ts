@@ -21,7 +21,6 @@ import { fromKafkajs } from "./clients/kafkajs-drop-in/from-kafkajs.suite.ts";
 import { clientAssignors } from "./clients/naru/client-assignors.suite.ts";
 import { clientConfigs } from "./clients/naru/client-configs.suite.ts";
 import { clientFailover } from "./clients/naru/client-failover.suite.ts";
-import { clientOlderKafka } from "./clients/naru/client-older-kafka.suite.ts";
 import { clientPartitioners } from "./clients/naru/client-partitioners.suite.ts";
 import { clientShare } from "./clients/naru/client-share.suite.ts";
 import { clientSticky } from "./clients/naru/client-sticky.suite.ts";
@@ -91,7 +90,6 @@ import { bugReports } from "./protocol/bug-reports/bug-reports.suite.ts";
 import { codecTables } from "./protocol/codec-tables.suite.ts";
 import { differential } from "./protocol/differential/differential.suite.ts";
 import { misbehavingConnections } from "./protocol/misbehaving-connections.suite.ts";
-import { sameScenario } from "./protocol/same-scenario.suite.ts";
 import { releasedCombinedNode } from "./releases/released-combined-node.suite.ts";
 import { releasedExamples } from "./releases/released-examples.suite.ts";
 import { rollingRestart } from "./releases/rolling-restart.suite.ts";
@@ -190,7 +188,6 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     clientSticky,
     consumerGroups,
     client,
-    clientOlderKafka,
     olderBrokers,
     clientPartitioners,
     clientShare,
@@ -235,7 +232,6 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     shareToolParity,
     perfToolParity,
     transactionsToolParity,
-    sameScenario,
     dumpLog,
     golden,
     journalHandover,

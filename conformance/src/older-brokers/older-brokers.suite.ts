@@ -1,3 +1,5 @@
+import assert from "node:assert/strict";
+import { Kafka } from "@naru/client";
 import { olderKafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
 import {
@@ -5,8 +7,10 @@ import {
   zooKeeperKafka,
 } from "@naru/harness/apache-kafka/zookeeper-cluster";
 import { olderApacheKafka, type Need } from "@naru/harness/prerequisites";
+import { clientScenarios } from "../clients/naru/scenarios.ts";
+import { quickGroups } from "../consumer-groups/members/group-under-load.ts";
 import { kfake, startKfake } from "../report-card/other-brokers.ts";
-import { SkipError, type Suite } from "../runner/suite.ts";
+import { SkipError, type Check, type Suite } from "../runner/suite.ts";
 import { brokerSettings } from "./imitated-cluster.ts";
 import { NEWEST } from "./releases.ts";
 import { runScenarios } from "./scenarios.ts";
@@ -56,9 +60,10 @@ const inLongRun: readonly Cluster[] = [
 /** Runs the scenarios on brokers other than Naru's. */
 export const olderBrokers: Suite = {
   name: "older-brokers",
-  about: "the libraries and the CLI on Apache Kafka 2.8, and with --all on 2.1, 2.6, 3.9 and kfake",
+  about:
+    "the libraries and the CLI on Kafka 2.8 and the client on 3.9, and with --all everything on 2.1, 2.6, 3.9 and kfake",
   targets: ["naru"],
-  needs: [inEveryRun.need],
+  needs: [inEveryRun.need, olderApacheKafka],
   limitMs: 1_200_000,
   checkLimitMs: 600_000,
   async run({ check, isLong }) {
@@ -71,5 +76,33 @@ export const olderBrokers: Suite = {
         await runScenarios(started.bootstrap, [cluster.release], cluster.excluded);
       });
     }
+    await checkClient(check);
   },
 };
+
+/** Runs the scenarios of the `client` suite, which need a KRaft node of their own. */
+async function checkClient(check: Check): Promise<void> {
+  const version = olderKafkaVersion;
+  await using broker = await startKafka({ version, format: [], settings: quickGroups });
+  for (const { name, since, run } of clientScenarios) {
+    if (since === undefined) await check(`${version}: ${name}`, () => run(broker.bootstrap));
+  }
+  await check(`${version}: features that need a newer Kafka fail with a clear error`, () =>
+    useNewerFeatures(broker.bootstrap),
+  );
+}
+
+async function useNewerFeatures(bootstrapServers: string): Promise<void> {
+  await using kafka = new Kafka({ bootstrapServers });
+  const admin = kafka.admin();
+  const unsupported = { code: "UNSUPPORTED_VERSION", retriable: false };
+  await assert.rejects(admin.listConfigResources(), unsupported);
+  await assert.rejects(admin.listTransactions({ transactionalIdPattern: "a.*" }), unsupported);
+
+  await admin.createTopic({ name: "newer" });
+  for (const topics of [["newer"], { pattern: "new.*" }]) {
+    await using consumer = kafka.consumer({ groupId: "newer", groupProtocol: "consumer", topics });
+    const message = /set groupProtocol to "classic"/;
+    await assert.rejects(consumer.poll({ timeoutMs: 30_000 }), { ...unsupported, message });
+  }
+}

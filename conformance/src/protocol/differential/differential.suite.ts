@@ -6,6 +6,7 @@ import { accepted, acceptedBy, met } from "./accepted-differences.ts";
 import { consumerProtocol } from "./consumer-protocol.ts";
 import { type Difference, describe } from "./difference.ts";
 import { BrokerPair } from "./broker-pair.ts";
+import { compareFixedRequests } from "./fixed-requests.ts";
 import { RestartRun } from "./restart.ts";
 import { brokerSettings, runSeed, scenarios } from "./scenarios.ts";
 import { transactions } from "./transactions.ts";
@@ -26,21 +27,18 @@ const seedCounts: Readonly<Record<string, number>> = {
 };
 const FAILURES_SHOWN_MAX = 5;
 
-/**
- * Sends seeded random request sequences to Naru and Apache Kafka. Fails on unlisted differences.
- */
+/** Sends the same requests to Naru and Apache Kafka. Fails on unlisted differences. */
 export const differential: Suite = {
   name: "differential",
   about:
-    "random requests get the same responses from Naru and Apache Kafka, except for listed differences",
+    "fixed and random requests get the same responses from Naru and Apache Kafka, except for listed differences",
   targets: ["naru"],
   needs: [apacheKafka],
   limitMs: 600_000,
   checkLimitMs: 120_000,
   async run(context) {
     await compareResponses(context);
-    await compareUnverified(context);
-    await comparePolicies(context);
+    await compareOtherSettings(context);
     await compareRestarts(context);
     for (const rule of accepted) {
       if (rule.kind !== "open") continue;
@@ -62,35 +60,35 @@ async function compareResponses({ check, note }: SuiteContext): Promise<void> {
   note(`${pair.asked} requests to each`);
 }
 
-/**
- * Disables verification, so producers can write to transactions that the coordinator does not
- * track.
- */
-async function compareUnverified({ check }: SuiteContext): Promise<void> {
-  const settings = { ...brokerSettings, "transaction.partition.verification.enable": "false" };
-  await using pair = await BrokerPair.start({ settings });
-  await check("3 sequences of transactions without verification match Kafka", async () => {
-    for (let seed = 101; seed <= 103; seed += 1) await runSeed(pair, transactions, seed);
-    judge(pair.differences);
-  });
+/** Each restrictive migration policy needs its own brokers, which unrelated checks then reuse. */
+async function compareOtherSettings(context: SuiteContext): Promise<void> {
+  const unverified = { "transaction.partition.verification.enable": "false" };
+  for (const { policy, seed, settings, next } of [
+    { policy: "disabled", seed: 100, settings: unverified, next: compareUnverified },
+    { policy: "upgrade", seed: 130, next: compareFixedRequests },
+    { policy: "downgrade", seed: 160 },
+  ]) {
+    await using pair = await BrokerPair.start({
+      settings: { ...brokerSettings, ...settings, "group.consumer.migration.policy": policy },
+    });
+    await context.check(
+      `2 group sequences match Kafka with migration policy ${policy}`,
+      async () => {
+        for (const each of [seed, seed + 1]) await runSeed(pair, consumerProtocol, each);
+        judge(pair.differences);
+      },
+    );
+    await next?.(pair, context);
+  }
 }
 
-/** Runs the group scenario with each migration policy that restricts conversion. */
-async function comparePolicies({ check }: SuiteContext): Promise<void> {
-  for (const [first, policy] of [
-    [100, "disabled"],
-    [130, "upgrade"],
-    [160, "downgrade"],
-  ] as const) {
-    const settings = { ...brokerSettings, "group.consumer.migration.policy": policy };
-    await using pair = await BrokerPair.start({ settings });
-    await check(`2 group sequences match Kafka with migration policy ${policy}`, async () => {
-      for (let seed = first; seed < first + 2; seed += 1) {
-        await runSeed(pair, consumerProtocol, seed);
-      }
-      judge(pair.differences);
-    });
-  }
+/** Without verification, producers can write to transactions that no coordinator tracks. */
+async function compareUnverified(pair: BrokerPair, { check }: SuiteContext): Promise<void> {
+  await check("3 sequences of transactions without verification match Kafka", async () => {
+    const before = pair.differences.length;
+    for (let seed = 101; seed <= 103; seed += 1) await runSeed(pair, transactions, seed);
+    judge(pair.differences.slice(before));
+  });
 }
 
 async function compareRestarts({ check, directory }: SuiteContext): Promise<void> {

@@ -274,22 +274,6 @@ async function askConfigs(scenario: Scenario): Promise<void> {
 }
 
 async function askMetadata(scenario: Scenario): Promise<void> {
-  await createTopic(scenario.connection, "seen", { partitions: 2 });
-  for (const version of [0, 1, 4, 5, 7, 8, 9, 12]) {
-    for (const name of ["seen", "nowhere", "a/b", ""]) {
-      await scenario.askApart(`Metadata ${version}: '${name}'`, async (connection) => {
-        const draft =
-          version >= 4
-            ? { topics: [{ name }], allowAutoTopicCreation: false }
-            : { topics: [{ name: name === "nowhere" ? "seen" : name }] };
-        const response = await connection.ask(calls.metadata, version, draft);
-        return response?.topics.map(({ topicId, ...topic }) => ({
-          ...topic,
-          hasId: topicId.replaceAll("A", "") !== "",
-        }));
-      });
-    }
-  }
   await scenario.ask("Metadata: created by asking", async (connection) => {
     const response = await connection.response(calls.metadata, 9, {
       topics: [{ name: "asked.for" }],

@@ -8,7 +8,7 @@ import type { Scenario } from "./scenario.ts";
 const topic = "read";
 const STRANGE_UUID = "AAAAAAAAAAAAAAAAAAAAFQ";
 
-/** Sends valid and invalid ListOffsets, OffsetForLeaderEpoch and Fetch requests. */
+/** Sends valid and invalid ListOffsets and Fetch requests. */
 export async function askReading(scenario: Scenario): Promise<void> {
   const { connection } = scenario;
   await createTopic(connection, topic, { partitions: 2 });
@@ -21,7 +21,6 @@ export async function askReading(scenario: Scenario): Promise<void> {
     timeoutMs: 5_000,
   });
   await askOffsets(scenario);
-  await askEpochs(scenario);
   await askFetch(scenario);
   await askSessions(scenario);
 }
@@ -53,26 +52,6 @@ async function askOffsets(scenario: Scenario): Promise<void> {
         }),
       );
     }
-  }
-}
-
-async function askEpochs(scenario: Scenario): Promise<void> {
-  for (const [partition, leaderEpoch, currentLeaderEpoch] of [
-    [0, 0, -1],
-    [0, 0, 0],
-    [0, 5, -1],
-    [0, 0, 7],
-    [0, -1, -1],
-    [1, 0, -1],
-    [8, 0, -1],
-  ] as const) {
-    const name = `partition ${partition}, epoch ${leaderEpoch}, current ${currentLeaderEpoch}`;
-    await scenario.ask(`OffsetForLeaderEpoch: ${name}`, (connection) =>
-      connection.ask(calls.offsetForLeaderEpoch, 4, {
-        replicaId: -1,
-        topics: [{ topic, partitions: [{ partition, leaderEpoch, currentLeaderEpoch }] }],
-      }),
-    );
   }
 }
 

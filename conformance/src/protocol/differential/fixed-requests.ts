@@ -1,0 +1,82 @@
+import assert from "node:assert/strict";
+import { calls } from "@naru/harness/wire/calls";
+import { WireConnection } from "@naru/harness/wire/connection";
+import type { SuiteContext } from "../../runner/suite.ts";
+import { askQuotas } from "../scenarios/client-quotas.ts";
+import { askCluster } from "../scenarios/cluster.ts";
+import { knownDifferences } from "../scenarios/known-differences.ts";
+import { askLoggers } from "../scenarios/loggers.ts";
+import { askPlacement } from "../scenarios/placement.ts";
+import { askProduce } from "../scenarios/produce.ts";
+import { askReading } from "../scenarios/read.ts";
+import { askCredentials } from "../scenarios/scram-credentials.ts";
+import { askSecurity } from "../scenarios/security.ts";
+import { type Responses, Scenario } from "../scenarios/scenario.ts";
+import { newerApis } from "../../newer-kafka/newer-apis.ts";
+import type { BrokerPair } from "./broker-pair.ts";
+import type { BrokerSide } from "./broker-side.ts";
+
+const scenarios = {
+  produce: askProduce,
+  reading: askReading,
+  cluster: askCluster,
+  security: askSecurity,
+  quotas: askQuotas,
+  credentials: askCredentials,
+  placement: askPlacement,
+  loggers: askLoggers,
+} as const;
+
+/**
+ * Sends fixed lists of valid and invalid requests to both brokers, and compares the responses. The
+ * requests leave quotas behind, so no other check can use the brokers afterwards.
+ */
+export async function compareFixedRequests(
+  { naru, kafka }: BrokerPair,
+  { check }: SuiteContext,
+): Promise<void> {
+  await check("each supported API has the same versions as in Kafka", async () => {
+    const [ours, theirs] = await Promise.all([versionsOf(naru), versionsOf(kafka)]);
+    assertSame({ ours, theirs });
+  });
+
+  for (const [name, ask] of Object.entries(scenarios)) {
+    await check(`fixed ${name} requests match Kafka`, async () => {
+      const [ours, theirs] = await Promise.all([responsesOf(naru, ask), responsesOf(kafka, ask)]);
+      assertSame({ ours, theirs });
+    });
+  }
+}
+
+function assertSame({ ours, theirs }: { ours: Responses; theirs: Responses }): void {
+  const found = [...ours.keys()]
+    .filter((key) => !knownDifferences.has(key) && ours.get(key) !== theirs.get(key))
+    .map((key) => `${key}\n  Kafka: ${theirs.get(key)}\n  Naru:  ${ours.get(key)}`);
+  assert.equal(found.length, 0, `${found.length} differences\n${found.join("\n")}`);
+}
+
+async function responsesOf(
+  { broker }: BrokerSide,
+  ask: (scenario: Scenario) => Promise<void>,
+): Promise<Responses> {
+  using connection = await WireConnection.open(broker);
+  const scenario = new Scenario(connection, () => WireConnection.open(broker));
+  await ask(scenario);
+  return scenario.responses;
+}
+
+async function versionsOf({ broker }: BrokerSide): Promise<Responses> {
+  using connection = await WireConnection.open(broker);
+  const { apiKeys } = await connection.response(calls.apiVersions, 3, {
+    clientSoftwareName: "conformance",
+    clientSoftwareVersion: "1",
+  });
+  return new Map(
+    apiKeys
+      .filter(({ apiKey }) => !newerApis.some(({ key }) => key === apiKey))
+      .map(({ apiKey, minVersion, maxVersion }) => [
+        `key ${apiKey}`,
+        `${minVersion}-${maxVersion}`,
+      ]),
+  );
+}
