@@ -1,9 +1,7 @@
 import * as timers from "node:timers/promises";
 import { Kafka, serdes, topic } from "@naru/client";
-import { SeededRandom } from "@naru/harness/seeded-random";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { RunningProcess } from "@naru/harness/processes";
-import { compiledProgram, javaStreams } from "@naru/harness/kafka-streams/java-programs";
 import { mergeWalJob } from "../../../packages/streams/src/node/merge-wal.job.ts";
 import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import { compiled } from "../load/compiled.ts";
@@ -12,66 +10,8 @@ import type { Report } from "../measure/report.ts";
 import { percentile, Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
 
-const LINES = 1_000_000;
-const WORDS = 100_000;
 const KEYS_ON_DISK = 1_000_000;
-const guarantees = ["at_least_once", "exactly_once_v2"];
 const wordCounts = topic("word-counts", { key: serdes.string, value: serdes.long });
-
-/** Compares word count with Kafka Streams, using on-disk state stores. */
-export const streamsBenchmark: Benchmark = {
-  name: "streams",
-  about: "Word count compared with Kafka Streams, with both processing guarantees",
-  async run(report, { rounds }) {
-    const missing = await javaStreams.missing();
-    if (missing !== undefined) return report.line(`Not measured: ${missing}.`);
-    const java = await compiledProgram("Shop", newDirectory("bench-classes"));
-    await using bench = await WordCountBench.start(report);
-    const dice = new SeededRandom(1);
-    await bench.write(LINES, () => `w${dice.below(WORDS)} w${dice.below(WORDS)}`);
-    const spreads = new Spreads();
-    const cases = guarantees.flatMap((guarantee) =>
-      ["naru", "java"].map((who) => [who, guarantee] as const),
-    );
-    for (let round = 0; round < rounds; round += 1) {
-      for (const [who, guarantee] of round % 2 === 0 ? cases : cases.toReversed()) {
-        const id = `${who}-${guarantee}-${round}`;
-        const beganMs = performance.now();
-        const settings = [
-          `application.id=${id}`,
-          `processing.guarantee=${guarantee}`,
-          `bootstrap.servers=${bench.bootstrap}`,
-          `state.dir=${bench.stateDir}`,
-        ];
-        const program =
-          who === "naru"
-            ? bench.startOurs(id, guarantee)
-            : new RunningProcess("java", [...java, "words", ...settings]);
-        await bench.counted(2 * LINES, program);
-        spreads.of(who, guarantee, "lines/CPU-s").add(LINES / cpuSecondsOf(program.pid));
-        spreads.of(who, guarantee, "seconds").add((performance.now() - beganMs) / 1_000);
-        spreads.of(who, guarantee, "peak MB").add(memoryOf(program.pid).peakMb);
-        console.error(`${id}: ${cpuSecondsOf(program.pid)} CPU-seconds`);
-        program.signal("SIGKILL");
-        await program.exited;
-      }
-    }
-    const columns = ["lines/CPU-s", "seconds", "peak MB"];
-    report.line(
-      `\n${LINES} lines of two words out of ${WORDS}, 6 partitions, default settings; from ` +
-        `the start of the process to the last count.`,
-    );
-    report.line("CPU-seconds and memory are those of the application here, not of the broker.");
-    report.line("At least once, Java's last counts wait for its commit, up to 30 s.");
-    report.table([
-      ["", ...columns],
-      ...cases.map((each) => [
-        each.join(", "),
-        ...columns.map((column) => spreads.of(...each, column).toString()),
-      ]),
-    ]);
-  },
-};
 
 /**
  * Measures only Naru. Kafka Streams buffers results for 30 s, and takes 45 s to reassign tasks
@@ -90,7 +30,7 @@ export const streamsRestartBenchmark: Benchmark = {
       restarted: [],
       small: ["--max-semi-space-size=4"],
     })) {
-      const counting = bench.startOurs(id, "at_least_once", flags);
+      const counting = bench.startOurs(id, flags);
       await bench.counted(KEYS_ON_DISK, counting);
       const cost = `${cpuSecondsOf(counting.pid)} CPU-seconds, peak ${memoryOf(counting.pid).peakMb.toFixed(0)} MB`;
       counting.endInput();
@@ -163,14 +103,9 @@ class WordCountBench implements AsyncDisposable {
     return bench;
   }
 
-  startOurs(
-    applicationId: string,
-    processingGuarantee?: string,
-    flags: readonly string[] = [],
-  ): RunningProcess {
+  startOurs(applicationId: string, flags: readonly string[] = []): RunningProcess {
     const options = {
       applicationId,
-      processingGuarantee,
       bootstrapServers: this.bootstrap,
       stateDir: this.stateDir,
     };

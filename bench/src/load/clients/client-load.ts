@@ -6,8 +6,6 @@ export interface MeasuredClient {
   sendMany(keys: readonly string[], value: Buffer): Promise<unknown>;
   /** Consumes from the beginning, in batches if supported, until `take` returns true. */
   consume(take: Take): Promise<void>;
-  /** Like `consume`, but one record at a time. Only for clients with a separate API for that. */
-  consumeEach?(take: Take): Promise<void>;
   close(): Promise<void>;
 }
 

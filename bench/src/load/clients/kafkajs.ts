@@ -35,12 +35,6 @@ export const open: OpenClient = async (bootstrap, topic) => {
           for (const { value } of batch.messages) if (take(value)) done();
         },
       })),
-    consumeEach: (take) =>
-      consume((done) => ({
-        eachMessage: async ({ message }) => {
-          if (take(message.value)) done();
-        },
-      })),
     close: () => producer.disconnect(),
   };
 };

@@ -18,9 +18,6 @@ export const open: OpenClient = async (bootstrap, topic) => {
         for (const { value } of batch) if (take(value)) return;
       }
     },
-    async consumeEach(take) {
-      for await (const { value } of consumer()) if (take(value)) return;
-    },
     close: () => kafka.close(),
   };
 };

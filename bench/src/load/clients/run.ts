@@ -43,7 +43,6 @@ async function measure(measured: MeasuredClient): Promise<ClientFigures> {
   };
   if (kind === "live") await live(measured, latencies);
   else if (isProducing) await produce(measured, count, latencies);
-  else if (kind === "each") await measured.consumeEach?.(counting(onFirst));
   else await measured.consume(counting(onFirst));
   const seconds = (performance.now() - startMs) / 1_000;
   const { user, system } = process.cpuUsage(cpu);
