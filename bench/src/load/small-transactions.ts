@@ -1,6 +1,5 @@
-import { apis } from "@naru/protocol";
-import { decodeEndTxnResponse, encodeEndTxnRequest } from "@naru/protocol/messages/end-txn";
-import { call, calls } from "@naru/harness/wire/calls";
+import { endTxnCall } from "@naru/protocol/messages/end-txn";
+import { calls } from "@naru/harness/wire/calls";
 import { type Address, WireConnection } from "@naru/harness/wire/connection";
 import { batchOf, nameOf } from "@naru/harness/wire/topic";
 import { transactionalProducer } from "@naru/harness/wire/transactions";
@@ -18,8 +17,6 @@ const retriable: ReadonlySet<string> = new Set([
   "NOT_LEADER_OR_FOLLOWER",
   "UNKNOWN_TOPIC_OR_PARTITION",
 ]);
-
-const endTxn = call(apis.EndTxn, encodeEndTxnRequest, decodeEndTxnResponse);
 
 export interface SmallTransactions {
   readonly topic: string;
@@ -127,7 +124,7 @@ class SmallProducer {
     const transactionalId = idOf(this.#partition);
     const draft = { transactionalId, ...this.#who, committed: true };
     const { errorCode, producerId, producerEpoch } = await this.#connection.response(
-      endTxn,
+      endTxnCall,
       END_VERSION,
       draft,
     );

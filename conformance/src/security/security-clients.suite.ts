@@ -1,10 +1,6 @@
 import assert from "node:assert/strict";
 import fs from "node:fs";
-import { apis } from "@naru/protocol";
-import {
-  decodeSaslHandshakeResponse,
-  encodeSaslHandshakeRequest,
-} from "@naru/protocol/messages/sasl-handshake";
+import { saslHandshakeCall } from "@naru/protocol/messages/sasl-handshake";
 import { procFiles } from "@naru/harness/prerequisites";
 import {
   grant,
@@ -14,7 +10,7 @@ import {
   type SecuredBroker,
 } from "@naru/harness/security/secured-broker";
 import { TestKeys } from "@naru/harness/security/test-keys";
-import { call, calls } from "@naru/harness/wire/calls";
+import { calls } from "@naru/harness/wire/calls";
 import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
 import { checkFloods } from "./connection-floods.ts";
@@ -129,14 +125,9 @@ async function tryCases(
 }
 
 async function logInBare({ addresses }: SecuredBroker): Promise<void> {
-  const handshake = call(
-    apis.SaslHandshake,
-    encodeSaslHandshakeRequest,
-    decodeSaslHandshakeResponse,
-  );
   for (const password of [PASSWORD, "guess"]) {
     using connection = await WireConnection.open(loopbackAddressOf(addresses.SASL_PLAINTEXT));
-    await connection.response(handshake, 0, { mechanism: "PLAIN" });
+    await connection.response(saslHandshakeCall, 0, { mechanism: "PLAIN" });
     const message = Buffer.from(`\0alice\0${password}`);
     connection.send(Buffer.concat([Buffer.of(0, 0, 0, message.length), message]));
     assert.equal((await connection.frame())?.length, password === PASSWORD ? 0 : undefined);

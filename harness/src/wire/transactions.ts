@@ -1,11 +1,7 @@
-import {
-  findCoordinatorCall,
-  decodeFindCoordinatorResponse,
-  encodeFindCoordinatorRequest,
-} from "@naru/protocol/messages/find-coordinator";
+import { findCoordinatorCall } from "@naru/protocol/messages/find-coordinator";
 import { until } from "../waiting.ts";
 import { calls } from "./calls.ts";
-import type { Call, WireConnection } from "./connection.ts";
+import type { WireConnection } from "./connection.ts";
 import type { PartitionName } from "./topic.ts";
 
 const LIMIT_MS = 20_000;
@@ -15,11 +11,6 @@ const TRANSACTION_KEY_TYPE = 1;
 const READ_COMMITTED = 1;
 const LATEST = -1;
 
-const findCoordinator: Call<
-  Parameters<typeof encodeFindCoordinatorRequest>[1],
-  ReturnType<typeof decodeFindCoordinatorResponse>
-> = findCoordinatorCall;
-
 /** Initializes a transactional id and returns its producer id, with no transaction open. */
 export function transactionalProducer(
   connection: WireConnection,
@@ -28,7 +19,7 @@ export function transactionalProducer(
   return until(`a producer id for ${transactionalId}`, LIMIT_MS, async () => {
     // FindCoordinator creates the transaction state topic if it does not exist yet.
     const coordinatorKeys = [transactionalId];
-    await connection.response(findCoordinator, 4, {
+    await connection.response(findCoordinatorCall, 4, {
       keyType: TRANSACTION_KEY_TYPE,
       coordinatorKeys,
     });

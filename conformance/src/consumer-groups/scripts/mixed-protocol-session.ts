@@ -1,11 +1,6 @@
-import { apis } from "@naru/protocol";
-import { decodeHeartbeatResponse, encodeHeartbeatRequest } from "@naru/protocol/messages/heartbeat";
+import { heartbeatCall } from "@naru/protocol/messages/heartbeat";
 import type { JoinGroupResponse } from "@naru/protocol/messages/join-group";
-import {
-  decodeSyncGroupResponse,
-  encodeSyncGroupRequest,
-} from "@naru/protocol/messages/sync-group";
-import { call } from "@naru/harness/wire/calls";
+import { syncGroupCall } from "@naru/protocol/messages/sync-group";
 import type { WireConnection } from "@naru/harness/wire/connection";
 import {
   assignmentBytes,
@@ -20,9 +15,6 @@ import { ConsumerGroupSession } from "./consumer-group-session.ts";
 const SYNC_VERSION = 5;
 const HEARTBEAT_VERSION = 4;
 const COMMIT_VERSION = 8;
-
-const syncCall = call(apis.SyncGroup, encodeSyncGroupRequest, decodeSyncGroupResponse);
-const heartbeatCall = call(apis.Heartbeat, encodeHeartbeatRequest, decodeHeartbeatResponse);
 
 /** The JoinGroup parameters of a classic member. */
 export interface ClassicJoinOptions {
@@ -113,7 +105,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
     assignments: Readonly<Record<string, string>> = {},
     protocolName = "range",
   ): Promise<void> {
-    const response = await this.#connection.response(syncCall, SYNC_VERSION, {
+    const response = await this.#connection.response(syncGroupCall, SYNC_VERSION, {
       ...this.#who(name),
       protocolType: "consumer",
       protocolName,

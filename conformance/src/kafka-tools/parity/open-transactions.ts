@@ -1,10 +1,6 @@
 import assert from "node:assert/strict";
-import {
-  addPartitionsToTxnCall,
-  decodeAddPartitionsToTxnResponse,
-  encodeAddPartitionsToTxnRequest,
-} from "@naru/protocol/messages/add-partitions-to-txn";
-import type { Call, WireConnection } from "@naru/harness/wire/connection";
+import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
+import type { WireConnection } from "@naru/harness/wire/connection";
 import {
   batchOf,
   createTopic,
@@ -13,11 +9,6 @@ import {
   type PartitionName,
 } from "@naru/harness/wire/topic";
 import { transactionalProducer } from "@naru/harness/wire/transactions";
-
-const addPartitions: Call<
-  Parameters<typeof encodeAddPartitionsToTxnRequest>[1],
-  ReturnType<typeof decodeAddPartitionsToTxnResponse>
-> = addPartitionsToTxnCall;
 
 const HOUR_MS = 3_600_000;
 
@@ -37,7 +28,7 @@ export async function makeTransactions(connection: WireConnection): Promise<void
   const open = await transactionalProducer(connection, "open");
   const partitions = Array.from({ length: 12 }, (_, partition) => partition);
   await createTopic(connection, "several", { partitions: partitions.length });
-  const response = await connection.response(addPartitions, 3, {
+  const response = await connection.response(addPartitionsToTxnCall, 3, {
     v3AndBelowTransactionalId: "open",
     v3AndBelowProducerId: open.producerId,
     v3AndBelowProducerEpoch: open.producerEpoch,
