@@ -1,18 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { errorByCode } from "@naru/protocol";
-import {
-  decodeAlterReplicaLogDirsResponse,
-  encodeAlterReplicaLogDirsRequest,
-} from "@naru/protocol/messages/alter-replica-log-dirs";
+import { alterReplicaLogDirsCall } from "@naru/protocol/messages/alter-replica-log-dirs";
 
 import { alterReplicaLogDirsApi } from "./alter-replica-log-dirs.ts";
 import { call, testBroker, withTopic } from "./api.fixture.ts";
-
-const codec = {
-  encode: encodeAlterReplicaLogDirsRequest,
-  decode: decodeAlterReplicaLogDirsResponse,
-};
 
 test("accepts only the broker's own log directory as the destination of a local replica", async () => {
   const broker = testBroker();
@@ -23,7 +15,7 @@ test("accepts only the broker's own log directory as the destination of a local 
     { path: "/data", topics: [{ name: "orders", partitions: [0, 1, 9] }] },
     { path: "/other", topics: [{ name: "orders", partitions: [2] }] },
   ];
-  const response = await call(alterReplicaLogDirsApi(broker), codec, {
+  const response = await call(alterReplicaLogDirsApi(broker), alterReplicaLogDirsCall, {
     version: 2,
     request: { dirs },
   });

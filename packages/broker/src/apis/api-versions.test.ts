@@ -2,10 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { errorByCode, Reader, Writer } from "@naru/protocol";
-import {
-  decodeApiVersionsResponse,
-  encodeApiVersionsRequest,
-} from "@naru/protocol/messages/api-versions";
+import { decodeApiVersionsResponse, apiVersionsCall } from "@naru/protocol/messages/api-versions";
 
 import { SortedMap } from "../metadata/sorted-map.ts";
 import { call, testBroker, testContext } from "./api.fixture.ts";
@@ -13,7 +10,6 @@ import { apiVersionsApi } from "./api-versions.ts";
 import type { AnyApi } from "./api.ts";
 import { metadataApi } from "./metadata.ts";
 
-const codec = { encode: encodeApiVersionsRequest, decode: decodeApiVersionsResponse };
 const software = { clientSoftwareName: "naru-test", clientSoftwareVersion: "1.0.0" };
 
 function rig() {
@@ -27,7 +23,7 @@ function rig() {
 for (const version of [0, 1, 2, 3, 4, 5]) {
   test(`version ${version} lists the APIs of the table, sorted by key`, async () => {
     const { api } = rig();
-    const response = await call(api, codec, { version, request: software });
+    const response = await call(api, apiVersionsCall, { version, request: software });
     assert.equal(response.errorCode, 0);
     assert.deepEqual(response.apiKeys, [
       { apiKey: 3, minVersion: 0, maxVersion: 13 },
@@ -40,14 +36,14 @@ for (const version of [0, 1, 2, 3, 4, 5]) {
 test("an API can advertise a lower minimum version than it supports", async () => {
   const { api, apis } = rig();
   apis.push({ ...apis[1]!, key: 0, minVersion: 3, advertisedMinVersion: 0 });
-  const response = await call(api, codec, { version: 4, request: software });
+  const response = await call(api, apiVersionsCall, { version: 4, request: software });
   assert.deepEqual(response.apiKeys[0], { apiKey: 0, minVersion: 0, maxVersion: 13 });
 });
 
 test("version 3 responses omit features whose minimum level is 0", async () => {
   const { api } = rig();
   const names = async (version: number) => {
-    const response = await call(api, codec, { version, request: software });
+    const response = await call(api, apiVersionsCall, { version, request: software });
     return response.supportedFeatures.map(({ name }) => name);
   };
   assert.deepEqual(await names(3), ["metadata.version"]);
@@ -65,7 +61,7 @@ test("reports finalized features, with the metadata offset as their epoch", asyn
   const { api, broker } = rig();
   const levels = SortedMap.empty<string, number>().set("streams.version", 1);
   broker.metadata = { ...broker.metadata, offset: 42, features: { metadataVersion: 27, levels } };
-  const response = await call(api, codec, { version: 4, request: software });
+  const response = await call(api, apiVersionsCall, { version: 4, request: software });
   assert.equal(response.finalizedFeaturesEpoch, 42);
   assert.deepEqual(response.finalizedFeatures, [
     { name: "metadata.version", maxVersionLevel: 27, minVersionLevel: 27 },
@@ -77,7 +73,7 @@ for (const name of ["", "-naru", "naru-", "na ru", "naru\n", "ναρου"]) {
   test(`rejects the software name ${JSON.stringify(name)} with INVALID_REQUEST`, async () => {
     const { api } = rig();
     const request = { ...software, clientSoftwareName: name };
-    const response = await call(api, codec, { version: 3, request });
+    const response = await call(api, apiVersionsCall, { version: 3, request });
     assert.equal(response.errorCode, 42);
     assert.deepEqual(response.apiKeys, []);
   });
@@ -104,7 +100,7 @@ test("a client that expects another cluster id or node id gets REBOOTSTRAP_REQUI
   const { clusterId, nodeId } = broker;
   const errorOf = async (expected: { clusterId?: string; nodeId?: number }, asked = api) => {
     const request = { ...software, ...expected };
-    return errorByCode((await call(asked, codec, { version: 5, request })).errorCode);
+    return errorByCode((await call(asked, apiVersionsCall, { version: 5, request })).errorCode);
   };
   assert.equal(await errorOf({ clusterId, nodeId }), "NONE");
   assert.equal(await errorOf({ clusterId, nodeId: nodeId + 1 }), "REBOOTSTRAP_REQUIRED");

@@ -1,5 +1,6 @@
 // Fixtures for the API tests: a broker stub with configurable metadata, and a function that calls
 // an API through the codecs of a given version.
+import type { ApiCall } from "@naru/connection";
 import { Reader, Writer } from "@naru/protocol";
 import { silentLogger, type Clock } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
@@ -134,16 +135,10 @@ const onePartition: PartitionImage = {
   unknownTags: [],
 };
 
-/** The client side of an API: the request encoder and the response decoder. */
-export interface ClientCodec<RequestDraft, Response> {
-  readonly encode: (writer: Writer, request: RequestDraft, version: number) => void;
-  readonly decode: (reader: Reader, version: number) => Response;
-}
-
 /** Calls an API, encoding and decoding both the request and the response in the given version. */
 export async function call<RequestDraft, Response>(
   api: AnyApi,
-  codec: ClientCodec<RequestDraft, Response>,
+  codec: ApiCall<RequestDraft, Response>,
   { version, request }: { readonly version: number; readonly request: RequestDraft },
 ): Promise<Response> {
   const writer = new Writer();

@@ -1,22 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { deleteTopicsCall } from "@naru/protocol/messages/delete-topics";
 import {
-  decodeDeleteTopicsResponse,
-  encodeDeleteTopicsRequest,
-} from "@naru/protocol/messages/delete-topics";
-import {
-  decodeDescribeClusterResponse,
-  encodeDescribeClusterRequest,
+  describeClusterCall,
+  type DescribeClusterRequestDraft,
 } from "@naru/protocol/messages/describe-cluster";
-import {
-  decodeDescribeLogDirsResponse,
-  encodeDescribeLogDirsRequest,
-} from "@naru/protocol/messages/describe-log-dirs";
-import {
-  decodeListConfigResourcesResponse,
-  encodeListConfigResourcesRequest,
-} from "@naru/protocol/messages/list-config-resources";
+import { describeLogDirsCall } from "@naru/protocol/messages/describe-log-dirs";
+import { listConfigResourcesCall } from "@naru/protocol/messages/list-config-resources";
 
 import { SortedMap } from "../metadata/sorted-map.ts";
 import { call, testBroker, topicId, withBroker, withTopic } from "./api.fixture.ts";
@@ -25,17 +16,10 @@ import { describeClusterApi } from "./describe-cluster.ts";
 import { describeLogDirsApi } from "./describe-log-dirs.ts";
 import { listConfigResourcesApi } from "./list-config-resources.ts";
 
-const clusterCodec = {
-  encode: encodeDescribeClusterRequest,
-  decode: decodeDescribeClusterResponse,
-};
-
-type ClusterRequest = Parameters<typeof encodeDescribeClusterRequest>[1];
-
-function describeCluster(version: number, request: Partial<ClusterRequest> = {}) {
+function describeCluster(version: number, request: Partial<DescribeClusterRequestDraft> = {}) {
   const broker = testBroker();
   broker.metadata = withBroker(broker.metadata, { id: 2, fenced: true, rack: "r2" });
-  return call(describeClusterApi(broker), clusterCodec, {
+  return call(describeClusterApi(broker), describeClusterCall, {
     version,
     request: { includeClusterAuthorizedOperations: false, ...request },
   });
@@ -74,8 +58,6 @@ test("a broker rejects DescribeCluster for controller endpoints and for unknown 
   assert.equal(unknown.errorCode, 115);
 });
 
-const deleteCodec = { encode: encodeDeleteTopicsRequest, decode: decodeDeleteTopicsResponse };
-
 test("delete.topic.enable=false rejects DeleteTopics with an error that the request version supports", async () => {
   const broker = testBroker();
   broker.settings.set("delete.topic.enable", "false");
@@ -83,21 +65,16 @@ test("delete.topic.enable=false rejects DeleteTopics with an error that the requ
   const codes = [];
   for (const version of [1, 2, 3, 5]) {
     const request = { topicNames: ["a"], timeoutMs: 1 };
-    const response = await call(api, deleteCodec, { version, request });
+    const response = await call(api, deleteTopicsCall, { version, request });
     codes.push(response.responses[0]?.errorCode);
   }
   const request = { topics: [{ name: null, topicId: topicId("a") }], timeoutMs: 1 };
-  const byId = await call(api, deleteCodec, { version: 6, request });
+  const byId = await call(api, deleteTopicsCall, { version: 6, request });
   assert.deepEqual(codes, [42, 42, 73, 73]);
   assert.equal(byId.responses[0]?.topicId, topicId("a"));
   assert.equal(byId.responses[0]?.errorMessage, "Topic deletion is disabled.");
   assert.deepEqual(broker.asked, []);
 });
-
-const resourcesCodec = {
-  encode: encodeListConfigResourcesRequest,
-  decode: decodeListConfigResourcesResponse,
-};
 
 async function listResources(version: number, resourceTypes: number[]) {
   const broker = testBroker();
@@ -108,7 +85,10 @@ async function listResources(version: number, resourceTypes: number[]) {
     .with({ type: 32, name: "group" }, one);
   broker.metadata = { ...withTopics, configs };
   const request = version === 0 ? {} : { resourceTypes };
-  const response = await call(listConfigResourcesApi(broker), resourcesCodec, { version, request });
+  const response = await call(listConfigResourcesApi(broker), listConfigResourcesCall, {
+    version,
+    request,
+  });
   return {
     errorCode: response.errorCode,
     names: response.configResources.map(({ resourceName, resourceType }) => [
@@ -137,11 +117,6 @@ test("an unknown resource type returns UNSUPPORTED_VERSION", async () => {
   assert.deepEqual(await listResources(1, [2, 3]), { errorCode: 35, names: [] });
 });
 
-const logDirsCodec = {
-  encode: encodeDescribeLogDirsRequest,
-  decode: decodeDescribeLogDirsResponse,
-};
-
 for (const version of [1, 2, 3, 4, 5]) {
   test(`DescribeLogDirs version ${version} returns the sizes of all or of the requested partitions`, async () => {
     const replica = { sizeBytes: 100, logEndOffset: 7, highWatermark: 7 };
@@ -154,7 +129,10 @@ for (const version of [1, 2, 3, 4, 5]) {
     const broker = { ...testBroker(), logDirs: () => [{ ...dir, replicas }] };
     const ask = async (topics: { topic: string; partitions: number[] }[] | null) => {
       const request = { topics };
-      const response = await call(describeLogDirsApi(broker), logDirsCodec, { version, request });
+      const response = await call(describeLogDirsApi(broker), describeLogDirsCall, {
+        version,
+        request,
+      });
       const [result] = response.results;
       assert.equal(result?.logDir, "/data");
       assert.equal(result.totalBytes, version >= 4 ? 1_000 : -1);

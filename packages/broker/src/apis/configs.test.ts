@@ -1,18 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import {
-  decodeAlterConfigsResponse,
-  encodeAlterConfigsRequest,
-} from "@naru/protocol/messages/alter-configs";
-import {
-  decodeDescribeConfigsResponse,
-  encodeDescribeConfigsRequest,
-} from "@naru/protocol/messages/describe-configs";
-import {
-  decodeIncrementalAlterConfigsResponse,
-  encodeIncrementalAlterConfigsRequest,
-} from "@naru/protocol/messages/incremental-alter-configs";
+import { alterConfigsCall } from "@naru/protocol/messages/alter-configs";
+import { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
+import { incrementalAlterConfigsCall } from "@naru/protocol/messages/incremental-alter-configs";
 
 import { SortedMap } from "../metadata/sorted-map.ts";
 import { alterConfigsApi } from "./alter-configs.ts";
@@ -25,16 +16,6 @@ const BROKER = 4;
 const CLIENT_METRICS = 16;
 const GROUP = 32;
 const [SET, DELETE, APPEND] = [0, 1, 2];
-
-const describeCodec = {
-  encode: encodeDescribeConfigsRequest,
-  decode: decodeDescribeConfigsResponse,
-};
-const alterCodec = { encode: encodeAlterConfigsRequest, decode: decodeAlterConfigsResponse };
-const incrementalCodec = {
-  encode: encodeIncrementalAlterConfigsRequest,
-  decode: decodeIncrementalAlterConfigsResponse,
-};
 
 /** The responses of a controller that accepts every change. */
 const accept = (request: { resources: { resourceType: number; resourceName: string }[] }) => ({
@@ -62,7 +43,7 @@ function describe(version: number, resource: [type: number, name: string], keys:
   const [resourceType, resourceName] = resource;
   const resources = [{ resourceType, resourceName, configurationKeys: keys }];
   const request = { resources, includeSynonyms: true };
-  return call(describeConfigsApi(rig()), describeCodec, { version, request });
+  return call(describeConfigsApi(rig()), describeConfigsCall, { version, request });
 }
 
 for (const version of [1, 2, 3, 4]) {
@@ -101,7 +82,10 @@ test("documentation is returned on request", async () => {
     { resourceType: TOPIC, resourceName: "orders", configurationKeys: ["retention.ms"] },
   ];
   const request = { resources, includeDocumentation: true };
-  const response = await call(describeConfigsApi(rig()), describeCodec, { version: 4, request });
+  const response = await call(describeConfigsApi(rig()), describeConfigsCall, {
+    version: 4,
+    request,
+  });
   assert.match(response.results[0]?.configs[0]?.documentation ?? "", /Retention time/);
   assert.deepEqual(response.results[0]?.configs[0]?.synonyms, []);
 });
@@ -143,7 +127,7 @@ async function incremental(version: number, ...changes: Change[]) {
   }));
   const request = { resources, validateOnly: false };
   const api = incrementalAlterConfigsApi(broker);
-  const response = await call(api, incrementalCodec, { version, request });
+  const response = await call(api, incrementalAlterConfigsCall, { version, request });
   return { responses: response.responses, asked: broker.asked };
 }
 
@@ -210,7 +194,7 @@ for (const version of [0, 1, 2]) {
       { resourceType: BROKER, resourceName: "1", configs },
     ];
     const request = { resources, validateOnly: true };
-    const response = await call(alterConfigsApi(broker), alterCodec, { version, request });
+    const response = await call(alterConfigsApi(broker), alterConfigsCall, { version, request });
     assert.deepEqual(
       response.responses.map(({ errorCode }) => errorCode),
       [0, 42],
@@ -223,6 +207,6 @@ test("a controller that cannot be reached fails every resource", async () => {
   const broker = testBroker();
   const resources = [{ resourceType: TOPIC, resourceName: "orders", configs: [] }];
   const request = { resources, validateOnly: false };
-  const response = await call(alterConfigsApi(broker), alterCodec, { version: 2, request });
+  const response = await call(alterConfigsApi(broker), alterConfigsCall, { version: 2, request });
   assert.equal(response.responses[0]?.errorCode, -1);
 });

@@ -1,13 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
+import { consumerGroupDescribeCall } from "@naru/protocol/messages/consumer-group-describe";
 import {
-  decodeConsumerGroupDescribeResponse,
-  encodeConsumerGroupDescribeRequest,
-} from "@naru/protocol/messages/consumer-group-describe";
-import {
-  decodeConsumerGroupHeartbeatResponse,
-  encodeConsumerGroupHeartbeatRequest,
+  consumerGroupHeartbeatCall,
   type ConsumerGroupHeartbeatRequestDraft,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
 import { silentLogger } from "@naru/runtime";
@@ -17,15 +13,6 @@ import { GROUP_VERSION } from "../metadata/feature-levels.ts";
 import { call, testBroker, type TestBroker } from "./api.fixture.ts";
 import { consumerGroupDescribeApi } from "./consumer-group-describe.ts";
 import { consumerGroupHeartbeatApi } from "./consumer-group-heartbeat.ts";
-
-const heartbeatCodec = {
-  encode: encodeConsumerGroupHeartbeatRequest,
-  decode: decodeConsumerGroupHeartbeatResponse,
-};
-const describeCodec = {
-  encode: encodeConsumerGroupDescribeRequest,
-  decode: decodeConsumerGroupDescribeResponse,
-};
 
 const join = {
   groupId: "g",
@@ -62,7 +49,7 @@ function rig(groupVersion: number) {
     broker,
     heartbeat: async (request: Partial<ConsumerGroupHeartbeatRequestDraft>, version = 1) => {
       const api = consumerGroupHeartbeatApi(whole);
-      const response = await call(api, heartbeatCodec, {
+      const response = await call(api, consumerGroupHeartbeatCall, {
         version,
         request: { ...join, ...request },
       });
@@ -71,7 +58,10 @@ function rig(groupVersion: number) {
     describe: async (version: number) => {
       const api = consumerGroupDescribeApi(whole);
       const request = { groupIds: ["g", ""], includeAuthorizedOperations: true };
-      const { groups: described } = await call(api, describeCodec, { version, request });
+      const { groups: described } = await call(api, consumerGroupDescribeCall, {
+        version,
+        request,
+      });
       return described.map(({ errorCode }) => errorByCode(errorCode));
     },
   };

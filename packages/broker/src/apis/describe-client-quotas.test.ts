@@ -1,20 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import {
-  decodeDescribeClientQuotasResponse,
-  encodeDescribeClientQuotasRequest,
-} from "@naru/protocol/messages/describe-client-quotas";
+import { describeClientQuotasCall } from "@naru/protocol/messages/describe-client-quotas";
 
 import { alterClientQuotas } from "../controller/alter-client-quotas.ts";
 import { ControllerRig } from "../controller/controller.fixture.ts";
 import { call } from "./api.fixture.ts";
 import { describeClientQuotasApi } from "./describe-client-quotas.ts";
-
-const codec = {
-  encode: encodeDescribeClientQuotasRequest,
-  decode: decodeDescribeClientQuotasResponse,
-};
 
 test("returns entities and their quotas in Apache Kafka's order", async () => {
   const user = { entityType: "user", entityName: "User1" };
@@ -32,7 +24,7 @@ test("returns entities and their quotas in Apache Kafka's order", async () => {
     components: [{ entityType: "user", matchType: 0, match: "User1" }],
     strict: false,
   };
-  const { entries } = await call(api, codec, { version: 1, request });
+  const { entries } = await call(api, describeClientQuotasCall, { version: 1, request });
   const keys = ["consumer_byte_rate", "request_percentage", "producer_byte_rate"];
   assert.deepEqual(
     entries?.map(({ entity, values }) => [

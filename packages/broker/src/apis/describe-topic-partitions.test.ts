@@ -2,21 +2,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import {
-  decodeDescribeTopicPartitionsResponse,
-  encodeDescribeTopicPartitionsRequest,
+  describeTopicPartitionsCall,
+  type DescribeTopicPartitionsRequestDraft,
 } from "@naru/protocol/messages/describe-topic-partitions";
 
 import { call, testBroker, withTopic } from "./api.fixture.ts";
 import { describeTopicPartitionsApi } from "./describe-topic-partitions.ts";
 
-const codec = {
-  encode: encodeDescribeTopicPartitionsRequest,
-  decode: decodeDescribeTopicPartitionsResponse,
-};
-
-type Request = Parameters<typeof encodeDescribeTopicPartitionsRequest>[1];
-
-function ask(request: Request) {
+function ask(request: DescribeTopicPartitionsRequestDraft) {
   const broker = testBroker();
   for (const [name, count] of [
     ["apples", 3],
@@ -26,7 +19,10 @@ function ask(request: Request) {
     const partitions = Array.from({ length: count }, () => ({ elr: [4], lastKnownElr: [5] }));
     broker.metadata = withTopic(broker.metadata, name, partitions);
   }
-  return call(describeTopicPartitionsApi(broker), codec, { version: 0, request });
+  return call(describeTopicPartitionsApi(broker), describeTopicPartitionsCall, {
+    version: 0,
+    request,
+  });
 }
 
 function names(...topics: string[]) {
@@ -52,7 +48,7 @@ test("an empty topic list describes all topics, sorted by name, with their eligi
 
 test("following the cursor with a limit of 1 returns every partition once", async () => {
   const pages: string[] = [];
-  let cursor: Request["cursor"] = null;
+  let cursor: DescribeTopicPartitionsRequestDraft["cursor"] = null;
   for (let page = 0; page < 10; page += 1) {
     const response = await ask({ topics: [], responsePartitionLimit: 1, cursor });
     pages.push(shown(response).join(", "));

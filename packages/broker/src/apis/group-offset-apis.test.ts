@@ -2,22 +2,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { errorByCode } from "@naru/protocol";
-import {
-  decodeAlterShareGroupOffsetsResponse,
-  encodeAlterShareGroupOffsetsRequest,
-} from "@naru/protocol/messages/alter-share-group-offsets";
-import {
-  decodeDeleteShareGroupOffsetsResponse,
-  encodeDeleteShareGroupOffsetsRequest,
-} from "@naru/protocol/messages/delete-share-group-offsets";
-import {
-  decodeOffsetCommitResponse,
-  encodeOffsetCommitRequest,
-} from "@naru/protocol/messages/offset-commit";
-import {
-  decodeOffsetDeleteResponse,
-  encodeOffsetDeleteRequest,
-} from "@naru/protocol/messages/offset-delete";
+import { alterShareGroupOffsetsCall } from "@naru/protocol/messages/alter-share-group-offsets";
+import { deleteShareGroupOffsetsCall } from "@naru/protocol/messages/delete-share-group-offsets";
+import { offsetCommitCall } from "@naru/protocol/messages/offset-commit";
+import { offsetDeleteCall } from "@naru/protocol/messages/offset-delete";
 import type { GroupRequest } from "../coordinator/group/group-coordinator.ts";
 import { GroupRig } from "../coordinator/group/group.fixture.ts";
 import { completeOperation } from "../coordinator/group/share/complete-operation.ts";
@@ -72,18 +60,16 @@ class Rig extends GroupRig {
       committedOffset,
       committedMetadata: null,
     }));
-    const codec = { encode: encodeOffsetCommitRequest, decode: decodeOffsetCommitResponse };
     const request = { groupId, memberId: "", topics: [{ name, partitions }] };
-    await call(offsetCommitApi(this.#broker), codec, { version: 9, request });
+    await call(offsetCommitApi(this.#broker), offsetCommitCall, { version: 9, request });
   }
 
   async deleteOffsets(name: string, indexes: number[]): Promise<string[]> {
     const partitions = indexes.map((partitionIndex) => ({ partitionIndex }));
-    const codec = { encode: encodeOffsetDeleteRequest, decode: decodeOffsetDeleteResponse };
     const request = { groupId, topics: [{ name, partitions }] };
 
     const api = this.#guarded(offsetDeleteApi(this.#broker));
-    const { topics } = await call(api, codec, { version: 0, request });
+    const { topics } = await call(api, offsetDeleteCall, { version: 0, request });
     return topics[0]!.partitions.map(
       (each) => `${each.partitionIndex} ${errorByCode(each.errorCode)}`,
     );
@@ -94,26 +80,18 @@ class Rig extends GroupRig {
       partitionIndex: Number(index),
       startOffset,
     }));
-    const codec = {
-      encode: encodeAlterShareGroupOffsetsRequest,
-      decode: decodeAlterShareGroupOffsetsResponse,
-    };
     const request = { groupId, topics: [{ topicName, partitions }] };
 
     const api = this.#guarded(alterShareGroupOffsetsApi(this.#broker, feature));
-    const response = await call(api, codec, { version: 0, request });
+    const response = await call(api, alterShareGroupOffsetsCall, { version: 0, request });
     return errorsOf(response.responses[0]?.partitions ?? [response]);
   }
 
   async deleteShareOffsets(...names: string[]): Promise<string[]> {
-    const codec = {
-      encode: encodeDeleteShareGroupOffsetsRequest,
-      decode: decodeDeleteShareGroupOffsetsResponse,
-    };
     const request = { groupId, topics: names.map((topicName) => ({ topicName })) };
 
     const api = this.#guarded(deleteShareGroupOffsetsApi(this.#broker, feature));
-    const response = await call(api, codec, { version: 0, request });
+    const response = await call(api, deleteShareGroupOffsetsCall, { version: 0, request });
     return errorsOf(response.errorCode === 0 ? response.responses : [response]);
   }
 

@@ -2,8 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
 import {
-  decodeListOffsetsResponse,
-  encodeListOffsetsRequest,
+  listOffsetsCall,
   type ListOffsetsResponseListOffsetsPartitionResponse as PartitionResponse,
 } from "@naru/protocol/messages/list-offsets";
 import { batch, marker } from "../log/log.fixture.ts";
@@ -11,7 +10,6 @@ import { image } from "../partition/partition.fixture.ts";
 import { listOffsetsApi } from "./list-offsets.ts";
 import { LEADER_EPOCH, recordRig, type RecordRig } from "./record.fixture.ts";
 
-const codec = { encode: encodeListOffsetsRequest, decode: decodeListOffsetsResponse };
 const NEWEST = 11;
 const LATEST = -1;
 const EARLIEST = -2;
@@ -41,7 +39,7 @@ async function ask(
     isolationLevel: asked.isolationLevel ?? 0,
     topics: [{ name: topic, partitions: [one] }],
   };
-  const response = await rig.call(listOffsetsApi(rig), codec, { version, request });
+  const response = await rig.call(listOffsetsApi(rig), listOffsetsCall, { version, request });
   return response.topics[0]!.partitions[0]!;
 }
 
@@ -169,7 +167,10 @@ describe("ListOffsets", () => {
     assert.equal(await errorOf(rig, LATEST, { partition: 3 }), "UNKNOWN_TOPIC_OR_PARTITION");
     const one = { partitionIndex: 0, timestamp: LATEST };
     const request = { replicaId: -1, topics: [{ name: "orders", partitions: [one, one] }] };
-    const response = await rig.call(listOffsetsApi(rig), codec, { version: NEWEST, request });
+    const response = await rig.call(listOffsetsApi(rig), listOffsetsCall, {
+      version: NEWEST,
+      request,
+    });
     for (const { errorCode } of response.topics[0]!.partitions) {
       assert.equal(errorByCode(errorCode), "INVALID_REQUEST");
     }

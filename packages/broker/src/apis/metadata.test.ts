@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { ZERO_UUID } from "@naru/protocol";
-import { decodeMetadataResponse, encodeMetadataRequest } from "@naru/protocol/messages/metadata";
+import { metadataCall, type MetadataRequestDraft } from "@naru/protocol/messages/metadata";
 
 import {
   call,
@@ -14,7 +14,6 @@ import {
 } from "./api.fixture.ts";
 import { metadataApi } from "./metadata.ts";
 
-const codec = { encode: encodeMetadataRequest, decode: decodeMetadataResponse };
 const versions = Array.from({ length: 14 }, (_, version) => version);
 
 function brokerWithTopics(
@@ -30,11 +29,9 @@ function named(...names: string[]) {
   return names.map((name) => ({ topicId: ZERO_UUID, name }));
 }
 
-type Request = Parameters<typeof encodeMetadataRequest>[1];
-
-async function ask(broker: TestBroker, version: number, request: Request) {
+async function ask(broker: TestBroker, version: number, request: MetadataRequestDraft) {
   // allowAutoTopicCreation defaults to true in versions below 4, which lack the field.
-  return call(metadataApi(broker), codec, { version, request });
+  return call(metadataApi(broker), metadataCall, { version, request });
 }
 
 for (const version of versions) {
@@ -124,7 +121,7 @@ test("an unknown topic is reported as unknown, and repeated requests create it o
   const api = metadataApi(broker);
   const request = { topics: named("new"), allowAutoTopicCreation: true };
   for (let times = 0; times < 2; times += 1) {
-    const response = await call(api, codec, { version: 12, request });
+    const response = await call(api, metadataCall, { version: 12, request });
     assert.equal(response.topics[0]?.errorCode, 3);
   }
   assert.equal(broker.asked.length, 1);
@@ -132,7 +129,7 @@ test("an unknown topic is reported as unknown, and repeated requests create it o
 
   created({ topics: [{ errorCode: 0, errorMessage: null }] });
   for (let turns = 0; turns < 5; turns += 1) await Promise.resolve();
-  await call(api, codec, { version: 12, request });
+  await call(api, metadataCall, { version: 12, request });
   assert.equal(broker.asked.length, 2, "creation is retried if the topic is still missing");
 });
 

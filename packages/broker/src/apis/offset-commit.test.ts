@@ -2,16 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { codeOf } from "@naru/protocol";
 import {
-  decodeOffsetCommitResponse,
-  encodeOffsetCommitRequest,
+  offsetCommitCall,
   type OffsetCommitResponseDraft,
 } from "@naru/protocol/messages/offset-commit";
 import type { GroupRequest } from "../coordinator/group/group-coordinator.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { call, testBroker, topicId, withTopic } from "./api.fixture.ts";
 import { offsetCommitApi } from "./offset-commit.ts";
-
-const codec = { encode: encodeOffsetCommitRequest, decode: decodeOffsetCommitResponse };
 
 /** A coordinator stub that returns 1000, 1001, ... as the error codes of its partitions. */
 function run(_groupId: string, request: GroupRequest<OffsetCommitResponseDraft>): void {
@@ -47,7 +44,7 @@ for (const [version, unknownTopic] of [
       })),
     }));
     const api = offsetCommitApi({ groups, image: () => image });
-    const response = await call(api, codec, {
+    const response = await call(api, offsetCommitCall, {
       version,
       request: { groupId: "g", memberId: "", topics },
     });

@@ -2,8 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { batchesIn, errorByCode, type ErrorName } from "@naru/protocol";
 import {
-  decodeProduceResponse,
-  encodeProduceRequest,
+  produceCall,
   type ProduceResponsePartitionProduceResponse as PartitionResponse,
 } from "@naru/protocol/messages/produce";
 import type { BatchShape } from "../log/log.fixture.ts";
@@ -11,7 +10,6 @@ import { batch, marker } from "../log/log.fixture.ts";
 import { produceApi } from "./produce.ts";
 import { recordRig, watchedContext, type RecordRig } from "./record.fixture.ts";
 
-const codec = { encode: encodeProduceRequest, decode: decodeProduceResponse };
 /** From this version on the broker adds partitions to a transaction for the client. */
 const ADDING = 12;
 const NOT_ADDING = 11;
@@ -31,7 +29,7 @@ async function produce(rig: RecordRig, asked: Asked = {}): Promise<PartitionResp
   const partitionData = partitions.map((index) => ({ index, records }));
   const topicData = [{ name: "orders", partitionData }];
   const request = { transactionalId, acks: -1, timeoutMs: 1_000, topicData };
-  const response = await rig.call(produceApi(rig), codec, { version, request });
+  const response = await rig.call(produceApi(rig), produceCall, { version, request });
   return response.responses[0]!.partitionResponses;
 }
 
@@ -215,7 +213,7 @@ describe("A transactional Produce request rejects", () => {
     }));
     const topicData = [{ name: "orders", partitionData }];
     const request = { transactionalId: "t", acks: -1, timeoutMs: 1_000, topicData };
-    const response = await rig.call(produceApi(rig), codec, { version: ADDING, request });
+    const response = await rig.call(produceApi(rig), produceCall, { version: ADDING, request });
     for (const { errorCode, errorMessage } of response.responses[0]!.partitionResponses) {
       assert.equal(errorByCode(errorCode), "INVALID_PRODUCER_ID_MAPPING");
       assert.equal(errorMessage, "Transactional records contained more than one producer ID");

@@ -2,8 +2,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { RecordBatch, errorByCode } from "@naru/protocol";
 import {
-  decodeProduceResponse,
-  encodeProduceRequest,
+  produceCall,
   type ProduceRequest,
   type ProduceResponsePartitionProduceResponse as PartitionResponse,
 } from "@naru/protocol/messages/produce";
@@ -13,7 +12,6 @@ import { topicId } from "./api.fixture.ts";
 import { produceApi } from "./produce.ts";
 import { recordRig, watchedContext, type RecordRig } from "./record.fixture.ts";
 
-const codec = { encode: encodeProduceRequest, decode: decodeProduceResponse };
 const NEWEST = 13;
 const NEWEST_WITH_NAMES = 12;
 
@@ -36,7 +34,7 @@ async function produce(
     timeoutMs: 1_000,
     topicData: [{ ...name, topicId: topicId(topic[0]!), partitionData: [{ index, records }] }],
   };
-  const response = await rig.call(produceApi(rig), codec, { version, request });
+  const response = await rig.call(produceApi(rig), produceCall, { version, request });
   return response.responses[0]!.partitionResponses[0]!;
 }
 
@@ -79,7 +77,7 @@ describe("Produce", () => {
     const rig = await recordRig({ orders: 2 });
     const partitionData = [0, 5, 1].map((index) => ({ index, records: batch() }));
     const request = { acks: -1, timeoutMs: 0, topicData: [{ name: "orders", partitionData }] };
-    const response = await rig.call(produceApi(rig), codec, {
+    const response = await rig.call(produceApi(rig), produceCall, {
       version: NEWEST_WITH_NAMES,
       request,
     });
@@ -97,7 +95,7 @@ describe("Produce", () => {
     const rig = await recordRig({ orders: 2 });
     const partitionData = [0, 1].map((index) => ({ index, records: batch() }));
     const request = { acks: -1, timeoutMs: 0, topicData: [{ name: "orders", partitionData }] };
-    await rig.call(produceApi(rig), codec, { version: NEWEST_WITH_NAMES, request });
+    await rig.call(produceApi(rig), produceCall, { version: NEWEST_WITH_NAMES, request });
     for (const index of [0, 1]) {
       assert.equal(rig.partition("orders", index).log.syncedEndOffset, 1);
     }
@@ -118,7 +116,7 @@ describe("Produce rejects, with Kafka's error codes,", () => {
     const data = { partitionData: [{ index: 0, records: batch() }] };
     for (const version of [3, NEWEST_WITH_NAMES, NEWEST]) {
       const request = { acks: -1, timeoutMs: 0, topicData: [{ name: "", ...data }] };
-      const response = await rig.call(produceApi(rig), codec, { version, request });
+      const response = await rig.call(produceApi(rig), produceCall, { version, request });
       const { errorCode } = response.responses[0]!.partitionResponses[0]!;
       const expected = version === NEWEST ? "UNKNOWN_TOPIC_ID" : "UNKNOWN_TOPIC_OR_PARTITION";
       assert.equal(errorByCode(errorCode), expected);

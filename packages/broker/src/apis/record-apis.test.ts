@@ -2,23 +2,13 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
+import { deleteRecordsCall } from "@naru/protocol/messages/delete-records";
+import { describeProducersCall } from "@naru/protocol/messages/describe-producers";
 import {
-  decodeDeleteRecordsResponse,
-  encodeDeleteRecordsRequest,
-} from "@naru/protocol/messages/delete-records";
-import {
-  decodeDescribeProducersResponse,
-  encodeDescribeProducersRequest,
-} from "@naru/protocol/messages/describe-producers";
-import {
-  decodeInitProducerIdResponse,
-  encodeInitProducerIdRequest,
+  initProducerIdCall,
   type InitProducerIdRequestDraft,
 } from "@naru/protocol/messages/init-producer-id";
-import {
-  decodeOffsetForLeaderEpochResponse,
-  encodeOffsetForLeaderEpochRequest,
-} from "@naru/protocol/messages/offset-for-leader-epoch";
+import { offsetForLeaderEpochCall } from "@naru/protocol/messages/offset-for-leader-epoch";
 import { resolveBrokerConfig } from "../config/broker-config.ts";
 import { emptyLayers } from "../config/config-layers.ts";
 import { TransactionCoordinator } from "../coordinator/transaction/transaction-coordinator.ts";
@@ -37,8 +27,6 @@ async function withRecords(count: number, topic = "orders"): Promise<RecordRig> 
 }
 
 describe("DeleteRecords", () => {
-  const codec = { encode: encodeDeleteRecordsRequest, decode: decodeDeleteRecordsResponse };
-
   async function deleteUpTo(
     rig: RecordRig,
     offset: number,
@@ -48,7 +36,7 @@ describe("DeleteRecords", () => {
       topics: [{ name, partitions: [{ partitionIndex: 0, offset }] }],
       timeoutMs: 1_000,
     };
-    const response = await rig.call(deleteRecordsApi(rig), codec, { version, request });
+    const response = await rig.call(deleteRecordsApi(rig), deleteRecordsCall, { version, request });
     const { errorCode, lowWatermark } = response.topics[0]!.partitions[0]!;
     return [errorByCode(errorCode), lowWatermark];
   }
@@ -87,11 +75,6 @@ describe("DeleteRecords", () => {
 });
 
 describe("OffsetForLeaderEpoch", () => {
-  const codec = {
-    encode: encodeOffsetForLeaderEpochRequest,
-    decode: decodeOffsetForLeaderEpochResponse,
-  };
-
   async function endOf(
     rig: RecordRig,
     leaderEpoch: number,
@@ -99,7 +82,10 @@ describe("OffsetForLeaderEpoch", () => {
   ): Promise<[string, number, number]> {
     const partitions = [{ partition: 0, leaderEpoch, currentLeaderEpoch }];
     const request = { topics: [{ topic, partitions }] };
-    const response = await rig.call(offsetForLeaderEpochApi(rig), codec, { version, request });
+    const response = await rig.call(offsetForLeaderEpochApi(rig), offsetForLeaderEpochCall, {
+      version,
+      request,
+    });
     const found = response.topics[0]!.partitions[0]!;
     return [errorByCode(found.errorCode), found.leaderEpoch, found.endOffset];
   }
@@ -130,8 +116,6 @@ describe("OffsetForLeaderEpoch", () => {
 });
 
 describe("InitProducerId", () => {
-  const codec = { encode: encodeInitProducerIdRequest, decode: decodeInitProducerIdResponse };
-
   async function init(
     rig: RecordRig,
     transactionalId: string | null,
@@ -162,7 +146,10 @@ describe("InitProducerId", () => {
       untilProducerIdAvailable: () => Promise.resolve(),
       config: () => resolveBrokerConfig(emptyLayers),
     };
-    const response = await rig.call(initProducerIdApi(broker), codec, { version, request });
+    const response = await rig.call(initProducerIdApi(broker), initProducerIdCall, {
+      version,
+      request,
+    });
     return [errorByCode(response.errorCode), response.producerId, response.producerEpoch];
   }
 
@@ -200,13 +187,14 @@ describe("InitProducerId", () => {
 });
 
 describe("DescribeProducers", () => {
-  const codec = { encode: encodeDescribeProducersRequest, decode: decodeDescribeProducersResponse };
-
   test("returns Kafka's error codes and messages", async () => {
     const rig = await withRecords(1);
     const failure = async (name: string, index = 0): Promise<[string, string | null]> => {
       const request = { topics: [{ name, partitionIndexes: [index] }] };
-      const response = await rig.call(describeProducersApi(rig), codec, { version: 0, request });
+      const response = await rig.call(describeProducersApi(rig), describeProducersCall, {
+        version: 0,
+        request,
+      });
       const { errorCode, errorMessage } = response.topics[0]!.partitions[0]!;
       return [errorByCode(errorCode), errorMessage];
     };
@@ -232,7 +220,10 @@ describe("DescribeProducers", () => {
     const open = { producerId: 8, sequence: 0, isTransactional: true, timestamp: 2_000 };
     await rig.append("orders", batch(open), { origin: "coordinator" });
     const request = { topics: [{ name: "orders", partitionIndexes: [0, 1] }] };
-    const response = await rig.call(describeProducersApi(rig), codec, { version: 0, request });
+    const response = await rig.call(describeProducersApi(rig), describeProducersCall, {
+      version: 0,
+      request,
+    });
     const [known, missing] = response.topics[0]!.partitions;
     assert.deepEqual(known!.activeProducers, [
       {

@@ -1,5 +1,6 @@
 // Fixtures for testing the record APIs: a broker stub whose partitions are real logs on a simulated
 // disk, called through the codecs.
+import type { ApiCall } from "@naru/connection";
 import type { ErrorName } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
@@ -12,14 +13,7 @@ import { image as partitionImage } from "../partition/partition.fixture.ts";
 import { Partition } from "../partition/partition.ts";
 import { Replicas } from "../partition/replicas.ts";
 import { TopicCounters } from "../partition/topic-counters.ts";
-import {
-  call,
-  testContext,
-  topicId,
-  withBroker,
-  withTopic,
-  type ClientCodec,
-} from "./api.fixture.ts";
+import { call, testContext, topicId, withBroker, withTopic } from "./api.fixture.ts";
 import type { AnyApi, RequestContext } from "./api.ts";
 import type { ApiBroker } from "./api-broker.ts";
 import { RootLogger } from "./root-logger.ts";
@@ -69,7 +63,7 @@ export interface RecordRig extends RecordBroker {
   /** Calls an API through the codecs, advancing virtual time until it responds. */
   call<Draft, Response>(
     api: AnyApi,
-    codec: ClientCodec<Draft, Response>,
+    codec: ApiCall<Draft, Response>,
     asked: { version: number; request: Draft },
   ): Promise<Response>;
 }

@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { codeOf } from "@naru/protocol";
-import * as creations from "@naru/protocol/messages/create-acls";
-import * as tokenCreations from "@naru/protocol/messages/create-delegation-token";
-import * as deletions from "@naru/protocol/messages/delete-acls";
-import * as descriptions from "@naru/protocol/messages/describe-acls";
-import * as tokenDescriptions from "@naru/protocol/messages/describe-delegation-token";
-import * as tokenExpirations from "@naru/protocol/messages/expire-delegation-token";
-import * as tokenRenewals from "@naru/protocol/messages/renew-delegation-token";
+import { createAclsCall } from "@naru/protocol/messages/create-acls";
+import { createDelegationTokenCall } from "@naru/protocol/messages/create-delegation-token";
+import { deleteAclsCall } from "@naru/protocol/messages/delete-acls";
+import { describeAclsCall } from "@naru/protocol/messages/describe-acls";
+import { describeDelegationTokenCall } from "@naru/protocol/messages/describe-delegation-token";
+import { expireDelegationTokenCall } from "@naru/protocol/messages/expire-delegation-token";
+import { renewDelegationTokenCall } from "@naru/protocol/messages/renew-delegation-token";
 
 import { createAcls, deleteAcls } from "../controller/alter-acls.ts";
 import { ControllerRig } from "../controller/controller.fixture.ts";
@@ -46,30 +46,24 @@ test("without an authorizer, the ACL APIs return SECURITY_DISABLED", async () =>
   });
   const disabled = { errorCode: codeOf("SECURITY_DISABLED") };
   for (const version of [1, 2, 3]) {
-    const described = await call(
-      describeAclsApi(broker),
-      {
-        encode: descriptions.encodeDescribeAclsRequest,
-        decode: descriptions.decodeDescribeAclsResponse,
-      },
-      { version, request: anyAcl },
-    );
+    const described = await call(describeAclsApi(broker), describeAclsCall, {
+      version,
+      request: anyAcl,
+    });
     assert.partialDeepStrictEqual(described, {
       ...disabled,
       errorMessage: "No Authorizer is configured on the broker",
     });
     const refusal = { ...disabled, errorMessage: "No Authorizer is configured." };
-    const created = await call(
-      createAclsApi(broker),
-      { encode: creations.encodeCreateAclsRequest, decode: creations.decodeCreateAclsResponse },
-      { version, request: { creations: [acl, acl] } },
-    );
+    const created = await call(createAclsApi(broker), createAclsCall, {
+      version,
+      request: { creations: [acl, acl] },
+    });
     assert.deepEqual(created.results, [refusal, refusal]);
-    const deleted = await call(
-      deleteAclsApi(broker),
-      { encode: deletions.encodeDeleteAclsRequest, decode: deletions.decodeDeleteAclsResponse },
-      { version, request: { filters: [anyAcl] } },
-    );
+    const deleted = await call(deleteAclsApi(broker), deleteAclsCall, {
+      version,
+      request: { filters: [anyAcl] },
+    });
     assert.deepEqual(deleted.filterResults, [{ ...refusal, matchingAcls: [] }]);
   }
 });
@@ -77,46 +71,33 @@ test("without an authorizer, the ACL APIs return SECURITY_DISABLED", async () =>
 test("without authentication, delegation token requests are rejected", async () => {
   const errorCode = codeOf("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED");
   const hmac = new Uint8Array([1]);
-  const described = await call(
-    describeDelegationTokenApi(),
-    {
-      encode: tokenDescriptions.encodeDescribeDelegationTokenRequest,
-      decode: tokenDescriptions.decodeDescribeDelegationTokenResponse,
-    },
-    { version: 3, request: { owners: null } },
-  );
+  const described = await call(describeDelegationTokenApi(), describeDelegationTokenCall, {
+    version: 3,
+    request: { owners: null },
+  });
   assert.deepEqual(described, { errorCode, tokens: [], throttleTimeMs: 0 });
-  const renewed = await call(
-    renewDelegationTokenApi(),
-    {
-      encode: tokenRenewals.encodeRenewDelegationTokenRequest,
-      decode: tokenRenewals.decodeRenewDelegationTokenResponse,
-    },
-    { version: 2, request: { hmac, renewPeriodMs: 1 } },
-  );
+  const renewed = await call(renewDelegationTokenApi(), renewDelegationTokenCall, {
+    version: 2,
+    request: { hmac, renewPeriodMs: 1 },
+  });
   assert.deepEqual(renewed, { errorCode, expiryTimestampMs: -1, throttleTimeMs: 0 });
-  const expired = await call(
-    expireDelegationTokenApi(),
-    {
-      encode: tokenExpirations.encodeExpireDelegationTokenRequest,
-      decode: tokenExpirations.decodeExpireDelegationTokenResponse,
-    },
-    { version: 1, request: { hmac, expiryTimePeriodMs: 1 } },
-  );
+  const expired = await call(expireDelegationTokenApi(), expireDelegationTokenCall, {
+    version: 1,
+    request: { hmac, expiryTimePeriodMs: 1 },
+  });
   assert.deepEqual(expired, { errorCode, expiryTimestampMs: -1, throttleTimeMs: 0 });
 });
 
 test("a rejected CreateDelegationToken returns the owner, and from version 3 the requester", async () => {
-  const codec = {
-    encode: tokenCreations.encodeCreateDelegationTokenRequest,
-    decode: tokenCreations.decodeCreateDelegationTokenResponse,
-  };
   const request = { renewers: [], maxLifetimeMs: -1 };
-  const own = await call(createDelegationTokenApi(), codec, { version: 1, request });
+  const own = await call(createDelegationTokenApi(), createDelegationTokenCall, {
+    version: 1,
+    request,
+  });
   assert.equal(own.errorCode, codeOf("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"));
   assert.deepEqual([own.principalType, own.principalName], ["User", "ANONYMOUS"]);
   const owner = { ownerPrincipalType: "User", ownerPrincipalName: "ann" };
-  const another = await call(createDelegationTokenApi(), codec, {
+  const another = await call(createDelegationTokenApi(), createDelegationTokenCall, {
     version: 3,
     request: { ...request, ...owner },
   });

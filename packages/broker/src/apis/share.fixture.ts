@@ -1,13 +1,9 @@
 // A partition leader with real logs on a simulated disk, a scripted share coordinator, and members
 // that call the share APIs through the codecs.
 import { errorByCode } from "@naru/protocol";
+import { shareAcknowledgeCall } from "@naru/protocol/messages/share-acknowledge";
 import {
-  decodeShareAcknowledgeResponse,
-  encodeShareAcknowledgeRequest,
-} from "@naru/protocol/messages/share-acknowledge";
-import {
-  decodeShareFetchResponse,
-  encodeShareFetchRequest,
+  shareFetchCall,
   type ShareFetchRequestDraft,
   type ShareFetchResponse,
 } from "@naru/protocol/messages/share-fetch";
@@ -161,7 +157,6 @@ export class Member {
 
   /** Sends a ShareFetch without advancing the clock. */
   send(fields: Partial<ShareFetchRequestDraft> = {}, version = 2): Promise<ShareFetchResponse> {
-    const codec = { encode: encodeShareFetchRequest, decode: decodeShareFetchResponse };
     const limits = { maxWaitMs: 500, minBytes: 1, maxRecords: 500, batchSize: 500 };
     const request = {
       ...this.#header(),
@@ -170,7 +165,7 @@ export class Member {
       forgottenTopicsData: [],
       ...fields,
     };
-    return call(this.#bound(shareFetchApi(this.#rig)), codec, { version, request });
+    return call(this.#bound(shareFetchApi(this.#rig)), shareFetchCall, { version, request });
   }
 
   async fetch(fields: Partial<ShareFetchRequestDraft> = {}): Promise<string> {
@@ -182,10 +177,12 @@ export class Member {
     batches: AcknowledgementBatch[],
     fields: { isRenewAck?: boolean; shareSessionEpoch?: number } = {},
   ): Promise<string> {
-    const codec = { encode: encodeShareAcknowledgeRequest, decode: decodeShareAcknowledgeResponse };
     const request = { ...this.#header(), topics: topicsOf(0, ...batches), ...fields };
     const api = this.#bound(shareAcknowledgeApi(this.#rig));
-    const { errorCode, responses } = await this.#rig.call(api, codec, { version: 2, request });
+    const { errorCode, responses } = await this.#rig.call(api, shareAcknowledgeCall, {
+      version: 2,
+      request,
+    });
     return errorByCode(errorCode || responses[0]!.partitions[0]!.errorCode);
   }
 
