@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { suite, test } from "node:test";
 
 import { RecordBatchBuilder } from "@naru/protocol";
+import { produceCall } from "@naru/protocol/messages/produce";
 
 import { DATA_DIR } from "./crash-workload.ts";
-import { codecs } from "./test-client.ts";
 import { inWorld, type World } from "./world.ts";
 
 const place = { topic: "balances", partition: 0 };
@@ -88,7 +88,7 @@ suite("the log cleaner in a broker", () => {
       builder.append({ timestamp: 0, key: null, value: Buffer.from("v") });
       const partitionData = [{ index: 0, records: builder.build() }];
       const request = { acks: -1, timeoutMs: 0, topicData: [{ name: "balances", partitionData }] };
-      const { responses } = await world.client.wire.call(codecs.produce, request, 12);
+      const { responses } = await world.client.wire.call(produceCall, request, 12);
       const { errorCode, recordErrors } = responses[0]!.partitionResponses[0]!;
       assert.equal(errorCode, 87);
       assert.deepEqual(

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
-import { groupCodecs } from "./group-client.ts";
-import { TransactionalClient, transactionCodecs } from "./transactional-client.ts";
+import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
+import { findCoordinatorCall } from "@naru/protocol/messages/find-coordinator";
+import { TransactionalClient } from "./transactional-client.ts";
 import { inWorld } from "./world.ts";
 
 const TRANSACTIONS = 1;
@@ -15,20 +16,20 @@ describe("FindCoordinator", () => {
     inWorld(async ({ client }) => {
       for (let version = KEYS_SINCE_VERSION; version <= 6; version += 1) {
         const request = { keyType: TRANSACTIONS, coordinatorKeys: [] };
-        const response = await client.wire.call(groupCodecs.find, request, version);
+        const response = await client.wire.call(findCoordinatorCall, request, version);
         assert.deepEqual(response.coordinators, []);
       }
     }));
 
   test("sets errorMessage to NONE in a successful single-key response", () =>
     inWorld(async ({ client }) => {
-      const response = await client.wire.call(groupCodecs.find, { key: "g", keyType: 0 }, 2);
+      const response = await client.wire.call(findCoordinatorCall, { key: "g", keyType: 0 }, 2);
       assert.deepEqual([response.errorCode, response.errorMessage], [0, "NONE"]);
     }));
 
   test("rejects an unknown key type with INVALID_REQUEST", () =>
     inWorld(async ({ client }) => {
-      const response = await client.wire.call(groupCodecs.find, {
+      const response = await client.wire.call(findCoordinatorCall, {
         keyType: 7,
         coordinatorKeys: ["k"],
       });
@@ -48,7 +49,7 @@ describe("AddPartitionsToTxn", () => {
         await producer.init();
         const { producerId, producerEpoch } = producer;
         const response = await client.wire.call(
-          transactionCodecs.addPartitions,
+          addPartitionsToTxnCall,
           {
             v3AndBelowTransactionalId: "t",
             v3AndBelowProducerId: producerId,

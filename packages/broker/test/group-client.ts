@@ -1,66 +1,16 @@
 // A test client that sends group coordinator requests to a broker, one request per method.
-import { apis, errorByCode, type ErrorName } from "@naru/protocol";
-import {
-  decodeDeleteGroupsResponse,
-  encodeDeleteGroupsRequest,
-} from "@naru/protocol/messages/delete-groups";
-import {
-  decodeDescribeGroupsResponse,
-  encodeDescribeGroupsRequest,
-} from "@naru/protocol/messages/describe-groups";
-import {
-  decodeFindCoordinatorResponse,
-  encodeFindCoordinatorRequest,
-} from "@naru/protocol/messages/find-coordinator";
-import { decodeHeartbeatResponse, encodeHeartbeatRequest } from "@naru/protocol/messages/heartbeat";
-import {
-  decodeJoinGroupResponse,
-  encodeJoinGroupRequest,
-} from "@naru/protocol/messages/join-group";
-import {
-  decodeLeaveGroupResponse,
-  encodeLeaveGroupRequest,
-} from "@naru/protocol/messages/leave-group";
-import {
-  decodeListGroupsResponse,
-  encodeListGroupsRequest,
-} from "@naru/protocol/messages/list-groups";
-import {
-  decodeOffsetCommitResponse,
-  encodeOffsetCommitRequest,
-} from "@naru/protocol/messages/offset-commit";
-import {
-  decodeOffsetFetchResponse,
-  encodeOffsetFetchRequest,
-} from "@naru/protocol/messages/offset-fetch";
-import {
-  decodeSyncGroupResponse,
-  encodeSyncGroupRequest,
-} from "@naru/protocol/messages/sync-group";
+import { errorByCode, type ErrorName } from "@naru/protocol";
+import { deleteGroupsCall } from "@naru/protocol/messages/delete-groups";
+import { describeGroupsCall } from "@naru/protocol/messages/describe-groups";
+import { findCoordinatorCall } from "@naru/protocol/messages/find-coordinator";
+import { heartbeatCall } from "@naru/protocol/messages/heartbeat";
+import { joinGroupCall } from "@naru/protocol/messages/join-group";
+import { leaveGroupCall } from "@naru/protocol/messages/leave-group";
+import { listGroupsCall } from "@naru/protocol/messages/list-groups";
+import { offsetCommitCall } from "@naru/protocol/messages/offset-commit";
+import { offsetFetchCall } from "@naru/protocol/messages/offset-fetch";
+import { syncGroupCall } from "@naru/protocol/messages/sync-group";
 import type { WireClient } from "./wire-client.ts";
-
-const of = <Encode, Decode, Name extends keyof typeof apis>(
-  name: Name,
-  encode: Encode,
-  decode: Decode,
-): { api: (typeof apis)[Name]; encode: Encode; decode: Decode } => ({
-  api: apis[name],
-  encode,
-  decode,
-});
-
-export const groupCodecs = {
-  find: of("FindCoordinator", encodeFindCoordinatorRequest, decodeFindCoordinatorResponse),
-  join: of("JoinGroup", encodeJoinGroupRequest, decodeJoinGroupResponse),
-  sync: of("SyncGroup", encodeSyncGroupRequest, decodeSyncGroupResponse),
-  heartbeat: of("Heartbeat", encodeHeartbeatRequest, decodeHeartbeatResponse),
-  leave: of("LeaveGroup", encodeLeaveGroupRequest, decodeLeaveGroupResponse),
-  commit: of("OffsetCommit", encodeOffsetCommitRequest, decodeOffsetCommitResponse),
-  fetch: of("OffsetFetch", encodeOffsetFetchRequest, decodeOffsetFetchResponse),
-  describe: of("DescribeGroups", encodeDescribeGroupsRequest, decodeDescribeGroupsResponse),
-  list: of("ListGroups", encodeListGroupsRequest, decodeListGroupsResponse),
-  delete: of("DeleteGroups", encodeDeleteGroupsRequest, decodeDeleteGroupsResponse),
-};
 
 const text = new TextEncoder();
 const KEYS_SINCE_VERSION = 4;
@@ -84,7 +34,7 @@ export class GroupClient {
   async find(groupId: string, version = 6): Promise<{ error: ErrorName; nodeId: number }> {
     const isBatch = version >= KEYS_SINCE_VERSION;
     const request = isBatch ? { keyType: 0, coordinatorKeys: [groupId] } : { key: groupId };
-    const response = await this.#wire.call(groupCodecs.find, request, version);
+    const response = await this.#wire.call(findCoordinatorCall, request, version);
     const { errorCode, nodeId } = isBatch ? response.coordinators[0]! : response;
     return { error: errorByCode(errorCode), nodeId };
   }
@@ -93,7 +43,7 @@ export class GroupClient {
     const protocols = [{ name: "range", metadata: text.encode("m") }];
     const timeouts = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 20_000 };
     const request = { groupId, memberId, protocolType: "consumer", protocols, ...timeouts };
-    const response = await this.#wire.call(groupCodecs.join, request, version);
+    const response = await this.#wire.call(joinGroupCall, request, version);
     const { generationId } = response;
     return { error: errorByCode(response.errorCode), memberId: response.memberId, generationId };
   }
@@ -102,7 +52,7 @@ export class GroupClient {
     const assignments = [{ memberId, assignment: text.encode(`all of ${generationId}`) }];
     const protocol = { protocolType: "consumer", protocolName: "range" };
     const request = { groupId, memberId, generationId, assignments, ...protocol };
-    const response = await this.#wire.call(groupCodecs.sync, request, version);
+    const response = await this.#wire.call(syncGroupCall, request, version);
     if (response.errorCode !== 0) return errorByCode(response.errorCode);
     return new TextDecoder().decode(response.assignment);
   }
@@ -110,13 +60,13 @@ export class GroupClient {
   async heartbeat(groupId: string, who: Joined, version = 4): Promise<ErrorName> {
     const { memberId, generationId } = who;
     const request = { groupId, memberId, generationId };
-    return errorByCode((await this.#wire.call(groupCodecs.heartbeat, request, version)).errorCode);
+    return errorByCode((await this.#wire.call(heartbeatCall, request, version)).errorCode);
   }
 
   async leave(groupId: string, { memberId }: Joined, version = 5): Promise<ErrorName> {
     const isNamed = version >= NAMED_LEAVERS_SINCE_VERSION;
     const request = isNamed ? { groupId, members: [{ memberId }] } : { groupId, memberId };
-    const response = await this.#wire.call(groupCodecs.leave, request, version);
+    const response = await this.#wire.call(leaveGroupCall, request, version);
     return errorByCode(response.members[0]?.errorCode ?? response.errorCode);
   }
 
@@ -131,7 +81,7 @@ export class GroupClient {
     const named = what.topicId === undefined ? { name: what.topic } : { topicId: what.topicId };
     const topics = [{ ...named, partitions: [partition] }];
     const request = { groupId, memberId, generationIdOrMemberEpoch: generationId, topics };
-    const response = await this.#wire.call(groupCodecs.commit, request, version);
+    const response = await this.#wire.call(offsetCommitCall, request, version);
     return errorByCode(response.topics[0]!.partitions[0]!.errorCode);
   }
 
@@ -146,7 +96,7 @@ export class GroupClient {
     const request = isBatch
       ? { groups: [{ groupId, topics }] }
       : { groupId, topics: [{ name: topic, partitionIndexes: [0] }] };
-    const response = await this.#wire.call(groupCodecs.fetch, request, version);
+    const response = await this.#wire.call(offsetFetchCall, request, version);
     const group = isBatch ? response.groups[0]! : response;
     if (group.errorCode !== 0) return errorByCode(group.errorCode);
     const { errorCode, committedOffset } = group.topics[0]!.partitions[0]!;
@@ -155,16 +105,16 @@ export class GroupClient {
 
   async state(groupId: string, version = 6): Promise<string> {
     const request = { groups: [groupId] };
-    return (await this.#wire.call(groupCodecs.describe, request, version)).groups[0]!.groupState;
+    return (await this.#wire.call(describeGroupsCall, request, version)).groups[0]!.groupState;
   }
 
   async list(version = 5): Promise<string[]> {
-    const response = await this.#wire.call(groupCodecs.list, {}, version);
+    const response = await this.#wire.call(listGroupsCall, {}, version);
     return response.groups.map(({ groupId }) => groupId);
   }
 
   async delete(groupId: string, version = 2): Promise<ErrorName> {
-    const response = await this.#wire.call(groupCodecs.delete, { groupsNames: [groupId] }, version);
+    const response = await this.#wire.call(deleteGroupsCall, { groupsNames: [groupId] }, version);
     return errorByCode(response.results[0]!.errorCode);
   }
 }

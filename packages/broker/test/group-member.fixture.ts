@@ -1,7 +1,9 @@
 // Behaviour shared by simulated members of both group protocols. A member heartbeats, fetches and
 // commits, and randomly pauses, crashes or leaves.
 import { errorByCode, type ErrorName } from "@naru/protocol";
-import { GroupClient, groupCodecs } from "./group-client.ts";
+import { offsetCommitCall } from "@naru/protocol/messages/offset-commit";
+import { offsetFetchCall } from "@naru/protocol/messages/offset-fetch";
+import { GroupClient } from "./group-client.ts";
 import {
   GROUP,
   HEARTBEAT_MS,
@@ -139,7 +141,7 @@ export abstract class GroupMember implements Owner {
     const topics = [{ name: topic, partitions: [{ partitionIndex, committedOffset }] }];
     const request = { groupId: GROUP, memberId, generationIdOrMemberEpoch: epoch, topics };
     const response = await this.world.withTimeout(
-      client.wire.call(groupCodecs.commit, request as never, 9),
+      client.wire.call(offsetCommitCall, request as never, 9),
     );
     return errorByCode(response.topics[0]!.partitions[0]!.errorCode);
   }
@@ -148,7 +150,7 @@ export abstract class GroupMember implements Owner {
     const topics = [{ name: TOPIC, partitionIndexes: [partitionIndex] }];
     const request = { requireStable: true, groups: [{ groupId: GROUP, topics }] };
     const response = await this.world.withTimeout(
-      client.wire.call(groupCodecs.fetch, request as never, 9),
+      client.wire.call(offsetFetchCall, request as never, 9),
     );
     const [group] = response.groups;
     if (group?.errorCode !== 0) throw new RetriableError("the offsets are not available yet");

@@ -4,15 +4,18 @@ import assert from "node:assert/strict";
 import { Reader, Writer, errorByCode } from "@naru/protocol";
 import {
   consumerGroupHeartbeatCall,
-  decodeConsumerGroupHeartbeatResponse,
-  encodeConsumerGroupHeartbeatRequest,
+  type ConsumerGroupHeartbeatRequestDraft,
+  type ConsumerGroupHeartbeatResponse,
 } from "@naru/protocol/messages/consumer-group-heartbeat";
 import {
   decodeConsumerProtocolAssignment,
   encodeConsumerProtocolAssignment,
 } from "@naru/protocol/messages/consumer-protocol-assignment";
 import { encodeConsumerProtocolSubscription } from "@naru/protocol/messages/consumer-protocol-subscription";
-import { groupCodecs } from "./group-client.ts";
+import { heartbeatCall } from "@naru/protocol/messages/heartbeat";
+import { joinGroupCall } from "@naru/protocol/messages/join-group";
+import { leaveGroupCall } from "@naru/protocol/messages/leave-group";
+import { syncGroupCall } from "@naru/protocol/messages/sync-group";
 import { RetriableError, GroupMember } from "./group-member.fixture.ts";
 import { GROUP, SESSION_MS, type GroupWorld } from "./group-world.fixture.ts";
 import type { TestClient } from "./test-client.ts";
@@ -85,8 +88,8 @@ export class ConsumerMember extends GroupMember {
 
   #send(
     client: TestClient,
-    what: Partial<Parameters<typeof encodeConsumerGroupHeartbeatRequest>[1]>,
-  ): Promise<ReturnType<typeof decodeConsumerGroupHeartbeatResponse>> {
+    what: Partial<ConsumerGroupHeartbeatRequestDraft>,
+  ): Promise<ConsumerGroupHeartbeatResponse> {
     const { memberId, epoch } = this.identity;
     const request = { groupId: GROUP, memberId, memberEpoch: epoch, ...what };
     return this.world.withTimeout(client.wire.call(consumerGroupHeartbeatCall, request, 1));
@@ -123,9 +126,7 @@ export class ClassicMember extends GroupMember {
     const sentAtMs = this.world.nowMs;
     const { memberId, epoch: generationId } = this.identity;
     const request = { groupId: GROUP, memberId, generationId };
-    const response = await this.world.withTimeout(
-      client.wire.call(groupCodecs.heartbeat, request, 4),
-    );
+    const response = await this.world.withTimeout(client.wire.call(heartbeatCall, request, 4));
     const error = errorByCode(response.errorCode);
     if (error === "NONE") return this.alive(sentAtMs);
     if (error === "REBALANCE_IN_PROGRESS") return this.#join(client);
@@ -134,7 +135,7 @@ export class ClassicMember extends GroupMember {
 
   protected async leaveGroup(client: TestClient): Promise<void> {
     const request = { groupId: GROUP, members: [{ memberId: this.#memberId }] };
-    await this.world.withTimeout(client.wire.call(groupCodecs.leave, request, 5));
+    await this.world.withTimeout(client.wire.call(leaveGroupCall, request, 5));
   }
 
   async #join(client: TestClient): Promise<void> {
@@ -147,7 +148,7 @@ export class ClassicMember extends GroupMember {
       protocolType: "consumer",
       protocols: [{ name: "range", metadata: subscription() }],
     };
-    const response = await this.#awaitRebalance(client.wire.call(groupCodecs.join, request, 9));
+    const response = await this.#awaitRebalance(client.wire.call(joinGroupCall, request, 9));
     const error = errorByCode(response.errorCode);
     if (error === "MEMBER_ID_REQUIRED") {
       this.#memberId = response.memberId;
@@ -174,7 +175,7 @@ export class ClassicMember extends GroupMember {
         assignment: assignmentOf(this.world, { place, count: members.length }),
       })),
     };
-    const response = await this.#awaitRebalance(client.wire.call(groupCodecs.sync, request, 5));
+    const response = await this.#awaitRebalance(client.wire.call(syncGroupCall, request, 5));
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") return this.#failed(error);
     this.own(namesIn(this.world, response.assignment), sentAtMs);

@@ -3,11 +3,12 @@
 import assert from "node:assert/strict";
 import { errorByCode } from "@naru/protocol";
 import { createPartitionsCall } from "@naru/protocol/messages/create-partitions";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import type { SimulatedRandom } from "@naru/runtime/simulated";
 import { ClassicMember, ConsumerMember } from "./group-members.fixture.ts";
 import type { GroupMember } from "./group-member.fixture.ts";
 import { GroupWorld } from "./group-world.fixture.ts";
-import { batchOf, codecs, type TestClient } from "./test-client.ts";
+import { batchOf, type TestClient } from "./test-client.ts";
 
 const STEPS = 40;
 const STEP_MS = 2_000;
@@ -138,10 +139,9 @@ class GroupSimulation {
   async #grow(): Promise<void> {
     const count = this.#world.topics.get("orders")!.partitionCount + 1;
     if (count > PARTITIONS_MAX) return;
-    const codec = createPartitionsCall;
     const topics = [{ name: "orders", count, assignments: null }];
     await this.#changed(async (client) => {
-      const response = await client.wire.call(codec, {
+      const response = await client.wire.call(createPartitionsCall, {
         topics,
         timeoutMs: 1_000,
         validateOnly: false,
@@ -156,7 +156,7 @@ class GroupSimulation {
       NO_ERROR.test(await ask(client)) ? true : undefined,
     );
     const topics = await world.retryUntilDone(async (client) => {
-      const response = await client.wire.call(codecs.metadata, { topics: null });
+      const response = await client.wire.call(metadataCall, { topics: null });
       return response.topics.filter(({ name }) => name === "orders" || name === "payments");
     });
     for (const { name, topicId, partitions } of topics) {

@@ -1,8 +1,14 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { deleteGroupsCall } from "@naru/protocol/messages/delete-groups";
+import { findCoordinatorCall } from "@naru/protocol/messages/find-coordinator";
+import { joinGroupCall } from "@naru/protocol/messages/join-group";
+import { listGroupsCall } from "@naru/protocol/messages/list-groups";
+import { metadataCall } from "@naru/protocol/messages/metadata";
+import { offsetCommitCall } from "@naru/protocol/messages/offset-commit";
+import { offsetFetchCall } from "@naru/protocol/messages/offset-fetch";
 import { connect } from "./crash-workload.ts";
-import { GroupClient, groupCodecs, type Joined } from "./group-client.ts";
-import { codecs } from "./test-client.ts";
+import { GroupClient, type Joined } from "./group-client.ts";
 import { inWorld, type World } from "./world.ts";
 
 const quick = { "group.initial.rebalance.delay.ms": 10, "offsets.topic.num.partitions": 3 };
@@ -21,7 +27,7 @@ async function joinAlone(client: GroupClient, groupId: string, version?: number)
 
 async function topicIdOf(world: World, topic: string): Promise<string> {
   const { wire } = await connect(world.sim, world.broker);
-  const response = await wire.call(codecs.metadata, { topics: [{ name: topic }] });
+  const response = await wire.call(metadataCall, { topics: [{ name: topic }] });
   return response.topics[0]!.topicId;
 }
 
@@ -36,7 +42,7 @@ describe("classic groups in a broker", () => {
       async (world) => {
         const client = await clientOf(world);
         assert.deepEqual(await client.find("g"), { error: "NONE", nodeId: 1 });
-        for (const version of versionsOf(groupCodecs.join)) {
+        for (const version of versionsOf(joinGroupCall)) {
           const groupId = `join ${version}`;
           const joined = await joinAlone(client, groupId, version);
           assert.deepEqual([joined.error, joined.generationId], ["NONE", 1], groupId);
@@ -49,14 +55,14 @@ describe("classic groups in a broker", () => {
             "UNKNOWN_MEMBER_ID",
           );
         }
-        const names = versionsOf(groupCodecs.join).map((version) => `join ${version}`);
-        for (const version of versionsOf(groupCodecs.list)) {
+        const names = versionsOf(joinGroupCall).map((version) => `join ${version}`);
+        for (const version of versionsOf(listGroupsCall)) {
           assert.deepEqual((await client.list(version)).toSorted(), names);
         }
-        for (const version of versionsOf(groupCodecs.delete)) {
+        for (const version of versionsOf(deleteGroupsCall)) {
           assert.equal(await client.delete(names[version]!, version), "NONE");
         }
-        for (const version of versionsOf(groupCodecs.find)) {
+        for (const version of versionsOf(findCoordinatorCall)) {
           assert.deepEqual(await client.find("g", version), { error: "NONE", nodeId: 1 });
         }
         await world.broker.close();
@@ -72,13 +78,13 @@ describe("classic groups in a broker", () => {
         await world.client.createTopic("orders");
         const topicId = await topicIdOf(world, "orders");
         await client.find("g");
-        for (const version of versionsOf(groupCodecs.commit)) {
+        for (const version of versionsOf(offsetCommitCall)) {
           const named = version >= 10 ? { topic: "orders", topicId } : { topic: "orders" };
           const offset = version * 100;
           assert.equal(await client.commit("g", { ...named, offset }, version), "NONE");
           assert.equal(await client.committed("g", { topic: "orders" }), offset);
         }
-        for (const version of versionsOf(groupCodecs.fetch)) {
+        for (const version of versionsOf(offsetFetchCall)) {
           const named = version >= 10 ? { topic: "orders", topicId } : { topic: "orders" };
           assert.equal(await client.committed("g", named, version), 1_000);
         }

@@ -2,8 +2,9 @@
 // calls.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { produceCall } from "@naru/protocol/messages/produce";
 import type { DiskCall, SimulatedDisk } from "@naru/runtime/simulated";
-import { batchOf, codecs } from "./test-client.ts";
+import { batchOf } from "./test-client.ts";
 import { inWorld, valuesOf, type World } from "./world.ts";
 
 const COUNT = 200;
@@ -21,7 +22,7 @@ async function sendToAll({ client }: World, value: string, timestamp: number): P
   const records = batchOf([value], { timestamp });
   const topic = { name: "orders", partitionData: indexes.map((index) => ({ index, records })) };
   const request = { acks: -1, timeoutMs: 30_000, topicData: [topic] };
-  const { responses } = await client.wire.call(codecs.produce, request, 12);
+  const { responses } = await client.wire.call(produceCall, request, 12);
   assert.ok(responses[0]!.partitionResponses.every(({ errorCode }) => errorCode === 0));
 }
 

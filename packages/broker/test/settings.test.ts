@@ -3,8 +3,10 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
 import { describeProducersCall } from "@naru/protocol/messages/describe-producers";
+import { incrementalAlterConfigsCall } from "@naru/protocol/messages/incremental-alter-configs";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import { orders } from "./crash-workload.ts";
-import { batchOf, codecs, type TestClient } from "./test-client.ts";
+import { batchOf, type TestClient } from "./test-client.ts";
 import { inWorld } from "./world.ts";
 
 const BROKER_RESOURCE = 4;
@@ -13,7 +15,10 @@ const SET = 0;
 async function setForAllBrokers(client: TestClient, name: string, value: string): Promise<string> {
   const configs = [{ name, configOperation: SET, value }];
   const resources = [{ resourceType: BROKER_RESOURCE, resourceName: "", configs }];
-  const response = await client.wire.call(codecs.alterConfigs, { resources, validateOnly: false });
+  const response = await client.wire.call(incrementalAlterConfigsCall, {
+    resources,
+    validateOnly: false,
+  });
   return errorByCode(response.responses[0]!.errorCode);
 }
 
@@ -59,7 +64,7 @@ describe("broker settings", () => {
       async ({ client, broker }) => {
         await client.createTopic("orders");
         assert.equal(await client.deleteTopic("orders"), "TOPIC_DELETION_DISABLED");
-        await client.wire.call(codecs.metadata, { topics: [{ name: "asked" }] });
+        await client.wire.call(metadataCall, { topics: [{ name: "asked" }] });
         assert.deepEqual([...(await client.topics()).keys()], ["orders"]);
         await broker.close();
       },

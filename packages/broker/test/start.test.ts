@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { startBroker } from "../src/server/start-broker.ts";
 import { DATA_DIR, machineOf, orders } from "./crash-workload.ts";
 import { WireClient } from "./wire-client.ts";
-import { TestClient, codecs } from "./test-client.ts";
+import { TestClient } from "./test-client.ts";
 import { inWorld } from "./world.ts";
 
 // Goal: a client never sees a cluster without brokers, or a topic without a leader.
@@ -22,7 +23,7 @@ test("a client that connects during startup gets its response once the broker is
 
       const starting = startBroker({ ...options, port: 9_092 });
       const early = await untilConnected();
-      const response = await early.call(codecs.metadata, { topics: null });
+      const response = await early.call(metadataCall, { topics: null });
       assert.equal(response.brokers.length, 1);
       assert.equal(response.topics[0]!.partitions[0]!.leaderId, 1);
       await (await starting).close();
@@ -51,7 +52,7 @@ test("a listener without a host advertises the machine's canonical host name", a
     const options = { runtime, dataDir: DATA_DIR, insecureListen: true, config };
     await using broker = await startBroker(options);
     const client = await WireClient.connect(sim.network, "broker:9092");
-    const { brokers } = await client.call(codecs.metadata, { topics: null });
+    const { brokers } = await client.call(metadataCall, { topics: null });
     const expected = advertised === "" ? "broker" : "proxy";
     assert.deepEqual(
       brokers.map(({ host, port }) => [host, port]),

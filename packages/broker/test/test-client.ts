@@ -13,18 +13,6 @@ import { produceCall } from "@naru/protocol/messages/produce";
 import type { Network } from "@naru/runtime";
 import { WireClient } from "./wire-client.ts";
 
-export const codecs = {
-  createTopics: createTopicsCall,
-  deleteTopics: deleteTopicsCall,
-  deleteRecords: deleteRecordsCall,
-  fetch: fetchCall,
-  alterConfigs: incrementalAlterConfigsCall,
-  initProducerId: initProducerIdCall,
-  listOffsets: listOffsetsCall,
-  metadata: metadataCall,
-  produce: produceCall,
-};
-
 /** The newest version of Produce and Fetch that identifies topics by name. */
 const VERSION_WITH_NAMES = 12;
 const TOPIC_RESOURCE = 2;
@@ -68,13 +56,13 @@ export class TestClient {
     const { partitions: numPartitions = 1, configs = {} } = options;
     const entries = Object.entries(configs).map(([key, value]) => ({ name: key, value }));
     const topic = { name, numPartitions, replicationFactor: 1, assignments: [], configs: entries };
-    const response = await this.wire.call(codecs.createTopics, { topics: [topic] });
+    const response = await this.wire.call(createTopicsCall, { topics: [topic] });
     return errorByCode(response.topics[0]!.errorCode);
   }
 
   async deleteTopic(name: string): Promise<ErrorName> {
     const request = { topics: [{ name, topicId: ZERO_UUID }], timeoutMs: 0 };
-    const response = await this.wire.call(codecs.deleteTopics, request);
+    const response = await this.wire.call(deleteTopicsCall, request);
     return errorByCode(response.responses[0]!.errorCode);
   }
 
@@ -85,7 +73,7 @@ export class TestClient {
   ): Promise<{ error: ErrorName; baseOffset: number }> {
     const topic = { name, partitionData: [{ index, records }] };
     const request = { acks, timeoutMs: 0, topicData: [topic] };
-    const response = await this.wire.call(codecs.produce, request, VERSION_WITH_NAMES);
+    const response = await this.wire.call(produceCall, request, VERSION_WITH_NAMES);
     const { errorCode, baseOffset } = response.responses[0]!.partitionResponses[0]!;
     return { error: errorByCode(errorCode), baseOffset };
   }
@@ -98,7 +86,7 @@ export class TestClient {
   ): Promise<FetchedLog> {
     const asked = { partition, fetchOffset, partitionMaxBytes: 1_048_576 };
     const response = await this.wire.call(
-      codecs.fetch,
+      fetchCall,
       {
         maxWaitMs: options.maxWaitMs ?? 0,
         minBytes: options.minBytes ?? 1,
@@ -141,7 +129,7 @@ export class TestClient {
   /** Sends ListOffsets. Timestamp -2 returns the earliest offset, and -1 the latest. */
   async offset({ topic: name, partition }: TopicPartition, timestamp: number): Promise<number> {
     const asked = { partitionIndex: partition, timestamp };
-    const response = await this.wire.call(codecs.listOffsets, {
+    const response = await this.wire.call(listOffsetsCall, {
       replicaId: -1,
       topics: [{ name, partitions: [asked] }],
     });
@@ -152,7 +140,7 @@ export class TestClient {
     { topic: name, partition }: TopicPartition,
     offset: number,
   ): Promise<ErrorName> {
-    const response = await this.wire.call(codecs.deleteRecords, {
+    const response = await this.wire.call(deleteRecordsCall, {
       topics: [{ name, partitions: [{ partitionIndex: partition, offset }] }],
       timeoutMs: 0,
     });
@@ -163,20 +151,20 @@ export class TestClient {
     const configs = [{ name: key, configOperation: SET, value }];
     const resource = { resourceType: TOPIC_RESOURCE, resourceName: name, configs };
     const request = { resources: [resource], validateOnly: false };
-    const response = await this.wire.call(codecs.alterConfigs, request);
+    const response = await this.wire.call(incrementalAlterConfigsCall, request);
     return errorByCode(response.responses[0]!.errorCode);
   }
 
   async initProducerId(): Promise<number> {
     const request = { transactionalId: null, transactionTimeoutMs: 0 };
-    const response = await this.wire.call(codecs.initProducerId, request);
+    const response = await this.wire.call(initProducerIdCall, request);
     if (response.errorCode !== 0) throw new Error(errorByCode(response.errorCode));
     return response.producerId;
   }
 
   /** Returns the partition count of each topic. */
   async topics(): Promise<Map<string, number>> {
-    const response = await this.wire.call(codecs.metadata, { topics: null });
+    const response = await this.wire.call(metadataCall, { topics: null });
     return new Map(response.topics.map(({ name, partitions }) => [name ?? "", partitions.length]));
   }
 

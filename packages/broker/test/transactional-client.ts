@@ -8,22 +8,15 @@ import {
 } from "@naru/protocol";
 import { addOffsetsToTxnCall } from "@naru/protocol/messages/add-offsets-to-txn";
 import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
-import { describeProducersCall } from "@naru/protocol/messages/describe-producers";
 import { endTxnCall } from "@naru/protocol/messages/end-txn";
+import { fetchCall } from "@naru/protocol/messages/fetch";
+import { findCoordinatorCall } from "@naru/protocol/messages/find-coordinator";
+import { initProducerIdCall } from "@naru/protocol/messages/init-producer-id";
+import { offsetFetchCall } from "@naru/protocol/messages/offset-fetch";
+import { produceCall } from "@naru/protocol/messages/produce";
 import { txnOffsetCommitCall } from "@naru/protocol/messages/txn-offset-commit";
-import { writeTxnMarkersCall } from "@naru/protocol/messages/write-txn-markers";
-import { groupCodecs } from "./group-client.ts";
-import { codecs, type TopicPartition } from "./test-client.ts";
+import type { TopicPartition } from "./test-client.ts";
 import type { WireClient } from "./wire-client.ts";
-
-export const transactionCodecs = {
-  addPartitions: addPartitionsToTxnCall,
-  addOffsets: addOffsetsToTxnCall,
-  end: endTxnCall,
-  commitOffsets: txnOffsetCommitCall,
-  writeMarkers: writeTxnMarkersCall,
-  producers: describeProducersCall,
-};
 
 /** The API versions that one generation of clients uses. */
 export interface ClientVersions {
@@ -62,7 +55,7 @@ export class TransactionalClient {
     await this.#find();
     const response = await this.#untilReady(async () => {
       const request = { transactionalId, transactionTimeoutMs };
-      return await this.#wire.call(codecs.initProducerId, request, 5);
+      return await this.#wire.call(initProducerIdCall, request, 5);
     });
     if (response.errorCode !== 0) throw new Error(errorByCode(response.errorCode));
     this.producerId = response.producerId;
@@ -82,7 +75,7 @@ export class TransactionalClient {
       timeoutMs: 1_000,
       topicData: [topic],
     };
-    const response = await this.#wire.call(codecs.produce, request, produce);
+    const response = await this.#wire.call(produceCall, request, produce);
     const { errorCode, baseOffset } = response.responses[0]!.partitionResponses[0]!;
     const error = errorByCode(errorCode);
     if (error === "NONE") {
@@ -105,7 +98,7 @@ export class TransactionalClient {
   async addPartition({ topic: name, partition }: TopicPartition): Promise<ErrorName> {
     const response = await this.#untilReady(async () => {
       const { resultsByTopicV3AndBelow } = await this.#wire.call(
-        transactionCodecs.addPartitions,
+        addPartitionsToTxnCall,
         {
           v3AndBelowTransactionalId: this.#transactionalId,
           v3AndBelowProducerId: this.producerId,
@@ -124,7 +117,7 @@ export class TransactionalClient {
     const { producerId, producerEpoch } = this;
     const transactionalId = this.#transactionalId;
     const request = { transactionalId, producerId, producerEpoch, groupId };
-    const response = await this.#wire.call(transactionCodecs.addOffsets, request, 1);
+    const response = await this.#wire.call(addOffsetsToTxnCall, request, 1);
     return errorByCode(response.errorCode);
   }
 
@@ -133,7 +126,7 @@ export class TransactionalClient {
     const { producerId, producerEpoch } = this;
     const partition = { partitionIndex: 0, committedOffset, committedMetadata: null };
     const response = await this.#wire.call(
-      transactionCodecs.commitOffsets,
+      txnOffsetCommitCall,
       {
         transactionalId: this.#transactionalId,
         groupId,
@@ -152,7 +145,7 @@ export class TransactionalClient {
       const transactionalId = this.#transactionalId;
       const committed = outcome === "commit";
       const request = { transactionalId, producerId, producerEpoch, committed };
-      return await this.#wire.call(transactionCodecs.end, request, this.versions.end);
+      return await this.#wire.call(endTxnCall, request, this.versions.end);
     });
     if (response.errorCode === 0 && response.producerEpoch !== -1) {
       this.producerId = response.producerId;
@@ -165,7 +158,7 @@ export class TransactionalClient {
   async #find(): Promise<void> {
     const request = { keyType: TRANSACTIONS, coordinatorKeys: [this.#transactionalId] };
     await this.#untilReady(async () => {
-      const response = await this.#wire.call(groupCodecs.find, request);
+      const response = await this.#wire.call(findCoordinatorCall, request);
       return response.coordinators[0]!;
     });
   }
@@ -229,7 +222,7 @@ async function fetchCommitted(
   const topics = [{ topic, partitions: [asked] }];
   const { maxWaitMs } = how;
   const request = { maxWaitMs, minBytes: 1, isolationLevel: READ_COMMITTED, topics };
-  const response = await wire.call(codecs.fetch, request, 12);
+  const response = await wire.call(fetchCall, request, 12);
   const { abortedTransactions, records, lastStableOffset, highWatermark } =
     response.responses[0]!.partitions[0]!;
   const aborted = (abortedTransactions ?? []).map(({ producerId, firstOffset }) => ({
@@ -266,7 +259,7 @@ function committedValues(
 export async function stableOffset(wire: WireClient, groupId: string): Promise<number | ErrorName> {
   const topics = [{ name: "orders", partitionIndexes: [0] }];
   const request = { groups: [{ groupId, topics }], requireStable: true };
-  const response = await wire.call(groupCodecs.fetch, request, 9);
+  const response = await wire.call(offsetFetchCall, request, 9);
   const { errorCode, committedOffset } = response.groups[0]!.topics[0]!.partitions[0]!;
   return errorCode === 0 ? committedOffset : errorByCode(errorCode);
 }

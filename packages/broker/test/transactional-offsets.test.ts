@@ -2,9 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { errorByCode, ONE_UUID } from "@naru/protocol";
 import { consumerGroupHeartbeatCall } from "@naru/protocol/messages/consumer-group-heartbeat";
+import { metadataCall } from "@naru/protocol/messages/metadata";
+import { txnOffsetCommitCall } from "@naru/protocol/messages/txn-offset-commit";
 import { GroupClient } from "./group-client.ts";
-import { codecs } from "./test-client.ts";
-import { stableOffset, TransactionalClient, transactionCodecs } from "./transactional-client.ts";
+import { stableOffset, TransactionalClient } from "./transactional-client.ts";
 import { inWorld } from "./world.ts";
 
 const config = { "transaction.state.log.num.partitions": 1, "offsets.topic.num.partitions": 1 };
@@ -14,7 +15,7 @@ test("TxnOffsetCommit v6 identifies topics by id, and returns more specific grou
     async ({ client }) => {
       const { wire } = client;
       await client.createTopic("orders");
-      const { topics } = await wire.call(codecs.metadata, { topics: null });
+      const { topics } = await wire.call(metadataCall, { topics: null });
       const producer = new TransactionalClient(wire);
       await producer.init();
       await new GroupClient(wire).find("g");
@@ -32,7 +33,7 @@ test("TxnOffsetCommit v6 identifies topics by id, and returns more specific grou
           ...member,
           topics: topicIds.map((topicId) => ({ name: "orders", topicId, partitions })),
         };
-        const response = await wire.call(transactionCodecs.commitOffsets, request, version);
+        const response = await wire.call(txnOffsetCommitCall, request, version);
         if (version >= 6)
           assert.deepEqual(
             response.topics.map(({ topicId }) => topicId),

@@ -1,16 +1,17 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode } from "@naru/protocol";
+import { describeProducersCall } from "@naru/protocol/messages/describe-producers";
+import { listOffsetsCall } from "@naru/protocol/messages/list-offsets";
+import { writeTxnMarkersCall } from "@naru/protocol/messages/write-txn-markers";
 import { connect } from "./crash-workload.ts";
 import { GroupClient } from "./group-client.ts";
-import { codecs } from "./test-client.ts";
 import {
   TransactionalClient,
   newVersions,
   oldVersions,
   readCommitted,
   stableOffset,
-  transactionCodecs,
 } from "./transactional-client.ts";
 import type { WireClient } from "./wire-client.ts";
 import { inWorld, type World } from "./world.ts";
@@ -52,7 +53,7 @@ function transactionTest(name: string, script: (world: World) => Promise<void>, 
 
 async function producersOf(wire: WireClient) {
   const request = { topics: [{ name: "orders", partitionIndexes: [0] }] };
-  const response = await wire.call(transactionCodecs.producers, request);
+  const response = await wire.call(describeProducersCall, request);
   return response.topics[0]!.partitions[0]!.activeProducers;
 }
 
@@ -274,7 +275,7 @@ describe("WriteTxnMarkers", () => {
         transactionResult: false,
         topics: [{ name: "orders", partitionIndexes: [0, 7] }],
       };
-      const response = await wire.call(transactionCodecs.writeMarkers, { markers: [marker] });
+      const response = await wire.call(writeTxnMarkersCall, { markers: [marker] });
       const { producerId, topics } = response.markers[0]!;
       assert.equal(producerId, 4_000);
       assert.deepEqual(
@@ -288,15 +289,12 @@ describe("WriteTxnMarkers", () => {
         ],
       );
       assert.deepEqual((await readCommitted(wire, orders)).values, ["plain"]);
-      const again = await wire.call(transactionCodecs.writeMarkers, {
+      const again = await wire.call(writeTxnMarkersCall, {
         markers: [{ ...marker, producerEpoch: -1 }],
       });
       const refused = again.markers[0]!.topics[0]!.partitions[0]!.errorCode;
       assert.equal(errorByCode(refused), "UNKNOWN_SERVER_ERROR", "the producer epoch is invalid");
-      assert.deepEqual(
-        (await wire.call(transactionCodecs.writeMarkers, { markers: [] })).markers,
-        [],
-      );
+      assert.deepEqual((await wire.call(writeTxnMarkersCall, { markers: [] })).markers, []);
     },
     { "transaction.partition.verification.enable": "false" },
   );
@@ -313,7 +311,7 @@ describe("WriteTxnMarkers", () => {
       transactionVersion: 2,
       topics: [{ name: "__consumer_offsets", partitionIndexes: [0, 1, 2] }],
     };
-    const response = await wire.call(transactionCodecs.writeMarkers, { markers: [marker] });
+    const response = await wire.call(writeTxnMarkersCall, { markers: [marker] });
     for (const { errorCode } of response.markers[0]!.topics[0]!.partitions) {
       assert.equal(errorByCode(errorCode), "NONE");
     }
@@ -331,7 +329,7 @@ describe("ListOffsets", () => {
       const partitions = [{ partitionIndex: 0, timestamp: -1 }];
       const topics = [{ name: "orders", partitions }];
       const request = { replicaId: -1, isolationLevel, topics };
-      return (await wire.call(codecs.listOffsets, request)).topics[0]!.partitions[0]!.offset;
+      return (await wire.call(listOffsetsCall, request)).topics[0]!.partitions[0]!.offset;
     };
     assert.deepEqual([await end(0), await end(1)], [3, 1]);
     await producer.end("commit");

@@ -3,21 +3,20 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { errorByCode, type ErrorName } from "@naru/protocol";
+import { addOffsetsToTxnCall } from "@naru/protocol/messages/add-offsets-to-txn";
+import { addPartitionsToTxnCall } from "@naru/protocol/messages/add-partitions-to-txn";
 import { describeConfigsCall } from "@naru/protocol/messages/describe-configs";
 import { describeTransactionsCall } from "@naru/protocol/messages/describe-transactions";
+import { endTxnCall } from "@naru/protocol/messages/end-txn";
+import { findCoordinatorCall } from "@naru/protocol/messages/find-coordinator";
+import { initProducerIdCall } from "@naru/protocol/messages/init-producer-id";
 import {
   listTransactionsCall,
   type ListTransactionsRequestDraft,
 } from "@naru/protocol/messages/list-transactions";
+import { metadataCall } from "@naru/protocol/messages/metadata";
 import { connect } from "./crash-workload.ts";
-import { groupCodecs } from "./group-client.ts";
-import { codecs } from "./test-client.ts";
-import {
-  TransactionalClient,
-  oldVersions,
-  readCommitted,
-  transactionCodecs,
-} from "./transactional-client.ts";
+import { TransactionalClient, oldVersions, readCommitted } from "./transactional-client.ts";
 import type { WireClient } from "./wire-client.ts";
 import { inWorld, type World } from "./world.ts";
 
@@ -44,7 +43,11 @@ function versionsOf({ api }: { api: { minVersion: number; maxVersion: number } }
 async function find(wire: WireClient, key: string, version: number): Promise<ErrorName> {
   const isBatch = version >= KEYS_SINCE_VERSION;
   const keys = isBatch ? { coordinatorKeys: [key] } : { key };
-  const response = await wire.call(groupCodecs.find, { keyType: TRANSACTIONS, ...keys }, version);
+  const response = await wire.call(
+    findCoordinatorCall,
+    { keyType: TRANSACTIONS, ...keys },
+    version,
+  );
   return errorByCode((isBatch ? response.coordinators[0]! : response).errorCode);
 }
 
@@ -87,7 +90,7 @@ describe("the __transaction_state topic", () => {
     const wire = await wireOf(world);
     assert.equal(await stateOf(wire, "t"), "NOT_COORDINATOR");
     assert.deepEqual(await list(wire, {}), []);
-    for (const version of versionsOf(groupCodecs.find).slice(1)) {
+    for (const version of versionsOf(findCoordinatorCall).slice(1)) {
       assert.equal(await find(wire, "t", version), "NONE", `FindCoordinator ${version}`);
     }
     const resources = [
@@ -104,7 +107,7 @@ describe("the __transaction_state topic", () => {
     assert.equal(values.get("segment.bytes"), "104857600");
     assert.equal(values.get("unclean.leader.election.enable"), "false");
     assert.equal(values.get("min.insync.replicas"), "1");
-    const { topics } = await wire.call(codecs.metadata, {
+    const { topics } = await wire.call(metadataCall, {
       topics: [{ name: "__transaction_state" }],
     });
     assert.deepEqual([topics[0]!.partitions.length, topics[0]!.isInternal], [3, true]);
@@ -126,7 +129,7 @@ describe("the __transaction_state topic", () => {
       const wire = await wireOf(world);
       assert.equal(await find(wire, "t", 6), "NONE");
       const request = { transactionalId: "t", transactionTimeoutMs: 1_000 };
-      const response = await wire.call(codecs.initProducerId, request, 5);
+      const response = await wire.call(initProducerIdCall, request, 5);
       assert.equal(errorByCode(response.errorCode), "NONE");
     },
     { "transaction.state.log.min.isr": 2 },
@@ -137,7 +140,7 @@ describe("transactions", () => {
   brokerTest("begin and end in every API version", async (world) => {
     const wire = await wireOf(world);
     await world.client.createTopic("orders");
-    for (const version of versionsOf(transactionCodecs.end)) {
+    for (const version of versionsOf(endTxnCall)) {
       const id = `end ${version}`;
       const producer = new TransactionalClient(wire, id, { ...oldVersions, end: version });
       await producer.init();
@@ -148,23 +151,21 @@ describe("transactions", () => {
     }
     // The markers are written after EndTxn has returned.
     await world.sim.clock.after(100);
-    const init = codecs.initProducerId;
     const request = { transactionalId: "end 5", transactionTimeoutMs: 60_000 };
-    for (const version of versionsOf(init).filter((each) => each <= 5)) {
-      const response = await wire.call(init, request, version);
+    for (const version of versionsOf(initProducerIdCall).filter((each) => each <= 5)) {
+      const response = await wire.call(initProducerIdCall, request, version);
       assert.deepEqual(
         [errorByCode(response.errorCode), response.producerEpoch],
         ["NONE", version + 2],
       );
     }
-    const { addOffsets } = transactionCodecs;
-    const { producerId, producerEpoch } = await wire.call(init, request, 5);
+    const { producerId, producerEpoch } = await wire.call(initProducerIdCall, request, 5);
     const who = { transactionalId: "end 5", producerId, producerEpoch, groupId: "g" };
     // No FindCoordinator was sent for the group, so __consumer_offsets does not exist yet.
-    for (const version of versionsOf(addOffsets)) {
-      const response = await wire.call(addOffsets, who, version);
+    for (const version of versionsOf(addOffsetsToTxnCall)) {
+      const response = await wire.call(addOffsetsToTxnCall, who, version);
       assert.equal(errorByCode(response.errorCode), "NONE", `AddOffsetsToTxn ${version}`);
-      const fenced = await wire.call(addOffsets, { ...who, producerEpoch: 0 }, version);
+      const fenced = await wire.call(addOffsetsToTxnCall, { ...who, producerEpoch: 0 }, version);
       const expected = version < 2 ? "INVALID_PRODUCER_EPOCH" : "PRODUCER_FENCED";
       assert.equal(errorByCode(fenced.errorCode), expected, `AddOffsetsToTxn ${version}`);
     }
@@ -181,7 +182,7 @@ describe("transactions", () => {
         const topics = [{ name: "orders", partitions }];
         const { producerId, producerEpoch } = producer;
         const response = await wire.call(
-          transactionCodecs.addPartitions,
+          addPartitionsToTxnCall,
           version < 4
             ? {
                 v3AndBelowTransactionalId: "t",
@@ -197,7 +198,7 @@ describe("transactions", () => {
         return topic!.resultsByPartition.map((each) => errorByCode(each.partitionErrorCode));
       };
       const refused = ["OPERATION_NOT_ATTEMPTED", "UNKNOWN_TOPIC_OR_PARTITION"];
-      for (const version of versionsOf(transactionCodecs.addPartitions)) {
+      for (const version of versionsOf(addPartitionsToTxnCall)) {
         assert.deepEqual(await add(version, [0, 9]), refused, `AddPartitionsToTxn ${version}`);
         assert.equal((await stateOf(wire, "t")).split(" ")[0], version === 0 ? "Empty" : "Ongoing");
         assert.deepEqual(await add(version, [0]), ["NONE"], `AddPartitionsToTxn ${version}`);
@@ -215,8 +216,7 @@ describe("transactions", () => {
     const verify = { transactionalId: "t", producerId, producerEpoch, verifyOnly: true, topics };
     const transactions = [verify, { ...verify, transactionalId: "nobody" }];
     const ask = async (): Promise<ErrorName[]> => {
-      const { addPartitions } = transactionCodecs;
-      const response = await wire.call(addPartitions, { transactions }, 5);
+      const response = await wire.call(addPartitionsToTxnCall, { transactions }, 5);
       return response.resultsByTransaction.map(({ topicResults }) =>
         errorByCode(topicResults[0]!.resultsByPartition[0]!.partitionErrorCode),
       );

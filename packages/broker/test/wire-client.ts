@@ -1,5 +1,6 @@
 // A minimal protocol client for broker tests. It uses one connection, and expects responses in
 // order.
+import type { ApiCall } from "@naru/connection";
 import {
   Reader,
   Writer,
@@ -8,13 +9,6 @@ import {
   type ApiDefinition,
 } from "@naru/protocol";
 import type { Connection, Network, Receiver } from "@naru/runtime";
-
-/** The request encoder and response decoder of an API. */
-export interface Codec<RequestDraft, Response> {
-  readonly api: ApiDefinition;
-  readonly encode: (writer: Writer, request: RequestDraft, version: number) => void;
-  readonly decode: (reader: Reader, version: number) => Response;
-}
 
 interface Waiting {
   answered(frame: Uint8Array): void;
@@ -51,11 +45,11 @@ export class WireClient implements Receiver {
    * first.
    */
   call<RequestDraft, Response>(
-    { api, encode, decode }: Codec<RequestDraft, Response>,
+    call: ApiCall<RequestDraft, Response>,
     request: RequestDraft,
-    version = api.maxStableVersion,
+    version = call.api.maxStableVersion,
   ): Promise<Response> {
-    this.#send(api, version, (writer) => encode(writer, request, version));
+    this.#send(call.api, version, (writer) => call.encode(writer, request, version));
     return new Promise((resolve, reject) => {
       if (this.isClosed) reject(new Error("the connection is closed"));
       this.#waiting.push({
@@ -63,20 +57,11 @@ export class WireClient implements Receiver {
         answered: (frame) => {
           const reader = new Reader(frame);
           reader.int32("correlation id");
-          if (responseHeaderVersion(api, version) === 1) reader.skipTags();
-          resolve(decode(reader, version));
+          if (responseHeaderVersion(call.api, version) === 1) reader.skipTags();
+          resolve(call.decode(reader, version));
         },
       });
     });
-  }
-
-  /** Sends a request that has no response, such as Produce with acks=0. */
-  tell<RequestDraft>(
-    { api, encode }: Pick<Codec<RequestDraft, unknown>, "api" | "encode">,
-    request: RequestDraft,
-    version = api.maxStableVersion,
-  ): void {
-    this.#send(api, version, (writer) => encode(writer, request, version));
   }
 
   close(): void {

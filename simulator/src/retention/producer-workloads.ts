@@ -1,5 +1,5 @@
 import { errorByCode, RecordBatchBuilder } from "@naru/protocol";
-import { codecs } from "../../../packages/broker/test/test-client.ts";
+import { produceCall } from "@naru/protocol/messages/produce";
 import { WireClient } from "../../../packages/broker/test/wire-client.ts";
 import { SEGMENT_MS } from "./log-model.ts";
 import { HOUR_MS, isPast, isWithin, type RetentionWorkload, type Scenario } from "./scenario.ts";
@@ -98,7 +98,7 @@ async function produce({ kafka, cluster }: Scenario, records: Uint8Array): Promi
 
   const topicData = [{ name: TOPIC, partitionData: [{ index: 0, records }] }];
   const request = { acks: -1, timeoutMs: 30_000, topicData };
-  const { responses } = await wire.call(codecs.produce, request, PRODUCE_VERSION);
+  const { responses } = await wire.call(produceCall, request, PRODUCE_VERSION);
   wire.close();
 
   const { errorCode, baseOffset } = responses[0]!.partitionResponses[0]!;
