@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
-import { deferred } from "@naru/runtime";
+import { deferred, describeThrown } from "@naru/runtime";
 import fc from "fast-check";
 import { SOURCE_LIMIT, thrownValues, values } from "@naru/harness/simulation/arbitrary-failures";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
@@ -48,19 +48,22 @@ for (const [mode, options] of Object.entries(modes)) {
     ));
 }
 
-test("a caller gets an error reply, whatever the handler throws", () =>
+test("a caller gets the name and message of whatever the handler throws", () =>
   besideBroker(1, async (_sim, kafka) => {
-    const all = fc.sample(thrownValues, { seed: 32, numRuns: 100 });
+    const distinct = new Set(fc.sample(thrownValues, { seed: 32, numRuns: 100 }));
+    const all = Array.from(distinct, (makeThrown) => makeThrown());
     await using listeners = new KafkaListeners(kafka);
     listeners.listen("t", { groupId: "g", reply: true }, (index) => {
-      throw all[Number(index)]!();
+      throw all[Number(index)];
     });
     await listeners.start();
     const template = new KafkaTemplate(kafka);
-    for (const index of all.keys()) {
-      const reply = template.sendAndReceive("t", null, String(index));
-      await assert.rejects(reply, ({ name }: Error) => name !== "TimeoutError");
-    }
+    await Promise.all(
+      all.map((thrown, index) => {
+        const { name, message } = describeThrown(thrown);
+        return assert.rejects(template.sendAndReceive("t", null, String(index)), { name, message });
+      }),
+    );
   }));
 
 const batchValues = ["a", "b", "c", "d", "e"];

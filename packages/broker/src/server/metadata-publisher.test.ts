@@ -193,24 +193,25 @@ describe("MetadataPublisher", () => {
         await create("orders");
         await publisher.whenPublished(data.controller.image.offset);
         const partition = replicas.byName("orders", 0)!;
-        const responses: string[] = [];
+        const responsesByAppend: string[][] = [];
         const deleted = remove("orders");
         while (replicas.byName("orders", 0) !== undefined) {
-          if (partition.isLeader) {
+          for (const requiredAcks of partition.isLeader ? ([-1, 1] as const) : []) {
+            const responses: string[] = [];
+            responsesByAppend.push(responses);
             const done = (error: string): void => void responses.push(error);
-            partition.append({ bytes: batch(), requiredAcks: -1, origin: "client", done });
-            partition.append({ bytes: batch(), requiredAcks: 1, origin: "client", done });
+            partition.append({ bytes: batch(), requiredAcks, origin: "client", done });
           }
           await sim.clock.after(0.7);
         }
         await deleted;
         await publisher.whenPublished(data.controller.image.offset);
         await sim.clock.after(200);
-        assert.ok(responses.length > 0);
-        assert.equal(responses.length % 2, 0, "every append completes");
+        const responseCounts = new Set(responsesByAppend.map(({ length }) => length));
+        assert.deepEqual(responseCounts, new Set([1]), "every append completes exactly once");
         const known = ["NONE", "NOT_LEADER_OR_FOLLOWER", "KAFKA_STORAGE_ERROR"];
         assert.deepEqual(
-          responses.filter((response) => !known.includes(response)),
+          responsesByAppend.flat().filter((response) => !known.includes(response)),
           [],
         );
         const directories = sim.disk.list("/data").map(({ name }) => name);

@@ -20,6 +20,14 @@ const grouped = (builder: StreamsBuilder) => builder.stream(topics.left).groupBy
 const inputs = inputLists(12).map((list) =>
   list.map((input) => ({ ...input, side: "left" as const })),
 );
+const shortInputs = fc.array(
+  fc.record({
+    key: fc.constantFrom("k", "k", "k", "other", null),
+    value: fc.constantFrom("a", "b", "", null),
+    timestamp: fc.nat(5),
+  }),
+  { minLength: 2, maxLength: 6 },
+);
 
 /** The rows of a table. A row's timestamp is the highest among its records. */
 class Rows extends Map<string, { value: string; timestamp: number }> {
@@ -37,20 +45,28 @@ for (const [name, options, absent] of [
   ["without a cache", NO_CACHE, "^"],
 ] as const) {
   test(`${name}, an aggregate drops null keys and values, and its timestamp never decreases`, () => {
-    const property = fc.property(inputs, (list) => {
-      const topology = new DrivenTopology((builder) => {
-        const table = grouped(builder).aggregate(() => "^", append);
-        captureChanges(table, String);
-      }, options).pipe(...list);
+    // The cases share a topology, which is expensive to build. Each case has its own keys.
+    const topology = new DrivenTopology((builder) => {
+      const table = grouped(builder).aggregate(() => "^", append);
+      captureChanges(table, String);
+    }, options);
+    let caseCount = 0;
+
+    const property = fc.property(shortInputs, (records) => {
+      caseCount += 1;
+      const list = records.map((each) => ({ ...each, key: each.key && each.key + caseCount }));
+      const droppedBefore = topology.droppedCount;
+      topology.pipe(...list);
+
       const rows = new Rows();
       const valid = list.filter(({ key, value }) => key !== null && value !== null);
       assert.deepEqual(
         topology.changes(),
         valid.map(({ key, value, timestamp }) => rows.append(key!, value, timestamp, absent)),
       );
-      assert.equal(topology.droppedCount, list.length - valid.length);
+      assert.equal(topology.droppedCount - droppedBefore, list.length - valid.length);
     });
-    fc.assert(property, { numRuns: 5 });
+    fc.assert(property, { numRuns: 100 });
   });
 
   test(`${name}, a record updates each hopping window that contains it and is still open`, () => {
