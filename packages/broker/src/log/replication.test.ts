@@ -3,7 +3,7 @@ import { test } from "node:test";
 
 import { RecordBatch } from "@naru/protocol";
 
-import { LogRig, batch } from "./log.fixture.ts";
+import { DIRECTORY, LogRig, batch } from "./log.fixture.ts";
 
 async function follow(
   rig: LogRig,
@@ -125,6 +125,27 @@ for (const segmentBytes of [1_000_000, 300]) {
     }
   });
 }
+
+test("a clean shutdown writes current indexes and producer state if the only change was a truncation", async () => {
+  const config = { indexIntervalBytes: 100 };
+  const bytes = await (await aLeader()).readAll();
+  const closedFollower = async (records: Uint8Array): Promise<LogRig> => {
+    const rig = await LogRig.open({ config });
+    await follow(rig, records);
+    await rig.log.close({ clean: true });
+    return rig;
+  };
+  const filesOf = ({ disk }: LogRig) =>
+    new Map(disk.list(DIRECTORY).map((file) => [file.name, file.bytes]));
+
+  const { disk } = await closedFollower(bytes);
+  const truncated = await LogRig.open({ disk, config, cleanShutdown: true, recoveryPoint: 20 });
+  await truncated.log.truncateTo(10);
+  const kept = await truncated.readAll();
+  await truncated.log.close({ clean: true });
+
+  assert.deepEqual(filesOf(truncated), filesOf(await closedFollower(kept)));
+});
 
 test("truncateFullyAndStartAt discards all records, epochs and producer state", async () => {
   const rig = await aLeader();
