@@ -1,15 +1,13 @@
-import * as fs from "node:fs";
-import * as path from "node:path";
 import {
   apacheKafkaMissing,
   javaArgs,
   kafkaVersion,
 } from "@naru/harness/apache-kafka/installation";
-import { formatStorage, kafkaNodeArguments, randomUuid } from "@naru/harness/apache-kafka/launcher";
+import { randomUuid } from "@naru/harness/apache-kafka/launcher";
+import { prepareKafka } from "@naru/harness/apache-kafka/server";
 import { newDirectory } from "@naru/harness/temp-directories";
-import { freePort } from "@naru/harness/ports";
 import { output } from "@naru/harness/processes";
-import type { Contestant, MeasuredBroker, StartOptions } from "./measured-broker.ts";
+import type { Contestant } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
 
 /** The JVM flags that Kafka's start scripts use. */
@@ -40,11 +38,6 @@ export type RunTool = (className: string, words: readonly string[]) => Promise<s
 export const runTool: RunTool = (className, words) =>
   output("java", toolArgs(className, words), { limitMs: TOOL_LIMIT_MS });
 
-/** Returns the `java` arguments that start a Kafka node from a properties file. */
-export function serverArgs(properties: string): string[] {
-  return kafkaNodeArguments(properties, { heap: SERVER_HEAP, tuning: tuning() });
-}
-
 function tuning(): string[] {
   // A killed JVM leaves its native libraries and performance counters in the temporary directory.
   return [...JVM_FLAGS, `-Djava.io.tmpdir=${newDirectory("bench-java")}`, "-XX:-UsePerfData"];
@@ -55,40 +48,9 @@ export const apacheKafka: Contestant = {
   name: "Apache Kafka",
   version: `Apache Kafka ${kafkaVersion}: KRaft, ${SERVER_HEAP}, the flags of its own script; acks=all means page cache`,
   missing: apacheKafkaMissing,
-  spawn: spawnKafka,
+  async spawn(options) {
+    const launch = { clusterId: CLUSTER_ID, heap: SERVER_HEAP, tuning: tuning() };
+    const { command, words, ...place } = await prepareKafka({ ...options, ...launch });
+    return spawnBroker([command, ...words], place);
+  },
 };
-
-async function spawnKafka(options: StartOptions = {}): Promise<MeasuredBroker> {
-  const { directory = newDirectory("bench-kafka"), port = await freePort() } = options;
-  const properties = path.join(newDirectory("bench-properties"), "server.properties");
-  const settings = { ...serverSettings(directory, port, await freePort()), ...options.settings };
-  const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
-  fs.writeFileSync(properties, lines.join(""));
-  if (!fs.existsSync(path.join(directory, "meta.properties"))) {
-    const flags = settings["process.roles"] === "broker" ? [] : ["--standalone"];
-    await formatStorage(properties, { clusterId: CLUSTER_ID, flags });
-  }
-  const words = serverArgs(properties);
-  return spawnBroker(["java", ...words], { port, directory });
-}
-
-function serverSettings(
-  directory: string,
-  port: number,
-  controllerPort: number,
-): Record<string, string> {
-  return {
-    "process.roles": "broker,controller",
-    "node.id": "1",
-    listeners: `PLAINTEXT://127.0.0.1:${port},CONTROLLER://127.0.0.1:${controllerPort}`,
-    "advertised.listeners": `PLAINTEXT://127.0.0.1:${port}`,
-    "controller.listener.names": "CONTROLLER",
-    "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
-    "log.dirs": directory,
-    "offsets.topic.replication.factor": "1",
-    "transaction.state.log.replication.factor": "1",
-    "transaction.state.log.min.isr": "1",
-    "share.coordinator.state.topic.replication.factor": "1",
-    "share.coordinator.state.topic.min.isr": "1",
-  };
-}

@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import * as path from "node:path";
+import { repository } from "@naru/harness/brokers/naru";
+import { setFlags } from "@naru/harness/brokers/settings";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { freePort } from "@naru/harness/ports";
 import type { Contestant } from "./measured-broker.ts";
 import { spawnBroker } from "./spawned-broker.ts";
-
-const repository = path.join(import.meta.dirname, "..", "..", "..");
 
 /** Returns Naru, started through `bin/naru` as users start it. `settings` override the defaults. */
 export function naru(
@@ -24,9 +24,7 @@ export function naru(
       const directory = options.directory ?? newDirectory("bench-naru");
       const port = options.port ?? (await freePort());
       const words = ["start", "--data-dir", directory, "--port", String(port)];
-      for (const [key, value] of Object.entries({ ...settings, ...options.settings })) {
-        words.push("--set", `${key}=${value}`);
-      }
+      words.push(...setFlags({ ...settings, ...options.settings }));
       const place = { port, directory, env: options.env ?? {} };
       return spawnBroker([path.join(checkout, "bin", "naru"), ...words], place);
     },

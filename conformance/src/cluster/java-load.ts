@@ -4,7 +4,8 @@ import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
 import { javaArgs } from "@naru/harness/apache-kafka/installation";
-import { eventually, PATIENCE_MS, writeProperties } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { writeProperties } from "@naru/harness/brokers/settings";
 import { RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 

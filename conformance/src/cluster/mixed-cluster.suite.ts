@@ -1,13 +1,12 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { startController, type Controller } from "@naru/broker";
+import { startController } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { formatStorage, kafkaNodeArguments } from "@naru/harness/apache-kafka/launcher";
+import { prepareKafka } from "@naru/harness/apache-kafka/server";
 import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
 import { startNaru } from "@naru/harness/brokers/naru";
-import type { RunningBroker } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { newDirectory } from "@naru/harness/temp-directories";
@@ -47,7 +46,9 @@ export const mixedCluster: Suite = {
       "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
     };
     const ours = { settings, directory: newDirectory("naru"), port: await freePort() };
-    const starts = [() => startNaru(ours), await formatTheirs(controller)];
+    const { clusterId } = controller;
+    const theirs = await prepareKafka({ clusterId, settings: { ...settings, "node.id": "2" } });
+    const starts = [() => startNaru(ours), () => startBrokerProcess(theirs)];
     await using running = new AsyncDisposableStack();
     const brokers = await Promise.all(starts.map(async (start) => running.use(await start())));
     await using kafka = new Kafka({
@@ -125,30 +126,4 @@ async function untilAllInSync(kafka: Kafka): Promise<void> {
     assert.ok(topics.every(({ partitions }) => partitions.every(({ isr }) => isr.length === 2)));
     return true;
   });
-}
-
-/** Formats a data directory for an Apache Kafka broker, and returns a function that starts it. */
-async function formatTheirs({
-  host,
-  port: controllerPort,
-  clusterId,
-}: Controller): Promise<() => Promise<RunningBroker>> {
-  const directory = newDirectory("apache-kafka");
-  const port = await freePort();
-  const properties = path.join(newDirectory("properties"), "server.properties");
-  const settings = {
-    ...coordinatorSettings,
-    "process.roles": "broker",
-    "node.id": "2",
-    listeners: `PLAINTEXT://127.0.0.1:${port}`,
-    "advertised.listeners": `PLAINTEXT://127.0.0.1:${port}`,
-    "controller.listener.names": "CONTROLLER",
-    "controller.quorum.bootstrap.servers": `${host}:${controllerPort}`,
-    "log.dirs": directory,
-  };
-  const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
-  fs.writeFileSync(properties, lines.join(""));
-  await formatStorage(properties, { clusterId });
-  const start = kafkaNodeArguments(properties, { heap: "-Xms256M -Xmx1G" });
-  return () => startBrokerProcess({ command: "java", words: start, port, directory });
 }

@@ -1,6 +1,7 @@
 import * as path from "node:path";
 import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
 import { naruCommand } from "@naru/harness/brokers/naru";
+import { setFlags } from "@naru/harness/brokers/settings";
 import type { RunningBroker, StartOptions, Target } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
@@ -62,11 +63,8 @@ export class RestartableCluster implements AsyncDisposable {
         "listener.security.protocol.map":
           "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT",
       };
-      const words = Object.entries(settings).flatMap(([key, value]) => [
-        "--set",
-        `${key}=${value}`,
-      ]);
-      return { port, reached, directory: settings["log.dirs"], words: ["start", ...words] };
+      const words = ["start", ...setFlags(settings)];
+      return { port, reached, directory: settings["log.dirs"], words };
     };
     const controller = await place(CONTROLLER, "CONTROLLER", { "process.roles": "controller" });
     const ofBrokers = {

@@ -4,14 +4,9 @@ import { Kafka } from "@naru/client";
 import { kafkaVersion, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { formatStorage, randomUuid } from "@naru/harness/apache-kafka/launcher";
 import { startKafka } from "@naru/harness/apache-kafka/server";
-import {
-  eventually,
-  MixedNodes,
-  PATIENCE_MS,
-  valuesOf,
-  writeProperties,
-} from "@naru/harness/brokers/mixed-nodes";
+import { eventually, MixedNodes, PATIENCE_MS, valuesOf } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand, startNaru } from "@naru/harness/brokers/naru";
+import { writeProperties } from "@naru/harness/brokers/settings";
 import { apacheKafka, newerApacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import { silentLogger } from "@naru/runtime";

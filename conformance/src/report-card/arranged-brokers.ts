@@ -3,7 +3,7 @@ import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { formatStorage, kafkaNodeArguments, randomUuid } from "@naru/harness/apache-kafka/launcher";
 import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
-import { writeProperties } from "@naru/harness/brokers/mixed-nodes";
+import { writeProperties } from "@naru/harness/brokers/settings";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import type { RunningBroker, TargetName } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";

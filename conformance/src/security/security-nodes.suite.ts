@@ -7,6 +7,7 @@ import { silentLogger } from "@naru/runtime";
 import { kafkaNodeArguments } from "@naru/harness/apache-kafka/launcher";
 import { startBrokerProcess } from "@naru/harness/brokers/broker-process";
 import { naruCommand, repository } from "@naru/harness/brokers/naru";
+import { serverProperties } from "@naru/harness/brokers/settings";
 import type { RunningBroker, TargetName } from "@naru/harness/brokers/target";
 import { freePort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
@@ -85,8 +86,7 @@ async function startNode(target: TargetName, pair: BrokerPair): Promise<RunningB
     "controller.quorum.bootstrap.servers": controller,
     ...securityOf(pair),
   };
-  const lines = Object.entries(settings).map((entry) => entry.join("="));
-  const file = pair.keys.write(`${target}.properties`, lines.join("\n"));
+  const file = serverProperties(settings);
   const users = [256, 512].map((bits) => `-S SCRAM-SHA-${bits}=[name=node,password=secret]`);
   const format = [
     "format -t MkU3OEVBNTcwNTJENDM2Qg -r 4.0",

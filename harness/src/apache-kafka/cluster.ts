@@ -1,9 +1,8 @@
-import * as fs from "node:fs";
-import * as path from "node:path";
-import { startBrokerProcess } from "../brokers/broker-process.ts";
+import { type BrokerProcess, startBrokerProcess } from "../brokers/broker-process.ts";
 import { freePort } from "../ports.ts";
 import type { RunningBroker } from "../brokers/target.ts";
-import { formatStorage, kafkaNodeArguments, randomUuid } from "./launcher.ts";
+import { randomUuid } from "./launcher.ts";
+import { prepareKafka } from "./server.ts";
 
 const HEAP = "-Xms128M -Xmx384M";
 
@@ -12,52 +11,29 @@ const HEAP = "-Xms128M -Xmx384M";
  * cluster is disposed. The other brokers can be killed and restarted.
  */
 export class KafkaCluster implements AsyncDisposable {
-  readonly #properties: readonly string[];
-  readonly #directories: readonly string[];
-  readonly #ports: readonly number[];
+  readonly #commands: BrokerProcess[] = [];
   readonly #nodes: (RunningBroker | undefined)[] = [];
 
-  private constructor(at: { properties: string[]; directories: string[]; ports: number[] }) {
-    this.#properties = at.properties;
-    this.#directories = at.directories;
-    this.#ports = at.ports;
-  }
-
-  /** Starts three nodes with data directories under `directory`. `settings` apply to every node. */
-  static async start(
-    directory: string,
-    settings: Readonly<Record<string, string>> = {},
-  ): Promise<KafkaCluster> {
+  static async start(): Promise<KafkaCluster> {
+    const cluster = new KafkaCluster();
     const clusterId = randomUuid();
     const controllerPort = await freePort();
-    const at = { properties: [] as string[], directories: [] as string[], ports: [] as number[] };
     for (const nodeId of [1, 2, 3]) {
       const port = await freePort();
-      const data = path.join(directory, `node-${nodeId}`);
-      const file = path.join(directory, `node-${nodeId}.properties`);
-      const all = { ...nodeSettings(nodeId, port, controllerPort), "log.dirs": data, ...settings };
-      const lines = Object.entries(all).map(([key, value]) => `${key}=${value}\n`);
-      fs.writeFileSync(file, lines.join(""));
-      const kind = nodeId === 1 ? "--standalone" : "--no-initial-controllers";
-      await formatStorage(file, { clusterId, flags: [kind] });
-      at.properties.push(file);
-      at.directories.push(data);
-      at.ports.push(port);
+      const settings = nodeSettings(nodeId, port, controllerPort);
+      cluster.#commands.push(await prepareKafka({ clusterId, port, settings, heap: HEAP }));
     }
-    const cluster = new KafkaCluster(at);
+
     for (const nodeId of [1, 2, 3]) await cluster.startNode(nodeId);
     return cluster;
   }
 
   get bootstrap(): string {
-    return this.#ports.map((port) => `127.0.0.1:${port}`).join(",");
+    return this.#commands.map(({ port }) => `127.0.0.1:${port}`).join(",");
   }
 
   async startNode(nodeId: number): Promise<void> {
-    const index = nodeId - 1;
-    const words = kafkaNodeArguments(this.#properties[index]!, { heap: HEAP });
-    const [port, directory] = [this.#ports[index]!, this.#directories[index]!];
-    this.#nodes[index] = await startBrokerProcess({ command: "java", words, port, directory });
+    this.#nodes[nodeId - 1] = await startBrokerProcess(this.#commands[nodeId - 1]!);
   }
 
   /** Kills a node with SIGKILL. */
@@ -83,9 +59,6 @@ function nodeSettings(
     "process.roles": isController ? "broker,controller" : "broker",
     "node.id": String(nodeId),
     listeners: `PLAINTEXT://127.0.0.1:${port}${controller}`,
-    "advertised.listeners": `PLAINTEXT://127.0.0.1:${port}`,
-    "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT",
-    "controller.listener.names": "CONTROLLER",
     "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
     "broker.rack": `rack-${nodeId}`,
     "replica.selector.class": "org.apache.kafka.common.replica.RackAwareReplicaSelector",

@@ -1,6 +1,6 @@
-import * as fs from "node:fs";
 import * as path from "node:path";
 import { startBrokerProcess } from "../brokers/broker-process.ts";
+import { serverProperties, type Settings } from "../brokers/settings.ts";
 import type { RunningBroker } from "../brokers/target.ts";
 import { freePort } from "../ports.ts";
 import type { Need } from "../prerequisites.ts";
@@ -17,8 +17,6 @@ const resources = path.join(import.meta.dirname, "../../zookeeper-kafka");
 const LOGGING = `-Dlog4j.configuration=file:${path.join(resources, "log4j.properties")}`;
 const BROKER_IDS = [1, 2];
 const TIMEOUT_MS = 40_000;
-
-type Settings = Readonly<Record<string, string | number>>;
 
 /** Requires the jars of an Apache Kafka 2.x version. */
 export function zooKeeperKafka(version: string): Need {
@@ -51,7 +49,7 @@ export async function startZooKeeperCluster(
 }
 
 function startZooKeeper(version: string, port: number): RunningProcess {
-  const properties = propertiesFile({
+  const properties = serverProperties({
     dataDir: newDirectory("zookeeper"),
     clientPortAddress: "127.0.0.1",
     clientPort: port,
@@ -68,7 +66,7 @@ async function startBroker(
   settings: Settings,
 ): Promise<RunningBroker> {
   const [port, directory] = [await freePort(), newDirectory("apache-kafka")];
-  const properties = propertiesFile({
+  const properties = serverProperties({
     "broker.id": id,
     listeners: `PLAINTEXT://127.0.0.1:${port}`,
     "log.dirs": directory,
@@ -86,11 +84,4 @@ function untilComplete(broker: RunningBroker): Promise<number> {
     const { brokers, controllerId } = (await connection.ask(calls.metadata, 7, { topics: [] }))!;
     return brokers.length === BROKER_IDS.length && controllerId >= 0 ? controllerId : undefined;
   });
-}
-
-function propertiesFile(settings: Settings): string {
-  const file = path.join(newDirectory("properties"), "server.properties");
-  const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}\n`);
-  fs.writeFileSync(file, lines.join(""));
-  return file;
 }

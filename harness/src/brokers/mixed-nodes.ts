@@ -5,6 +5,7 @@ import { Kafka, type Admin } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { formatStorage, kafkaNodeArguments, randomUuid } from "../apache-kafka/launcher.ts";
 import { naruCommand } from "./naru.ts";
+import { type Settings, writeProperties } from "./settings.ts";
 import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import { lastLines, RunningProcess } from "../processes.ts";
@@ -16,7 +17,6 @@ export const PATIENCE_MS = 180_000;
 const JOINABLE = ["--feature", "streams.version=0"];
 
 export type Kind = "java" | "naru";
-type Settings = Readonly<Record<string, string | number>>;
 
 export interface NodesOptions {
   /** Number of controllers. Their ids start at 100. */
@@ -30,8 +30,6 @@ export interface NodesOptions {
   readonly isStatic?: boolean;
   readonly format?: readonly string[];
   readonly settings?: Settings;
-  /** Returns the arguments of `java` for a node. Default: a JVM that is tuned for fast startup. */
-  readonly server?: (propertiesFile: string) => string[];
 }
 
 const commonSettings: Settings = {
@@ -117,10 +115,10 @@ export class MixedNodes implements AsyncDisposable {
     flags: readonly string[] = [],
   ): RunningProcess {
     const file = `${this.dataDir(id)}.properties`;
-    const { version, server } = this.#options;
+    const { version } = this.#options;
     const child =
       kind === "java"
-        ? new RunningProcess("java", server?.(file) ?? kafkaNodeArguments(file, { version }))
+        ? new RunningProcess("java", kafkaNodeArguments(file, { version }))
         : new RunningProcess(naruCommand, ["start", "--config", file, ...flags]);
     this.kinds.set(id, kind);
     this.#running.set(id, child);
@@ -207,20 +205,6 @@ export class MixedNodes implements AsyncDisposable {
       ...settings,
     };
   }
-}
-
-export function writeProperties(
-  file: string,
-  settings: Readonly<Record<string, string | number | boolean>>,
-): string {
-  fs.mkdirSync(path.dirname(file), { recursive: true });
-  fs.writeFileSync(
-    file,
-    Object.entries(settings)
-      .map(([key, value]) => `${key}=${value}\n`)
-      .join(""),
-  );
-  return file;
 }
 
 /** Waits until every partition has a leader and a full ISR. */

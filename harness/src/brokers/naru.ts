@@ -3,6 +3,7 @@ import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import { startBrokerProcess } from "./broker-process.ts";
 import { RunningProcess } from "../processes.ts";
+import { type Settings, setFlags } from "./settings.ts";
 import type { RunningBroker, StartOptions, Target } from "./target.ts";
 
 /** The root of the checkout. */
@@ -31,14 +32,9 @@ export async function spawnNaru(options: { directory: string }): Promise<Running
   return new RunningProcess(naruCommand, startWords(options.directory, await freePort()));
 }
 
-function startWords(
-  directory: string,
-  port: number,
-  settings: Readonly<Record<string, string>> = {},
-): string[] {
+function startWords(directory: string, port: number, settings: Settings = {}): string[] {
   const words = ["start", "--data-dir", directory, "--port", String(port), "--log-level", "info"];
-  for (const [key, value] of Object.entries(settings)) words.push("--set", `${key}=${value}`);
-  return words;
+  return [...words, ...setFlags(settings)];
 }
 
 export const naruTarget: Target = { name: "naru", start: startNaru };

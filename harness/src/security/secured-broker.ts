@@ -2,6 +2,7 @@ import { Kafka, type AclBinding } from "@naru/client";
 import { startKafka } from "../apache-kafka/server.ts";
 import { naruCommand } from "../brokers/naru.ts";
 import { startBrokerProcess } from "../brokers/broker-process.ts";
+import { setFlags } from "../brokers/settings.ts";
 import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import type { RunningBroker, TargetName } from "../brokers/target.ts";
@@ -47,12 +48,7 @@ export async function startSecured(
     ...securitySettings(options),
   };
   const directory = newDirectory(target);
-  const words = [
-    "start",
-    "--data-dir",
-    directory,
-    ...Object.entries(settings).flatMap((pair) => ["--set", pair.join("=")]),
-  ];
+  const words = ["start", "--data-dir", directory, ...setFlags(settings)];
   const broker = await (target === "naru"
     ? startBrokerProcess({ command: naruCommand, words, port, directory })
     : startKafka({ port, directory, settings }));

@@ -24,8 +24,8 @@ export const clientFailover: Suite = {
   needs: [apacheKafka],
   limitMs: LIMIT_MS.all,
   checkLimitMs: LIMIT_MS.all,
-  async run({ check, directory, note, isLong }) {
-    await using cluster = await KafkaCluster.start(directory);
+  async run({ check, note, isLong }) {
+    await using cluster = await KafkaCluster.start();
     await using kafka = new Kafka({ bootstrapServers: cluster.bootstrap });
     const admin = kafka.admin();
     for (const name of ["numbers", "copies"]) {

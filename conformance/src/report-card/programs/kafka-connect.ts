@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { javaArgs, kafkaVersion } from "@naru/harness/apache-kafka/installation";
-import { writeProperties } from "@naru/harness/brokers/mixed-nodes";
+import { writeProperties } from "@naru/harness/brokers/settings";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
 import { broughtJars } from "../brought.ts";
