@@ -24,6 +24,9 @@ export function savedFiles(directory: string): string[] {
 /** The record after the gap in the `detached-segments` fixture starts with this text. */
 export const DETACHED_VALUE = "after the gap";
 
+/** The topic of the `emptied-replica` fixture that has no leader, and so cannot be read. */
+export const EMPTIED_TOPIC = "emptied";
+
 /** Returns a sorted description of the cluster's data as clients see it, with one fact per line. */
 export async function contentsOf(
   kafka: Kafka,
@@ -36,7 +39,7 @@ export async function contentsOf(
   };
   const topics = (await admin.listTopics())
     .map(({ name }) => name)
-    .filter((name) => !name.startsWith("__"));
+    .filter((name) => !name.startsWith("__") && name !== EMPTIED_TOPIC);
   for (const { name, topicId, partitions } of await admin.describeTopics(topics)) {
     add(
       "topic",

@@ -4,7 +4,12 @@ import { kafkaHomeVariables } from "../cluster/cli-session.ts";
 import type { StartOptions } from "./started-naru.ts";
 
 /** The fixtures that need Java, and that the `released-combined-node` suite opens. */
-export const COMBINED_FIXTURES = ["combined-node", "metadata-directory", "rebuilt-quorum"] as const;
+export const COMBINED_FIXTURES = [
+  "combined-node",
+  "metadata-directory",
+  "rebuilt-quorum",
+  "emptied-replica",
+] as const;
 
 type NodeOptions = Required<Pick<StartOptions, "address" | "words" | "env">>;
 

@@ -6,6 +6,7 @@ import * as path from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { after, test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import { startBroker } from "@naru/broker";
 import { Kafka, serdes, topic } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import { startMonitor, type LagHistory } from "@naru/monitor";
@@ -16,6 +17,7 @@ import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { repository } from "@naru/harness/brokers/naru";
 import { endAllProcesses, output } from "@naru/harness/processes";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
+import { bySize, sample, slow } from "@naru/harness/test-size";
 import { until } from "@naru/harness/waiting";
 import { copyLikeKubectl } from "../storage/kubectl-copy.ts";
 import {
@@ -41,6 +43,7 @@ import {
 import { COMBINED_FIXTURES } from "./combined-node.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { authorizerArgs, cidrAcls, metadataLevelOf } from "./metadata-levels.ts";
+import { resumesOutage } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { startNaru } from "./started-naru.ts";
 
@@ -78,6 +81,7 @@ const fixtures: Record<
     checks: [appendsAfterOldRecords, keepsDetachedSegment],
   },
   "foreign-key-join": { checks: [resumesForeignKeyJoin] },
+  "monitor-outage": { checks: [resumesOutage] },
 };
 
 after(() => {
@@ -86,7 +90,11 @@ after(() => {
 });
 
 const testdata = path.join(import.meta.dirname, "testdata");
-for (const archive of fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted()) {
+const archives = bySize({
+  small: ["991a72d/killed.tar.gz", "d1197762/applications.tar.gz"],
+  medium: fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted(),
+});
+for (const archive of archives) {
   const name = path.basename(archive, ".tar.gz");
   if (COMBINED_FIXTURES.some((each) => each === name)) continue;
   const { words = [], checks } = fixtures[name]!;
@@ -108,14 +116,18 @@ for (const archive of fs.globSync("*/*.tar.gz", { cwd: testdata }).toSorted()) {
   });
 }
 
-test("a controller is restored with the settings that the brokers of d4fc61a5 stored", async () => {
-  const directory = await extract("d4fc61a5/restored-controller.tar.gz");
-  await restoreController({ sources: repository, directory });
+test(
+  "a controller is restored with the settings that the brokers of d4fc61a5 stored",
+  slow,
+  async () => {
+    const directory = await extract("d4fc61a5/restored-controller.tar.gz");
+    await restoreController({ sources: repository, directory });
 
-  await using naru = await startNaru({ sources: repository, directory, words: ["--brokers=2"] });
-  await using kafka = clientOf(directory, naru.bootstrapServers);
-  await inheritsControllerSettings({ kafka });
-});
+    await using naru = await startNaru({ sources: repository, directory, words: ["--brokers=2"] });
+    await using kafka = clientOf(directory, naru.bootstrapServers);
+    await inheritsControllerSettings({ kafka });
+  },
+);
 
 test("the fixture of d4fc61a5 has a log start offset that only its marker stores", async () => {
   const cwd = await extract("d4fc61a5/log-start-marker.tar.gz");
@@ -142,7 +154,7 @@ test("extracting a fixture of 68c72ddd recreates the hard links between its topi
   assert.deepEqual(linkCounts(directory, "__consumer_offsets"), [2, 2]);
 });
 
-for (const name of ["stopped", "journal", "cluster"]) {
+for (const name of sample(["stopped", "journal", "cluster"])) {
   test(`a kubectl cp copy of the fixture "${name}" of 68c72ddd opens with its data intact`, async () => {
     const directory = newDirectory("copy");
     copyLikeKubectl({ from: await extract(`68c72ddd/${name}.tar.gz`), to: directory });
@@ -167,6 +179,38 @@ test("the stores of 68c72ddd record each kind of layout", async () => {
   });
   for (const layout of ["window/3660000", "session/3660000", "suppress/3600000"])
     assert.ok(layouts.includes(layout), `${layout} is not in ${JSON.stringify(layouts)}`);
+});
+
+test("each topic ID file of d1197762 is a separate file", async () => {
+  const directory = await extract("d1197762/stopped.tar.gz");
+
+  assert.deepEqual(linkCounts(directory, "orders"), [1, 1, 1]);
+  assert.deepEqual(linkCounts(directory, "__consumer_offsets"), [1, 1]);
+});
+
+test("the offset that d1197762 recorded at its shutdown reveals a truncated metadata log", async () => {
+  const dataDir = path.join(await extract("d1197762/stopped.tar.gz"), "data");
+  const marker = fs.readFileSync(path.join(dataDir, ".kafka_cleanshutdown"), "utf8");
+  const { naruMetadataEndOffset } = JSON.parse(marker) as { naruMetadataEndOffset: number };
+  assert.ok(naruMetadataEndOffset > 0, marker);
+
+  const [segment] = fs.globSync(path.join(dataDir, "__cluster_metadata-0/*.log"));
+  fs.truncateSync(segment!, fs.statSync(segment!).size - 1);
+
+  await assert.rejects(
+    async () => {
+      await using _broker = await startBroker({ dataDir, port: 0 });
+    },
+    new RegExp(`ended at offset ${naruMetadataEndOffset} at the last clean shutdown`),
+  );
+});
+
+// Instances receive the field from their group leader, which mixed-streams.slow.test.ts covers.
+test("the streams assignment that d1197762 stored lists the servers of all members", async () => {
+  const directory = await extract("d1197762/applications.tar.gz");
+
+  const segments = fs.globSync(path.join(directory, "data/__consumer_offsets-*/*.log"));
+  assert.ok(segments.some((file) => fs.readFileSync(file).includes('"allServers":[null]')));
 });
 
 /** Returns the number of hard links to each `partition.metadata` of the matching topics. */

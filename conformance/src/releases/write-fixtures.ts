@@ -30,6 +30,7 @@ import {
 } from "./applications.ts";
 import {
   DETACHED_VALUE,
+  EMPTIED_TOPIC,
   TRUNCATED_VALUE,
   clientOf,
   contentsOf,
@@ -42,8 +43,15 @@ import {
   VOTERS_FLAG,
   withMetadataDirectory,
 } from "./combined-node.ts";
+import {
+  fillAndDeleteRecords,
+  fillAndLeaveTransactionOpen,
+  fillBroker,
+  fillSecure,
+} from "./fill-broker.ts";
 import { invoice, invoiceTopics, schemasOf } from "./invoices.ts";
 import { authorizerArgs, cidrAcls } from "./metadata-levels.ts";
+import { recordOutage } from "./monitor-outage.ts";
 import { INHERITED_PARTITION_COUNT, restoreController } from "./restored-controller.ts";
 import { cliOf, startNaru, type StartOptions } from "./started-naru.ts";
 
@@ -91,76 +99,6 @@ async function writeFixture(name: string, fill: Fill, options: FixtureOptions = 
   // Unlike git, tar stores hard links.
   await output("tar", ["-czf", archive, "--exclude=naru-controller.log", "."], { cwd: directory });
   console.log(`wrote ${archive}`);
-}
-
-/** Writes several segments, every codec, tombstones, transactions, a deleted topic and offsets. */
-async function fillBroker(kafka: Client.Kafka): Promise<void> {
-  const admin = kafka.admin();
-  await admin.createTopics([
-    { name: "orders", numPartitions: 3, configs: { "max.message.bytes": "500000" } },
-    {
-      name: "compacted",
-      configs: { "cleanup.policy": "compact", "min.compaction.lag.ms": "9007199254740991" },
-    },
-    { name: "large", configs: { "segment.bytes": "1048576" } },
-    { name: "deleted" },
-  ]);
-  for (const compressionType of ["none", "gzip", "snappy", "lz4", "zstd"] as const) {
-    await using producer = kafka.producer({ compressionType });
-    const headers = { compressionType };
-    await producer.send(
-      Array.from({ length: 12 }, (_, index) => {
-        return {
-          topic: "orders",
-          partition: index % 3,
-          key: `k${index}`,
-          value: `order ${index}`,
-          headers,
-        };
-      }),
-    );
-  }
-  await using producer = kafka.producer();
-  for (const value of ["first", "second", null])
-    await producer.send({ topic: "compacted", key: "k", value });
-  for (const letter of "abcd")
-    await producer.send({ topic: "large", value: letter.repeat(400_000) });
-  await admin.deleteTopic("deleted");
-  await admin.alterConsumerGroupOffsets("billing", [
-    { topic: "orders", partition: 0, offset: 7, metadata: "note" },
-  ]);
-  await using transactional = kafka.producer({ transactionalId: "finished" });
-  for (const end of ["abort", "commit"] as const) {
-    const transaction = await transactional.beginTransaction();
-    await transaction.send({ topic: "orders", partition: 2, value: end });
-    await transaction[end]();
-  }
-}
-
-/**
- * Requires a clean stop, because older releases persist the log start offset only at checkpoints.
- */
-async function fillAndDeleteRecords(kafka: Client.Kafka): Promise<void> {
-  await fillBroker(kafka);
-  await kafka.admin().deleteRecords([{ topic: "orders", partition: 1, beforeOffset: 2 }]);
-}
-
-async function fillAndLeaveTransactionOpen(kafka: Client.Kafka): Promise<void> {
-  await fillBroker(kafka);
-  const transaction = await kafka.producer({ transactionalId: "open" }).beginTransaction();
-  await transaction.send({ topic: "orders", partition: 0, value: "never committed" });
-}
-
-async function fillSecure(kafka: Client.Kafka): Promise<void> {
-  await fillAndDeleteRecords(kafka);
-  const admin = kafka.admin();
-  await admin.alterUserScramCredentials([
-    { user: "alice", mechanism: "SCRAM-SHA-512", password: "test-only" },
-  ]);
-  const topic = { resourceType: "topic", resourceName: "orders", patternType: "literal" } as const;
-  await admin.createAcls([
-    { ...topic, principal: "User:alice", host: "*", operation: "write", permissionType: "allow" },
-  ]);
 }
 
 /** Imports the release's modules by directory, and merges their exports. */
@@ -399,8 +337,21 @@ async function rebuildAfterStop(directory: string): Promise<void> {
   );
 }
 
+async function startAndStop(directory: string): Promise<void> {
+  await using _single = await startNaru({ sources, directory });
+}
+
+async function loseOnlyReplica(directory: string): Promise<void> {
+  {
+    await using naru = await startNaru({ sources, directory });
+    await using kafka = clientOf(directory, naru.bootstrapServers);
+    await kafka.producer().send({ topic: EMPTIED_TOPIC, value: "lost" });
+  }
+  fs.rmSync(path.join(directory, `data/${EMPTIED_TOPIC}-0`), { recursive: true });
+}
+
 /** A new combined node would wait for the other two, but a rebuilt one starts alone. */
-function soleVoter(): FixtureOptions {
+function soleVoter(runSingleNode = startAndStop): FixtureOptions {
   const directory = newDirectory("sole-voter");
   const node = withMetadataDirectory(directory);
   const oneReplica = ["default", "offsets.topic", "transaction.state.log"].map(
@@ -408,9 +359,7 @@ function soleVoter(): FixtureOptions {
   );
 
   const beforeStart = async (): Promise<void> => {
-    {
-      await using _single = await startNaru({ sources, directory });
-    }
+    await runSingleNode(directory);
     fs.mkdirSync(path.join(directory, "metadata"));
     await rebuildQuorum(directory);
   };
@@ -464,18 +413,31 @@ if (has("broker/src/server/combined-node")) {
     words: ["--brokers=2"],
     beforeStart: loseController,
   });
+}
+if (has("broker/src/server/quorum-rebuild")) {
+  await writeFixture("foreign-key-join", fillForeignKeyJoin);
+  await writeFixture("detached-segments", fillJournal, { beforeStart: loseMiddleSegment });
+}
+if (has("monitor/src/alerts/stored-groups.ts")) {
+  const monitor = await load<typeof Monitor>("monitor/src");
+  await writeFixture("monitor-outage", (kafka, place) => recordOutage(monitor, kafka, place));
+}
+
+// The remaining fixtures need Java.
+if (has("broker/src/server/combined-node")) {
   await writeFixture("combined-node", fillCombinedNode, {
     ...combinedNode(1),
     beforeStart: fillSingleNode,
   });
 }
 if (has("broker/src/server/quorum-rebuild")) {
-  await writeFixture("foreign-key-join", fillForeignKeyJoin);
-  await writeFixture("detached-segments", fillJournal, { beforeStart: loseMiddleSegment });
   await writeFixture("metadata-directory", fillAndDeleteRecords, soleVoter());
   await writeFixture("rebuilt-quorum", fillAndDeleteRecords, {
     ...soleVoter(),
     afterStop: rebuildAfterStop,
   });
+}
+if (has("broker/src/server/data-directory/log-markers.ts")) {
+  await writeFixture("emptied-replica", fillAndDeleteRecords, soleVoter(loseOnlyReplica));
 }
 process.exit(0);
