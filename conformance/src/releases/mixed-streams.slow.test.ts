@@ -10,18 +10,20 @@ import { checkOut, root } from "../../../tools/releases/checkout.ts";
 import { loadPackages } from "./counts/packages.ts";
 import { LAST_RELEASE } from "./rolling-restart.suite.ts";
 
-const checkout = checkOut(LAST_RELEASE);
-/** The last release whose instances do not report their topology. */
-const olderCheckout = checkOut("d4fc61a5");
-after(() => {
-  checkout[Symbol.dispose]();
-  olderCheckout[Symbol.dispose]();
-});
+function loadRelease(commit: string): ReturnType<typeof loadPackages> {
+  return loadPackages(checkouts.use(checkOut(commit)).directory);
+}
+
+const checkouts = new DisposableStack();
 const versions = {
-  older: await loadPackages(olderCheckout.directory),
-  released: await loadPackages(checkout.directory),
+  /** The last release whose instances do not report their topology. */
+  older: await loadRelease("d4fc61a5"),
+  /** The last release without `allServers`, and whose foreign-key joins depend on the format. */
+  "68c72ddd": await loadRelease("68c72ddd"),
+  released: await loadRelease(LAST_RELEASE),
   current: await loadPackages(root),
 };
+after(() => checkouts.dispose());
 const words = Array.from("abcdefghijkl");
 
 function start(
@@ -84,6 +86,7 @@ async function run(
   });
   const instance = new streams.KafkaStreams(kafka, builder, {
     applicationId: "app",
+    applicationServer: `${version}-${machine}:80`,
     ...exactlyOnce,
   });
   await instance.start();
@@ -102,6 +105,8 @@ async function assertCounts(stage: Stage, length: number): Promise<void> {
 for (const [from, to] of [
   ["released", "current"],
   ["current", "released"],
+  ["68c72ddd", "current"],
+  ["current", "68c72ddd"],
 ] as const) {
   test(`a group rolls from ${from} to ${to} instances with exact counts and no warning`, () =>
     Stage.run(4, async (stage) => {
@@ -162,35 +167,53 @@ for (const joins of [true, false]) {
     }));
 }
 
-test("a released foreign-key join survives a mixed group, a new format and a rollback", () =>
-  Stage.run(4, async (stage) => {
-    const expected: string[] = [];
-    const assertFollows = async (row: string): Promise<void> => {
-      await stage.send(
-        words.map((word) => [word, row]),
-        "rows",
-      );
-      await stage.sim.clock.after(10_000);
-      expected.push(...words.map((word) => `left-${word}=${row}`));
-      assert.deepEqual((await stage.results()).sort(), expected.sort());
-    };
-    await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
-    const released = await startJoin(stage, "released");
-    await stage.send(words.map((word) => [`left-${word}`, word]));
-    await assertFollows("released");
+for (const [leader, member, listedCount] of [
+  ["released", "current", 3],
+  ["current", "released", 3],
+  ["68c72ddd", "current", 2],
+] as const) {
+  test(`under a ${leader} leader, a ${member} member lists ${listedCount} of 3 instances that share 2 tasks`, () =>
+    Stage.run(1, async (stage) => {
+      await start(stage, leader);
+      await start(stage, member);
+      const last = await start(stage, member, { machine: "two" });
+      await assertCounts(stage, 1);
 
-    const upgraded = await startJoin(stage, "current");
-    await assertFollows("mixed");
+      assert.equal(last.metadataForAllStreamsClients().length, listedCount);
+    }));
+}
 
-    await upgraded.close();
-    const changed = await startJoin(stage, "current", { padding: " ", machine: "two" });
-    await assertFollows("mixed formats");
+for (const release of ["68c72ddd", "released"] as const) {
+  test(`a ${release} foreign-key join survives a mixed group, a new format and a rollback`, () =>
+    Stage.run(4, async (stage) => {
+      const expected: string[] = [];
+      const assertFollows = async (row: string): Promise<void> => {
+        await stage.send(
+          words.map((word) => [word, row]),
+          "rows",
+        );
+        await stage.sim.clock.after(10_000);
+        expected.push(...words.map((word) => `left-${word}=${row}`));
+        assert.deepEqual((await stage.results()).sort(), expected.sort());
+      };
+      await stage.kafka.admin().createTopic({ name: "rows", numPartitions: 4 });
+      const released = await startJoin(stage, release);
+      await stage.send(words.map((word) => [`left-${word}`, word]));
+      await assertFollows("released");
 
-    await released.close();
-    await assertFollows("new format");
+      const upgraded = await startJoin(stage, "current");
+      await assertFollows("mixed");
 
-    await changed.close();
-    await startJoin(stage, "released", { padding: " ", machine: "two" });
-    await assertFollows("rollback");
-    assert.deepEqual(stage.warnings, []);
-  }));
+      await upgraded.close();
+      const changed = await startJoin(stage, "current", { padding: " ", machine: "two" });
+      await assertFollows("mixed formats");
+
+      await released.close();
+      await assertFollows("new format");
+
+      await changed.close();
+      await startJoin(stage, release, { padding: " ", machine: "two" });
+      await assertFollows("rollback");
+      assert.deepEqual(stage.warnings, []);
+    }));
+}

@@ -48,6 +48,7 @@ const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   a4d27f1e: thirdRelease,
   d4fc61a5: fourthRelease,
   "68c72ddd": fourthRelease,
+  d1197762: fourthRelease,
 };
 
 const history: Need = {
@@ -79,14 +80,17 @@ export const releasedExamples: Suite = {
     const all = Object.entries(releases);
     if (!context.isLong)
       context.note(
-        "--all adds: the releases between the first and the last, and unchanged examples",
+        "--all adds: the releases between the first and the last two, and unchanged examples",
       );
-    for (const [commit, examples] of context.isLong ? all : [all[0]!, all.at(-1)!]) {
+
+    const selected = context.isLong ? all : [all[0]!, ...all.slice(-2)];
+    for (const [index, [commit, examples]] of selected.entries()) {
+      const commits = selected.slice(index, index + 2).map(([each]) => each);
       const directory = await extractExamples(commit, path.join(context.directory, commit));
       assert.deepEqual(fs.readdirSync(directory).toSorted(), Object.keys(examples).toSorted());
       for (const [name, { words = [], prints }] of Object.entries(examples)) {
-        // Other suites run the current examples.
-        if (!context.isLong && (await isUnchanged(commit, name))) continue;
+        // An unchanged example runs with the next release, or in the suites of the current ones.
+        if (!context.isLong && (await isUnchanged(name, commits))) continue;
 
         await context.check(`${commit}: examples/${name}`, async () => {
           const cwd = path.join(directory, name);
@@ -104,8 +108,9 @@ export const releasedExamples: Suite = {
   },
 };
 
-async function isUnchanged(commit: string, example: string): Promise<boolean> {
-  const args = ["diff", "--name-only", commit, "--", `examples/${example}`];
+/** Compares an example in two commits, or in one commit and the working tree. */
+async function isUnchanged(example: string, commits: readonly string[]): Promise<boolean> {
+  const args = ["diff", "--name-only", ...commits, "--", `examples/${example}`];
   return (await output("git", args, { cwd: repository })) === "";
 }
 

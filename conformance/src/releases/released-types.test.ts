@@ -20,13 +20,13 @@ import type {
 } from "@naru/client";
 import { fromProperties, fromSpring } from "@naru/client/config";
 import type { FileOptions, SpringOptions } from "@naru/client/config";
-import { KafkaTemplate } from "@naru/listener";
+import { KafkaTemplate, type KafkaListeners, type TransactionTemplate } from "@naru/listener";
 import type { Cause } from "@naru/monitor";
 import type { LagWords, Notice } from "@naru/monitor/words";
 import type { Clock, DiskFile, Runtime } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { simulatedRuntime } from "@naru/runtime/simulated";
-import type { KStream, StreamsBuilder } from "@naru/streams";
+import type { KafkaStreams, KStream, StreamsBuilder } from "@naru/streams";
 
 type Assignable<From extends To, To> = [From, To];
 type Side = "producer" | "consumer" | undefined;
@@ -144,6 +144,36 @@ export async function fifthReleaseProgram(kafka: Kafka, builder: StreamsBuilder)
       { concurrency: 4 },
     )
     .to(topic("lengths", { key, value: serdes.long }));
+}
+
+/** A program written for release d1197762. It is compiled, not run. */
+export async function sixthReleaseProgram(
+  kafka: Kafka,
+  listeners: KafkaListeners,
+): Promise<RecordMetadata> {
+  const template = new KafkaTemplate(kafka);
+  await kafka.producer().send({ topic: "a", value: "v" }, { timeoutMs: 1_000 });
+  await template.send({ topic: "a", value: "v" }, { timeoutMs: 1_000 });
+
+  const forward = (bound: TransactionTemplate) => bound.send("b", "v");
+  listeners.listen("a", { groupId: "g", transactional: true }, async (_, record) => {
+    await forward(template.inTransactionOf(record));
+  });
+  return template.inTransaction(forward);
+}
+
+/** Release d1197762 added retries, listeners and the list of instances to streams. */
+export function sixthReleaseStream(
+  events: KStream<string, string>,
+  streams: KafkaStreams,
+): (number | undefined)[] {
+  events.mapValuesAsync((event) => Promise.resolve(event), { retryIf: ({ code }) => code === 503 });
+  streams.setStateListener((state, previous) => state === "RUNNING" && previous === "REBALANCING");
+  streams.setGlobalStateRestoreListener({
+    onRestoreEnd: ({ partition }, store, count) => [partition, store.length, count.toFixed()],
+  });
+
+  return streams.streamsMetadataForStore("counts").map(({ hostInfo }) => hostInfo?.port);
 }
 
 /** The types that `typedAvro` gives a record with a `long` field. */

@@ -13,7 +13,7 @@ import { SkipError, type Suite, type SuiteContext } from "../runner/suite.ts";
 import { cliOf } from "./started-naru.ts";
 
 /** The commit that upgrade tests start from. */
-export const LAST_RELEASE = "68c72ddd";
+export const LAST_RELEASE = "d1197762";
 
 interface Layout {
   /** The arguments of `naru start` for each node, in the order of the upgrade. */
