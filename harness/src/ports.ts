@@ -9,6 +9,8 @@ import * as net from "node:net";
 const FIRST = 10_100;
 const LAST = 19_999;
 const BLOCK_COUNT = 100;
+const QUORUM_FIRST = 7_000;
+const QUORUM_END = 8_800;
 
 const ports = ownPorts();
 
@@ -28,14 +30,32 @@ export async function freePorts(count: number): Promise<number> {
   return first;
 }
 
+/**
+ * Returns a free substitute for port 9093. The equivalents of 9092 to 9096, 9193 and 9293 are also
+ * free. A process reserves them by listening on the equivalent of 9091.
+ */
+export async function quorumPort(): Promise<number> {
+  for (let block = QUORUM_FIRST; block < QUORUM_END; block += 300) {
+    for (let port = block + 2; port + 3 < block + 100; port += 6) {
+      if ((await listenOn(port - 2)) === undefined) continue;
+      const used = [-1, 0, 1, 2, 3, 100, 200].map((offset) => port + offset);
+      if ((await Promise.all(used.map(isFree))).every(Boolean)) return port;
+    }
+  }
+  throw new Error(`ports ${QUORUM_FIRST} to ${QUORUM_END} are all taken. End other runs first.`);
+}
+
+async function isFree(port: number): Promise<boolean> {
+  const server = await listenOn(port);
+  if (server !== undefined) await once(server.close(), "close");
+  return server !== undefined;
+}
+
 async function* ownPorts(): AsyncGenerator<number, never> {
   for (let block = FIRST; block < LAST; block += BLOCK_COUNT) {
     if ((await listenOn(block)) === undefined) continue;
     for (let port = block + 1; port < block + BLOCK_COUNT; port += 1) {
-      const server = await listenOn(port);
-      if (server === undefined) continue;
-      await once(server.close(), "close");
-      yield port;
+      if (await isFree(port)) yield port;
     }
   }
   throw new Error(`ports ${FIRST} to ${LAST} are all taken. End other runs first.`);

@@ -4,13 +4,13 @@ import { apacheKafkaMissing, kafkaVersion } from "@naru/harness/apache-kafka/ins
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import { eventually, MixedNodes, PATIENCE_MS, valuesOf } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand } from "@naru/harness/brokers/naru";
-import { freePort } from "@naru/harness/ports";
+import { freePort, quorumPort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
 import { WireConnection } from "@naru/harness/wire/connection";
 import { createTopic } from "@naru/harness/wire/topic";
 import { segmentsOf } from "./equal-replicas.ts";
-import { interrupt, quorumPort, CliSession } from "./cli-session.ts";
+import { interrupt, CliSession } from "./cli-session.ts";
 import { SkipError, type Suite } from "../runner/suite.ts";
 import { ShareQueue, shareQueueSettings } from "../storage/share-queue.ts";
 

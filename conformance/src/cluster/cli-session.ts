@@ -1,7 +1,4 @@
 import assert from "node:assert/strict";
-import { randomInt } from "node:crypto";
-import { once } from "node:events";
-import * as net from "node:net";
 import * as path from "node:path";
 import { javaArgs, librariesDirectory } from "@naru/harness/apache-kafka/installation";
 import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
@@ -97,20 +94,4 @@ export function pidOf({ stdout }: RunningProcess, name: string): number {
   const pid = new RegExp(`^${name} .* process (\\d+)`, "m").exec(stdout)?.[1];
   assert.ok(pid !== undefined, stdout);
   return Number(pid);
-}
-
-/**
- * Returns a free substitute for port 9093. The equivalents of 9092 to 9096, 9193 and 9293 are also
- * free.
- */
-export function quorumPort(): Promise<number> {
-  return until("free ports", PATIENCE_MS, async () => {
-    const port = randomInt(7_000, 8_500);
-    for (const offset of [-1, 0, 1, 2, 3, 100, 200]) {
-      const server = net.createServer().listen(port + offset, "127.0.0.1");
-      await once(server, "listening");
-      server.close();
-    }
-    return port;
-  });
 }

@@ -3,9 +3,10 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { quorumPort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { JavaLoad } from "./java-load.ts";
-import { interrupt, kill, pidOf, quorumPort, CliSession } from "./cli-session.ts";
+import { interrupt, kill, pidOf, CliSession } from "./cli-session.ts";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
 
 const METADATA = "__cluster_metadata-0";

@@ -5,9 +5,10 @@ import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
 import { eventually, PATIENCE_MS, untilInSync } from "@naru/harness/brokers/mixed-nodes";
+import { quorumPort } from "@naru/harness/ports";
 import type { RunningProcess } from "@naru/harness/processes";
 import { silentLogger } from "@naru/runtime";
-import { CliSession, quorumPort } from "./cli-session.ts";
+import { CliSession } from "./cli-session.ts";
 
 export const NODE_IDS = [1, 2, 3] as const;
 

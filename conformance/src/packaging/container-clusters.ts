@@ -2,11 +2,12 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { eventually } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
+import { quorumPort } from "@naru/harness/ports";
 import { output, type RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { HopelessError } from "@naru/harness/waiting";
 import { parse, parseAllDocuments } from "yaml";
-import { kafkaHomeVariables, quorumPort } from "../cluster/cli-session.ts";
+import { kafkaHomeVariables } from "../cluster/cli-session.ts";
 import { loopbackMachines } from "../cluster/three-machines.ts";
 import type { ScriptedImage } from "./scripted-image.ts";
 

@@ -1,12 +1,13 @@
 import { Kafka } from "@naru/client";
 import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
+import { quorumPort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { silentLogger } from "@naru/runtime";
 import { checkOut } from "../../../tools/releases/checkout.ts";
-import { interrupt, kafkaHomeVariables, kill, quorumPort } from "../cluster/cli-session.ts";
+import { interrupt, kafkaHomeVariables, kill } from "../cluster/cli-session.ts";
 import { JavaLoad } from "../cluster/java-load.ts";
 import { loopbackMachines, NODE_IDS, untilHealthy } from "../cluster/three-machines.ts";
 import { SkipError, type Suite, type SuiteContext } from "../runner/suite.ts";
