@@ -110,8 +110,15 @@ async function main(): Promise<number> {
  */
 async function prepare(chosen: readonly Suite[]): Promise<number> {
   const needs = [...chosen.flatMap((suite) => suite.needs), ...clients.map(({ need }) => need)];
-  const missing = await Promise.all([...new Set(needs)].map((need) => need.missing()));
-  for (const reason of new Set(missing)) {
+  const queue = new Set(needs).values();
+  const missing = new Set<string | undefined>();
+  const work = async (): Promise<void> => {
+    for (const need of queue) missing.add(await need.missing());
+  };
+  // Started all at once, the builds would exceed their time limits on a small machine.
+  await Promise.all(Array.from({ length: availableParallelism() + 1 }, work));
+
+  for (const reason of missing) {
     if (reason !== undefined) console.log(`conformance: ${reason}: what needs it will be skipped.`);
   }
   return 0;
