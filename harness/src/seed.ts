@@ -10,3 +10,10 @@ export function seedsOfTest({ first, count }: { first: number; count: number }):
   const length = Number(process.env["NARU_SEED_COUNT"] ?? count);
   return Array.from({ length }, (_, index) => first + index);
 }
+
+/** Runs one seed of a sweep, and names the seed if it fails. */
+export function withSeed<T>(seed: number, run: (seed: number) => Promise<T>): Promise<T> {
+  return run(seed).catch((error: unknown) => {
+    throw new Error(`seed ${seed}`, { cause: error });
+  });
+}

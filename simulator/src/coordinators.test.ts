@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { BROKERS, SimulatedCluster } from "./simulated-cluster.ts";
 
-test("groups and transactions continue when their coordinators crash", async () => {
+test("groups and transactions continue when their coordinators crash", slow, async () => {
   const cluster = new SimulatedCluster(1);
   await cluster.run(async () => {
     const { sim } = cluster;

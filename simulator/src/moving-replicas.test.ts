@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import type { Clock } from "@naru/runtime";
 import { startCluster, type Cluster } from "@naru/testing";
 
@@ -75,7 +76,7 @@ for (const [side, listed] of [
   ["leader", "0:1"],
   ["follower", "0:2"],
 ] as const) {
-  test(`the ${side} throttle limits the rate of only the listed replicas`, () =>
+  test(`the ${side} throttle limits the rate of only the listed replicas`, slow, () =>
     withOrders([1], async (scene) => {
       await throttle(scene, side, RATE, listed);
       await move(scene, [2]);
@@ -84,20 +85,25 @@ for (const [side, listed] of [
       await move(scene, [3]);
       assert.ok((await secondsOfMove(scene)) <= 2);
       assert.equal((await scene.cluster.values("orders")).length, 20);
-    }));
+    }),
+  );
 
-  test(`the ${side} throttle does not affect in-sync replicas, and can be raised during a reassignment`, () =>
-    withOrders([1, 2], async (scene) => {
-      await throttle(scene, side, 1);
-      await move(scene, [1, 2, 3]);
-      await write(scene.kafka, 20);
-      assert.deepEqual(
-        (await scene.kafka.admin().describeTopic("orders")).partitions[0]?.isr,
-        [1, 2],
-      );
-      await throttle(scene, side, 100 * RATE);
-      assert.ok((await secondsOfMove(scene)) <= 2);
-    }));
+  test(
+    `the ${side} throttle does not affect in-sync replicas, and can be raised during a reassignment`,
+    slow,
+    () =>
+      withOrders([1, 2], async (scene) => {
+        await throttle(scene, side, 1);
+        await move(scene, [1, 2, 3]);
+        await write(scene.kafka, 20);
+        assert.deepEqual(
+          (await scene.kafka.admin().describeTopic("orders")).partitions[0]?.isr,
+          [1, 2],
+        );
+        await throttle(scene, side, 100 * RATE);
+        assert.ok((await secondsOfMove(scene)) <= 2);
+      }),
+  );
 }
 
 test("a single replica accepts acks=all during a reassignment, and cancelling deletes the new logs", () =>

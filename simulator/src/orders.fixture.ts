@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { Kafka, TopicDescription } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { BROKERS, SimulatedCluster } from "./simulated-cluster.ts";
 import { readAll } from "./workloads/workload.ts";
@@ -109,7 +110,7 @@ export function ordersTest(
   setup: Setup,
   run: (rig: OrdersRig, context: TestContext) => Promise<void>,
 ): void {
-  test(name, async (context) => {
+  test(name, slow, async (context) => {
     const rig = new OrdersRig(setup);
     const { topic: configs = {}, replicas = [1, 2, 3], hasElr = true } = setup;
     const story = async (): Promise<void> => {

@@ -54,17 +54,15 @@ export const wine: Suite = {
     );
     for (const name of testedPackages) {
       await check(`npm test of packages/${name}`, async () => {
-        const report = await cmd(`npm test -- --only packages/${name} || echo npm failed`);
-        const failures = /failing tests:[^]*/.exec(report)?.[0];
+        const report = await cmd(
+          `npm test -- --size medium --only packages/${name} || echo npm failed`,
+        );
+        const failures = /^FAILED [^]*/m.exec(report)?.[0];
         assert.ok(!report.includes("npm failed"), failures ?? lastLines(report));
 
-        const count = (result: string): number =>
-          [...report.matchAll(new RegExp(`^ℹ ${result} (\\d+)`, "gm"))].reduce(
-            (sum, match) => sum + Number(match[1]),
-            0,
-          );
-        note(`${name}: ${count("pass")} tests passed, ${count("skipped")} skipped`);
-        assert.ok(count("pass") > 0, report);
+        const total = /^[1-9]\d* passed, 0 failed.*/m.exec(report)?.[0];
+        assert.ok(total !== undefined, report);
+        note(`${name}: ${total}`);
       });
     }
   },

@@ -2,6 +2,7 @@
 // combined-nodes and combined-volumes continue from there with Apache Kafka.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
 import { replaceFile } from "../src/log/checkpoint-file.ts";
@@ -84,7 +85,7 @@ class Nodes {
 }
 
 function scenario(name: string, script: (nodes: Nodes) => Promise<void>): void {
-  test(name, () => {
+  test(name, slow, () => {
     const nodes = new Nodes();
     const hang = nodes.sim.clock.after(300_000).then(() => assert.fail(nodes.warnings.at(-1)));
     return nodes.sim.run(() => Promise.race([script(nodes), hang]));

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { metricsRoutes } from "../src/metrics/metrics-routes.ts";
 import { poll } from "../src/server/combined-node/node-context.ts";
 import { IDS, keyStore, WatchedQuorum } from "./watched-quorum.fixture.ts";
@@ -8,7 +9,7 @@ const STORE = "/keys/server.pem";
 const [expired, old, renewed] = await Promise.all([keyStore(11), keyStore(9), keyStore(0)]);
 
 function scenario(name: string, script: (quorum: WatchedQuorum) => Promise<void>): void {
-  test(name, () => {
+  test(name, slow, () => {
     const quorum = new WatchedQuorum();
     return quorum.sim.run(() => quorum.start(old).then(() => script(quorum)));
   });

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { orders } from "./crash-workload.ts";
 import { failAt } from "./crash-runs.ts";
 import { inWorld, isOfLog, type World } from "./world.ts";
 
 /** Only every 29th disk call is failed, because failing each call would be too slow. */
-const STRIDE = 29;
+const STRIDE = bySize({ small: 203, medium: 29 });
 
 describe("disk I/O errors", () => {
   test("a failed sync stops the broker, and nothing is acknowledged after it", async () => {

@@ -2,10 +2,7 @@ import { describe, test } from "node:test";
 import { scenarios } from "./journal-crash.fixture.ts";
 import { crashAtEveryCall } from "./journal.fixture.ts";
 
-/** The slow test covers all calls. */
-const STRIDE = 11;
-
-describe("a power loss at a sampled disk call loses no acknowledged record and restores no removed one", () => {
+describe("a power loss at any disk call loses no acknowledged record and restores no removed one", () => {
   for (const [name, [script, options]] of scenarios)
-    test(name, () => crashAtEveryCall(script, { ...options, stride: STRIDE }));
+    test(name, () => crashAtEveryCall(script, options));
 });

@@ -1,6 +1,7 @@
 // Fixtures for the journal tests: the logs of one data directory with a small journal on a
 // simulated disk, and a model of the records that must and must not survive a crash.
 import assert from "node:assert/strict";
+import { bySize } from "@naru/harness/test-size";
 import { batchesIn, readRecords } from "@naru/protocol";
 import {
   CrashError,
@@ -279,14 +280,16 @@ export class JournalRig {
 
 /**
  * Runs `script` once for each of its disk calls, with a power loss before that call. Checks
- * recovery from three outcomes of each loss. `prepare` runs first, without faults. A `stride` of n
- * samples every nth call.
+ * recovery from three outcomes of each loss. `prepare` runs first, without faults. A small run
+ * samples the calls.
  */
 export async function crashAtEveryCall(
   script: (rig: JournalRig) => Promise<void>,
-  options: RigOptions & { prepare?: (rig: JournalRig) => Promise<void>; stride?: number } = {},
+  options: RigOptions & { prepare?: (rig: JournalRig) => Promise<void> } = {},
 ): Promise<void> {
-  const { prepare = (rig) => rig.startJournaling(), stride = 1 } = options;
+  const { prepare = (rig) => rig.startJournaling() } = options;
+  const stride = bySize({ small: 17, medium: 1 });
+
   for (let call = 1, isComplete = false; !isComplete; call += stride) {
     const rig = new JournalRig(options);
     await rig.sim.run(prepare(rig));

@@ -1,26 +1,37 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { Guarantees, runWorkload, machineOf, startAt } from "./crash-workload.ts";
-import { crashAt } from "./crash-runs.ts";
+import { crashAt, failSync } from "./crash-runs.ts";
 
-/**
- * Crashes at every disk call while the data directory is created, and then at every 13th. The slow
- * test covers all calls.
- */
-const EVERY_CALL_UNTIL = 24;
-const STRIDE = 13;
+const STRIDE = bySize({ small: 97, medium: 1 });
+/** Number of random losses of unsynced data that are checked after each crash. */
+const OUTCOMES = bySize({ small: 1, medium: 1, large: 4 });
+/** The disk calls at which a second crash interrupts the recovery from the first. */
+const CRASHES_AGAIN = [9, 25, 40, 55, 70, 90, 115];
 
 // Goal: no acknowledged write is lost, and the broker always restarts.
 // Method: cut the power before one disk call of the workload, restart on the resulting disk, and
 // compare its data with the acknowledgements.
-test("acknowledged writes survive a power loss", { timeout: 60_000 }, async () => {
-  let crashes = 0;
-  for (let call = 1; ; call += call < EVERY_CALL_UNTIL ? 1 : STRIDE) {
-    if ((await crashAt(call, { outcomes: 1 })) === "lived on") break;
-    crashes += 1;
+test("acknowledged writes survive a power loss", async () => {
+  let call = 1;
+  while ((await crashAt(call, { outcomes: OUTCOMES })) !== "lived on") call += STRIDE;
+  assert.ok(call > 700, `the workload ended before disk call ${call}`);
+});
+
+test("a second power loss during recovery loses no acknowledged write", async () => {
+  const stride = bySize({ small: 500, medium: 15, large: 5 });
+  for (let call = 60, turn = 0; ; call += stride, turn += 1) {
+    const crashAgainAt = CRASHES_AGAIN[turn % CRASHES_AGAIN.length]!;
+    if ((await crashAt(call, { outcomes: 2, crashAgainAt })) === "lived on") break;
   }
-  assert.ok(crashes > 50, `${crashes} crashes`);
+});
+
+test("a restart after any failed sync makes the data durable", async () => {
+  let syncNumber = 1;
+  while ((await failSync(syncNumber)) === "failed") syncNumber += STRIDE;
+  assert.ok(syncNumber > 100, `${syncNumber} syncs`);
 });
 
 test("the same seed produces the same trace for a broker and its clients", async () => {

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { RawSession } from "@naru/harness/security/raw-session";
+import { slow } from "@naru/harness/test-size";
 import type { ApiVersionsResponse } from "@naru/protocol/messages/api-versions";
 import type { ShareGroupHeartbeatResponse } from "@naru/protocol/messages/share-group-heartbeat";
 import { silentLogger } from "@naru/runtime";
@@ -130,42 +131,46 @@ test("requests of the other group protocols cannot take over an empty share grou
   }));
 
 for (const brokers of [1, 3]) {
-  test(`confirmed acknowledgements survive pruning and a power loss of ${brokers} brokers`, () =>
-    inCluster(
-      {
-        brokers,
-        config: {
-          "share.coordinator.state.topic.num.partitions": 1,
-          "share.coordinator.snapshot.update.records.per.snapshot": 1,
-          "share.coordinator.state.topic.prune.interval.ms": 1_000,
+  test(
+    `confirmed acknowledgements survive pruning and a power loss of ${brokers} brokers`,
+    slow,
+    () =>
+      inCluster(
+        {
+          brokers,
+          config: {
+            "share.coordinator.state.topic.num.partitions": 1,
+            "share.coordinator.snapshot.update.records.per.snapshot": 1,
+            "share.coordinator.state.topic.prune.interval.ms": 1_000,
+          },
         },
-      },
-      async ({ cluster, kafka }) => {
-        await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
-        await kafka.producer().send(["a", "b", "c", "d"].map((value) => ({ topic, value })));
-        const consumer = kafka.shareConsumer({
-          groupId,
-          topics: [topic],
-          shareAcknowledgementMode: "explicit",
-        });
-        const [, b, , d] = await consumer.poll({ timeoutMs: 60_000 });
-        await consumer.accept(b!);
-        await cluster.runtime("raw").clock.after(2_000);
-        const [first] = await kafka
-          .admin()
-          .listOffsets([{ topic: "__share_group_state", partition: 0, spec: "earliest" }]);
-        assert.ok(first!.offset > 0);
-        await consumer.accept(d!);
-        await cluster.losePower();
-        await cluster.heal();
-        const again = await consumer.poll({ timeoutMs: 120_000 });
-        assert.deepEqual(
-          again.map(({ offset }) => offset),
-          [0, 2],
-        );
-        assert.equal((await kafka.admin().listShareGroupOffsets(groupId))[0]?.lag, 2);
-      },
-    ));
+        async ({ cluster, kafka }) => {
+          await kafka.admin().alterShareGroupOffsets(groupId, fromStart);
+          await kafka.producer().send(["a", "b", "c", "d"].map((value) => ({ topic, value })));
+          const consumer = kafka.shareConsumer({
+            groupId,
+            topics: [topic],
+            shareAcknowledgementMode: "explicit",
+          });
+          const [, b, , d] = await consumer.poll({ timeoutMs: 60_000 });
+          await consumer.accept(b!);
+          await cluster.runtime("raw").clock.after(2_000);
+          const [first] = await kafka
+            .admin()
+            .listOffsets([{ topic: "__share_group_state", partition: 0, spec: "earliest" }]);
+          assert.ok(first!.offset > 0);
+          await consumer.accept(d!);
+          await cluster.losePower();
+          await cluster.heal();
+          const again = await consumer.poll({ timeoutMs: 120_000 });
+          assert.deepEqual(
+            again.map(({ offset }) => offset),
+            [0, 2],
+          );
+          assert.equal((await kafka.admin().listShareGroupOffsets(groupId))[0]?.lag, 2);
+        },
+      ),
+  );
 }
 
 test("resetting one partition does not replay the other partitions of the topic", () =>
@@ -213,30 +218,40 @@ for (const compressionType of ["none", "gzip"] as const) {
     }));
 }
 
-test("earliest applies once it is acknowledged, even if other brokers have stale metadata", () =>
-  inCluster({ brokers: 3 }, async ({ cluster, kafka, raw }) => {
-    const consume = async (id: string): Promise<string> => {
-      await using consumer = kafka.shareConsumer({ groupId: id, topics: ["backlog"] });
-      return (await consumer.poll({ timeoutMs: 20_000 })).map(({ value }) => String(value)).join();
-    };
-    await kafka.admin().createTopic({ name: "backlog", replicasAssignments: [[2]] });
-    await kafka.producer().send({ topic: "backlog", value: "old" });
-    assert.equal(await consume("creates-the-internal-topics"), "");
+test(
+  "earliest applies once it is acknowledged, even if other brokers have stale metadata",
+  slow,
+  () =>
+    inCluster({ brokers: 3 }, async ({ cluster, kafka, raw }) => {
+      const consume = async (id: string): Promise<string> => {
+        await using consumer = kafka.shareConsumer({ groupId: id, topics: ["backlog"] });
+        return (await consumer.poll({ timeoutMs: 20_000 }))
+          .map(({ value }) => String(value))
+          .join();
+      };
+      await kafka.admin().createTopic({ name: "backlog", replicasAssignments: [[2]] });
+      await kafka.producer().send({ topic: "backlog", value: "old" });
+      assert.equal(await consume("creates-the-internal-topics"), "");
 
-    // These groups are spread over all three coordinators, and only broker 1 sees their config.
-    const groupIds = ["a", "b", "c", "d", "e", "f"];
-    cluster.disconnect([2, 3], ["controller"]);
-    const configs = [{ name: "share.auto.offset.reset", configOperation: 0, value: "earliest" }];
-    const resources = groupIds.map((resourceName) => ({ resourceType: 32, resourceName, configs }));
-    const request = { resources, validateOnly: false };
-    assert.equal(await raw.errorsOf("IncrementalAlterConfigs", request), "NONE");
-    const consumed = Promise.all(groupIds.map(consume));
-    await cluster.runtime("test").clock.after(2_000);
-    await cluster.heal();
-    assert.deepEqual(await consumed, ["old", "old", "old", "old", "old", "old"]);
-  }));
+      // These groups are spread over all three coordinators, and only broker 1 sees their config.
+      const groupIds = ["a", "b", "c", "d", "e", "f"];
+      cluster.disconnect([2, 3], ["controller"]);
+      const configs = [{ name: "share.auto.offset.reset", configOperation: 0, value: "earliest" }];
+      const resources = groupIds.map((resourceName) => ({
+        resourceType: 32,
+        resourceName,
+        configs,
+      }));
+      const request = { resources, validateOnly: false };
+      assert.equal(await raw.errorsOf("IncrementalAlterConfigs", request), "NONE");
+      const consumed = Promise.all(groupIds.map(consume));
+      await cluster.runtime("test").clock.after(2_000);
+      await cluster.heal();
+      assert.deepEqual(await consumed, ["old", "old", "old", "old", "old", "old"]);
+    }),
+);
 
-test("a share group starts at the latest offset while the controller is unreachable", () =>
+test("a share group starts at the latest offset while the controller is unreachable", slow, () =>
   inCluster({ brokers: 3 }, async ({ cluster, kafka }) => {
     const producer = kafka.producer();
     await producer.send({ topic, value: "old" });
@@ -254,4 +269,5 @@ test("a share group starts at the latest offset while the controller is unreacha
       (await polled).map(({ value }) => String(value)),
       ["new"],
     );
-  }));
+  }),
+);

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { numbers, shareBrokerSettings, ShareQueue, take } from "@naru/harness/share-queue";
+import { slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { startCluster, type Cluster, type ClusterOptions } from "@naru/testing";
 import {
@@ -114,47 +115,55 @@ test("dead letters reach another broker with authentication and ACLs enabled", (
     assert.deepEqual(await deadLetters(world.queue), [letter(world.queue, "0 null=a")]);
   }));
 
-test("dead letters are written once their topic's leader restarts, even after the last member has left", () =>
-  inCluster(threeBrokers, async (world) => {
-    const { queue } = world;
-    const { target } = await withRemoteTopic(world, ["a"]);
-    const consumer = queue.explicitConsumer();
-    const records = await take(consumer, 1);
-    await target.stop();
-    await consumer.reject(records);
-    await consumer.close();
-    await queue.after(60_000);
-    await target.start();
-    await queue.drained();
-    assert.deepEqual(await deadLetters(queue), [letter(queue, "0 null=a")]);
-  }));
-
-for (const how of ["stop", "kill"] as const) {
-  test(`after a ${how}, the next leader writes pending dead letters despite a downgrade to share.version 1`, () =>
+test(
+  "dead letters are written once their topic's leader restarts, even after the last member has left",
+  slow,
+  () =>
     inCluster(threeBrokers, async (world) => {
-      const { queue, cluster } = world;
-      const { source } = await withRemoteTopic(world, ["a"]);
-      const fault = cluster.failNext({
-        api: "Produce",
-        topic: "dlq.jobs",
-        error: "NOT_ENOUGH_REPLICAS",
-        times: Infinity,
-      });
-      await reject(queue, 1);
-      await queue.until(() => fault.count > 0);
-      await setLevel(queue, 1, "safe-downgrade");
-      await source[how]();
-      fault.clear();
-      assert.deepEqual(await deadLetters(queue), []);
-      const redelivered = queue.consumer().poll({ timeoutMs: 60_000 });
-      assert.deepEqual(await redelivered, []);
+      const { queue } = world;
+      const { target } = await withRemoteTopic(world, ["a"]);
+      const consumer = queue.explicitConsumer();
+      const records = await take(consumer, 1);
+      await target.stop();
+      await consumer.reject(records);
+      await consumer.close();
+      await queue.after(60_000);
+      await target.start();
       await queue.drained();
       assert.deepEqual(await deadLetters(queue), [letter(queue, "0 null=a")]);
-    }));
+    }),
+);
+
+for (const how of ["stop", "kill"] as const) {
+  test(
+    `after a ${how}, the next leader writes pending dead letters despite a downgrade to share.version 1`,
+    slow,
+    () =>
+      inCluster(threeBrokers, async (world) => {
+        const { queue, cluster } = world;
+        const { source } = await withRemoteTopic(world, ["a"]);
+        const fault = cluster.failNext({
+          api: "Produce",
+          topic: "dlq.jobs",
+          error: "NOT_ENOUGH_REPLICAS",
+          times: Infinity,
+        });
+        await reject(queue, 1);
+        await queue.until(() => fault.count > 0);
+        await setLevel(queue, 1, "safe-downgrade");
+        await source[how]();
+        fault.clear();
+        assert.deepEqual(await deadLetters(queue), []);
+        const redelivered = queue.consumer().poll({ timeoutMs: 60_000 });
+        assert.deepEqual(await redelivered, []);
+        await queue.drained();
+        assert.deepEqual(await deadLetters(queue), [letter(queue, "0 null=a")]);
+      }),
+  );
 }
 
 // The delays cover the points before, during and after the write of the dead letters.
-test("a power loss after a confirmed reject loses no dead letter", async () => {
+test("a power loss after a confirmed reject loses no dead letter", slow, async () => {
   for (const delayMs of [0, 1, 2, 3, 4, 6, 9]) {
     await inCluster({ seed: delayMs }, async ({ queue, cluster }) => {
       await createQueue(queue, numbers(3));

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import {
   SimulatedRandom,
   simulatedRuntime,
@@ -14,7 +15,7 @@ import { TransactionalClient, readCommitted, stableOffset } from "./transactiona
 
 const GROUP = "g";
 const TRANSACTIONS = 6;
-const STRIDE = 11;
+const STRIDE = bySize({ small: 77, medium: 11 });
 const orders = { topic: "orders", partition: 0 };
 const payments = { topic: "payments", partition: 0 };
 
@@ -24,13 +25,13 @@ type Knowledge = "open" | "asked to commit" | "committed" | "aborted";
 // Goal: a transaction is atomic, whenever the power fails.
 // Method: each transaction writes to two topics and commits an offset. Cut the power before one
 // disk call, restart, complete any open transaction, and compare both topics and the offset.
-test("a transaction is atomic across a power loss", { timeout: 120_000 }, async () => {
+test("a transaction is atomic across a power loss", async () => {
   let crashes = 0;
   for (let call = 1; ; call += STRIDE) {
     if ((await crashAt(call)) === "lived on") break;
     crashes += 1;
   }
-  assert.ok(crashes > 30, `${crashes} crashes`);
+  assert.ok(crashes * STRIDE > 330, `${crashes} crashes`);
 });
 
 async function crashAt(call: number): Promise<"crashed" | "lived on"> {

@@ -1,15 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { sample } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
 
-for (const groupProtocol of ["classic", "consumer"] as const) {
-  for (const [autoOffsetReset, memberCount, expected] of [
+for (const groupProtocol of sample(["classic", "consumer"])) {
+  for (const [autoOffsetReset, memberCount, expected] of sample([
     ["latest", 1, ["t-1: skipping offsets 0 to 1"]],
     ["latest", 3, ["t-1: skipping offsets 0 to 1"]],
     ["earliest", 1, []],
-  ] as const) {
+  ])) {
     test(`a ${groupProtocol} group of ${memberCount} with ${autoOffsetReset} warns only of skips in added partitions`, async () => {
       await using cluster = await startCluster({ time: "virtual", seed: 1, brokers: 1 });
       await cluster.createTopic("t", { numPartitions: 1 });

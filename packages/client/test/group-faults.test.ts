@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seedsOfTest } from "@naru/harness/seed";
+import { sample } from "@naru/harness/test-size";
 import { GroupUnderFaults } from "./group-faults.ts";
 
 // Goal: under any fault, a group loses no record and commits no unprocessed record.
@@ -12,7 +13,7 @@ const kinds = {
   "manual commits from a worker": { enableAutoCommit: false },
 } as const;
 
-for (const [kind, options] of Object.entries(kinds)) {
+for (const [kind, options] of sample(Object.entries(kinds))) {
   test(`a group loses nothing under faults, with ${kind}`, async () => {
     let memberCountMax = 0;
     for (const seed of seedsOfTest({ first: 1, count: 1 })) {

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import type { Consumer, ConsumerOptions, Kafka, TopicPartition } from "@naru/client";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
 import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
 
 const kinds = {
   range: { options: {}, keepsReading: false },
@@ -17,7 +18,7 @@ const kinds = {
 const PARTITIONS = 4;
 const RECORDS = 1_000;
 
-for (const [kind, { options, keepsReading }] of Object.entries(kinds)) {
+for (const [kind, { options, keepsReading }] of sample(Object.entries(kinds))) {
   test(`partitions move only after onPartitionsRevoked returns, without duplicates, with ${kind}`, async () => {
     await besideBroker(PARTITIONS, async (sim, kafka) => {
       const read: string[] = [];

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { startCluster, type Cluster, type ClusterOptions } from "@naru/testing";
 
@@ -73,7 +74,7 @@ test("a consumer without a group keeps its position after a metadata error", asy
 });
 
 for (const kind of ["consumer", "shareConsumer"] as const) {
-  test(`a ${kind} logs offline partitions once, and their recovery`, async () => {
+  test(`a ${kind} logs offline partitions once, and their recovery`, slow, async () => {
     const config = {
       "offsets.topic.num.partitions": 1,
       "share.coordinator.state.topic.num.partitions": 1,

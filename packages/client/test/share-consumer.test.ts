@@ -5,6 +5,7 @@ import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { onShareCluster } from "./share-cluster.ts";
 import { deliveries, numbers, take } from "@naru/harness/share-queue";
+import { sample } from "@naru/harness/test-size";
 import { shareScenarios } from "./share-scenarios.ts";
 
 for (const [name, run] of Object.entries(shareScenarios)) test(name, () => onShareCluster(1, run));
@@ -111,7 +112,7 @@ test("a topic that is deleted and recreated is consumed from its new start", () 
     await assert.rejects(consumer.accept(old));
   }));
 
-for (const seed of [1, 2]) {
+for (const seed of sample([1, 2])) {
   test(`no record is lost, or redelivered after a confirmed accept, while each broker crashes, seed ${seed}`, () =>
     onShareCluster(
       3,

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { logLevel } from "@naru/kafkajs";
 import { inWorld, type World } from "./test-cluster.ts";
 
@@ -24,18 +25,22 @@ async function start(world: World, limitBytes: number) {
 }
 
 for (const limitBytes of [700, 2_000, 65_536]) {
-  test(`concurrent acks=0 sends are written in order with max.message.bytes=${limitBytes}`, () =>
-    inWorld(async (world) => {
-      const { producer, send, lines } = await start(world, limitBytes);
-      await send(values);
-      await send(values);
-      await producer.disconnect();
-      await world.clock.after(1_000);
+  test(
+    `concurrent acks=0 sends are written in order with max.message.bytes=${limitBytes}`,
+    slow,
+    () =>
+      inWorld(async (world) => {
+        const { producer, send, lines } = await start(world, limitBytes);
+        await send(values);
+        await send(values);
+        await producer.disconnect();
+        await world.clock.after(1_000);
 
-      const written = await world.cluster.values(topic);
-      assert.equal(written.map(Number).join(), [...values, ...values].map(Number).join());
-      assert.deepEqual(lines, []);
-    }));
+        const written = await world.cluster.values(topic);
+        assert.equal(written.map(Number).join(), [...values, ...values].map(Number).join());
+        assert.deepEqual(lines, []);
+      }),
+  );
 }
 
 test("acks=0 sends need no response once the topic has accepted their batch size", () =>

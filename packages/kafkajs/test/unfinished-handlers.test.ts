@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { logLevel, type Consumer, type LogEntry } from "@naru/kafkajs";
 import { groupId, inWorld, into, topic, type World } from "./test-cluster.ts";
 
@@ -77,7 +78,7 @@ for (const [resolved, expected] of [
     }));
 }
 
-test("only a hung handler is reported, once, and again when a rebalance abandons it", () =>
+test("only a hung handler is reported, once, and again when a rebalance abandons it", slow, () =>
   inWorld(async (world) => {
     const { consumer, warnings } = await subscribed(world);
     await consumer.run({
@@ -94,4 +95,5 @@ test("only a hung handler is reported, once, and again when a rebalance abandons
 
     await world.member(into([]));
     assert.match(warnings[1]!, /^orders-0@2 Abandoned .*revoked/);
-  }));
+  }),
+);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 
@@ -38,7 +39,7 @@ test("batches stay large although the memory cannot hold one of every partition"
     assert.ok(count / callCount >= 30, `${callCount} calls`);
   }));
 
-for (const trouble of ["fail slowly", "are paused", "hang"] as const) {
+for (const trouble of sample(["are paused", "fail slowly", "hang"])) {
   test(`the other partitions finish while some ${trouble}`, () =>
     besideBroker(PARTITIONS, async (sim, kafka) => {
       await fill(kafka);

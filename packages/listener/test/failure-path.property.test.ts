@@ -5,11 +5,12 @@ import { deferred, describeThrown } from "@naru/runtime";
 import fc from "fast-check";
 import { SOURCE_LIMIT, thrownValues, values } from "@naru/harness/simulation/arbitrary-failures";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { bySize, sample } from "@naru/harness/test-size";
 
 const modes = { plain: {}, batch: { batch: true }, transactional: { transactional: true } };
 const records = fc.array(fc.tuple(thrownValues, values), { minLength: 6, maxLength: 6 });
 
-for (const [mode, options] of Object.entries(modes)) {
+for (const [mode, options] of sample(Object.entries(modes))) {
   test(`${mode}: any accepted record becomes a dead letter, whatever its handler throws`, () =>
     fc.assert(
       fc.asyncProperty(records, (cases) =>
@@ -44,7 +45,7 @@ for (const [mode, options] of Object.entries(modes)) {
           }
         }),
       ),
-      { seed: 32, numRuns: 3, endOnFailure: true },
+      { seed: 32, numRuns: bySize({ small: 1, medium: 3 }), endOnFailure: true },
     ));
 }
 

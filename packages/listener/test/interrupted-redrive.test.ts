@@ -7,6 +7,7 @@ import { deadLetters } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
 import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 const DLT = "t-dlt";
 const KILLS = 9;
@@ -52,7 +53,7 @@ async function redriveSome(sim: SimulatedRuntime, seed: number): Promise<number>
 }
 
 for (const seed of [1, 2]) {
-  test(`a redrive that is killed and restarted loses no dead letter, seed ${seed}`, () =>
+  test(`a redrive that is killed and restarted loses no dead letter, seed ${seed}`, slow, () =>
     besideBroker(3, async (sim, kafka) => {
       await kafka.admin().createTopic({ name: DLT, numPartitions: 3 });
       await kafka.producer().send(letters);
@@ -70,5 +71,6 @@ for (const seed of [1, 2]) {
       }
       const repeated = sent.length - arrived.size;
       assert.ok(repeated <= kills * REPEATED_MAX, `${repeated} were sent again`);
-    }));
+    }),
+  );
 }

@@ -2,7 +2,9 @@
 // Method: Naru's broker and the listeners run in a seeded simulation. Each check must also detect a
 // program that violates its guarantee on purpose.
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { describe, test } from "node:test";
+import { seedsOfTest } from "@naru/harness/seed";
+import { bySize, sample, slow } from "@naru/harness/test-size";
 import type { ListenerPlan } from "./listener-plan.ts";
 import {
   listenUnderFaults,
@@ -10,7 +12,16 @@ import {
   type PlantedFault,
 } from "./listeners-under-faults.ts";
 
-test("listeners keep their delivery guarantees under faults", async () => {
+describe("listeners keep their delivery guarantees under faults", () => {
+  const count = bySize({ small: 1, medium: 15, large: 50 });
+  for (const seed of seedsOfTest({ first: 1_000, count })) {
+    test(`seed ${seed}`, async () => {
+      await verifyGuarantees(seed);
+    });
+  }
+});
+
+test("the faults include power losses and replaced processes", slow, async () => {
   let [processes, powerLosses] = [0, 0];
   for (const seed of [0, 4, 8]) {
     const outcome = await verifyGuarantees(seed);
@@ -103,7 +114,7 @@ const plants: Readonly<Record<string, Plant>> = {
   },
 };
 
-for (const [name, { differs, planted, found }] of Object.entries(plants)) {
+for (const [name, { differs, planted, found }] of sample(Object.entries(plants))) {
   test(`the checks detect a violation when ${name}`, async () => {
     let said = "";
     for (let seed = 1; seed <= SEEDS_MAX && !found.test(said); seed += 1) {

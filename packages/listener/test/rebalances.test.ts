@@ -6,6 +6,7 @@ import type { ConsumerKeyOptions, Kafka } from "@naru/client";
 import { KafkaListeners, type Handler, type ListenerOptions } from "@naru/listener";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
 import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { sample, slow } from "@naru/harness/test-size";
 
 const kinds: Record<string, ConsumerKeyOptions> = {
   range: {},
@@ -14,7 +15,7 @@ const kinds: Record<string, ConsumerKeyOptions> = {
 };
 const PARTITIONS = 4;
 
-for (const [kind, consumer] of Object.entries(kinds)) {
+for (const [kind, consumer] of sample(Object.entries(kinds))) {
   const join = (
     sim: SimulatedRuntime,
     machine: string,

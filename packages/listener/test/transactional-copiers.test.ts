@@ -1,17 +1,26 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { seedsOfTest, withSeed } from "@naru/harness/seed";
+import { bySize, sample } from "@naru/harness/test-size";
 import { copyByListeners } from "./transactional-copiers.ts";
 
 // Goal: the output of transactional listeners appears exactly once and in order, under any fault.
 // Method: Naru's broker and the listeners run in a seeded simulation.
-for (const batch of [false, true]) {
-  test(`listeners copy a topic exactly once under faults, ${batch ? "in batches" : "one by one"}`, async () => {
-    for (let seed = 1; seed <= 30; seed += 1) {
-      const { powerLosses, processCount } = await copyByListeners(seed, { level: 2, batch });
-      if (powerLosses > 0 && processCount > 2) return;
-    }
-    assert.fail("No seed had both a power cut and a killed process.");
-  });
+const seeds = seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 6, large: 20 }) });
+
+for (const level of sample([2, 1])) {
+  for (const batch of [false, true]) {
+    const how = `transaction.version ${level}, ${batch ? "in batches" : "one by one"}`;
+    test(`listeners copy a topic exactly once under faults, with ${how}`, async () => {
+      let hadBothFaults = false;
+      for (const seed of seeds) {
+        const outcome = await withSeed(seed, () => copyByListeners(seed, { level, batch }));
+        hadBothFaults ||= outcome.powerLosses > 0 && outcome.processCount > 2;
+      }
+
+      assert.ok(hadBothFaults, "No seed had both a power loss and a killed process.");
+    });
+  }
 }
 
 test("the check detects duplicates when the listeners are not transactional", async () => {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clusterBehind } from "@naru/client/tools";
+import { slow } from "@naru/harness/test-size";
 import { english, MINUTE_MS, warningTexts } from "@naru/monitor/words";
 import { settingsOf, type MonitorOptions } from "../src/monitor-options.ts";
 import { Monitor, type MonitorParts } from "../src/monitor.ts";
@@ -96,32 +97,36 @@ for (const [partitionCount, groupCount] of [
       assert.deepEqual(idsOf(monitor), first);
     }));
 
-test("a history with more groups than maxGroups loads, and the alert of a skipped group stays firing", () =>
-  withSimulatedFixture(async (fixture, { clock }) => {
-    await abandon(fixture, 5);
-    const history = Object.assign(new HistoryFile(IN_MEMORY, { intervalMs: MINUTE_MS }), {
-      close() {},
-    });
-    const resolutions: boolean[] = [];
-    const parts: Partial<MonitorParts> = {
-      openHistory: () => history,
-      receivers: [
-        { name: "", send: async ({ alerts }) => void resolutions.push(alerts[0]!.isOver) },
-      ],
-    };
-    const unlimited = await start(fixture, {}, parts);
-    for (let minutes = 0; minutes < 70; minutes += 1) {
-      await fixture.commit(1, { groupId: "service" });
-      await clock.after(MINUTE_MS);
-    }
-    await fixture.write(1);
-    await clock.after(30 * MINUTE_MS);
-    await unlimited.close();
-    assert.deepEqual(resolutions, [false]);
+test(
+  "a history with more groups than maxGroups loads, and the alert of a skipped group stays firing",
+  slow,
+  () =>
+    withSimulatedFixture(async (fixture, { clock }) => {
+      await abandon(fixture, 5);
+      const history = Object.assign(new HistoryFile(IN_MEMORY, { intervalMs: MINUTE_MS }), {
+        close() {},
+      });
+      const resolutions: boolean[] = [];
+      const parts: Partial<MonitorParts> = {
+        openHistory: () => history,
+        receivers: [
+          { name: "", send: async ({ alerts }) => void resolutions.push(alerts[0]!.isOver) },
+        ],
+      };
+      const unlimited = await start(fixture, {}, parts);
+      for (let minutes = 0; minutes < 70; minutes += 1) {
+        await fixture.commit(1, { groupId: "service" });
+        await clock.after(MINUTE_MS);
+      }
+      await fixture.write(1);
+      await clock.after(30 * MINUTE_MS);
+      await unlimited.close();
+      assert.deepEqual(resolutions, [false]);
 
-    await using monitor = await start(fixture, { maxGroups: 1 }, parts);
-    assert.notDeepEqual(idsOf(monitor), ["service"]);
-    await monitor.refresh();
-    assert.deepEqual([idsOf(monitor), resolutions], [["service"], [false]]);
-    assert.ok(monitor.history("old4", { spanMs: 60 * MINUTE_MS }).points.length > 50);
-  }));
+      await using monitor = await start(fixture, { maxGroups: 1 }, parts);
+      assert.notDeepEqual(idsOf(monitor), ["service"]);
+      await monitor.refresh();
+      assert.deepEqual([idsOf(monitor), resolutions], [["service"], [false]]);
+      assert.ok(monitor.history("old4", { spanMs: 60 * MINUTE_MS }).points.length > 50);
+    }),
+);

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
+import { bySize } from "@naru/harness/test-size";
 import { StreamsBuilder, type KTable, type TableJoined } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
 import { subscriptionSerde } from "../src/bytes/subscription-serdes.ts";
@@ -55,7 +56,7 @@ function saltedOrders(builder: StreamsBuilder): Table {
 
 for (const kind of ["join", "leftJoin"] as const) {
   test(`${kind}: after concurrent updates across partitions, the result is the relational join`, async () => {
-    for (const seed of seedsOfTest({ first: 0, count: 4 }))
+    for (const seed of seedsOfTest({ first: 0, count: bySize({ small: 1, medium: 4 }) }))
       await Stage.run(2, async (stage) => {
         const dice = new SeededRandom(seed);
         const letter = (): string => dice.pick(["a", "b", "c", "d", "e", "f", "-"]);

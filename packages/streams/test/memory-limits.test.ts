@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { StreamsBuilder } from "@naru/streams";
 import { Store } from "../src/state/store.ts";
 import { input, output, Stage, text } from "./test-cluster.ts";
@@ -61,22 +62,26 @@ test("caches are flushed until all stores together fit in statestoreCacheMaxByte
     assert.ok(heldBytes > 0 && heldBytes <= 30_000, `${heldBytes} bytes`);
   }));
 
-test("8 MiB of store changes force a commit while processing, and a checkpoint while restoring", (t) =>
-  Stage.run(1, async (stage) => {
-    const builder = new StreamsBuilder();
-    builder
-      .stream(input)
-      .groupByKey()
-      .reduce((_, value) => value);
-    const streams = await stage.start(builder, stalling);
-    const commitCounts = [];
-    for (const sizeMib of [7, 2, 1, 20]) {
-      await stage.send(records(2 * sizeMib, MIB / 2, `${sizeMib}-`));
-      commitCounts.push(streams.metrics()["commit-total"]);
-    }
-    assert.deepEqual(commitCounts.slice(0, 3), [0, 1, 1]);
-    await streams.close();
-    const checkpoint = t.mock.method(Store.prototype, "checkpoint");
-    await using _restored = await stage.start(builder, stalling, "two");
-    assert.ok(checkpoint.mock.callCount() >= 3, `${checkpoint.mock.callCount()} checkpoints`);
-  }));
+test(
+  "8 MiB of store changes force a commit while processing, and a checkpoint while restoring",
+  slow,
+  (t) =>
+    Stage.run(1, async (stage) => {
+      const builder = new StreamsBuilder();
+      builder
+        .stream(input)
+        .groupByKey()
+        .reduce((_, value) => value);
+      const streams = await stage.start(builder, stalling);
+      const commitCounts = [];
+      for (const sizeMib of [7, 2, 1, 20]) {
+        await stage.send(records(2 * sizeMib, MIB / 2, `${sizeMib}-`));
+        commitCounts.push(streams.metrics()["commit-total"]);
+      }
+      assert.deepEqual(commitCounts.slice(0, 3), [0, 1, 1]);
+      await streams.close();
+      const checkpoint = t.mock.method(Store.prototype, "checkpoint");
+      await using _restored = await stage.start(builder, stalling, "two");
+      assert.ok(checkpoint.mock.callCount() >= 3, `${checkpoint.mock.callCount()} checkpoints`);
+    }),
+);

@@ -5,6 +5,7 @@ import { StreamsBuilder } from "@naru/streams";
 import fc from "fast-check";
 import { SOURCE_LIMIT, thrownValues, values } from "@naru/harness/simulation/arbitrary-failures";
 import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
+import { bySize } from "@naru/harness/test-size";
 import { input, output, Stage, text } from "./test-cluster.ts";
 
 const continuing = {
@@ -49,7 +50,10 @@ for (const processingGuarantee of ["at_least_once", "exactly_once_v2"] as const)
 
   test(`${processingGuarantee}: any accepted record becomes a dead letter, whatever is thrown`, () =>
     Stage.run(1, async (stage) => {
-      const cases = fc.sample(fc.tuple(thrownValues, values), { seed: 32, numRuns: 16 });
+      const cases = fc.sample(fc.tuple(thrownValues, values), {
+        seed: 32,
+        numRuns: bySize({ small: 2, medium: 16 }),
+      });
       const configs = { "max.message.bytes": String(SOURCE_LIMIT) };
       await stage.kafka.admin().createTopic({ name: "big", configs });
       const builder = new StreamsBuilder();

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { seedOfRun, seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
+import { bySize } from "@naru/harness/test-size";
 import { messageOf } from "@naru/runtime";
 import { startCluster, type ClusterOptions } from "@naru/testing";
 import { SESSION_TIMEOUT_MS } from "./drivers.ts";
@@ -32,7 +33,8 @@ const CLUSTER: ClusterOptions = {
 };
 
 describe("every consumer API keeps its guarantees for each partition", () => {
-  for (const seed of seedsOfTest({ first: seedOfRun(), count: MEMBERSHIPS.length })) {
+  const count = bySize({ small: 1, medium: MEMBERSHIPS.length });
+  for (const seed of seedsOfTest({ first: seedOfRun(), count })) {
     const { api, isBatch, groupProtocol = "none" } = variantOf(seed);
     const unit = isBatch ? "batches" : "records";
 

@@ -71,6 +71,7 @@ function select(files: readonly string[], sources: ReleaseSources): string[] {
 
 async function runAll(files: readonly string[], cwd: string): Promise<TestResult[]> {
   process.env["NODE_COMPILE_CACHE"] = path.join(cwd, "node_modules/.cache/compiled");
+  process.env["NARU_TEST_SIZE"] = "medium";
   const queue = files.values();
   const all: TestResult[] = [];
 

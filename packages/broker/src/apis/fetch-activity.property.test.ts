@@ -3,6 +3,7 @@
 // follower must be equal.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { SimulatedRandom } from "@naru/runtime/simulated";
 import { batch, marker } from "../log/log.fixture.ts";
 import type { Partition } from "../partition/partition.ts";
@@ -18,7 +19,7 @@ import { FetchSessionCache } from "./fetch-session-cache.ts";
 import { Client, NEWEST, offsetsOf, requestOf } from "./fetch.fixture.ts";
 import type { RecordRig } from "./record.fixture.ts";
 
-const SEEDS = 16;
+const SEEDS = bySize({ small: 3, medium: 16 });
 const STEPS = 200;
 const PARTITIONS = 4;
 

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 
 import { SimulatedRandom } from "@naru/runtime/simulated";
 import type { SimulatedDisk } from "@naru/runtime/simulated";
@@ -14,7 +15,7 @@ for (const [name, change] of [
   ["truncating over several segments", truncateOverSeveral],
 ] as const) {
   test(`a crash while ${name} leaves no gap between segments`, async () => {
-    for (let call = 1; ; call += 1) {
+    for (let call = 1; ; call += bySize({ small: 7, medium: 1 })) {
       const disk = newDisk("hole");
       const model = new Model();
       const rig = await fillSegments(disk, model);

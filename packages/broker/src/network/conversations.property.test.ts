@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 
 import fc from "fast-check";
 
@@ -59,6 +60,6 @@ test("every client receives all of its responses, intact and in order", async ()
       for (const { client, expected } of talks) assert.deepEqual(client.echoes(), expected);
       assert.equal(server.stats.heldRequestBytes, 0);
     }),
-    { numRuns: 150 },
+    { numRuns: bySize({ small: 30, medium: 150 }) },
   );
 });

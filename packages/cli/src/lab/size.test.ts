@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { sample } from "@naru/harness/test-size";
 import { connect, indexes } from "@naru/lab/tools";
 import { CommandRig } from "../command.fixture.ts";
 
@@ -73,13 +74,13 @@ test("the arrival rate is taken from the busiest hour of the last day", async ()
   );
 });
 
-for (const [flags, expected] of [
+for (const [flags, expected] of sample([
   ["--json", [8, 2]],
   ["--json --threads 100", [8, 100, 400]],
   ["--json --threads 2", [8, 2]],
   ["--json --concurrency 5", [8, 10]],
   ["--json --concurrency 1 --threads 4", [16, 4]],
-] as const) {
+])) {
   test(`the per-server rate is measured from group members that lag, with ${flags}`, async () => {
     const { rig, send, work } = await withTopic();
     await rig.sim.run(send(600));

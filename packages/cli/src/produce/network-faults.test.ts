@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
+import { bySize } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 
@@ -68,7 +69,7 @@ async function readAll(kafka: Kafka): Promise<Map<number, number[]>> {
   return seen;
 }
 
-for (let seed = 1; seed <= 12; seed += 1) {
+for (let seed = 1; seed <= bySize({ small: 1, medium: 12 }); seed += 1) {
   test(`all records arrive in order despite network faults, seed ${seed}`, async () => {
     const sim = simulatedRuntime({ seed, networkLatencyMsMax: 5 });
     const seen = await sim.run(produceUnderFaults(sim));

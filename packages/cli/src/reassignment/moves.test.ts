@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { readPartitions, type PlacedPartition } from "@naru/client/tools";
+import { slow } from "@naru/harness/test-size";
 import { CommandRig } from "../command.fixture.ts";
 
 const AT = "--bootstrap-server localhost:9092";
@@ -69,59 +70,75 @@ test("lowering the replication factor removes the offline replica", async () => 
   assert.match(await fails(rig, "topic alter orders --replication-factor 3"), /expected at most 2/);
 });
 
-test("a drain moves leadership first, resumes after Ctrl-C, and removes its throttle", async () => {
-  const rig = await clusterWith("abc", "3:1");
-  await interrupted(rig, "broker drain 3 --throttle 1000");
-  const [moving] = await partitionsOf(rig);
-  assert.deepEqual([moving?.leader, moving?.adding], [1, [2]]);
-  assert.match(await fails(rig, "broker remove 3"), /has replicas of 1 partition/);
-  await succeeds(rig, "broker drain 3 --throttle 1000");
-  assert.deepEqual((await partitionsOf(rig))[0]?.replicas, [1, 2]);
-  assert.doesNotMatch(await succeeds(rig, "topic describe orders"), /throttled/);
-  assert.match(await fails(rig, "broker remove 3"), /is running/);
-  await rig.sim.run(rig.brokers.get(3)!.close());
-  await succeeds(rig, "broker remove 3");
-  assert.doesNotMatch(await succeeds(rig, "broker list"), /9096/);
-});
+test(
+  "a drain moves leadership first, resumes after Ctrl-C, and removes its throttle",
+  slow,
+  async () => {
+    const rig = await clusterWith("abc", "3:1");
+    await interrupted(rig, "broker drain 3 --throttle 1000");
+    const [moving] = await partitionsOf(rig);
+    assert.deepEqual([moving?.leader, moving?.adding], [1, [2]]);
+    assert.match(await fails(rig, "broker remove 3"), /has replicas of 1 partition/);
+    await succeeds(rig, "broker drain 3 --throttle 1000");
+    assert.deepEqual((await partitionsOf(rig))[0]?.replicas, [1, 2]);
+    assert.doesNotMatch(await succeeds(rig, "topic describe orders"), /throttled/);
+    assert.match(await fails(rig, "broker remove 3"), /is running/);
+    await rig.sim.run(rig.brokers.get(3)!.close());
+    await succeeds(rig, "broker remove 3");
+    assert.doesNotMatch(await succeeds(rig, "broker list"), /9096/);
+  },
+);
 
-test("a drain without cordoning also moves a topic that is created while it runs", async () => {
-  const rig = await clusterWith("abc", "3");
-  await rig.together(["broker drain 3 --throttle 1000", "topic create late --partitions 3"], {
-    apartMs: 1_000,
-  });
-  const partitions = await partitionsOf(rig);
-  assert.deepEqual(
-    partitions.map(({ replicas }) => replicas.includes(3)),
-    [false, false, false, false],
-  );
-});
+test(
+  "a drain without cordoning also moves a topic that is created while it runs",
+  slow,
+  async () => {
+    const rig = await clusterWith("abc", "3");
+    await rig.together(["broker drain 3 --throttle 1000", "topic create late --partitions 3"], {
+      apartMs: 1_000,
+    });
+    const partitions = await partitionsOf(rig);
+    assert.deepEqual(
+      partitions.map(({ replicas }) => replicas.includes(3)),
+      [false, false, false, false],
+    );
+  },
+);
 
-test("with metadata.version 30, a drained broker stays cordoned until the printed command is run", async () => {
-  const rig = await clusterWith("abc", "3");
-  await succeeds(rig, "feature upgrade metadata.version=4.3");
-  const { err } = await rig.line("broker drain 3");
-  assert.match(await succeeds(rig, "broker list"), /9096 .* cordoned/);
-  assert.match(await fails(rig, "topic create wide --replication-factor 3"), /cordoned/);
-  await rig.kafkaTool("kafka-configs", /kafka-configs.sh (.*)/.exec(err)![1]!);
-  await rig.sim.clock.advance(100);
-  await succeeds(rig, "topic create wide --replication-factor 3");
-});
+test(
+  "with metadata.version 30, a drained broker stays cordoned until the printed command is run",
+  slow,
+  async () => {
+    const rig = await clusterWith("abc", "3");
+    await succeeds(rig, "feature upgrade metadata.version=4.3");
+    const { err } = await rig.line("broker drain 3");
+    assert.match(await succeeds(rig, "broker list"), /9096 .* cordoned/);
+    assert.match(await fails(rig, "topic create wide --replication-factor 3"), /cordoned/);
+    await rig.kafkaTool("kafka-configs", /kafka-configs.sh (.*)/.exec(err)![1]!);
+    await rig.sim.clock.advance(100);
+    await succeeds(rig, "topic create wide --replication-factor 3");
+  },
+);
 
-test("a dead broker is drained despite a throttle, except for partitions with no other replica", async () => {
-  const rig = await clusterWith("abc", "3:1");
-  await rig.kafkaTopics(`${AT} --create --topic lone --replica-assignment 3`);
-  await rig.sim.run(rig.brokers.get(3)!.close());
-  assert.match(
-    await fails(rig, "broker drain 3 --throttle 100000"),
-    /Cannot move lone-0: it has no leader, and its only replica is on broker 3/,
-  );
-  assert.deepEqual(
-    (await partitionsOf(rig)).map(({ replicas }) => replicas),
-    [[3], [1, 2]],
-  );
-});
+test(
+  "a dead broker is drained despite a throttle, except for partitions with no other replica",
+  slow,
+  async () => {
+    const rig = await clusterWith("abc", "3:1");
+    await rig.kafkaTopics(`${AT} --create --topic lone --replica-assignment 3`);
+    await rig.sim.run(rig.brokers.get(3)!.close());
+    assert.match(
+      await fails(rig, "broker drain 3 --throttle 100000"),
+      /Cannot move lone-0: it has no leader, and its only replica is on broker 3/,
+    );
+    assert.deepEqual(
+      (await partitionsOf(rig)).map(({ replicas }) => replicas),
+      [[3], [1, 2]],
+    );
+  },
+);
 
-test("draining a dead broker redirects a reassignment that targets it", async () => {
+test("draining a dead broker redirects a reassignment that targets it", slow, async () => {
   const rig = await clusterWith("abc", "1");
   await interrupted(rig, "topic alter orders --replication-factor 2 --throttle 1000");
   await rig.sim.run(rig.brokers.get(2)!.close());
@@ -150,7 +167,7 @@ for (const [line, expected] of [
   ["topic alter orders --replication-factor 2", "14"],
   ["topic alter orders --replication-factor 4", "1456"],
 ]) {
-  test(`${line} replaces the replicas of all unregistered brokers`, async () => {
+  test(`${line} replaces the replicas of all unregistered brokers`, slow, async () => {
     const rig = await clusterWith("aaaaaa", "1:2:3");
     await unregister(rig, 2, 3);
 
@@ -163,17 +180,21 @@ for (const [line, expected] of [
   });
 }
 
-test("a drain keeps the replicas of a registered offline broker, and of a partition without a leader", async () => {
-  const rig = await clusterWith("aaaaa", "1:2:4,2:3:4");
-  await rig.sim.run(rig.brokers.get(4)!.close());
-  await unregister(rig, 2, 3);
+test(
+  "a drain keeps the replicas of a registered offline broker, and of a partition without a leader",
+  slow,
+  async () => {
+    const rig = await clusterWith("aaaaa", "1:2:4,2:3:4");
+    await rig.sim.run(rig.brokers.get(4)!.close());
+    await unregister(rig, 2, 3);
 
-  assert.match(
-    await fails(rig, "broker drain 2"),
-    /Cannot move orders-1: it has no leader.*running\.$/m,
-  );
-  assert.deepEqual(await replicasOf(rig), ["145", "234"]);
-});
+    assert.match(
+      await fails(rig, "broker drain 2"),
+      /Cannot move orders-1: it has no leader.*running\.$/m,
+    );
+    assert.deepEqual(await replicasOf(rig), ["145", "234"]);
+  },
+);
 
 test("a drain with too few brokers suggests a replication factor that is possible", async () => {
   const rig = await clusterWith("aaa", "1:2:3");
@@ -187,16 +208,20 @@ test("a drain with too few brokers suggests a replication factor that is possibl
   assert.deepEqual(await replicasOf(rig), ["1"]);
 });
 
-test("a reassignment to an unregistered broker is skipped by a rebalance, and redirected by a drain", async () => {
-  const rig = await clusterWith("aaaa", "1:2");
-  await interrupted(rig, "broker drain 2 --throttle 1000");
-  await unregister(rig, 2, 3);
-  rig.sim.clock.schedule(60_000, () => rig.stop.abort("SIGINT"));
+test(
+  "a reassignment to an unregistered broker is skipped by a rebalance, and redirected by a drain",
+  slow,
+  async () => {
+    const rig = await clusterWith("aaaa", "1:2");
+    await interrupted(rig, "broker drain 2 --throttle 1000");
+    await unregister(rig, 2, 3);
+    rig.sim.clock.schedule(60_000, () => rig.stop.abort("SIGINT"));
 
-  assert.match(await fails(rig, "broker rebalance"), /Skipped 1 partition/);
-  assert.match(await succeeds(rig, "broker drain 2"), /has no replicas, and is not registered/);
-  assert.deepEqual(await replicasOf(rig), ["14"]);
-});
+    assert.match(await fails(rig, "broker rebalance"), /Skipped 1 partition/);
+    assert.match(await succeeds(rig, "broker drain 2"), /has no replicas, and is not registered/);
+    assert.deepEqual(await replicasOf(rig), ["14"]);
+  },
+);
 
 test("redirecting a reassignment keeps a new replica that is the only one in sync", async () => {
   const rig = await clusterWith("aaaa", "2");
@@ -253,30 +278,38 @@ test("new replicas take over their share of each topic's leaders", async () => {
   assert.equal(await leadersOf(rig, "wide"), "111122223333");
 });
 
-test("draining a broker moves its partition leaderships to the empty replacement broker", async () => {
-  const rig = await clusterWith("aaaa", "1:2:3,2:3:1,3:1:2,1:3:2,2:1:3,3:2:1");
-  await succeeds(rig, "broker drain 3");
-  assert.equal(await leadersOf(rig, "orders"), "112244");
-});
+test(
+  "draining a broker moves its partition leaderships to the empty replacement broker",
+  slow,
+  async () => {
+    const rig = await clusterWith("aaaa", "1:2:3,2:3:1,3:1:2,1:3:2,2:1:3,3:2:1");
+    await succeeds(rig, "broker drain 3");
+    assert.equal(await leadersOf(rig, "orders"), "112244");
+  },
+);
 
-test("a rebalance prints its plan, continues after Ctrl-C, and removes its throttle", async () => {
-  const rig = await clusterWith("aaa", "1:2,1:2,1:2");
-  const plan = await succeeds(rig, "broker rebalance --dry-run");
-  assert.match(plan, /^orders-2 +1,2 +\d,\d$/m);
-  assert.match(plan, /Would reassign \d partitions and copy 2 replica/);
-  assert.equal(await leadersOf(rig, "orders"), "111");
-  for (const partition of [1, 2]) {
-    for (let batch = 0; batch < 6; batch += 1)
-      await succeeds(rig, `produce orders --partition ${partition}`, "x".repeat(930));
-  }
-  await interrupted(rig, "broker rebalance --throttle 1000");
-  await succeeds(rig, "broker rebalance --throttle 1000");
-  assert.equal(await leadersOf(rig, "orders"), "123");
-  const replicas = (await partitionsOf(rig)).flatMap((each) => each.replicas);
-  assert.equal(replicas.toSorted((a, b) => a - b).join(""), "112233");
-  assert.doesNotMatch(await succeeds(rig, "topic describe orders"), /throttled/);
-  assert.match(await succeeds(rig, "broker rebalance --dry-run"), /^Would reassign 0 partitions/);
-});
+test(
+  "a rebalance prints its plan, continues after Ctrl-C, and removes its throttle",
+  slow,
+  async () => {
+    const rig = await clusterWith("aaa", "1:2,1:2,1:2");
+    const plan = await succeeds(rig, "broker rebalance --dry-run");
+    assert.match(plan, /^orders-2 +1,2 +\d,\d$/m);
+    assert.match(plan, /Would reassign \d partitions and copy 2 replica/);
+    assert.equal(await leadersOf(rig, "orders"), "111");
+    for (const partition of [1, 2]) {
+      for (let batch = 0; batch < 6; batch += 1)
+        await succeeds(rig, `produce orders --partition ${partition}`, "x".repeat(930));
+    }
+    await interrupted(rig, "broker rebalance --throttle 1000");
+    await succeeds(rig, "broker rebalance --throttle 1000");
+    assert.equal(await leadersOf(rig, "orders"), "123");
+    const replicas = (await partitionsOf(rig)).flatMap((each) => each.replicas);
+    assert.equal(replicas.toSorted((a, b) => a - b).join(""), "112233");
+    assert.doesNotMatch(await succeeds(rig, "topic describe orders"), /throttled/);
+    assert.match(await succeeds(rig, "broker rebalance --dry-run"), /^Would reassign 0 partitions/);
+  },
+);
 
 test("a rebalance can be limited to leaders and topics, and reports what it skips", async () => {
   const rig = await clusterWith("aaa", "1:2,1:2");

@@ -1,6 +1,9 @@
 import { test } from "node:test";
+import { seedsOfTest } from "@naru/harness/seed";
+import { bySize } from "@naru/harness/test-size";
 import { runWithFaults } from "./faults-run.fixture.ts";
 
 test("an idempotent producer writes each record once and in order under random faults", async () => {
-  for (let seed = 1; seed <= 12; seed += 1) await runWithFaults(seed);
+  const count = bySize({ small: 4, medium: 100, large: 312 });
+  for (const seed of seedsOfTest({ first: 1, count })) await runWithFaults(seed);
 });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import type { PartialFailureError } from "../partial-failure-error.ts";
 import type { ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
@@ -144,7 +145,7 @@ const mixedFaults: Fault[] = [
 ];
 
 test("rejections among unanswered requests never duplicate or reorder a record", async () => {
-  for (let seed = 1; seed <= 30; seed += 1) {
+  for (let seed = 1; seed <= bySize({ small: 5, medium: 30 }); seed += 1) {
     const [cluster, leaders] = await startLeaders([1], { seed });
     const producer = new Producer(cluster.client(), { batchSize: 100 });
     const draw = (): Fault => mixedFaults[cluster.sim.random.integer(mixedFaults.length)]!;

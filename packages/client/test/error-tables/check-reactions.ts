@@ -2,17 +2,17 @@
 // Method: a real broker in virtual time returns the code once, and then permanently. The reaction
 // is derived only from the client's requests, errors and log.
 //
-// By default, rows for "other" codes are sampled. NARU_ALL_ERRORS=1 injects every code.
+// A small run checks one code for each API. Only a large run injects all the "other" codes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { InterceptedRequest } from "@naru/broker/tools";
+import { bySize, sample } from "@naru/harness/test-size";
 import { errors, isRetriable, type ErrorName } from "@naru/protocol";
 import { toError } from "@naru/runtime";
 import { ErrorRig, type Operation, type Scenario } from "./error-rig.ts";
 import type { ErrorRow, ErrorTable, Reaction } from "./reactions.ts";
 
-// oxlint-disable-next-line no-restricted-globals -- Selects the tests to run.
-const IS_EXHAUSTIVE = process.env["NARU_ALL_ERRORS"] === "1";
+const IS_EXHAUSTIVE = bySize({ small: false, medium: false, large: true });
 const SAMPLE_COUNT = 2;
 /** Longer than every default timeout of a call. */
 const STALLED_MS = 300_000;
@@ -40,9 +40,9 @@ export function checkReactions<Name extends string>(
     const [api, scenario] = [name.split(" ")[0]!, scenarios[name]];
     const { unreported = [] } = scenario;
 
-    for (const row of rows) {
+    for (const row of sample(rows)) {
       const expected = row.naru ?? row.java;
-      const codes = codesOf(row, rows);
+      const codes = sample(codesOf(row, rows));
       for (const error of codes) {
         test(`${table.client}, ${name}: one ${error} means ${expected}`, () =>
           inRig(scenario, async (rig, operation) => {

@@ -2,13 +2,14 @@
 // printed forms round-trip. Method: mutate valid schemas by token and by byte.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import fc from "fast-check";
 import { parseJson, printJson } from "./exact-json.ts";
 import { InvalidSchemaError } from "./invalid-schema-error.ts";
 import { loadFormat, type SchemaType } from "./parse-schema.ts";
 import type { ParsedSchema, SchemaFormat } from "./schema-format.ts";
 
-const RUNS = { numRuns: 500 };
+const RUNS = { numRuns: bySize({ small: 50, medium: 500 }) };
 const samples: readonly (readonly [SchemaType, string])[] = [
   [
     "AVRO",

@@ -1,6 +1,7 @@
 // Every Avro schema and JSON Schema that the registry's parsers accept is usable by its serde.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import fc from "fast-check";
 import { keywords } from "../formats/json-schema/keywords.ts";
 import { parseJson } from "../formats/exact-json.ts";
@@ -10,7 +11,7 @@ import { avroFormat } from "./avro/avro-codec.ts";
 import { codecRig } from "./codec.fixture.ts";
 import { jsonFormat } from "./json/json-codec.ts";
 
-const RUNS = { numRuns: 300 };
+const RUNS = { numRuns: bySize({ small: 30, medium: 300 }) };
 
 async function acceptance(type: SchemaType): Promise<(schema: unknown) => boolean> {
   const format = await loadFormat(type);

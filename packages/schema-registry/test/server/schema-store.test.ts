@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import type { Kafka } from "@naru/client";
 import { seedsOfTest } from "@naru/harness/seed";
+import { bySize } from "@naru/harness/test-size";
 import { RegistryState } from "../../src/store/registry-state.ts";
 import { versionRecord, type SchemaRecord } from "../../src/store/schema-records.ts";
 import { SchemaStore } from "../../src/store/schema-store.ts";
@@ -189,7 +190,7 @@ registryTest(
   { brokers: 3 },
 );
 
-for (const seed of seedsOfTest({ first: 1, count: 3 })) {
+for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 3 }) })) {
   registryTest(
     `acknowledged schemas survive crashes of registries and brokers (seed ${seed})`,
     async (observer, cluster) => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import type { OffsetCommitResponseDraft } from "@naru/protocol/messages/offset-commit";
 import fc from "fast-check";
 import { errorOf, GroupRig, untagged } from "./group.fixture.ts";
@@ -270,6 +271,6 @@ test("no partition has two owners, generations never decrease, and stale commits
         for (const action of [...begun, ...list]) await world.act(action);
       },
     ),
-    { numRuns: 200 },
+    { numRuns: bySize({ small: 40, medium: 200 }) },
   );
 });

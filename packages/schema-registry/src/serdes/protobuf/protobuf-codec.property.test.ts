@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { toError } from "@naru/runtime";
 import fc from "fast-check";
 import { InvalidSchemaError } from "../../formats/invalid-schema-error.ts";
@@ -93,7 +94,7 @@ test("the serde can use every schema that the registry accepts, with references 
         }
       },
     ),
-    { numRuns: 100 },
+    { numRuns: bySize({ small: 10, medium: 100 }) },
   );
 });
 
@@ -118,7 +119,7 @@ test("random Protobuf data is rejected or round-trips", () => {
       readCount += 1;
       assert.deepEqual(read(write(value)), value);
     }),
-    { numRuns: 5_000 },
+    { numRuns: bySize({ small: 500, medium: 5_000 }) },
   );
   assert.ok(readCount > 100);
 });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import type { ConsumerGroupHeartbeatResponseDraft } from "@naru/protocol/messages/consumer-group-heartbeat";
 import fc from "fast-check";
 import { GroupRig, errorOf } from "../group.fixture.ts";
@@ -345,7 +346,7 @@ test("no partition has two owners, epochs never decrease, and stale commits are 
         for (const action of [...begun, ...list]) await world.act(action);
       },
     ),
-    { numRuns: 50 },
+    { numRuns: bySize({ small: 10, medium: 50 }) },
   );
 });
 
@@ -362,6 +363,6 @@ test("members reach their target assignment after a few heartbeats", async () =>
         await world.settle();
       },
     ),
-    { numRuns: 50 },
+    { numRuns: bySize({ small: 10, medium: 50 }) },
   );
 });
