@@ -1,7 +1,5 @@
 import * as timers from "node:timers/promises";
 
-const STEP_MS = 25;
-
 /**
  * Polls `attempt` until it returns a value. Throws at the timeout, with the last error as cause.
  */
@@ -9,6 +7,7 @@ export async function until<T>(
   what: string,
   limitMs: number,
   attempt: () => Promise<T | undefined> | T | undefined,
+  { intervalMs = 25 } = {},
 ): Promise<T> {
   const endMs = performance.now() + limitMs;
   for (;;) {
@@ -23,7 +22,7 @@ export async function until<T>(
     if (performance.now() > endMs) {
       throw new Error(`${what}: not seen within ${limitMs} ms.`, { cause });
     }
-    await timers.setTimeout(STEP_MS);
+    await timers.setTimeout(intervalMs);
   }
 }
 
@@ -41,4 +40,17 @@ export async function within<T>(what: string, limitMs: number, promise: Promise<
   } finally {
     clearTimeout(timer);
   }
+}
+
+/** Repeats assertions until they pass. It polls slowly, to leave the CPU to the brokers. */
+export async function untilPasses(
+  what: string,
+  limitMs: number,
+  assertions: () => unknown,
+): Promise<void> {
+  const attempt = async (): Promise<true> => {
+    await assertions();
+    return true;
+  };
+  await until(what, limitMs, attempt, { intervalMs: 200 });
 }

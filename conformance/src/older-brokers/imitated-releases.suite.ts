@@ -5,8 +5,11 @@ import { NEWEST, OLDEST, releases } from "./releases.ts";
 import { runScenarios } from "./scenarios.ts";
 import { upgradeUnderClients } from "./upgrade.ts";
 
-/** A cluster's scenarios spend much of their time in backoffs and long polls. */
-const CONCURRENT_CLUSTERS = 3;
+/** The clusters often wait, but share one event loop. With more, their requests time out. */
+const CONCURRENT_CLUSTERS = 2;
+
+/** The releases of the default run. `older-brokers` runs the real 2.8 and 3.9. */
+const SAMPLE = [OLDEST, "2.3", "2.4", "2.5", "2.7", "3.0", "3.6", "4.0", NEWEST];
 
 /** The releases of two brokers in the middle of an upgrade. */
 const MIXED = [
@@ -31,22 +34,29 @@ export const imitatedReleases: Suite = {
   needs: [],
   limitMs: 600_000,
   checkLimitMs: 180_000,
-  async run({ check, directory }) {
-    const upgrades = RESTARTS.map((steps) =>
-      check(`clients keep running from Kafka ${steps.join(" to ")}`, () =>
-        upgradeUnderClients(steps, path.join(directory, steps.join("-"))),
-      ),
+  async run({ check, directory, isLong, note }) {
+    if (!isLong) note("--all adds: the remaining releases");
+
+    const upgrades = RESTARTS.map(
+      (steps) => () =>
+        check(`clients keep running from Kafka ${steps.join(" to ")}`, () =>
+          upgradeUnderClients(steps, path.join(directory, steps.join("-"))),
+        ),
     );
 
-    const clusters = [...releases.map((release) => [release, release]), ...MIXED].values();
-    const workers = Array.from({ length: CONCURRENT_CLUSTERS }, async () => {
-      for (const pair of clusters) {
-        await check(`Kafka ${[...new Set(pair)].join(" and ")}`, async () => {
+    const uniform = (isLong ? releases : SAMPLE).map((release) => [release, release]);
+    const scenarios = [...uniform, ...MIXED].map(
+      (pair) => () =>
+        check(`Kafka ${[...new Set(pair)].join(" and ")}`, async () => {
           await using cluster = await ImitatedCluster.start(pair);
           await runScenarios(cluster.bootstrap, pair);
-        });
-      }
-    });
-    await Promise.all([...upgrades, ...workers]);
+        }),
+    );
+
+    const queue = [...upgrades, ...scenarios].values();
+    const work = async (): Promise<void> => {
+      for (const runCheck of queue) await runCheck();
+    };
+    await Promise.all(Array.from({ length: CONCURRENT_CLUSTERS }, work));
   },
 };

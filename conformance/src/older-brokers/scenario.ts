@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { Kafka, type Admin, type Consumer } from "@naru/client";
-import { until } from "@naru/harness/waiting";
+import { untilPasses } from "@naru/harness/waiting";
 import { silentLogger, type Logger } from "@naru/runtime";
 
 /** Maximum wait for one condition. */
@@ -100,8 +100,5 @@ export async function take(consumer: Consumer, count: number): Promise<string[]>
 
 /** Retries an assertion until it holds, because brokers apply metadata changes asynchronously. */
 export async function eventually(assertion: () => unknown): Promise<void> {
-  await until("the expected state", WAIT_LIMIT_MS, async () => {
-    await assertion();
-    return true;
-  });
+  await untilPasses("the expected state", WAIT_LIMIT_MS, assertion);
 }

@@ -116,5 +116,5 @@ export const javaMember: Need = once(async () => {
   if (missing !== undefined) return missing;
   if (!(await hasCommand("javac"))) return "there is no javac to compile Member.java";
   const words = ["-d", javaClasses, "-cp", path.join(librariesDirectory(), "*"), "Member.java"];
-  return step("javac", words);
+  return step("javac", ["-J-XX:TieredStopAtLevel=1", ...words]);
 });

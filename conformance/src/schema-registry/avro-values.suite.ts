@@ -4,6 +4,7 @@ import * as path from "node:path";
 import { inspect, isDeepStrictEqual } from "node:util";
 import { startBroker } from "@naru/broker";
 import { recordHeaders } from "@naru/client";
+import { QUICK_START } from "@naru/harness/kafka-streams/java-programs";
 import { output } from "@naru/harness/processes";
 import { seedOfRun } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
@@ -110,7 +111,7 @@ async function runJava(directory: string, cases: readonly Case[]): Promise<Readi
     path.join(directory, "results.json"),
   ];
   fs.writeFileSync(input, JSON.stringify(cases));
-  await output("java", ["-cp", avroClassPath, "AvroValues.java", input, results], {
+  await output("java", [...QUICK_START, "-cp", avroClassPath, "AvroValues.java", input, results], {
     cwd: registryPrograms,
     limitMs: LIMIT_MS,
   });

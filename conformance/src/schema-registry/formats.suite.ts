@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { QUICK_START } from "@naru/harness/kafka-streams/java-programs";
 import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { downloadJars } from "@naru/harness/apache-kafka/maven";
 import { output } from "@naru/harness/processes";
@@ -61,7 +62,7 @@ async function compareAvro({ directory, note }: SuiteContext): Promise<void> {
   }
   const [input, verdicts] = [path.join(directory, "pairs"), path.join(directory, "verdicts")];
   fs.writeFileSync(input, [...results.keys()].join("\n"));
-  await output("java", ["-cp", avroClassPath, "AvroOracle.java", input, verdicts], {
+  await output("java", [...QUICK_START, "-cp", avroClassPath, "AvroOracle.java", input, verdicts], {
     cwd: registryPrograms,
     limitMs: LIMIT_MS,
   });

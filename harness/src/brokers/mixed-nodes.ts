@@ -9,7 +9,7 @@ import { type Settings, writeProperties } from "./settings.ts";
 import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import { lastLines, RunningProcess } from "../processes.ts";
-import { HopelessError, until, within } from "../waiting.ts";
+import { HopelessError, until, untilPasses, within } from "../waiting.ts";
 
 /** Timeout of every wait. It is long because many Java processes share the machine. */
 export const PATIENCE_MS = 180_000;
@@ -209,7 +209,7 @@ export class MixedNodes implements AsyncDisposable {
 
 /** Waits until every partition has a leader and a full ISR. */
 export async function untilInSync(admin: Admin): Promise<void> {
-  await until("all replicas in sync", PATIENCE_MS, async () => {
+  await eventually("all replicas in sync", async () => {
     const names = (await admin.listTopics({ listInternal: true })).map(({ name }) => name);
     for (const { name, partitions } of await admin.describeTopics(names)) {
       const behind = partitions.find(
@@ -217,16 +217,12 @@ export async function untilInSync(admin: Admin): Promise<void> {
       );
       if (behind !== undefined) throw new Error(`${name}: ${JSON.stringify(behind)}`);
     }
-    return true;
   });
 }
 
 /** Waits until the assertions hold. */
 export async function eventually(what: string, assertions: () => unknown): Promise<void> {
-  await until(what, PATIENCE_MS, async () => {
-    await assertions();
-    return true;
-  });
+  await untilPasses(what, PATIENCE_MS, assertions);
 }
 
 /** Returns all record values of a topic as text. */

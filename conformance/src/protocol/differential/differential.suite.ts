@@ -11,7 +11,7 @@ import { RestartRun } from "./restart.ts";
 import { brokerSettings, runSeed, scenarios } from "./scenarios.ts";
 import { transactions } from "./transactions.ts";
 
-/** Number of seeds per scenario, chosen so that each scenario takes a few seconds. */
+/** Number of seeds per scenario with `--all`. The default run takes the first half. */
 const seedCounts: Readonly<Record<string, number>> = {
   idempotence: 20,
   produce: 10,
@@ -47,10 +47,10 @@ export const differential: Suite = {
   },
 };
 
-async function compareResponses({ check, note }: SuiteContext): Promise<void> {
+async function compareResponses({ check, isLong, note }: SuiteContext): Promise<void> {
   await using pair = await BrokerPair.start({ settings: brokerSettings });
   for (const scenario of scenarios) {
-    const count = seedCounts[scenario.name]!;
+    const count = Math.ceil(seedCounts[scenario.name]! / (isLong ? 1 : 2));
     await check(`${count} sequences of ${scenario.name} match Kafka`, async () => {
       const before = pair.differences.length;
       for (let seed = 1; seed <= count; seed += 1) await runSeed(pair, scenario, seed);
