@@ -15,6 +15,7 @@ const steps = [
   "npm run bundle",
   "npm run check",
   "npm test",
+  "npm run test:slow",
   "npm run test:released",
   "npm run conformance -- --shard packaging --shard distribution",
   "npm run pack",

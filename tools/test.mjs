@@ -13,7 +13,9 @@ const USAGE = `Usage: node tools/test.mjs [quick] [cluster] [slow] [options]
 
   --only PATH  Runs only the tests in this file or directory. Can be repeated
   --size SIZE  small, medium or large. Default: NARU_TEST_SIZE, or small (medium with "slow")
-  --verbose    Prints every test with its duration, and the output of passing tests`;
+  --verbose    Prints every test with its duration, and the output of passing tests
+  --track-promises
+               Names the test that caused an uncaught error, also above the small size`;
 
 const DIRECTORIES = [
   "packages",
@@ -40,6 +42,7 @@ function parseCommandLine() {
         only: { type: "string", multiple: true },
         size: { type: "string", default: process.env.NARU_TEST_SIZE },
         verbose: { type: "boolean", default: false },
+        "track-promises": { type: "boolean", default: false },
         help: { type: "boolean", short: "h" },
       },
     });
@@ -91,9 +94,10 @@ const jobs = ["quick", "slow", "cluster"]
     return groupByProcess(kind, own).map((files) => ({ kind, files, size }));
   })
   .values();
+const tracksPromises = size === "small" || flags["track-promises"];
 const report = new Report();
 const work = async () => {
-  for (const job of jobs) await runJob(job, report, { verbose: flags.verbose });
+  for (const job of jobs) await runJob(job, report, { verbose: flags.verbose, tracksPromises });
 };
 // Cluster tests often wait, so one worker more than there are cores keeps the cores busy.
 await Promise.all(Array.from({ length: os.availableParallelism() + 1 }, work));

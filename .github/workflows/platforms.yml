@@ -23,7 +23,7 @@ jobs:
           node-version: 24
       - run: npm run smoke
       # The ci workflow runs the tests on Linux.
-      - run: npm test
+      - run: npm test -- --size medium
         if: ${{ !cancelled() && runner.os != 'Linux' }}
 
   image:

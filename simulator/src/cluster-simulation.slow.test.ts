@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { simulateCluster } from "./cluster-simulation.ts";
 
 /** Regression seeds. Each one exposed a different bug. */
@@ -9,7 +10,8 @@ const regressionSeeds = [
 ];
 
 test("no invariant is violated in the regression seeds", async () => {
-  for (const seed of regressionSeeds) {
+  const count = bySize({ small: 1, medium: 3, large: regressionSeeds.length });
+  for (const seed of regressionSeeds.slice(-count)) {
     const { findings } = await simulateCluster({ seed });
     assert.deepEqual(findings, [], `npm run simulate -- --seed ${seed}`);
   }

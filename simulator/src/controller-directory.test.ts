@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startController } from "@naru/broker";
+import { sample, slow } from "@naru/harness/test-size";
 import { silentLogger, type Disk } from "@naru/runtime";
 import { BROKERS, CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 import { readAll } from "./workloads/workload.ts";
@@ -52,7 +53,7 @@ for (const [name, config] of Object.entries({ log: {}, snapshot: snapshots })) {
   });
 }
 
-for (const restarts of [0, 1, 2]) {
+for (const restarts of sample([0, 1, 2])) {
   test(`brokers do not follow a controller restored from a backup that is ${restarts} epochs old`, async () => {
     const errors: string[] = [];
     const cluster = new SimulatedCluster(1, {
@@ -85,26 +86,30 @@ for (const restarts of [0, 1, 2]) {
   });
 }
 
-test("a broker with a damaged metadata log or an empty disk refetches the metadata and can lead", async () => {
-  const cluster = new SimulatedCluster(1, { config: snapshots });
-  await cluster.run(async () => {
-    await cluster.startAll();
-    const kafka = cluster.kafka("app");
-    await kafka.admin().createTopic({ name: "orders", replicasAssignments: [[3, 2, 1]] });
-    await kafka.producer().send({ topic: "orders", value: "pen" });
-    // After two snapshots, the controller's log no longer starts at offset 0.
-    await cluster.sim.clock.after(61_000);
-    await cluster.stop("b1");
-    await cluster.sim.clock.after(61_000);
-    const disk = cluster.disk("b1");
-    for (const { name } of disk.list(COPY))
-      if (name.endsWith(".checkpoint")) await disk.unlink(`${COPY}/${name}`);
-    cluster.replaceDisk("b2");
-    await cluster.startAll();
-    await cluster.inSync(kafka, ["orders"]);
-    assert.equal(disk.list("/data").filter(({ name }) => name.endsWith("-stray")).length, 1);
-    await cluster.stop("b3");
-    assert.equal((await kafka.admin().describeTopic("orders")).partitions[0]?.leader, 2);
-    assert.equal((await readAll(kafka, "orders")).length, 1);
-  });
-});
+test(
+  "a broker with a damaged metadata log or an empty disk refetches the metadata and can lead",
+  slow,
+  async () => {
+    const cluster = new SimulatedCluster(1, { config: snapshots });
+    await cluster.run(async () => {
+      await cluster.startAll();
+      const kafka = cluster.kafka("app");
+      await kafka.admin().createTopic({ name: "orders", replicasAssignments: [[3, 2, 1]] });
+      await kafka.producer().send({ topic: "orders", value: "pen" });
+      // After two snapshots, the controller's log no longer starts at offset 0.
+      await cluster.sim.clock.after(61_000);
+      await cluster.stop("b1");
+      await cluster.sim.clock.after(61_000);
+      const disk = cluster.disk("b1");
+      for (const { name } of disk.list(COPY))
+        if (name.endsWith(".checkpoint")) await disk.unlink(`${COPY}/${name}`);
+      cluster.replaceDisk("b2");
+      await cluster.startAll();
+      await cluster.inSync(kafka, ["orders"]);
+      assert.equal(disk.list("/data").filter(({ name }) => name.endsWith("-stray")).length, 1);
+      await cluster.stop("b3");
+      assert.equal((await kafka.admin().describeTopic("orders")).partitions[0]?.leader, 2);
+      assert.equal((await readAll(kafka, "orders")).length, 1);
+    });
+  },
+);

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { openConnection } from "@naru/connection";
+import { slow } from "@naru/harness/test-size";
 import { apis, batchesIn, errorByCode } from "@naru/protocol";
 import { fetchCall } from "@naru/protocol/messages/fetch";
 import { silentLogger } from "@naru/runtime";
@@ -71,13 +72,17 @@ async function fetchFrom(
   return `offsets ${Array.from(batchesIn(records!), ({ baseOffset }) => baseOffset).join()}`;
 }
 
-test("the leader redirects a consumer to its rack at once (KAFKA-13767), and a follower never does (KAFKA-13778)", () =>
-  withOneRecord(async (cluster) => {
-    assert.equal(await fetchFrom(cluster, 1), "go to 2");
-    assert.equal(await fetchFrom(cluster, 3), "offsets 0");
-    for (const rackId of ["a", "elsewhere", ""])
-      assert.equal(await fetchFrom(cluster, 1, { rackId }), "offsets 0");
-  }));
+test(
+  "the leader redirects a consumer to its rack at once (KAFKA-13767), and a follower never does (KAFKA-13778)",
+  slow,
+  () =>
+    withOneRecord(async (cluster) => {
+      assert.equal(await fetchFrom(cluster, 1), "go to 2");
+      assert.equal(await fetchFrom(cluster, 3), "offsets 0");
+      for (const rackId of ["a", "elsewhere", ""])
+        assert.equal(await fetchFrom(cluster, 1, { rackId }), "offsets 0");
+    }),
+);
 
 test("a follower completes a waiting fetch as soon as the high watermark advances", () =>
   withOneRecord(async (cluster, kafka) => {
@@ -114,7 +119,7 @@ test("an unsupported replica.selector.class is rejected with the name of the sup
   );
 });
 
-test("a consumer refreshes its metadata when it is redirected to an unknown broker", () =>
+test("a consumer refreshes its metadata when it is redirected to an unknown broker", slow, () =>
   withOneRecord(async (cluster, writer) => {
     await cluster.brokers[1]!.stop();
     await using kafka = new Kafka({
@@ -137,4 +142,5 @@ test("a consumer refreshes its metadata when it is redirected to an unknown brok
     consumer.stop();
     await records.return?.();
     assert.equal(next?.done, false);
-  }));
+  }),
+);

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { CONTROLLER, SimulatedCluster } from "./simulated-cluster.ts";
 
-test("records acknowledged with acks=all survive a broker's power loss", async () => {
+test("records acknowledged with acks=all survive a broker's power loss", slow, async () => {
   const cluster = new SimulatedCluster(1);
   await cluster.run(async () => {
     await cluster.startAll();

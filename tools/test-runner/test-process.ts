@@ -17,6 +17,13 @@ export interface Job {
   readonly size: string;
 }
 
+export interface JobOptions {
+  /** Prints every test, and the output of a job that passes. */
+  readonly verbose: boolean;
+  /** Attributes an uncaught error to its test, which slows simulations down. */
+  readonly tracksPromises: boolean;
+}
+
 /** Timeout of a single test, so that a hanging test cannot block the run. */
 const TIMEOUT_MS = { small: 180_000, other: 900_000 };
 const compileCache = path.join(import.meta.dirname, "../../node_modules/.cache/naru/compiled");
@@ -31,8 +38,8 @@ const heapFlags = process.versions.node.startsWith("24.")
   ? ["--external-memory-accounted-in-global-limit", "--initial-old-space-size=512"]
   : [];
 
-function nodeArguments({ kind, files, size }: Job, { verbose }: { verbose: boolean }): string[] {
-  const reporters = [import.meta.resolve("./reporter.ts"), ...(verbose ? ["spec"] : [])];
+function nodeArguments({ kind, files, size }: Job, options: JobOptions): string[] {
+  const reporters = [import.meta.resolve("./reporter.ts"), ...(options.verbose ? ["spec"] : [])];
 
   return [
     "--conditions=@naru/source",
@@ -45,17 +52,17 @@ function nodeArguments({ kind, files, size }: Job, { verbose }: { verbose: boole
     ...(kind === "quick"
       ? ["--test", "--test-isolation=none", "--test-force-exit"]
       : [`--import=${import.meta.resolve("../exit-after-tests.mjs")}`]),
+    // This import must follow exit-after-tests.mjs, which starts the runner in a file's process.
+    ...(kind === "cluster" || options.tracksPromises
+      ? []
+      : ["--expose-internals", `--import=${import.meta.resolve("./untracked-promises.mjs")}`]),
     ...(kind === "cluster" ? [] : heapFlags),
     ...files,
   ];
 }
 
 /** Runs a job and reports its results. Its output is printed if it fails, or with `verbose`. */
-export async function runJob(
-  job: Job,
-  report: Report,
-  options: { verbose: boolean },
-): Promise<void> {
+export async function runJob(job: Job, report: Report, options: JobOptions): Promise<void> {
   // Output goes to a file, because a process that outlives its test would keep a pipe open.
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-test-"));
   const outputFile = path.join(directory, "output");

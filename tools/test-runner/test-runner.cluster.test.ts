@@ -9,6 +9,7 @@ import { sample, slow } from "../../harness/src/test-size.ts";
 const root = path.join(import.meta.dirname, "../..");
 const HEADER = `import { describe, test } from "node:test";
 import { setImmediate as tick } from "node:timers/promises";\n`;
+const SKIPPED = `test("skipped", (t) => t.skip());`;
 
 /** Runs test.mjs on a directory with these files. */
 function runTests(files: Record<string, string>, ...args: string[]) {
@@ -27,7 +28,7 @@ function runTests(files: Record<string, string>, ...args: string[]) {
 }
 
 test("a passing run prints one total, and no output of its tests", () => {
-  const text = `describe("a", () => test("b", () => console.warn("noise"))); test.skip("c");`;
+  const text = `describe("a", () => test("b", () => console.warn("noise"))); ${SKIPPED}`;
   const files = { "a.test.ts": text, "a.cluster.test.ts": text };
   const { status, stdout, stderr } = runTests(files, "quick", "cluster");
 
@@ -59,6 +60,17 @@ for (const [name, statement, expected] of sample(failures)) {
   });
 }
 
+for (const [name, statement] of failures.slice(0, 2)) {
+  test(`${name} fails a run that does not track promises`, slow, () => {
+    const text = `test("culprit", async () => { await tick(); ${statement}; await tick(); });`;
+    const files = { "a.test.ts": text, "a.slow.test.ts": text };
+    const { stdout } = runTests(files, "quick", "slow");
+
+    assert.match(stdout, /Use --track-promises.*\n +Error: injected[^]* 2 failed\n$/);
+    assert.match(runTests(files, "slow", "--track-promises").stdout, /FAILED culprit/);
+  });
+}
+
 test("a file that does not load fails the run", slow, () => {
   const text = `import "./absent.ts";`;
   const files = { "a.test.ts": text, "a.cluster.test.ts": text, "b.test.ts": `test("b");` };
@@ -81,7 +93,7 @@ test("the slow tier also runs the files that depend on the size, at the medium s
 });
 
 test("an invalid selection is rejected, and a run without a passing test fails", slow, () => {
-  const files = { "a.test.ts": `test.skip("a");` };
+  const files = { "a.test.ts": SKIPPED };
 
   assert.match(runTests(files, "cluster").stderr, /matches no cluster test/);
   assert.equal(runTests(files).status, 2);

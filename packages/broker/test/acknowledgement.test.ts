@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { connect, orders } from "./crash-workload.ts";
 import { batchOf } from "./test-client.ts";
 import { inWorld, type World } from "./world.ts";
@@ -125,7 +126,7 @@ describe("a clean shutdown", () => {
   });
 
   test("keeps all acknowledged records when writes are in flight", async () => {
-    for (let seed = 0; seed < 20; seed += 1) {
+    for (let seed = 0; seed < bySize({ small: 4, medium: 20 }); seed += 1) {
       await inWorld(
         async (world) => {
           const { client, broker, sim } = world;
@@ -155,7 +156,7 @@ describe("a clean shutdown", () => {
   });
 
   test("leaves all topics writable when topic creations and deletions are in flight", async () => {
-    for (let seed = 0; seed < 20; seed += 1) {
+    for (let seed = 0; seed < bySize({ small: 4, medium: 20 }); seed += 1) {
       await inWorld(
         async (world) => {
           const { client, broker, sim } = world;

@@ -1,6 +1,7 @@
 // Tests the log cleaner in a complete broker on a simulated machine.
 import assert from "node:assert/strict";
 import { suite, test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 
 import { RecordBatchBuilder } from "@naru/protocol";
 import { produceCall } from "@naru/protocol/messages/produce";
@@ -103,7 +104,7 @@ suite("the log cleaner in a broker", () => {
 
   // Goal: while compaction runs, an expired closed segment is deleted within two retention check
   // intervals. Method: throttle the cleaner so that it never finishes, and produce continuously.
-  test("does not delay retention", () =>
+  test("does not delay retention", slow, () =>
     inWorld(
       async (world) => {
         const configs = {
@@ -129,5 +130,6 @@ suite("the log cleaner in a broker", () => {
         await world.broker.close();
       },
       { config: { ...config, "log.cleaner.io.max.bytes.per.second": "300" } },
-    ));
+    ),
+  );
 });

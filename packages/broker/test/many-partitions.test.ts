@@ -2,6 +2,7 @@
 // calls.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { produceCall } from "@naru/protocol/messages/produce";
 import type { DiskCall, SimulatedDisk } from "@naru/runtime/simulated";
 import { batchOf } from "./test-client.ts";
@@ -49,33 +50,37 @@ function watchDescriptors(disk: SimulatedDisk): () => number {
   };
 }
 
-test("operations on all partitions use one file descriptor per partition, plus at most 160", () =>
-  inWorld(
-    async (first) => {
-      const { clock } = first.sim;
-      const peak = watchDescriptors(first.machine.disk);
-      const check = (work: string): void => {
-        const extraCount = peak() - COUNT;
-        assert.ok(extraCount <= 160, `${work} needed ${extraCount} more descriptors`);
-      };
-      await fill(first);
-      check("creation");
-      await sendToAll(first, "new", clock.nowMs());
-      check("rolling");
-      await first.broker.close();
-      const world = await first.restart();
-      check("a restart");
-      await world.client.setTopicConfig("orders", "retention.ms", "1");
-      await clock.after(30_000);
-      check("retention");
-      await world.client.deleteTopic("orders");
-      await clock.after(1_000);
-      assert.ok(world.machine.disk.openFileCount < 5);
-    },
-    { config, descriptorsMax: 400 },
-  ));
+test(
+  "operations on all partitions use one file descriptor per partition, plus at most 160",
+  slow,
+  () =>
+    inWorld(
+      async (first) => {
+        const { clock } = first.sim;
+        const peak = watchDescriptors(first.machine.disk);
+        const check = (work: string): void => {
+          const extraCount = peak() - COUNT;
+          assert.ok(extraCount <= 160, `${work} needed ${extraCount} more descriptors`);
+        };
+        await fill(first);
+        check("creation");
+        await sendToAll(first, "new", clock.nowMs());
+        check("rolling");
+        await first.broker.close();
+        const world = await first.restart();
+        check("a restart");
+        await world.client.setTopicConfig("orders", "retention.ms", "1");
+        await clock.after(30_000);
+        check("retention");
+        await world.client.deleteTopic("orders");
+        await clock.after(1_000);
+        assert.ok(world.machine.disk.openFileCount < 5);
+      },
+      { config, descriptorsMax: 400 },
+    ),
+);
 
-test("segments that were closed before their sync survive a power loss", () =>
+test("segments that were closed before their sync survive a power loss", slow, () =>
   inWorld(
     async (first) => {
       const { clock } = first.sim;
@@ -88,7 +93,8 @@ test("segments that were closed before their sync survive a power loss", () =>
       for (const place of places) assert.deepEqual(await valuesOf(world, place), ["old", "new"]);
     },
     { config, descriptorsMax: 400 },
-  ));
+  ),
+);
 
 test("with enough descriptors, a rolled segment stays open until its sync", () =>
   inWorld(
@@ -104,7 +110,7 @@ test("with enough descriptors, a rolled segment stays open until its sync", () =
     { config, descriptorsMax: 8 * COUNT + 1_024 },
   ));
 
-test("a retention pass writes the log start offsets once, before it deletes a segment", () =>
+test("a retention pass writes the log start offsets once, before it deletes a segment", slow, () =>
   inWorld(
     async (world) => {
       await fill(world);
@@ -118,9 +124,10 @@ test("a retention pass writes the log start offsets once, before it deletes a se
       assert.deepEqual(renamed, ["log-start-offset", ...indexes.map(() => ".log")]);
     },
     { config },
-  ));
+  ),
+);
 
-test("a power loss during a retention pass is not reported as data loss", () =>
+test("a power loss during a retention pass is not reported as data loss", slow, () =>
   inWorld(
     async (first) => {
       await fill(first);
@@ -135,7 +142,8 @@ test("a power loss during a retention pass is not reported as data loss", () =>
       }
     },
     { config },
-  ));
+  ),
+);
 
 test("partitions that roll together share the writes of the recovery point checkpoint", () =>
   inWorld(

@@ -85,13 +85,20 @@ test("below share.version 2, no dead letter is written, and dead-letter configs 
     );
   }));
 
-test("a misconfigured dead-letter topic is logged with the affected offsets and the fix", () =>
-  inCluster({}, async ({ queue, logged }) => {
-    await createQueue(queue, ["a", "b"], { topic: { configs: {} } });
-    await reject(queue, 2);
-    await queue.drained();
-    assert.match(logged.join("\n"), /without a dead letter in jobs-0, offsets 0-1.*group.enable=/);
-  }));
+test(
+  "a misconfigured dead-letter topic is logged with the affected offsets and the fix",
+  slow,
+  () =>
+    inCluster({}, async ({ queue, logged }) => {
+      await createQueue(queue, ["a", "b"], { topic: { configs: {} } });
+      await reject(queue, 2);
+      await queue.drained();
+      assert.match(
+        logged.join("\n"),
+        /without a dead letter in jobs-0, offsets 0-1.*group.enable=/,
+      );
+    }),
+);
 
 test("a compacted dead-letter topic receives only the records that have a key", () =>
   inCluster({}, async ({ queue }) => {
@@ -107,13 +114,14 @@ test("a compacted dead-letter topic receives only the records that have a key", 
     ]);
   }));
 
-test("dead letters reach another broker with authentication and ACLs enabled", () =>
+test("dead letters reach another broker with authentication and ACLs enabled", slow, () =>
   inCluster({ ...threeBrokers, security: { users: { app: "secret" } } }, async (world) => {
     await withRemoteTopic(world, ["a"]);
     await reject(world.queue, 1);
     await world.queue.drained();
     assert.deepEqual(await deadLetters(world.queue), [letter(world.queue, "0 null=a")]);
-  }));
+  }),
+);
 
 test(
   "dead letters are written once their topic's leader restarts, even after the last member has left",

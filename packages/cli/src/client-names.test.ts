@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { CommandRig } from "./command.fixture.ts";
 
 const HOSTILE = "x\u001b[2J\nforged\u009b";
 
-test("commands escape control characters in client-supplied names", async () => {
+test("commands escape control characters in client-supplied names", slow, async () => {
   const rig = await CommandRig.start();
   const kafka = new Kafka({ runtime: rig.sim, logger: silentLogger, clientId: HOSTILE });
   await rig.sim.run(async () => {

@@ -7,6 +7,7 @@ import * as path from "node:path";
 import { after, test } from "node:test";
 import { startBroker, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { processIo } from "./io.ts";
 
@@ -38,26 +39,30 @@ async function output(child: ChildProcess, input = ""): Promise<string> {
   return text;
 }
 
-test("consumers leave their group and exit with code 0 when standard output is closed", async () => {
-  broker = await startBroker();
-  const { bootstrapServers } = broker;
-  await output(naru(bootstrapServers, "topic create lines"));
-  const lines = Array.from({ length: 50_000 }, (_, i) => `line ${i}\n`).join("");
-  await output(naru(bootstrapServers, "produce lines"), lines);
-  for (const line of [
-    "consume lines --group g --from-beginning",
-    "kafka-console-consumer --topic lines --group k --from-beginning",
-  ]) {
-    const child = naru(bootstrapServers, line);
-    await once(child.stdout!, "data");
-    child.stdout!.destroy();
-    const [code] = await once(child, "exit");
-    assert.equal(code, 0, line);
-  }
-  const groups = JSON.parse(await output(naru(bootstrapServers, "group list --json")));
-  const states = groups.map(({ name, state }: Record<string, string>) => `${name} ${state}`);
-  assert.deepEqual(states.toSorted(), ["g Empty", "k Empty"]);
-});
+test(
+  "consumers leave their group and exit with code 0 when standard output is closed",
+  slow,
+  async () => {
+    broker = await startBroker();
+    const { bootstrapServers } = broker;
+    await output(naru(bootstrapServers, "topic create lines"));
+    const lines = Array.from({ length: 50_000 }, (_, i) => `line ${i}\n`).join("");
+    await output(naru(bootstrapServers, "produce lines"), lines);
+    for (const line of [
+      "consume lines --group g --from-beginning",
+      "kafka-console-consumer --topic lines --group k --from-beginning",
+    ]) {
+      const child = naru(bootstrapServers, line);
+      await once(child.stdout!, "data");
+      child.stdout!.destroy();
+      const [code] = await once(child, "exit");
+      assert.equal(code, 0, line);
+    }
+    const groups = JSON.parse(await output(naru(bootstrapServers, "group list --json")));
+    const states = groups.map(({ name, state }: Record<string, string>) => `${name} ${state}`);
+    assert.deepEqual(states.toSorted(), ["g Empty", "k Empty"]);
+  },
+);
 
 test("a write that waits for drain does not leak an abort listener", async (t) => {
   const io = processIo();
@@ -75,7 +80,7 @@ for (const [name, script, message] of [
 ] as const) {
   test(
     `records lost to ${name} are not committed`,
-    { skip: process.platform === "win32" },
+    { skip: slow.skip || process.platform === "win32" },
     async () => {
       await using own = await startBroker({ config: { "group.initial.rebalance.delay.ms": 0 } });
       await using kafka = new Kafka(own.clientOptions());

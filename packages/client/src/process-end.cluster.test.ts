@@ -7,6 +7,7 @@ import { once } from "node:events";
 import { createServer, type AddressInfo, type Server } from "node:net";
 import { after, before, test } from "node:test";
 import { promisify } from "node:util";
+import { sample } from "@naru/harness/test-size";
 
 const run = promisify(execFile);
 const works = {
@@ -23,7 +24,7 @@ before(async () => {
 });
 after(() => server.close());
 
-for (const [who, work] of Object.entries(works)) {
+for (const [who, work] of sample(Object.entries(works))) {
   test(`the process exits after close() with a pending ${who} call`, async () => {
     const { port } = server.address() as AddressInfo;
     const connected = once(server, "connection");
@@ -70,7 +71,7 @@ const calls = {
   "topic listing": `kafka.admin().listTopics()`,
 };
 
-for (const [what, call] of Object.entries(calls)) {
+for (const [what, call] of sample(Object.entries(calls))) {
   test(`a process that awaits a ${what} stays alive while no broker is reachable`, async () => {
     const script = `
       import { Kafka } from "@naru/client";

@@ -6,6 +6,7 @@ import { Kafka, type Consumer } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
 import { besideBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
 
 const first = { topic: "t", partition: 0 };
 const readers = {
@@ -20,7 +21,7 @@ const readers = {
   },
 } as const;
 
-for (const [kind, options] of Object.entries(readers)) {
+for (const [kind, options] of sample(Object.entries(readers))) {
   const open = async (kafka: Kafka): Promise<Consumer> => {
     const consumer = kafka.consumer({ ...options, autoOffsetReset: "earliest" });
     if (!("topics" in options)) await consumer.assign([first]);

@@ -4,11 +4,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ConsumerOptions, ConsumerRecord } from "@naru/client";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 const MIB = 1_048_576;
 const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
 
-test("fetches grow for a fast loop, within the configured sizes", () =>
+test("fetches grow for a fast loop, within the configured sizes", slow, () =>
   besideBroker(1, async (_, kafka) => {
     const value = Buffer.alloc(MIB - 1_000);
     await kafka.producer().send(Array.from({ length: 9 }, () => ({ topic: "t", value })));
@@ -26,7 +27,8 @@ test("fetches grow for a fast loop, within the configured sizes", () =>
     assert.equal(await largestMib({}), 8);
     assert.equal(await largestMib({ fetchMaxBytes: 15 * MIB }), 3);
     assert.equal(await largestMib({ maxPartitionFetchBytes: MIB }), 1);
-  }));
+  }),
+);
 
 test("fetches do not grow for a slow loop, which would delay other partitions", () =>
   besideBroker(1, async (sim, kafka) => {
@@ -40,7 +42,7 @@ test("fetches do not grow for a slow loop, which would delay other partitions", 
     }
   }));
 
-test("later fetches do not overwrite the records that the application keeps", () =>
+test("later fetches do not overwrite the records that the application keeps", slow, () =>
   besideBroker(2, async (sim, kafka) => {
     const textOf = (partition: number, offset: number): string =>
       `${partition}:${offset}`.padEnd(offset % 2 === 0 ? 100 : 2_000, String(offset));
@@ -75,4 +77,5 @@ test("later fetches do not overwrite the records that the application keeps", ()
         assert.deepEqual(parts, [text, text, text.slice(0, 9), text.slice(0, 9)]);
       }
     }
-  }));
+  }),
+);

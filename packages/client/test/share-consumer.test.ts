@@ -5,12 +5,12 @@ import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { onShareCluster } from "./share-cluster.ts";
 import { deliveries, numbers, take } from "@naru/harness/share-queue";
-import { sample } from "@naru/harness/test-size";
+import { sample, slow } from "@naru/harness/test-size";
 import { shareScenarios } from "./share-scenarios.ts";
 
 for (const [name, run] of Object.entries(shareScenarios)) test(name, () => onShareCluster(1, run));
 
-test("slow members share one producer batch evenly", () =>
+test("slow members share one producer batch evenly", slow, () =>
   onShareCluster(1, async (queue) => {
     await queue.create([]);
     const consumers = numbers(20).map(() => queue.consumer());
@@ -22,7 +22,8 @@ test("slow members share one producer batch evenly", () =>
     await queue.drained();
     await Promise.all([...consumers.map((each) => each.close()), ...loops]);
     for (const each of consumers) assert.equal(each.metrics()["records-consumed-total"], 5);
-  }));
+  }),
+);
 
 // Covers the scenario of KAFKA-18016.
 test("an acknowledgement that is made during a fetch is sent after it", () =>

@@ -6,6 +6,7 @@ import {
   clientOn,
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 
 const MINUTE_MS = 60_000;
@@ -27,7 +28,7 @@ for (const cached of ["its old id", "its deletion"]) {
     }));
 }
 
-for (const committer of ["this consumer", "an earlier consumer"]) {
+for (const committer of sample(["this consumer", "an earlier consumer"])) {
   test(`an idle, manually assigned partition keeps the offset and metadata of ${committer}`, async () => {
     const sim = simulatedRuntime({ seed: 1 });
     const config = { "offsets.retention.minutes": 15, "offsets.topic.num.partitions": 1 };

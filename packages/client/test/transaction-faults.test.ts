@@ -16,7 +16,8 @@ for (const level of sample([2, 1])) {
       hadBothFaults ||= outcome.powerLosses > 0 && outcome.processCount > 1;
     }
 
-    assert.ok(hadBothFaults, "No seed had both a power loss and a killed process.");
+    if (seeds.length > 1)
+      assert.ok(hadBothFaults, "No seed had both a power loss and a killed process.");
   });
 
   test(`a group copies a topic exactly once under faults, with transaction.version ${level}`, async () => {

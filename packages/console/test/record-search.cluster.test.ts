@@ -9,6 +9,7 @@ import { startConsole } from "@naru/console";
 import { silentLogger } from "@naru/runtime";
 import { ConsoleClient } from "@naru/harness/console/console-client";
 import { freePort } from "@naru/harness/ports";
+import { slow } from "@naru/harness/test-size";
 
 const HUGE = 104_000_000;
 const registered: Record<string, object> = {
@@ -70,30 +71,37 @@ async function allPages(search: Parameters<ConsoleClient["search"]>[0]): Promise
 
 const numbers = Array.from({ length: 400 }, (_, number) => number);
 
-test("pages are merged by timestamp across partitions, starting from either end, an offset or a time", async () => {
-  const startMs = Date.now() - 1_000;
-  await fill(
-    "paged",
-    numbers.map((number) => ({
-      partition: (number % 7) % 3,
-      timestamp: startMs + number,
-      value: String(number).padEnd(3_000),
-    })),
-  );
-  assert.deepEqual(await allPages({ topic: "paged", from: "oldest" }), numbers);
-  assert.deepEqual(await allPages({ topic: "paged" }), numbers.toReversed());
-  assert.deepEqual(
-    await allPages({ topic: "paged", filter: "7" }),
-    numbers.filter((number) => String(number).includes("7")).reverse(),
-  );
-  assert.deepEqual(await allPages({ topic: "paged", from: "time", at: startMs + 398 }), [398, 399]);
-  assert.deepEqual(
-    await allPages({ topic: "paged", from: "offset", at: 112, partition: "1" }),
-    [393, 396],
-  );
-});
+test(
+  "pages are merged by timestamp across partitions, starting from either end, an offset or a time",
+  slow,
+  async () => {
+    const startMs = Date.now() - 1_000;
+    await fill(
+      "paged",
+      numbers.map((number) => ({
+        partition: (number % 7) % 3,
+        timestamp: startMs + number,
+        value: String(number).padEnd(3_000),
+      })),
+    );
+    assert.deepEqual(await allPages({ topic: "paged", from: "oldest" }), numbers);
+    assert.deepEqual(await allPages({ topic: "paged" }), numbers.toReversed());
+    assert.deepEqual(
+      await allPages({ topic: "paged", filter: "7" }),
+      numbers.filter((number) => String(number).includes("7")).reverse(),
+    );
+    assert.deepEqual(
+      await allPages({ topic: "paged", from: "time", at: startMs + 398 }),
+      [398, 399],
+    );
+    assert.deepEqual(
+      await allPages({ topic: "paged", from: "offset", at: 112, partition: "1" }),
+      [393, 396],
+    );
+  },
+);
 
-test("pages neither skip nor repeat records when timestamps are out of order", async () => {
+test("pages neither skip nor repeat records when timestamps are out of order", slow, async () => {
   await fill(
     "jumbled",
     numbers.map((number) => ({
@@ -235,32 +243,36 @@ test("the records of __share_group_state are decoded", async () => {
   assert.match(values[0]!, /"startOffset":3/);
 });
 
-test("a 100 MB value and a million headers are truncated, and a decompression bomb is skipped", async () => {
-  const value = Buffer.alloc(100_000_000, "a");
-  await fill("large", [
-    { value },
-    {
+test(
+  "a 100 MB value and a million headers are truncated, and a decompression bomb is skipped",
+  slow,
+  async () => {
+    const value = Buffer.alloc(100_000_000, "a");
+    await fill("large", [
+      { value },
+      {
+        partition: 1,
+        value: "x",
+        headers: Array.from({ length: 1_000_000 }, () => ["h", ""] as const),
+      },
+    ]);
+    const large = (await page.ask("record", { topic: "large", partition: 0, offset: 0 })).value!;
+    assert.deepEqual([large.bytes, large.text.length, large.isCut], [value.length, 262_144, true]);
+    const { headers, headerCount } = await page.ask("record", {
+      topic: "large",
       partition: 1,
-      value: "x",
-      headers: Array.from({ length: 1_000_000 }, () => ["h", ""] as const),
-    },
-  ]);
-  const large = (await page.ask("record", { topic: "large", partition: 0, offset: 0 })).value!;
-  assert.deepEqual([large.bytes, large.text.length, large.isCut], [value.length, 262_144, true]);
-  const { headers, headerCount } = await page.ask("record", {
-    topic: "large",
-    partition: 1,
-    offset: 0,
-  });
-  assert.deepEqual([headers.length, headerCount], [1_000, 1_000_000]);
-  await fill("bomb", [{ value }], "gzip");
-  await kafka.producer().send({ topic: "bomb", partition: 0, value: "after" });
-  const { values, said } = await page.search({ topic: "bomb" });
-  assert.deepEqual(values, ["after"]);
-  assert.match(said, /^Partition 0: record batch at offset 0 .*67108864/);
-});
+      offset: 0,
+    });
+    assert.deepEqual([headers.length, headerCount], [1_000, 1_000_000]);
+    await fill("bomb", [{ value }], "gzip");
+    await kafka.producer().send({ topic: "bomb", partition: 0, value: "after" });
+    const { values, said } = await page.search({ topic: "bomb" });
+    assert.deepEqual(values, ["after"]);
+    assert.match(said, /^Partition 0: record batch at offset 0 .*67108864/);
+  },
+);
 
-test("a search reads the first 16 MiB of a value", async () => {
+test("a search reads the first 16 MiB of a value", slow, async () => {
   const endingAt = (length: number) => ({ value: "needle".padStart(length, "a") });
   await fill("long", [endingAt(2 ** 24), endingAt(2 ** 24 + 1)]);
   const { records } = await page.search({ topic: "long", mode: "text", filter: "needle" });
@@ -270,18 +282,22 @@ test("a search reads the first 16 MiB of a value", async () => {
   );
 });
 
-test("an aborted search frees its slot and worker thread, even during catastrophic backtracking", async () => {
-  await fill("slow", [{ value: `${"a".repeat(64)}!` }]);
-  const endless = { mode: "cel", filter: 'record.valueAsText.matches("(a+)+$")' };
-  for (const search of [
-    endless,
-    endless,
-    ...Array.from({ length: 20 }, () => ({ from: "live" })),
-  ]) {
-    const leaving = new AbortController();
-    await page.post("records", { topic: "slow", ...search }, leaving.signal);
-    await running.monitor.refresh();
-    leaving.abort();
-  }
-  assert.equal((await page.search({ topic: "slow" })).values.length, 1);
-});
+test(
+  "an aborted search frees its slot and worker thread, even during catastrophic backtracking",
+  slow,
+  async () => {
+    await fill("slow", [{ value: `${"a".repeat(64)}!` }]);
+    const endless = { mode: "cel", filter: 'record.valueAsText.matches("(a+)+$")' };
+    for (const search of [
+      endless,
+      endless,
+      ...Array.from({ length: 20 }, () => ({ from: "live" })),
+    ]) {
+      const leaving = new AbortController();
+      await page.post("records", { topic: "slow", ...search }, leaving.signal);
+      await running.monitor.refresh();
+      leaving.abort();
+    }
+    assert.equal((await page.search({ topic: "slow" })).values.length, 1);
+  },
+);

@@ -1,6 +1,7 @@
 // Goal: a consumer skips nothing and resumes after rebalances, crashes and reconnects.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import {
   CompressionTypes,
   type Consumer,
@@ -88,30 +89,34 @@ for (const [calls, expectedCount] of Object.entries(reactions)) {
     }));
 }
 
-test("a batch over 64 MiB is read by default, and one over maxDecompressedBatchBytes causes a CRASH", () =>
-  inWorld(
-    async (world) => {
-      const producer = world.kafka.producer();
-      await producer.connect();
-      const messages = [{ value: Buffer.alloc(2 ** 26 + 1) }];
-      await producer.send({ topic, compression: CompressionTypes.GZIP, messages });
-      let sizeBytes = 0;
-      await world.member({
-        eachMessage: async ({ message }) => void (sizeBytes = message.value!.length),
-      });
-      await world.until(() => sizeBytes > 2 ** 26);
-      const limited = world.kafka.consumer({
-        groupId: "limited",
-        maxDecompressedBatchBytes: 1_000,
-      });
-      const crashes = payloads(limited, "CRASH");
-      await limited.subscribe({ topic, fromBeginning: true });
-      await limited.run(into([]));
-      await world.until(() => crashes.length);
-      assert.match(crashes[0]!.error.message, /maxDecompressedBatchBytes/);
-    },
-    { config: { "naru.decompressed.batch.max.bytes": 2 ** 27 } },
-  ));
+test(
+  "a batch over 64 MiB is read by default, and one over maxDecompressedBatchBytes causes a CRASH",
+  slow,
+  () =>
+    inWorld(
+      async (world) => {
+        const producer = world.kafka.producer();
+        await producer.connect();
+        const messages = [{ value: Buffer.alloc(2 ** 26 + 1) }];
+        await producer.send({ topic, compression: CompressionTypes.GZIP, messages });
+        let sizeBytes = 0;
+        await world.member({
+          eachMessage: async ({ message }) => void (sizeBytes = message.value!.length),
+        });
+        await world.until(() => sizeBytes > 2 ** 26);
+        const limited = world.kafka.consumer({
+          groupId: "limited",
+          maxDecompressedBatchBytes: 1_000,
+        });
+        const crashes = payloads(limited, "CRASH");
+        await limited.subscribe({ topic, fromBeginning: true });
+        await limited.run(into([]));
+        await world.until(() => crashes.length);
+        assert.match(crashes[0]!.error.message, /maxDecompressedBatchBytes/);
+      },
+      { config: { "naru.decompressed.batch.max.bytes": 2 ** 27 } },
+    ),
+);
 
 // Amazon MSK reports a new principal after a role's keys rotate (tulios/kafkajs 1582).
 test("a consumer continues without a crash when its principal changes", () =>

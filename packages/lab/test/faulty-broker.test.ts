@@ -2,6 +2,7 @@
 // Method: a broker with scripted faults, in virtual time, on a network with zero latency.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import * as lab from "@naru/lab/tools";
 import { FaultyBroker } from "./faulty-broker.ts";
 
@@ -38,7 +39,7 @@ async function leftovers({ sim, cluster }: FaultyBroker): Promise<unknown[]> {
   return (await sim.run(Promise.all([admin.listTopics(), admin.listGroups()]))).flat();
 }
 
-test("measures a latency of 20 ms for a broker that delays requests by 20 ms", async () => {
+test("measures a latency of 20 ms for a broker that delays requests by 20 ms", slow, async () => {
   const faulty = await FaultyBroker.start();
   const turn = await faulty.sim.run(faulty.bench().latency(settingsWith(), 2_000, 50 * KB));
   near(turn.p50Ms, 20);
@@ -46,65 +47,77 @@ test("measures a latency of 20 ms for a broker that delays requests by 20 ms", a
   assert.deepEqual(await leftovers(faulty), []);
 });
 
-test("a 3 s broker stall adds to the latency of every record that was scheduled during it", async () => {
-  const faulty = await FaultyBroker.start();
-  faulty.sim.clock.schedule(2_000, () => faulty.stall(3_000));
-  // The producer's buffer is full after 1.25 s, so the records after that are sent late.
-  const settings = settingsWith(["producer", "buffer.memory", 64 * KB]);
-  const turn = await faulty.sim.run(faulty.bench().latency(settings, 6_000, 50 * KB));
-  near(turn.maxMs, 3_000);
-  near(turn.p50Ms, 850, 0.15);
-  near(turn.lateP99Ms, 1_750, 0.1);
-});
+test(
+  "a 3 s broker stall adds to the latency of every record that was scheduled during it",
+  slow,
+  async () => {
+    const faulty = await FaultyBroker.start();
+    faulty.sim.clock.schedule(2_000, () => faulty.stall(3_000));
+    // The producer's buffer is full after 1.25 s, so the records after that are sent late.
+    const settings = settingsWith(["producer", "buffer.memory", 64 * KB]);
+    const turn = await faulty.sim.run(faulty.bench().latency(settings, 6_000, 50 * KB));
+    near(turn.maxMs, 3_000);
+    near(turn.p50Ms, 850, 0.15);
+    near(turn.lateP99Ms, 1_750, 0.1);
+  },
+);
 
-test("records that never arrive count towards the p99, even if later records arrive", async () => {
-  const faulty = await FaultyBroker.start();
-  faulty.copiesOf = (number) => (number % 12 === 0 ? 0 : 1);
-  const turn = await faulty.sim.run(faulty.bench().latency(settingsWith(), 4_000, 10 * KB));
-  near(turn.p50Ms, 20);
-  assert.deepEqual([turn.p99Ms, turn.isOverloaded], [10_000, true]);
-});
+test(
+  "records that never arrive count towards the p99, even if later records arrive",
+  slow,
+  async () => {
+    const faulty = await FaultyBroker.start();
+    faulty.copiesOf = (number) => (number % 12 === 0 ? 0 : 1);
+    const turn = await faulty.sim.run(faulty.bench().latency(settingsWith(), 4_000, 10 * KB));
+    near(turn.p50Ms, 20);
+    assert.deepEqual([turn.p99Ms, turn.isOverloaded], [10_000, true]);
+  },
+);
 
 test("measures latency even if the measurement is shorter than the interval between two records", async () => {
   const faulty = await FaultyBroker.start();
   near((await faulty.sim.run(faulty.bench().latency(settingsWith(), 300, KB))).p99Ms, 20);
 });
 
-test("a failure trial reports lost records, duplicates and the duration of a stall", async () => {
-  const faulty = await FaultyBroker.start();
-  faulty.copiesOf = (number) => (number % 1_000 === 0 ? 0 : number % 500 === 7 ? 2 : 1);
-  const never = () => assert.fail("the script must not stop a broker");
-  const cluster = {
-    ...faulty.cluster,
-    kill: never,
-    stop: never,
-    start: never,
-    clientMachine: never,
-  };
-  const settings = settingsWith(["topic", "partitions", 40]);
-  const trial = lab.runTrial(
-    {
-      async script({ wait }) {
-        await wait(2_000);
-        faulty.stall(3_000);
-        await wait(8_000);
+test(
+  "a failure trial reports lost records, duplicates and the duration of a stall",
+  slow,
+  async () => {
+    const faulty = await FaultyBroker.start();
+    faulty.copiesOf = (number) => (number % 1_000 === 0 ? 0 : number % 500 === 7 ? 2 : 1);
+    const never = () => assert.fail("the script must not stop a broker");
+    const cluster = {
+      ...faulty.cluster,
+      kill: never,
+      stop: never,
+      start: never,
+      clientMachine: never,
+    };
+    const settings = settingsWith(["topic", "partitions", 40]);
+    const trial = lab.runTrial(
+      {
+        async script({ wait }) {
+          await wait(2_000);
+          faulty.stall(3_000);
+          await wait(8_000);
+        },
       },
-    },
-    { cluster, settings, signal, chance: 0, onLeftover: assert.ifError },
-  );
-  const { gapSeconds, audit } = await faulty.sim.run(trial);
-  near(gapSeconds, 3.1, 0.05);
-  const lostSeconds = 2 / (40 * 5);
-  assert.deepEqual(audit, {
-    acknowledgedCount: faulty.recordCount,
-    lostCount: 2,
-    lostSeconds,
-    doubledCount: 5,
-    reorderedCount: 0,
-  });
-});
+      { cluster, settings, signal, chance: 0, onLeftover: assert.ifError },
+    );
+    const { gapSeconds, audit } = await faulty.sim.run(trial);
+    near(gapSeconds, 3.1, 0.05);
+    const lostSeconds = 2 / (40 * 5);
+    assert.deepEqual(audit, {
+      acknowledgedCount: faulty.recordCount,
+      lostCount: 2,
+      lostSeconds,
+      doubledCount: 5,
+      reorderedCount: 0,
+    });
+  },
+);
 
-test("throughput counts consumed records, not acknowledged records", async () => {
+test("throughput counts consumed records, not acknowledged records", slow, async () => {
   const faulty = await FaultyBroker.start();
   faulty.copiesOf = (number) => (number % 5 === 0 ? 0 : 1);
   const turn = await faulty.sim.run(
@@ -113,7 +126,7 @@ test("throughput counts consumed records, not acknowledged records", async () =>
   near(turn.bytesPerSecond, 200 * KB);
 });
 
-test("producers are throttled while consumers lag by more than a second", async () => {
+test("producers are throttled while consumers lag by more than a second", slow, async () => {
   const faulty = await FaultyBroker.start();
   faulty.fetchDelayMs = 100;
   const settings = settingsWith(...oneRecordPerBatch, ["consumer", "max.partition.fetch.bytes", 1]);
@@ -125,17 +138,21 @@ test("producers are throttled while consumers lag by more than a second", async 
   );
 });
 
-test("measurements stay within the disk budget while the files of deleted topics still exist", async () => {
-  const faulty = await FaultyBroker.start();
-  const { clock, disk } = faulty.sim;
-  const bench = faulty.bench({ bytesMax: 500 * KB });
-  const startMs = clock.monotonicMs();
-  for (const _ of lab.indexes(6)) {
-    assert.ok((await faulty.sim.run(bench.throughput(settingsWith(), 30_000))).isCutShort);
-    assert.ok(disk.usedBytes < 520 * KB, `${disk.usedBytes} bytes`);
-  }
-  assert.ok(clock.monotonicMs() - startMs > 60_000);
-});
+test(
+  "measurements stay within the disk budget while the files of deleted topics still exist",
+  slow,
+  async () => {
+    const faulty = await FaultyBroker.start();
+    const { clock, disk } = faulty.sim;
+    const bench = faulty.bench({ bytesMax: 500 * KB });
+    const startMs = clock.monotonicMs();
+    for (const _ of lab.indexes(6)) {
+      assert.ok((await faulty.sim.run(bench.throughput(settingsWith(), 30_000))).isCutShort);
+      assert.ok(disk.usedBytes < 520 * KB, `${disk.usedBytes} bytes`);
+    }
+    assert.ok(clock.monotonicMs() - startMs > 60_000);
+  },
+);
 
 test("an aborted measurement deletes its topic", async () => {
   const faulty = await FaultyBroker.start();
@@ -155,12 +172,16 @@ test("a measurement deletes the group configuration that it created", async () =
   assert.deepEqual(await faulty.sim.run(admin.listConfigResources(["group"])), []);
 });
 
-test("the error for an unresponsive cluster states the cause first, then the leftover topics", async () => {
-  const faulty = await FaultyBroker.start();
-  faulty.sim.clock.schedule(500, () => faulty.stall(HOUR_MS));
-  const turn = faulty.bench().throughput(settingsWith(...oneRecordPerBatch), 8_000);
-  await assert.rejects(faulty.sim.run(turn), /Is the cluster down\?.*naru topic delete/);
-});
+test(
+  "the error for an unresponsive cluster states the cause first, then the leftover topics",
+  slow,
+  async () => {
+    const faulty = await FaultyBroker.start();
+    faulty.sim.clock.schedule(500, () => faulty.stall(HOUR_MS));
+    const turn = faulty.bench().throughput(settingsWith(...oneRecordPerBatch), 8_000);
+    await assert.rejects(faulty.sim.run(turn), /Is the cluster down\?.*naru topic delete/);
+  },
+);
 
 test("reports the exit of a broker that the lab started as the cause of a failure", async () => {
   const faulty = await FaultyBroker.start();
@@ -227,19 +248,23 @@ async function runWorkload(faulty: FaultyBroker, fields: object, bytesMax = lab.
   };
 }
 
-test("a workload reports the expected rates, and a latency equal to the broker delay plus linger.ms", async () => {
-  const faulty = await FaultyBroker.start();
-  const { result, trouble } = await runWorkload(faulty, {});
-  assert.equal(trouble, undefined);
-  assert.deepEqual(result["publishRate"]?.map(Math.round), [10, 10]);
-  assert.deepEqual(result["consumeRate"]?.map(Math.round), [20, 20]);
-  near(result["aggregatedPublishLatency99pct"], 25);
-  near(result["aggregatedEndToEndLatency50pct"], 25, 0.05);
-  assert.deepEqual(await leftovers(faulty), []);
-});
+test(
+  "a workload reports the expected rates, and a latency equal to the broker delay plus linger.ms",
+  slow,
+  async () => {
+    const faulty = await FaultyBroker.start();
+    const { result, trouble } = await runWorkload(faulty, {});
+    assert.equal(trouble, undefined);
+    assert.deepEqual(result["publishRate"]?.map(Math.round), [10, 10]);
+    assert.deepEqual(result["consumeRate"]?.map(Math.round), [20, 20]);
+    near(result["aggregatedPublishLatency99pct"], 25);
+    near(result["aggregatedEndToEndLatency50pct"], 25, 0.05);
+    assert.deepEqual(await leftovers(faulty), []);
+  },
+);
 
 // A cleanup failure must not discard the measurements of a long run.
-test("a workload keeps its result when its topics cannot be deleted", async () => {
+test("a workload keeps its result when its topics cannot be deleted", slow, async () => {
   const faulty = await FaultyBroker.start();
   faulty.sim.clock.schedule(17_000, () => faulty.stall(HOUR_MS));
   const { result, trouble } = await runWorkload(faulty, {});
@@ -247,7 +272,7 @@ test("a workload keeps its result when its topics cannot be deleted", async () =
   assert.match(trouble ?? "", /naru topic delete/);
 });
 
-test("a workload builds its backlog, and then drains it", async () => {
+test("a workload builds its backlog, and then drains it", slow, async () => {
   const { result } = await runWorkload(await FaultyBroker.start(), {
     consumerBacklogSizeGB: (300 * KB) / lab.GB,
     testDurationMinutes: 0.05,
@@ -256,7 +281,7 @@ test("a workload builds its backlog, and then drains it", async () => {
   assert.equal(result["backlog"]?.at(-1), 0);
 });
 
-test("a workload ends early if its backlog never drains", async () => {
+test("a workload ends early if its backlog never drains", slow, async () => {
   const faulty = await FaultyBroker.start();
   const fields = {
     consumerBacklogSizeGB: (1_100 * KB) / lab.GB,
@@ -272,7 +297,7 @@ test("a workload ends early if its backlog never drains", async () => {
   assert.match(trouble ?? "", /draining backlog made no progress/);
 });
 
-test("producerRate 0 finds the broker's maximum rate", async () => {
+test("producerRate 0 finds the broker's maximum rate", slow, async () => {
   const fields = { producerRate: 0, warmupDurationMinutes: 0, testDurationMinutes: 0.01 };
   const { result } = await runWorkload(await FaultyBroker.start(), fields);
   // A buffer of about 64 records is acknowledged every 20 to 25 ms.
@@ -290,21 +315,28 @@ function reportFreeSpace({ sim }: FaultyBroker, megabytes: number): void {
   sim.disk.space = () => ({ totalBytes: 100 * lab.MB, usableBytes: megabytes * lab.MB });
 }
 
-test("a measurement and a workload stop and clean up when another writer fills the disk", async () => {
-  const faulty = await FaultyBroker.start();
-  const stopped = /stopped because only 19 MB is free in .* of broker 1/;
-  const fillAfter = (ms: number): void => {
-    reportFreeSpace(faulty, 80);
-    faulty.sim.clock.schedule(ms, () => reportFreeSpace(faulty, 19));
-  };
+test(
+  "a measurement and a workload stop and clean up when another writer fills the disk",
+  slow,
+  async () => {
+    const faulty = await FaultyBroker.start();
+    const stopped = /stopped because only 19 MB is free in .* of broker 1/;
+    const fillAfter = (ms: number): void => {
+      reportFreeSpace(faulty, 80);
+      faulty.sim.clock.schedule(ms, () => reportFreeSpace(faulty, 19));
+    };
 
-  fillAfter(2_000);
-  await assert.rejects(faulty.sim.run(faulty.bench().latency(settingsWith(), 9_000, KB)), stopped);
+    fillAfter(2_000);
+    await assert.rejects(
+      faulty.sim.run(faulty.bench().latency(settingsWith(), 9_000, KB)),
+      stopped,
+    );
 
-  fillAfter(10_000);
-  assert.match((await runWorkload(faulty, {})).trouble!, stopped);
-  assert.deepEqual(await leftovers(faulty), []);
-});
+    fillAfter(10_000);
+    assert.match((await runWorkload(faulty, {})).trouble!, stopped);
+    assert.deepEqual(await leftovers(faulty), []);
+  },
+);
 
 test("a measurement's disk budget is half of the free space", async () => {
   const faulty = await FaultyBroker.start();

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
+import { slow } from "@naru/harness/test-size";
 import { GB, layeredSettings, LocalAgent, SpeedBench } from "@naru/lab/tools";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 
@@ -36,18 +37,22 @@ async function checkWithout(
   );
 }
 
-test("ACLs on naru-lab-* are sufficient, and the initial check detects each missing ACL", async () => {
-  await checkWithout();
-  for (const operation of ["CREATE", "WRITE", "READ"] as const) {
-    await assert.rejects(checkWithout({ deny: [operation], topic: "*" }), {
-      code: "TOPIC_AUTHORIZATION_FAILED",
+test(
+  "ACLs on naru-lab-* are sufficient, and the initial check detects each missing ACL",
+  slow,
+  async () => {
+    await checkWithout();
+    for (const operation of ["CREATE", "WRITE", "READ"] as const) {
+      await assert.rejects(checkWithout({ deny: [operation], topic: "*" }), {
+        code: "TOPIC_AUTHORIZATION_FAILED",
+      });
+    }
+    await assert.rejects(checkWithout({ deny: ["READ"], group: "*" }), {
+      code: "GROUP_AUTHORIZATION_FAILED",
     });
-  }
-  await assert.rejects(checkWithout({ deny: ["READ"], group: "*" }), {
-    code: "GROUP_AUTHORIZATION_FAILED",
-  });
-  await assert.rejects(
-    checkWithout({ deny: ["DELETE"], topic: "*" }),
-    /naru topic delete naru-lab-/,
-  );
-});
+    await assert.rejects(
+      checkWithout({ deny: ["DELETE"], topic: "*" }),
+      /naru topic delete naru-lab-/,
+    );
+  },
+);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
-import { sample } from "@naru/harness/test-size";
+import { sample, slow } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 
@@ -23,7 +23,7 @@ function fill(kafka: Kafka) {
   return kafka.producer({ batchSize: 8_192 }).send(records);
 }
 
-test("batches stay large although the memory cannot hold one of every partition", () =>
+test("batches stay large although the memory cannot hold one of every partition", slow, () =>
   besideBroker(PARTITIONS, async (sim, kafka) => {
     await fill(kafka);
     let [count, callCount] = [0, 0];
@@ -37,7 +37,8 @@ test("batches stay large although the memory cannot hold one of every partition"
 
     assert.equal(count, PARTITIONS * RECORDS);
     assert.ok(count / callCount >= 30, `${callCount} calls`);
-  }));
+  }),
+);
 
 for (const trouble of sample(["are paused", "fail slowly", "hang"])) {
   test(`the other partitions finish while some ${trouble}`, () =>

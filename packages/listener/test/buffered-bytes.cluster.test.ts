@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { liveBytes } from "@naru/harness/live-memory";
+import { slow } from "@naru/harness/test-size";
 import {
   assertWithinLimit,
   combinations,
@@ -15,51 +16,59 @@ import {
   withBroker,
 } from "./buffered-bytes.fixture.ts";
 
-for (const combination of combinations) if (combination.isInSample) testBufferedBytes(combination);
+for (const combination of combinations) testBufferedBytes(combination);
 
-test("a consumer's paused partitions count toward fetchMaxBytes, and resume where they stopped", () =>
-  withBroker(async (_, kafka) => {
-    await fill(kafka, { batchSize: 100_000 });
-    const before = liveBytes();
-    const options = { fetchMaxBytes: LIMIT_BYTES, autoOffsetReset: "earliest" } as const;
-    await using consumer = kafka.consumer({ topics: ["t"], ...options });
-    const counts = Array.from({ length: PARTITIONS }, () => 0);
-    for await (const record of consumer.records({ until: "end" })) {
-      assert.equal(Number(record.key), counts[record.partition]!++);
-      if (record.offset === 0) consumer.pause(record);
-      if (consumer.paused().length < PARTITIONS) continue;
-      assertWithinLimit(before);
-      consumer.resume(...consumer.paused());
-    }
-    assert.deepEqual(new Set(counts), new Set([RECORDS]));
-  }));
+test(
+  "a consumer's paused partitions count toward fetchMaxBytes, and resume where they stopped",
+  slow,
+  () =>
+    withBroker(async (_, kafka) => {
+      await fill(kafka, { batchSize: 100_000 });
+      const before = liveBytes();
+      const options = { fetchMaxBytes: LIMIT_BYTES, autoOffsetReset: "earliest" } as const;
+      await using consumer = kafka.consumer({ topics: ["t"], ...options });
+      const counts = Array.from({ length: PARTITIONS }, () => 0);
+      for await (const record of consumer.records({ until: "end" })) {
+        assert.equal(Number(record.key), counts[record.partition]!++);
+        if (record.offset === 0) consumer.pause(record);
+        if (consumer.paused().length < PARTITIONS) continue;
+        assertWithinLimit(before);
+        consumer.resume(...consumer.paused());
+      }
+      assert.deepEqual(new Set(counts), new Set([RECORDS]));
+    }),
+);
 
-test("a paused partition does not retain the fetch response that it shared with another", () =>
-  withBroker(async (_, kafka) => {
-    // Even partitions have one large record. Odd ones have two small records.
-    const places = Array.from({ length: PARTITIONS }, (_, partition) => ({
-      topic: "t",
-      partition,
-    }));
-    await using producer = kafka.producer();
-    for (const place of places) {
-      const values = place.partition % 2 === 0 ? [Buffer.alloc(1_000_000)] : ["read", "buffered"];
-      await producer.send(values.map((value) => ({ ...place, value })));
-    }
-    const before = liveBytes();
+test(
+  "a paused partition does not retain the fetch response that it shared with another",
+  slow,
+  () =>
+    withBroker(async (_, kafka) => {
+      // Even partitions have one large record. Odd ones have two small records.
+      const places = Array.from({ length: PARTITIONS }, (_, partition) => ({
+        topic: "t",
+        partition,
+      }));
+      await using producer = kafka.producer();
+      for (const place of places) {
+        const values = place.partition % 2 === 0 ? [Buffer.alloc(1_000_000)] : ["read", "buffered"];
+        await producer.send(values.map((value) => ({ ...place, value })));
+      }
+      const before = liveBytes();
 
-    // Each pair is fetched in a response of its own. The odd partition is paused after one record.
-    await using consumer = kafka.consumer({ autoOffsetReset: "earliest", fetchMaxWaitMs: 10 });
-    await consumer.assign(places);
-    consumer.pause(...places.slice(2));
-    let count = 0;
-    for await (const record of consumer.records()) {
-      if (record.partition % 2 === 1) consumer.pause(record);
-      count += 1;
-      if (count === PARTITIONS) break;
-      if (count % 2 === 0) consumer.resume(...places.slice(count, count + 2));
-    }
+      // Each pair is fetched in its own response. The odd partition is paused after one record.
+      await using consumer = kafka.consumer({ autoOffsetReset: "earliest", fetchMaxWaitMs: 10 });
+      await consumer.assign(places);
+      consumer.pause(...places.slice(2));
+      let count = 0;
+      for await (const record of consumer.records()) {
+        if (record.partition % 2 === 1) consumer.pause(record);
+        count += 1;
+        if (count === PARTITIONS) break;
+        if (count % 2 === 0) consumer.resume(...places.slice(count, count + 2));
+      }
 
-    const heldBytes = liveBytes() - before;
-    assert.ok(heldBytes < SLACK_BYTES, `${heldBytes / MIB} MiB`);
-  }));
+      const heldBytes = liveBytes() - before;
+      assert.ok(heldBytes < SLACK_BYTES, `${heldBytes / MIB} MiB`);
+    }),
+);

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { Kafka, ProducerOptions } from "@naru/client";
 import { liveBytes } from "@naru/harness/live-memory";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 
 export const MIB = 2 ** 20;
@@ -46,9 +47,9 @@ const backlogs: Record<string, (kafka: Kafka) => Promise<void>> = {
 
 const handlers = ["slow", "failing", "slow batch", "failing batch"];
 
-/** Every backlog with every handler. The sample has each backlog and each handler once. */
-export const combinations = Object.keys(backlogs).flatMap((backlog, row) =>
-  handlers.map((handler, column) => ({ backlog, handler, isInSample: row === column })),
+/** Every backlog with every handler. */
+export const combinations = sample(
+  Object.keys(backlogs).flatMap((backlog) => handlers.map((handler) => ({ backlog, handler }))),
 );
 
 export function testBufferedBytes({ backlog, handler }: (typeof combinations)[number]): void {

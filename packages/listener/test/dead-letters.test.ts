@@ -11,6 +11,7 @@ import {
   clientOn,
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 const DLT = "t-dlt";
 const RETRY = "t-retry-1000";
@@ -107,7 +108,7 @@ test("a filter selects dead letters by key or error, and the others stay pending
     await kafka.close();
   }));
 
-test("one of two concurrent redrives fails with IN_USE, and no record is sent twice", () =>
+test("one of two concurrent redrives fails with IN_USE, and no record is sent twice", slow, () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka, 3);
     await sendDead(kafka, 2_000);
@@ -117,44 +118,49 @@ test("one of two concurrent redrives fails with IN_USE, and no record is sent tw
     assert.deepEqual(new Set(codes), new Set(["IN_USE", "done"]));
     assert.equal((await valuesIn(kafka, RETRY)).length, 2_000);
     await kafka.close();
-  }));
+  }),
+);
 
-test("when another member joins concurrently, the redrive continues after that member leaves", () =>
-  besideBroker(1, async (sim, kafka) => {
-    await makeChain(kafka, 3);
-    await sendDead(kafka, 2_000);
-    // The application's consumer defaults must not affect the redrive.
-    const consumer = {
-      groupId: "own",
-      partitionAssignmentStrategy: "cooperative-sticky",
-      heartbeatIntervalMs: 20_000,
-    };
-    const cluster = { bootstrapServers: `${BROKER}:9092`, logger: silentLogger };
-    const runtime = sim.node("operators");
-    const first = new Kafka({ ...cluster, runtime, clientId: "a", consumer });
-    const second = new Kafka({ ...cluster, runtime, clientId: "b" });
-    let left: Promise<void> | undefined;
-    let polled: Promise<void> | undefined;
-    const confirm = (): boolean => {
-      const other = second.consumer({
-        groupId: `${DLT}.redrive`,
-        topics: [DLT],
-        onPartitionsAssigned: () => {
-          left = other.close();
-        },
-      });
-      polled = sim.clock
-        .after(1_000)
-        .then(() => assert.rejects(other.poll({ timeoutMs: 60_000 }), { code: "CLOSED" }));
-      return true;
-    };
-    assert.equal((await deadLetters(first, DLT).redrive({ confirm })).count, 2_000);
-    assert.ok(left !== undefined);
-    await Promise.all([left, polled]);
-    await Promise.all([kafka.close(), first.close(), second.close()]);
-  }));
+test(
+  "when another member joins concurrently, the redrive continues after that member leaves",
+  slow,
+  () =>
+    besideBroker(1, async (sim, kafka) => {
+      await makeChain(kafka, 3);
+      await sendDead(kafka, 2_000);
+      // The application's consumer defaults must not affect the redrive.
+      const consumer = {
+        groupId: "own",
+        partitionAssignmentStrategy: "cooperative-sticky",
+        heartbeatIntervalMs: 20_000,
+      };
+      const cluster = { bootstrapServers: `${BROKER}:9092`, logger: silentLogger };
+      const runtime = sim.node("operators");
+      const first = new Kafka({ ...cluster, runtime, clientId: "a", consumer });
+      const second = new Kafka({ ...cluster, runtime, clientId: "b" });
+      let left: Promise<void> | undefined;
+      let polled: Promise<void> | undefined;
+      const confirm = (): boolean => {
+        const other = second.consumer({
+          groupId: `${DLT}.redrive`,
+          topics: [DLT],
+          onPartitionsAssigned: () => {
+            left = other.close();
+          },
+        });
+        polled = sim.clock
+          .after(1_000)
+          .then(() => assert.rejects(other.poll({ timeoutMs: 60_000 }), { code: "CLOSED" }));
+        return true;
+      };
+      assert.equal((await deadLetters(first, DLT).redrive({ confirm })).count, 2_000);
+      assert.ok(left !== undefined);
+      await Promise.all([left, polled]);
+      await Promise.all([kafka.close(), first.close(), second.close()]);
+    }),
+);
 
-test("a discard during a redrive fails with IN_USE, and the redrive completes", () =>
+test("a discard during a redrive fails with IN_USE, and the redrive completes", slow, () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka, 3);
     await sendDead(kafka, 5_000);
@@ -167,7 +173,8 @@ test("a discard during a redrive fails with IN_USE, and the redrive completes", 
     await other;
     assert.equal((await valuesIn(kafka, RETRY)).length, 5_000);
     await kafka.close();
-  }));
+  }),
+);
 
 for (const others of [{}, { where: ({ record }: DeadLetter) => record.offset !== 5 }]) {
   const pendingCount = "where" in others ? 1 : 0;
@@ -183,7 +190,7 @@ for (const others of [{}, { where: ({ record }: DeadLetter) => record.offset !==
     }));
 }
 
-test("an interrupted redrive repeats at most its last 500 records and loses none", () =>
+test("an interrupted redrive repeats at most its last 500 records and loses none", slow, () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 2_000);
@@ -201,9 +208,10 @@ test("an interrupted redrive repeats at most its last 500 records and loses none
     assert.equal(values.length, 2_500);
     assert.equal(new Set(values).size, 2_000);
     await kafka.close();
-  }));
+  }),
+);
 
-test("an aborted redrive leaves the remaining dead letters pending", () =>
+test("an aborted redrive leaves the remaining dead letters pending", slow, () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 2_000);
@@ -219,17 +227,22 @@ test("an aborted redrive leaves the remaining dead letters pending", () =>
     assert.equal((await letters.summary()).count, 1_000);
     assert.equal((await valuesIn(kafka, RETRY)).length, 1_000);
     await kafka.close();
-  }));
+  }),
+);
 
-test("a selection too scattered for offset metadata is rejected before anything is sent", () =>
-  besideBroker(1, async (_sim, kafka) => {
-    await makeChain(kafka);
-    await sendDead(kafka, 30_000);
-    const scattered = { where: ({ record }: DeadLetter) => record.offset % 3 === 0 };
-    await assert.rejects(deadLetters(kafka, DLT).redrive(scattered), { code: "TOO_SCATTERED" });
-    assert.deepEqual(await valuesIn(kafka, RETRY), []);
-    await kafka.close();
-  }));
+test(
+  "a selection too scattered for offset metadata is rejected before anything is sent",
+  slow,
+  () =>
+    besideBroker(1, async (_sim, kafka) => {
+      await makeChain(kafka);
+      await sendDead(kafka, 30_000);
+      const scattered = { where: ({ record }: DeadLetter) => record.offset % 3 === 0 };
+      await assert.rejects(deadLetters(kafka, DLT).redrive(scattered), { code: "TOO_SCATTERED" });
+      assert.deepEqual(await valuesIn(kafka, RETRY), []);
+      await kafka.close();
+    }),
+);
 
 test("dead letters go to their own group's active retry topic, not to an obsolete one", () =>
   besideBroker(1, async (_sim, kafka) => {
@@ -319,7 +332,7 @@ test("a dead letter that cannot be sent is named in the error and can be discard
     await kafka.close();
   }));
 
-test("iteration fails instead of hanging when the topic is deleted", () =>
+test("iteration fails instead of hanging when the topic is deleted", slow, () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 30_000);
@@ -332,7 +345,8 @@ test("iteration fails instead of hanging when the topic is deleted", () =>
     };
     await assert.rejects(read(), { code: "UNKNOWN_TOPIC_OR_PARTITION" });
     await kafka.close();
-  }));
+  }),
+);
 
 // By default, a share group of Kafka 4.4 dead-letters only the location of a record.
 test("a dead letter that holds only the original's topic, partition and offset cannot be redriven", () =>
@@ -364,7 +378,7 @@ test("a record of an aborted transaction does not count as a dead letter", () =>
   }));
 
 // Brokers expire the offsets of an empty group, unless the commit sets its own retention time.
-test("redriven dead letters stay handled after offsets.retention.minutes", async () => {
+test("redriven dead letters stay handled after offsets.retention.minutes", slow, async () => {
   const sim = simulatedRuntime({ seed: 1 });
   const program = async (): Promise<void> => {
     await startBrokerOn(sim.node(BROKER), { "offsets.retention.minutes": 1 });
@@ -396,48 +410,56 @@ test("a redrive commits offsets for all partitions, so that the group's lag show
 
 // Goal: a redriven record gets all its retries again, only in its own group, and its headers do not
 // grow when it is dead-lettered repeatedly.
-test("a listener retries a redriven record, and dead-letters it again if it still fails", () =>
-  besideBroker(1, async (_sim, kafka) => {
-    await using listeners = new KafkaListeners(kafka);
-    const tries: string[] = [];
-    const retryableTopic = { attempts: 3, backoff: { delay: 1_000, multiplier: 2 } };
-    let isFixed = false;
-    let dead = deferred<void>();
-    const sent = deferred<void>();
-    const listener = listeners.listen("t", { groupId: "g", retryableTopic }, (message, record) => {
-      tries.push(`${message} ${record.topic} ${record.attempt}`);
-      if (!isFixed) throw new RangeError("no such address");
-      sent.resolve();
-    });
-    listener.on("dead", () => dead.resolve());
-    const others: string[] = [];
-    const other = { groupId: "other", retryableTopic };
-    listeners.listen("t", other, (message, { topic }) => void others.push(`${message} ${topic}`));
-    await listeners.start();
-    await new KafkaTemplate(kafka).send("t", "k", "mail");
-    const letters = deadLetters(kafka, DLT);
-    const sizes: number[] = [];
-    for (let round = 0; round < 3; round += 1) {
-      await dead.promise;
-      dead = deferred();
-      for await (const { record, origin, failure } of letters) {
-        sizes.push(
-          record.headers.reduce((sum, [name, value]) => sum + name.length + value!.length, 0),
-        );
-        assert.equal(origin?.groupId, "g");
-        assert.equal(failure?.name, "RangeError");
+test(
+  "a listener retries a redriven record, and dead-letters it again if it still fails",
+  slow,
+  () =>
+    besideBroker(1, async (_sim, kafka) => {
+      await using listeners = new KafkaListeners(kafka);
+      const tries: string[] = [];
+      const retryableTopic = { attempts: 3, backoff: { delay: 1_000, multiplier: 2 } };
+      let isFixed = false;
+      let dead = deferred<void>();
+      const sent = deferred<void>();
+      const listener = listeners.listen(
+        "t",
+        { groupId: "g", retryableTopic },
+        (message, record) => {
+          tries.push(`${message} ${record.topic} ${record.attempt}`);
+          if (!isFixed) throw new RangeError("no such address");
+          sent.resolve();
+        },
+      );
+      listener.on("dead", () => dead.resolve());
+      const others: string[] = [];
+      const other = { groupId: "other", retryableTopic };
+      listeners.listen("t", other, (message, { topic }) => void others.push(`${message} ${topic}`));
+      await listeners.start();
+      await new KafkaTemplate(kafka).send("t", "k", "mail");
+      const letters = deadLetters(kafka, DLT);
+      const sizes: number[] = [];
+      for (let round = 0; round < 3; round += 1) {
+        await dead.promise;
+        dead = deferred();
+        for await (const { record, origin, failure } of letters) {
+          sizes.push(
+            record.headers.reduce((sum, [name, value]) => sum + name.length + value!.length, 0),
+          );
+          assert.equal(origin?.groupId, "g");
+          assert.equal(failure?.name, "RangeError");
+        }
+        isFixed = round === 2;
+        assert.deepEqual(await letters.redrive({ error: "RangeError" }), {
+          count: 1,
+          topics: { [RETRY]: 1 },
+        });
       }
-      isFixed = round === 2;
-      assert.deepEqual(await letters.redrive({ error: "RangeError" }), {
-        count: 1,
-        topics: { [RETRY]: 1 },
-      });
-    }
-    await sent.promise;
-    const again = [`mail ${RETRY} 2`, "mail t-retry-2000 3"];
-    assert.deepEqual(tries, ["mail t 1", ...again, ...again, ...again, `mail ${RETRY} 2`]);
-    assert.deepEqual(others, ["mail t"]);
-    assert.equal(sizes.length, 3);
-    assert.equal(sizes[1], sizes[2]);
-    await kafka.close();
-  }));
+      await sent.promise;
+      const again = [`mail ${RETRY} 2`, "mail t-retry-2000 3"];
+      assert.deepEqual(tries, ["mail t 1", ...again, ...again, ...again, `mail ${RETRY} 2`]);
+      assert.deepEqual(others, ["mail t"]);
+      assert.equal(sizes.length, 3);
+      assert.equal(sizes[1], sizes[2]);
+      await kafka.close();
+    }),
+);

@@ -11,6 +11,7 @@ import {
   clientOn,
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 test("a listener skips deleted records and resumes at the first remaining one", () =>
   besideBroker(1, async (sim, kafka) => {
@@ -117,7 +118,7 @@ function listening(
   return { seen, listeners, logged: () => lines.join("\n") };
 }
 
-test("a slow partition whose buffer is full does not block other partitions", () =>
+test("a slow partition whose buffer is full does not block other partitions", slow, () =>
   besideBroker(2, async (sim, kafka) => {
     const producer = kafka.producer();
     const value = "x".repeat(1_000);
@@ -141,4 +142,5 @@ test("a slow partition whose buffer is full does not block other partitions", ()
     assert.ok(done[0]! < 100, `${done[0]} of the slow partition`);
     while (done[0]! < 200) await sim.clock.after(1_000);
     await listeners.close();
-  }));
+  }),
+);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Consumer, Kafka } from "@naru/client";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 
 const [PARTITIONS, RECORDS, VALUE_BYTES] = [30, 20, 4_000];
@@ -32,14 +33,15 @@ async function catchUp(kafka: Kafka, { concurrency = 1, handlerMs = 0, fetchMaxB
   return { started, downloadRatio };
 }
 
-test("a backlog is downloaded once while the handlers are busy", () =>
+test("a backlog is downloaded once while the handlers are busy", slow, () =>
   besideBroker(PARTITIONS, async (sim, kafka) => {
     const { started, downloadRatio } = await catchUp(kafka, { concurrency: 4, handlerMs: 300 });
     await sim.clock.after(50_000);
 
     assert.equal(started.length, PARTITIONS * RECORDS);
     assert.ok(downloadRatio() > 1 && downloadRatio() < 1.2, `${downloadRatio()}`);
-  }));
+  }),
+);
 
 test("no handler is idle while a partition waits for memory", () =>
   besideBroker(PARTITIONS, async (sim, kafka) => {
@@ -49,18 +51,22 @@ test("no handler is idle while a partition waits for memory", () =>
     assert.equal(started.length, PARTITIONS);
   }));
 
-test("a caught-up partition does not wait for memory, and others wait for at most a minute", () =>
-  besideBroker(PARTITIONS + 1, async (sim, kafka) => {
-    const { started } = await catchUp(kafka, { handlerMs: 500 });
-    await sim.clock.after(20_000);
-    await kafka.producer().send({ topic: "t", partition: QUIET, value: "urgent" });
+test(
+  "a caught-up partition does not wait for memory, and others wait for at most a minute",
+  slow,
+  () =>
+    besideBroker(PARTITIONS + 1, async (sim, kafka) => {
+      const { started } = await catchUp(kafka, { handlerMs: 500 });
+      await sim.clock.after(20_000);
+      await kafka.producer().send({ topic: "t", partition: QUIET, value: "urgent" });
 
-    await sim.clock.after(16_000);
-    assert.ok(started.includes(QUIET));
+      await sim.clock.after(16_000);
+      assert.ok(started.includes(QUIET));
 
-    await sim.clock.after(42_000);
-    assert.equal(new Set(started).size, PARTITIONS + 1);
-  }));
+      await sim.clock.after(42_000);
+      assert.equal(new Set(started).size, PARTITIONS + 1);
+    }),
+);
 
 test("a larger fetchMaxBytes raises a listener's budget", () =>
   besideBroker(PARTITIONS, async (sim, kafka) => {

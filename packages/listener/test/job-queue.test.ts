@@ -6,11 +6,12 @@ import { deferred } from "@naru/runtime";
 import { diagnosticsChannel } from "@naru/runtime/node";
 import type { Cluster } from "@naru/testing";
 import { deliveries, numbers, take, type ShareQueue } from "@naru/harness/share-queue";
+import { sample, slow } from "@naru/harness/test-size";
 import { jobQueueScenarios, unfinishedJobs, type Spawn } from "./job-queue-scenarios.ts";
 import { queueOn, withQueue } from "./share-cluster.ts";
 import { deadLetterErrors, listen } from "./share-scenarios.ts";
 
-for (const [name, run] of Object.entries(jobQueueScenarios)) {
+for (const [name, run] of sample(Object.entries(jobQueueScenarios), 2)) {
   test(name, () => withQueue((queue, cluster) => run(queue, spawnOn(cluster))));
 }
 
@@ -51,10 +52,10 @@ test("closing the Kafka client finishes the running job", () =>
     await queue.drained();
   }));
 
-for (const [name, failingCount, durationMs, backoff] of [
+for (const [name, failingCount, durationMs, backoff] of sample([
   ["50 jobs that always fail", 50, 0, undefined],
   ["retries that occupy every slot", 3, 1_000, { delay: 10 }],
-] as const) {
+])) {
   test(`healthy jobs finish despite ${name}`, () =>
     withQueue(async (queue) => {
       await queue.create(numbers(failingCount + 10));
@@ -89,7 +90,7 @@ for (const [name, options, limits] of [
   ["without", {}, [3, 4, 6]],
   ["with", { retryableTopic: {} }, [4, 6]],
 ] as const) {
-  for (const limit of limits) {
+  for (const limit of sample(limits)) {
     test(`a crashing job costs no other job at a delivery limit of ${limit}, ${name} dead letters`, () =>
       withQueue(async (queue, cluster) => {
         await queue.create(numbers(10), { "share.delivery.count.limit": String(limit) });
@@ -166,35 +167,43 @@ test("a listener without a dead-letter topic logs that at start, and logs a job 
     assert.deepEqual(logs, []);
   }));
 
-test("a dead letter that cannot be written blocks no other job, and is reported at close", () =>
-  withQueue(async (queue) => {
-    await queue.create(["a", "b"]);
-    await release(queue, 4);
-    const seen: unknown[] = [];
-    const retryableTopic = { dltTopicConfigs: { "max.message.bytes": "1" } };
-    const worker = await listen(queue, { retryableTopic }, (job) => seen.push(job));
-    worker.on("dead", ({ record, topic }) => seen.push([record.offset, topic]));
-    await queue.until(() => seen.length > 0);
-    await worker.stop();
-    assert.deepEqual(seen, ["b", [0, undefined]]);
-  }));
+test(
+  "a dead letter that cannot be written blocks no other job, and is reported at close",
+  slow,
+  () =>
+    withQueue(async (queue) => {
+      await queue.create(["a", "b"]);
+      await release(queue, 4);
+      const seen: unknown[] = [];
+      const retryableTopic = { dltTopicConfigs: { "max.message.bytes": "1" } };
+      const worker = await listen(queue, { retryableTopic }, (job) => seen.push(job));
+      worker.on("dead", ({ record, topic }) => seen.push([record.offset, topic]));
+      await queue.until(() => seen.length > 0);
+      await worker.stop();
+      assert.deepEqual(seen, ["b", [0, undefined]]);
+    }),
+);
 
-test("state() reports a failing job only while it keeps later records from being acquired", () =>
-  withQueue(async (queue) => {
-    await queue.create(numbers(100), { "share.partition.max.record.locks": "100" });
-    let isBroken = true;
-    const worker = await listen(queue, {}, (job) => job === "0" && isBroken && fail());
-    await queue.after(20_000);
-    assert.equal(worker.state().stoppedPartitions.length, 0);
-    await queue.send(["beyond"]);
-    await queue.after(10_000);
-    const { reason, ...place } = worker.state().stoppedPartitions[0]!;
-    assert.deepEqual(place, { topic: "jobs", partition: 0, offset: 0 });
-    assert.match(reason, /from offset 100 on .* failed/);
-    isBroken = false;
-    await queue.drained();
-    assert.equal(worker.state().stoppedPartitions.length, 0);
-  }));
+test(
+  "state() reports a failing job only while it keeps later records from being acquired",
+  slow,
+  () =>
+    withQueue(async (queue) => {
+      await queue.create(numbers(100), { "share.partition.max.record.locks": "100" });
+      let isBroken = true;
+      const worker = await listen(queue, {}, (job) => job === "0" && isBroken && fail());
+      await queue.after(20_000);
+      assert.equal(worker.state().stoppedPartitions.length, 0);
+      await queue.send(["beyond"]);
+      await queue.after(10_000);
+      const { reason, ...place } = worker.state().stoppedPartitions[0]!;
+      assert.deepEqual(place, { topic: "jobs", partition: 0, offset: 0 });
+      assert.match(reason, /from offset 100 on .* failed/);
+      isBroken = false;
+      await queue.drained();
+      assert.equal(worker.state().stoppedPartitions.length, 0);
+    }),
+);
 
 test("each handler starts in its own event-loop iteration", () =>
   withQueue(async (queue) => {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, topic, type Serde } from "@naru/client";
+import { sample } from "@naru/harness/test-size";
 import { KafkaListeners, Reject } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
@@ -29,7 +30,7 @@ const failures = [
   ["until the serde", { batch: true }, undefined],
 ] as const;
 
-for (const [text, options, failure] of failures) {
+for (const [text, options, failure] of sample(failures)) {
   test(`"${text}" and its recovery are logged once with ${JSON.stringify(options)}`, async () => {
     await using cluster = await startCluster({ brokers: 1, time: "virtual", seed: 1 });
     await cluster.createTopic("t");

@@ -8,6 +8,7 @@ import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
 
 const everybody = { patternType: "literal", principal: "User:*", host: "*" } as const;
 const rights = [
@@ -24,7 +25,7 @@ const protocols = {
 } as const;
 
 for (const [groupProtocol, protocolOptions] of Object.entries(protocols)) {
-  for (const [operation, resourceType, resourceName] of rights) {
+  for (const [operation, resourceType, resourceName] of sample(rights)) {
     const denial: AclBinding = {
       ...everybody,
       operation,

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { startBroker, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { KafkaListeners, type ListenerEvents, type ListenerOptions } from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 
@@ -51,15 +52,19 @@ test("a listener in a share group also calls the module on a thread", async () =
   ]);
 });
 
-test("a thread exit, a Hold and a handler timeout each count as a failed attempt", async () => {
-  const messages = ["crash", "hold", "hang", "busy"];
-  const [crash, hold, hang, busy] = await Promise.all(messages.map((each) => failuresOf(each)));
-  assert.equal(crash?.[0], "Error: workers: a thread exited with code 7 during a job.");
-  assert.equal(hold?.[0], "Hold: not yet");
-  const late = "TimeoutError: the handler timed out after 5000 ms (handlerTimeoutMs).";
-  assert.deepEqual([hang?.[0], busy?.[0]], [late, late]);
-  assert.match(hold?.[1] ?? "", /on a thread: .*; Hold$/);
-});
+test(
+  "a thread exit, a Hold and a handler timeout each count as a failed attempt",
+  slow,
+  async () => {
+    const messages = ["crash", "hold", "hang", "busy"];
+    const [crash, hold, hang, busy] = await Promise.all(messages.map((each) => failuresOf(each)));
+    assert.equal(crash?.[0], "Error: workers: a thread exited with code 7 during a job.");
+    assert.equal(hold?.[0], "Hold: not yet");
+    const late = "TimeoutError: the handler timed out after 5000 ms (handlerTimeoutMs).";
+    assert.deepEqual([hang?.[0], busy?.[0]], [late, late]);
+    assert.match(hold?.[1] ?? "", /on a thread: .*; Hold$/);
+  },
+);
 
 test("a module without a default export fails the start", async () => {
   const { bootstrapServers } = broker;

@@ -5,12 +5,13 @@ import { deadLetters, KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 import { noise } from "@naru/harness/simulation/arbitrary-failures";
 import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 function fail(): never {
   throw new Error("fails");
 }
 
-test("a listener that joins a busy retry group starts within 20 s, and loses no retry", () =>
+test("a listener that joins a busy retry group starts within 20 s, and loses no retry", slow, () =>
   besideBroker(1, async (sim, kafka) => {
     const options = { groupId: "g", retryableTopic: { attempts: 2, backoff: { delay: 100 } } };
     await using first = new KafkaListeners(kafka);
@@ -31,9 +32,10 @@ test("a listener that joins a busy retry group starts within 20 s, and loses no 
     await kafka.producer().send({ topic: "u", value: "a" });
     await sim.clock.after(10_000);
     assert.deepEqual(retried, ["a"]);
-  }));
+  }),
+);
 
-test("a retry topic's new partition is read from its beginning", () =>
+test("a retry topic's new partition is read from its beginning", slow, () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const seen: string[] = [];
@@ -45,7 +47,8 @@ test("a retry topic's new partition is read from its beginning", () =>
       .send({ topic: "t-retry", partition: 1, value: "a" });
     await sim.clock.after(400_000);
     assert.deepEqual(seen, ["a"]);
-  }));
+  }),
+);
 
 for (const isRolling of [false, true]) {
   test(`the retry topic of an earlier backoff is drained${isRolling ? " in a rolling deployment" : ""}`, () =>
@@ -161,7 +164,7 @@ test("a reply that is too large reaches the caller as an error", () =>
   }));
 
 // In Spring, headers could grow with each attempt until the record was too large.
-test("retry headers stay within max.message.bytes over 150 attempts", () =>
+test("retry headers stay within max.message.bytes over 150 attempts", slow, () =>
   besideBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const configs = { "max.message.bytes": "1500" };
@@ -176,4 +179,5 @@ test("retry headers stay within max.message.bytes over 150 attempts", () =>
     await kafka.producer().send({ topic: "t", value: "a" });
     await sim.clock.after(30_000);
     assert.deepEqual(letters, ["a"]);
-  }));
+  }),
+);

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { startCluster, type Cluster } from "@naru/testing";
@@ -43,7 +44,7 @@ function sceneOf(cluster: Cluster) {
 
 /** Runs with a topic that has one partition on each of two brokers. */
 function scenario(name: string, program: (scene: ReturnType<typeof sceneOf>) => Promise<void>) {
-  test(name, async () => {
+  test(name, slow, async () => {
     const config = { "auto.create.topics.enable": false, "offsets.topic.num.partitions": 1 };
     await using cluster = await startCluster({
       time: "virtual",

@@ -6,7 +6,7 @@ import type { ConsumerKeyOptions, Kafka } from "@naru/client";
 import { KafkaListeners, type Handler, type ListenerOptions } from "@naru/listener";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
 import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
-import { sample, slow } from "@naru/harness/test-size";
+import { sample } from "@naru/harness/test-size";
 
 const kinds: Record<string, ConsumerKeyOptions> = {
   range: {},

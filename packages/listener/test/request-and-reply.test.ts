@@ -9,6 +9,7 @@ import {
   clientOn,
   startBrokerOn,
 } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 /** Starts a replying listener on topic "t". */
 async function answer(kafka: Kafka, handler: Handler): Promise<Listener> {
@@ -32,7 +33,7 @@ test("a request resolves to the handler's result, as a string or deserialized by
     await kafka.close();
   }));
 
-test("concurrent requests from two processes each receive their own reply", () =>
+test("concurrent requests from two processes each receive their own reply", slow, () =>
   besideBroker(4, async (sim, kafka) => {
     await answer(kafka, async (message) => `${message} answered`);
     const ask = async (name: string): Promise<void> => {
@@ -47,7 +48,8 @@ test("concurrent requests from two processes each receive their own reply", () =
       );
     };
     await Promise.all([ask("one"), ask("two")]);
-  }));
+  }),
+);
 
 test("a handler's error is rethrown at the caller with its name, and the request is not retried", () =>
   besideBroker(1, async (_sim, kafka) => {
@@ -81,8 +83,8 @@ test("a request times out, and a late reply is ignored", () =>
       if (message === "slow") await sim.clock.after(300);
       return message;
     });
-    const slow = template.sendAndReceive("t", null, "slow", { timeoutMs: 200 });
-    await assert.rejects(slow, { code: "TIMED_OUT" });
+    const late = template.sendAndReceive("t", null, "slow", { timeoutMs: 200 });
+    await assert.rejects(late, { code: "TIMED_OUT" });
     assert.equal(await template.sendAndReceive("t", null, "next"), "next");
   }));
 
@@ -135,7 +137,7 @@ test("another listener replies when the first one crashes", () =>
     assert.equal(await reply, "a by another");
   }));
 
-test("replies are received from partitions added to the reply topic", () =>
+test("replies are received from partitions added to the reply topic", slow, () =>
   besideBroker(1, async (sim, kafka) => {
     await answer(kafka, async (message) => message);
     const template = new KafkaTemplate(kafka);
@@ -146,7 +148,8 @@ test("replies are received from partitions added to the reply topic", () =>
     const keys = Array.from({ length: 50 }, (_, index) => String(index));
     const replies = await Promise.all(keys.map((key) => template.sendAndReceive("t", key, key)));
     assert.deepEqual(replies, keys);
-  }));
+  }),
+);
 
 test("failing to create the reply topic gives an error that names the fix", async () => {
   const sim = simulatedRuntime({ seed: 1 });

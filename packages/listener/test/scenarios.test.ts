@@ -2,6 +2,7 @@
 import { test } from "node:test";
 import type { ConsumerKeyOptions } from "@naru/client";
 import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
 import { listenerScenarios } from "./scenarios.ts";
 import { Stage } from "./scenario-context.ts";
 import { transactionScenarios } from "./transaction-scenarios.ts";
@@ -14,7 +15,7 @@ const memberships: Readonly<Record<string, ConsumerKeyOptions>> = {
 const LONG_MS = 600_000;
 
 for (const [kind, consumer] of Object.entries(memberships)) {
-  for (const { name, run } of [...listenerScenarios, ...transactionScenarios]) {
+  for (const { name, run } of sample([...listenerScenarios, ...transactionScenarios], 4)) {
     test(`${name}, with ${kind}`, () =>
       besideBroker(1, async (sim) => {
         let processes = 0;

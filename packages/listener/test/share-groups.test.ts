@@ -5,6 +5,7 @@ import { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { numbers } from "@naru/harness/share-queue";
+import { slow } from "@naru/harness/test-size";
 import { queueOn, withQueue } from "./share-cluster.ts";
 import { deadLetterErrors, listen, shareListenerScenarios } from "./share-scenarios.ts";
 
@@ -77,23 +78,27 @@ test("a lost lock aborts the handler and frees its slot", () =>
     );
   }));
 
-test("stop aborts a handler that outlasts the timeout, and a restart redelivers its record", () =>
-  withQueue(async (queue) => {
-    await queue.create(["a"]);
-    const signals: AbortSignal[] = [];
-    const listener = await listen(queue, {}, (_, { signal }) =>
-      signals.push(signal) === 1 ? never() : undefined,
-    );
-    await queue.after(400_000);
-    await listener.stop({ timeoutMs: 1_000 });
-    assert.deepEqual(
-      signals.map(({ aborted }) => aborted),
-      [true],
-    );
-    await listener.start();
-    await queue.drained();
-    assert.equal(signals.length, 2);
-  }));
+test(
+  "stop aborts a handler that outlasts the timeout, and a restart redelivers its record",
+  slow,
+  () =>
+    withQueue(async (queue) => {
+      await queue.create(["a"]);
+      const signals: AbortSignal[] = [];
+      const listener = await listen(queue, {}, (_, { signal }) =>
+        signals.push(signal) === 1 ? never() : undefined,
+      );
+      await queue.after(400_000);
+      await listener.stop({ timeoutMs: 1_000 });
+      assert.deepEqual(
+        signals.map(({ aborted }) => aborted),
+        [true],
+      );
+      await listener.start();
+      await queue.drained();
+      assert.equal(signals.length, 2);
+    }),
+);
 
 test("a restart receives the records that were sent while the group was empty", () =>
   withQueue(async (queue) => {

@@ -6,6 +6,7 @@ import type { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { slow } from "@naru/harness/test-size";
 
 const earliest = { groupId: "g", consumer: { autoOffsetReset: "earliest" } } as const;
 
@@ -220,7 +221,7 @@ describe("close", () => {
     }));
 });
 
-test("pausing a partition does not block other partitions or cause a rebalance", () =>
+test("pausing a partition does not block other partitions or cause a rebalance", slow, () =>
   besideBroker(2, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
@@ -242,7 +243,8 @@ test("pausing a partition does not block other partitions or cause a rebalance",
     assert.deepEqual(seen.toSorted(), ["goes on", "held up", "later"]);
     assert.equal(assignedCount, 1);
     await listeners.close();
-  }));
+  }),
+);
 
 async function committed(kafka: Kafka): Promise<number[]> {
   const offsets = await kafka.admin().listConsumerGroupOffsets("g");

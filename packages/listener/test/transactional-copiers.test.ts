@@ -9,7 +9,7 @@ import { copyByListeners } from "./transactional-copiers.ts";
 const seeds = seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 6, large: 20 }) });
 
 for (const level of sample([2, 1])) {
-  for (const batch of [false, true]) {
+  for (const batch of sample([false, true])) {
     const how = `transaction.version ${level}, ${batch ? "in batches" : "one by one"}`;
     test(`listeners copy a topic exactly once under faults, with ${how}`, async () => {
       let hadBothFaults = false;
@@ -18,7 +18,8 @@ for (const level of sample([2, 1])) {
         hadBothFaults ||= outcome.powerLosses > 0 && outcome.processCount > 2;
       }
 
-      assert.ok(hadBothFaults, "No seed had both a power loss and a killed process.");
+      if (seeds.length > 1)
+        assert.ok(hadBothFaults, "No seed had both a power loss and a killed process.");
     });
   }
 }

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seedsOfTest } from "@naru/harness/seed";
+import { bySize } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import fc from "fast-check";
 import type { AlertText } from "../src/alerts/alert-message.ts";
@@ -177,7 +178,7 @@ async function runHistory(isLongLived: boolean, events: readonly Event[]) {
   );
 }
 
-for (const seed of seedsOfTest({ first: 1, count: 6 })) {
+for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 1, medium: 6 }) })) {
   test(`every lasting outage alerts, and every alert resolves (seed ${seed})`, async () => {
     const events = fc.sample(event, { seed, numRuns: 12, unbiased: true });
     await runHistory(seed % 2 === 0, events).catch((error: unknown) => {

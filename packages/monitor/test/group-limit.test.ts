@@ -44,7 +44,7 @@ const idsOf = (monitor: Monitor): string[] =>
     .sort();
 const warningsOf = ({ status }: Monitor): string[] => warningTexts(status);
 
-test("excluded groups are not monitored, and do not count against the limit", () =>
+test("excluded groups are not monitored, and do not count against the limit", slow, () =>
   withSimulatedFixture(async (fixture) => {
     await abandon(fixture, 12);
     await using monitor = await start(fixture, {
@@ -53,7 +53,8 @@ test("excluded groups are not monitored, and do not count against the limit", ()
       maxGroups: 3,
     });
     assert.deepEqual([idsOf(monitor), warningsOf(monitor)], [["old1", "old11"], []]);
-  }));
+  }),
+);
 
 test("the monitor warns before it reaches maxGroups, and adds a skipped group once capacity is free", () =>
   withSimulatedFixture(async (fixture) => {

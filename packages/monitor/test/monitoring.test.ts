@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { startMonitor } from "@naru/monitor";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "@naru/monitor/words";
 import { silentLogger } from "@naru/runtime";
@@ -41,7 +42,7 @@ test("on the first poll, record age determines whether an empty group is down or
     );
   }));
 
-test("a backlog that no member is assigned is down, and abandoned after three days", () =>
+test("a backlog that no member is assigned is down, and abandoned after three days", slow, () =>
   withSimulatedFixture(async (fixture, { clock }) => {
     await fixture.create();
     await fixture.write(5, { ageMs: 3 * DAY_MS - 13 * MINUTE_MS });
@@ -57,53 +58,62 @@ test("a backlog that no member is assigned is down, and abandoned after three da
 
     const group = await fixture.until(({ partitions }) => partitions[0]!.health === "abandoned");
     assert.deepEqual([group.health, group.lag, group.unread, group.waitingMs], ["ok", 4, 0, 0]);
-  }));
+  }),
+);
 
-test("if one poll cannot fetch every partition, the rest report a minimum record age until a later poll", () =>
-  withSimulatedFixture(async (fixture) => {
-    await fixture.create(70);
-    await Promise.all(
-      Array.from({ length: 70 }, async (_, partition) => {
-        await fixture.write(1, { partition, ageMs: 30 * MINUTE_MS, bytes: 2_000 });
-        await fixture.commit(0, { partition });
-      }),
-    );
-    const bounds = (await fixture.watch()).partitions.filter(
-      ({ isWaitingLonger }) => isWaitingLonger,
-    );
-    assert.deepEqual(
-      new Set(bounds.map(({ waitingMs }) => Math.floor(waitingMs! / MINUTE_MS))),
-      new Set([10]),
-    );
-    await fixture.until(({ isWaitingLonger }) => !isWaitingLonger);
-  }));
+test(
+  "if one poll cannot fetch every partition, the rest report a minimum record age until a later poll",
+  slow,
+  () =>
+    withSimulatedFixture(async (fixture) => {
+      await fixture.create(70);
+      await Promise.all(
+        Array.from({ length: 70 }, async (_, partition) => {
+          await fixture.write(1, { partition, ageMs: 30 * MINUTE_MS, bytes: 2_000 });
+          await fixture.commit(0, { partition });
+        }),
+      );
+      const bounds = (await fixture.watch()).partitions.filter(
+        ({ isWaitingLonger }) => isWaitingLonger,
+      );
+      assert.deepEqual(
+        new Set(bounds.map(({ waitingMs }) => Math.floor(waitingMs! / MINUTE_MS))),
+        new Set([10]),
+      );
+      await fixture.until(({ isWaitingLonger }) => !isWaitingLonger);
+    }),
+);
 
-test("a hung broker's partitions have unknown lag, and the last results are kept when all brokers are down", async () => {
-  await using cluster = await startCluster({ time: "virtual", seed: 3 });
-  await cluster.createTopic("orders", { replicasAssignments: [[1], [2]] });
-  const kafka = new Kafka({
-    bootstrapServers: cluster.bootstrapServers,
-    runtime: cluster.runtime("monitor"),
-    logger: silentLogger,
-  });
-  await cluster.run(async () => {
-    await using fixture = new LagFixture(kafka, "orders", { intervalMs: 2_000 });
-    for (const partition of [0, 1]) await fixture.commit(0, { partition });
-    await fixture.write(4, { partition: 1 });
-    await fixture.watch();
-    cluster.brokers[0]!.pause();
-    const group = await fixture.until(({ cause }) => cause.kind === "noLeader");
-    assert.deepEqual(
-      [group.health, ...group.partitions.map(({ lag }) => lag)],
-      ["unknown", null, 4],
-    );
-    for (const broker of cluster.brokers) await broker.kill();
-    assert.equal((await fixture.until(() => !fixture.monitor.status.isUp)).lag, 4);
-    assert.equal((await fixture.request("/burrow/admin/ready")).status, 503);
-  });
-});
+test(
+  "a hung broker's partitions have unknown lag, and the last results are kept when all brokers are down",
+  slow,
+  async () => {
+    await using cluster = await startCluster({ time: "virtual", seed: 3 });
+    await cluster.createTopic("orders", { replicasAssignments: [[1], [2]] });
+    const kafka = new Kafka({
+      bootstrapServers: cluster.bootstrapServers,
+      runtime: cluster.runtime("monitor"),
+      logger: silentLogger,
+    });
+    await cluster.run(async () => {
+      await using fixture = new LagFixture(kafka, "orders", { intervalMs: 2_000 });
+      for (const partition of [0, 1]) await fixture.commit(0, { partition });
+      await fixture.write(4, { partition: 1 });
+      await fixture.watch();
+      cluster.brokers[0]!.pause();
+      const group = await fixture.until(({ cause }) => cause.kind === "noLeader");
+      assert.deepEqual(
+        [group.health, ...group.partitions.map(({ lag }) => lag)],
+        ["unknown", null, 4],
+      );
+      for (const broker of cluster.brokers) await broker.kill();
+      assert.equal((await fixture.until(() => !fixture.monitor.status.isUp)).lag, 4);
+      assert.equal((await fixture.request("/burrow/admin/ready")).status, 503);
+    });
+  },
+);
 
-test("offsets that compaction removed count as lag, but not as unread", () =>
+test("offsets that compaction removed count as lag, but not as unread", slow, () =>
   withSimulatedFixture(async (fixture, { clock }) => {
     await fixture.create(1, { "cleanup.policy": "compact", "max.compaction.lag.ms": "1000" });
     for (const value of ["old", "new"])
@@ -114,7 +124,8 @@ test("offsets that compaction removed count as lag, but not as unread", () =>
     // Roll the segment, because only closed segments are compacted.
     await fixture.kafka.producer().send({ topic: "orders", key: "other", value: "b" });
     await fixture.until(({ lag, unread }) => lag === 3 && unread === 2);
-  }));
+  }),
+);
 
 test("a new topic is found within a minute, even with a long polling interval", () =>
   withSimulatedFixture(async (fixture) => {

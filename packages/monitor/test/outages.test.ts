@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/tools";
+import { sample, slow } from "@naru/harness/test-size";
 import { HOUR_MS, MINUTE_MS, nextStepText } from "@naru/monitor/words";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
@@ -30,7 +31,7 @@ async function watchAlerts(kafka: Kafka, notes?: Map<string, string>) {
 }
 
 for (const groupProtocol of ["classic", "consumer"] as const) {
-  for (const hasCommit of [true, false]) {
+  for (const hasCommit of sample([true, false])) {
     test(`a new ${groupProtocol} group that crashes between polls ${hasCommit ? "after" : "before"} its first commit alerts once`, () =>
       withSimulatedFixture(async (fixture, { clock }) => {
         await fixture.create();
@@ -55,7 +56,7 @@ for (const groupProtocol of ["classic", "consumer"] as const) {
   }
 }
 
-test("four deployments raise no alert for a group that never commits", () =>
+test("four deployments raise no alert for a group that never commits", slow, () =>
   withSimulatedFixture(async (fixture, { clock }) => {
     await fixture.create();
     let member = await fixture.join(IDLE);
@@ -68,7 +69,8 @@ test("four deployments raise no alert for a group that never commits", () =>
     }
     assert.deepEqual(messages, []);
     await monitor.close();
-  }));
+  }),
+);
 
 test("a group that was long-lived under release 68c72ddd alerts when it is down", () =>
   withSimulatedFixture(async (fixture, { clock }) => {
@@ -85,88 +87,100 @@ test("a group that was long-lived under release 68c72ddd alerts when it is down"
     await monitor.close();
   }));
 
-test("a single poll finds a new partition that no member has picked up, and the metric follows", () =>
-  withSimulatedFixture(async (fixture, { clock }) => {
-    await fixture.create();
-    await fixture.commit(0);
-    const { bootstrapServers } = clusterBehind(fixture.kafka);
-    const { runtime } = fixture.kafka;
-    await using stale = new LagFixture(
-      new Kafka({ bootstrapServers, runtime, metadataMaxAgeMs: HOUR_MS }),
-      "orders",
-    );
-    await stale.join({ ...IDLE, groupProtocol: "classic", maxPollIntervalMs: HOUR_MS });
-    await fixture.admin.createPartitions([{ name: "orders", totalCount: 2 }]);
-    await fixture.write(4, { partition: 1, ageMs: 20 * MINUTE_MS });
+test(
+  "a single poll finds a new partition that no member has picked up, and the metric follows",
+  slow,
+  () =>
+    withSimulatedFixture(async (fixture, { clock }) => {
+      await fixture.create();
+      await fixture.commit(0);
+      const { bootstrapServers } = clusterBehind(fixture.kafka);
+      const { runtime } = fixture.kafka;
+      await using stale = new LagFixture(
+        new Kafka({ bootstrapServers, runtime, metadataMaxAgeMs: HOUR_MS }),
+        "orders",
+      );
+      await stale.join({ ...IDLE, groupProtocol: "classic", maxPollIntervalMs: HOUR_MS });
+      await fixture.admin.createPartitions([{ name: "orders", totalCount: 2 }]);
+      await fixture.write(4, { partition: 1, ageMs: 20 * MINUTE_MS });
 
-    const { health, unread, suspects } = await fixture.watch();
-    assert.deepEqual([health, unread, suspects], ["down", 4, ["newPartitions"]]);
+      const { health, unread, suspects } = await fixture.watch();
+      assert.deepEqual([health, unread, suspects], ["down", 4, ["newPartitions"]]);
 
-    const metrics = async () => (await fixture.request("/metrics")).text();
-    await clock.after(4.5 * MINUTE_MS);
-    assert.doesNotMatch(await metrics(), /^naru_group_outage/m);
-    await clock.after(MINUTE_MS);
-    assert.match(await metrics(), /^naru_group_outage{.*group="orders",health="down".*} 1$/m);
-  }));
+      const metrics = async () => (await fixture.request("/metrics")).text();
+      await clock.after(4.5 * MINUTE_MS);
+      assert.doesNotMatch(await metrics(), /^naru_group_outage/m);
+      await clock.after(MINUTE_MS);
+      assert.match(await metrics(), /^naru_group_outage{.*group="orders",health="down".*} 1$/m);
+    }),
+);
 
-test("one broker's outage sends one message, and each group's alert resolves separately", async () => {
-  await using cluster = await startCluster({
-    time: "virtual",
-    seed: 1,
-    config: { "offsets.topic.num.partitions": 1 },
-  });
-  await cluster.createTopic("single", { replicasAssignments: [[3]] });
-  await cluster.createTopic("pair", {
-    replicasAssignments: [[1, 3]],
-    configs: { "min.insync.replicas": "2" },
-  });
-  const runtime = cluster.runtime("monitor");
-  const kafka = new Kafka({
-    bootstrapServers: cluster.bootstrapServers,
-    runtime,
-    logger: silentLogger,
-  });
+test(
+  "one broker's outage sends one message, and each group's alert resolves separately",
+  slow,
+  async () => {
+    await using cluster = await startCluster({
+      time: "virtual",
+      seed: 1,
+      config: { "offsets.topic.num.partitions": 1 },
+    });
+    await cluster.createTopic("single", { replicasAssignments: [[3]] });
+    await cluster.createTopic("pair", {
+      replicasAssignments: [[1, 3]],
+      configs: { "min.insync.replicas": "2" },
+    });
+    const runtime = cluster.runtime("monitor");
+    const kafka = new Kafka({
+      bootstrapServers: cluster.bootstrapServers,
+      runtime,
+      logger: silentLogger,
+    });
 
-  await cluster.run(async () => {
-    for (const name of ["single", "pair"]) await new LagFixture(kafka, name).commit(0);
-    const { monitor, messages } = await watchAlerts(kafka);
-    await cluster.brokers[2]!.kill();
-    await runtime.clock.after(6 * MINUTE_MS);
-    await kafka.admin().deleteConsumerGroupOffsets("pair", [{ topic: "pair", partition: 0 }]);
-    await runtime.clock.after(MINUTE_MS);
+    await cluster.run(async () => {
+      for (const name of ["single", "pair"]) await new LagFixture(kafka, name).commit(0);
+      const { monitor, messages } = await watchAlerts(kafka);
+      await cluster.brokers[2]!.kill();
+      await runtime.clock.after(6 * MINUTE_MS);
+      await kafka.admin().deleteConsumerGroupOffsets("pair", [{ topic: "pair", partition: 0 }]);
+      await runtime.clock.after(MINUTE_MS);
 
-    assert.deepEqual(messages, [
-      "pair is affected by an unavailable broker, single is affected by an unavailable broker",
-      "pair is no longer alerting",
-    ]);
-    await monitor.close();
-    await kafka.close();
-  });
-});
+      assert.deepEqual(messages, [
+        "pair is affected by an unavailable broker, single is affected by an unavailable broker",
+        "pair is no longer alerting",
+      ]);
+      await monitor.close();
+      await kafka.close();
+    });
+  },
+);
 
-test("a record in a retry topic waits from its due time, unless that time is implausible", () =>
-  withSimulatedFixture(async (fixture, { clock }) => {
-    const backoffsMs = [8 * MINUTE_MS, 8 * 24 * HOUR_MS, -HOUR_MS];
-    await fixture.create(backoffsMs.length, { "retention.ms": "-1" });
-    for (const partition of backoffsMs.keys()) await fixture.commit(0, { partition });
-    await fixture.watch();
-    for (const [partition, backoffMs] of backoffsMs.entries()) {
-      const due = Buffer.alloc(6);
-      due.writeUIntBE(clock.nowMs() + backoffMs, 0, 6);
-      const headers = { "retry_topic-backoff-timestamp": due };
-      await fixture.kafka
-        .producer({ compressionType: "gzip" })
-        .send({ topic: "orders", partition, value: "x", headers });
-    }
+test(
+  "a record in a retry topic waits from its due time, unless that time is implausible",
+  slow,
+  () =>
+    withSimulatedFixture(async (fixture, { clock }) => {
+      const backoffsMs = [8 * MINUTE_MS, 8 * 24 * HOUR_MS, -HOUR_MS];
+      await fixture.create(backoffsMs.length, { "retention.ms": "-1" });
+      for (const partition of backoffsMs.keys()) await fixture.commit(0, { partition });
+      await fixture.watch();
+      for (const [partition, backoffMs] of backoffsMs.entries()) {
+        const due = Buffer.alloc(6);
+        due.writeUIntBE(clock.nowMs() + backoffMs, 0, 6);
+        const headers = { "retry_topic-backoff-timestamp": due };
+        await fixture.kafka
+          .producer({ compressionType: "gzip" })
+          .send({ topic: "orders", partition, value: "x", headers });
+      }
 
-    const minutesAfter = async (minutes: number) => {
-      await clock.after(minutes * MINUTE_MS);
-      const { partitions } = fixture.monitor.group("orders")!;
-      return partitions.map(({ waitingMs }) => Math.round(waitingMs! / MINUTE_MS));
-    };
-    assert.deepEqual(await minutesAfter(7), [0, 7, 7]);
-    assert.deepEqual(await minutesAfter(4), [3, 11, 11]);
-  }));
+      const minutesAfter = async (minutes: number) => {
+        await clock.after(minutes * MINUTE_MS);
+        const { partitions } = fixture.monitor.group("orders")!;
+        return partitions.map(({ waitingMs }) => Math.round(waitingMs! / MINUTE_MS));
+      };
+      assert.deepEqual(await minutesAfter(7), [0, 7, 7]);
+      assert.deepEqual(await minutesAfter(4), [3, 11, 11]);
+    }),
+);
 
 test("old event timestamps do not make a small lag late while the group commits", () =>
   withSimulatedFixture(async (fixture, { clock }) => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { HOUR_MS } from "@naru/monitor/words";
 import type { LagFixture } from "./lag-fixture.ts";
 import { withSimulatedFixture } from "./simulated-fixture.ts";
@@ -43,15 +44,19 @@ test("deleting records that a share group accepted is not data loss, and an offs
     assert.equal((await fixture.until(({ lag }) => lag === 4)).lostRecords, 0);
   }));
 
-test("a share group with one unacknowledged record is stalled, and its lag excludes accepted records", () =>
-  withSimulatedFixture(async (fixture) => {
-    const member = (await createQueue(fixture))();
-    await member.accept((await member.poll()).slice(1));
-    await fixture.watch();
-    const { lag, reason } = await fixture.until(({ health }) => health === "stalled");
-    assert.equal(lag, 1);
-    assert.match(reason, /stuck at offset 0/);
-  }));
+test(
+  "a share group with one unacknowledged record is stalled, and its lag excludes accepted records",
+  slow,
+  () =>
+    withSimulatedFixture(async (fixture) => {
+      const member = (await createQueue(fixture))();
+      await member.accept((await member.poll()).slice(1));
+      await fixture.watch();
+      const { lag, reason } = await fixture.until(({ health }) => health === "stalled");
+      assert.equal(lag, 1);
+      assert.match(reason, /stuck at offset 0/);
+    }),
+);
 
 test("the waiting time of a share group is the age of the record that it holds", () =>
   withSimulatedFixture(async (fixture) => {

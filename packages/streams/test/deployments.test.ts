@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { StreamsBuilder, type KStream } from "@naru/streams";
 import { MemoryStorage } from "../src/state/storage.ts";
 import { counting, input, output, Stage, text } from "./test-cluster.ts";
@@ -38,28 +39,32 @@ async function copied(stage: Stage, topics: string): Promise<string> {
     .join("");
 }
 
-test("in a rolling restart, each instance gets back the stateful tasks that it ran last", () =>
-  Stage.run(6, async (stage) => {
-    const start = (at: number) =>
-      stage.start(counting().builder, { openStorage: () => new MemoryStorage() }, `pod-${at}`);
-    const all = await Promise.all([0, 1, 2].map(start));
-    const placement = () =>
-      all.map((each) =>
-        each
-          .tasks()
-          .filter((id) => id.startsWith("1_"))
-          .sort(),
-      );
-    const before = placement();
+test(
+  "in a rolling restart, each instance gets back the stateful tasks that it ran last",
+  slow,
+  () =>
+    Stage.run(6, async (stage) => {
+      const start = (at: number) =>
+        stage.start(counting().builder, { openStorage: () => new MemoryStorage() }, `pod-${at}`);
+      const all = await Promise.all([0, 1, 2].map(start));
+      const placement = () =>
+        all.map((each) =>
+          each
+            .tasks()
+            .filter((id) => id.startsWith("1_"))
+            .sort(),
+        );
+      const before = placement();
 
-    for (const at of [0, 1, 2, 0]) {
-      await all[at]!.close();
-      await stage.sim.clock.after(REBALANCE_MS);
-      all[at] = await start(at);
-      assert.deepEqual(placement(), before);
-    }
-    assert.deepEqual(stage.warnings, []);
-  }));
+      for (const at of [0, 1, 2, 0]) {
+        await all[at]!.close();
+        await stage.sim.clock.after(REBALANCE_MS);
+        all[at] = await start(at);
+        assert.deepEqual(placement(), before);
+      }
+      assert.deepEqual(stage.warnings, []);
+    }),
+);
 
 for (const [leader, follower] of [
   ["a", "ab"],

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { StreamsBuilder } from "@naru/streams";
 import { counting, input, output, Stage, text } from "./test-cluster.ts";
 
@@ -136,12 +137,13 @@ test("start waits for members with another assignor to leave, and warns once", (
     );
   }));
 
-test("an instance fails when its source topic is deleted", () =>
+test("an instance fails when its source topic is deleted", slow, () =>
   Stage.run(1, async (stage) => {
     const streams = await stage.start(counting().builder);
     await stage.kafka.admin().deleteTopic(input.name);
     await assert.rejects(streams.ended, { code: "MISSING_SOURCE_TOPIC" });
-  }));
+  }),
+);
 
 test("close aborts a start that is waiting for a broker", () =>
   Stage.run(1, async (stage) => {

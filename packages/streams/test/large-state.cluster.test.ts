@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { after, test } from "node:test";
 import { topic, type Serde } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { StreamsBuilder, StreamsError } from "@naru/streams";
 import { sqliteOpener } from "../src/node/sqlite-storage.ts";
@@ -47,71 +48,79 @@ class StoreFile {
   }
 }
 
-test("a large restore writes each key once and in order, and survives an interrupted merge", () =>
-  Stage.run(1, async (stage) => {
-    const builder = new StreamsBuilder();
-    const table = builder.table(padded, { store: "rows" });
-    const commit = (offset: number) =>
-      stage.kafka
-        .admin()
-        .alterConsumerGroupOffsets("app", [{ topic: input.name, partition: 0, offset }]);
-    // The task never processes a record, because its other input stays empty.
-    builder
-      .stream(output)
-      .merge(table.toStream())
-      .foreach(() => {});
-    const settings = { topologyOptimization: "all", maxTaskIdleMs: 3_600_000 } as const;
-    const restore = async (options: ReturnType<StoreFile["options"]>): Promise<string[]> => {
-      await using streams = await stage.start(builder, { ...settings, ...options });
-      const rows = await listOf(streams.store(table).all());
-      return rows.map(([key, value]) => `${key}=${value}`);
-    };
-
-    for (const value of ["old", "new"]) await stage.send(keys.map((key) => [key, value]));
-    await stage.send([["k0", null]]);
-    await commit(41);
-    const expected = keys
-      .slice(1)
-      .sort()
-      .map((key) => `${key}=new`);
-
-    const whole = new StoreFile();
-    assert.deepEqual(await restore(whole.options()), expected);
-    assert.deepEqual(whole.writtenKeys, keys.toSorted());
-    assert.deepEqual(fs.readdirSync(whole.directory), ["rows.sqlite"]);
-
-    const [resumed, rewound] = [new StoreFile(), new StoreFile()];
-    for (const file of [resumed, rewound])
-      await assert.rejects(restore(file.options({ commitCount: 1 })), { code: "STORE_FAILED" });
-    assert.deepEqual(await restore(resumed.options({ capacityBytes: 1 })), expected);
-    assert.ok(resumed.writtenKeys.length > keys.length, "a full spill file is merged early");
-
-    await commit(1);
-    assert.deepEqual(await restore(rewound.options()), ["k0=old"]);
-  }));
-
-test("a store without a changelog keeps its windows when the disk fills during a migration", () =>
-  Stage.run(1, async (stage) => {
-    const file = new StoreFile();
-    const timestamp = stage.sim.clock.nowMs();
-    const deploy = async (graceMs: number, commitCount?: number, sent: string[] = []) => {
+test(
+  "a large restore writes each key once and in order, and survives an interrupted merge",
+  slow,
+  () =>
+    Stage.run(1, async (stage) => {
       const builder = new StreamsBuilder();
-      const table = builder
-        .stream(padded)
-        .groupByKey()
-        .windowedBy({ sizeMs: 60_000, graceMs })
-        .reduce((_, value) => value, { store: { name: "rows", logging: false } });
-      await using streams = await stage.start(builder, file.options({ commitCount }));
-      await stage.send(sent.map((key) => [key, "row", timestamp]));
+      const table = builder.table(padded, { store: "rows" });
+      const commit = (offset: number) =>
+        stage.kafka
+          .admin()
+          .alterConsumerGroupOffsets("app", [{ topic: input.name, partition: 0, offset }]);
+      // The task never processes a record, because its other input stays empty.
+      builder
+        .stream(output)
+        .merge(table.toStream())
+        .foreach(() => {});
+      const settings = { topologyOptimization: "all", maxTaskIdleMs: 3_600_000 } as const;
+      const restore = async (options: ReturnType<StoreFile["options"]>): Promise<string[]> => {
+        await using streams = await stage.start(builder, { ...settings, ...options });
+        const rows = await listOf(streams.store(table).all());
+        return rows.map(([key, value]) => `${key}=${value}`);
+      };
 
-      const store = streams.store(table);
-      const found = keys.map((key) => listOf(store.fetch(key, timestamp - 60_000, timestamp)));
-      return (await Promise.all(found)).flat().length;
-    };
-    await deploy(1_000, Infinity, keys);
-    assert.equal(await deploy(1_000, 0), keys.length, "unchanged settings need no commit");
+      for (const value of ["old", "new"]) await stage.send(keys.map((key) => [key, value]));
+      await stage.send([["k0", null]]);
+      await commit(41);
+      const expected = keys
+        .slice(1)
+        .sort()
+        .map((key) => `${key}=new`);
 
-    await assert.rejects(deploy(9_000, 1), { code: "STORE_FAILED" });
-    assert.equal(await deploy(1_000), keys.length);
-    assert.equal(await deploy(0), keys.length);
-  }));
+      const whole = new StoreFile();
+      assert.deepEqual(await restore(whole.options()), expected);
+      assert.deepEqual(whole.writtenKeys, keys.toSorted());
+      assert.deepEqual(fs.readdirSync(whole.directory), ["rows.sqlite"]);
+
+      const [resumed, rewound] = [new StoreFile(), new StoreFile()];
+      for (const file of [resumed, rewound])
+        await assert.rejects(restore(file.options({ commitCount: 1 })), { code: "STORE_FAILED" });
+      assert.deepEqual(await restore(resumed.options({ capacityBytes: 1 })), expected);
+      assert.ok(resumed.writtenKeys.length > keys.length, "a full spill file is merged early");
+
+      await commit(1);
+      assert.deepEqual(await restore(rewound.options()), ["k0=old"]);
+    }),
+);
+
+test(
+  "a store without a changelog keeps its windows when the disk fills during a migration",
+  slow,
+  () =>
+    Stage.run(1, async (stage) => {
+      const file = new StoreFile();
+      const timestamp = stage.sim.clock.nowMs();
+      const deploy = async (graceMs: number, commitCount?: number, sent: string[] = []) => {
+        const builder = new StreamsBuilder();
+        const table = builder
+          .stream(padded)
+          .groupByKey()
+          .windowedBy({ sizeMs: 60_000, graceMs })
+          .reduce((_, value) => value, { store: { name: "rows", logging: false } });
+        await using streams = await stage.start(builder, file.options({ commitCount }));
+        await stage.send(sent.map((key) => [key, "row", timestamp]));
+
+        const store = streams.store(table);
+        const found = keys.map((key) => listOf(store.fetch(key, timestamp - 60_000, timestamp)));
+        return (await Promise.all(found)).flat().length;
+      };
+      await deploy(1_000, Infinity, keys);
+      assert.equal(await deploy(1_000, 0), keys.length, "unchanged settings need no commit");
+
+      await assert.rejects(deploy(9_000, 1), { code: "STORE_FAILED" });
+      assert.equal(await deploy(1_000), keys.length);
+      assert.equal(await deploy(0), keys.length);
+    }),
+);

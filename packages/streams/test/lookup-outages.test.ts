@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { StreamsBuilder, type AsyncMapped, type KStream } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
 import { exactlyOnce, input, output, Stage } from "./test-cluster.ts";
@@ -174,7 +175,7 @@ test("the budget lets the caches combine updates for fast calls", () =>
     assert.ok(database.callCount < 60 && streams.metrics()["commit-total"] < 6);
   }));
 
-test("a transaction that is too large to buffer names its calls when it times out", () =>
+test("a transaction that is too large to buffer names its calls when it times out", slow, () =>
   Stage.run(1, async (stage) => {
     const database = new Database(stage, (builder) =>
       counted(builder).flatMapValues(() => Array.from({ length: 9 }, () => "x".repeat(1_000_000))),
@@ -188,4 +189,5 @@ test("a transaction that is too large to buffer names its calls when it times ou
     await stage.sim.clock.after(5_000);
     assert.match(stage.warnings.join(), /was open for \d+ ms.*calls of lookup /);
     assert.equal((await stage.records(output.name)).length, 45);
-  }));
+  }),
+);

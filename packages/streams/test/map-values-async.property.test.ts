@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { topic } from "@naru/client";
 import { seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
+import { slow } from "@naru/harness/test-size";
 import type { Topology } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
 import { bytesOrPlaceholder } from "../src/driver/driver-serdes.ts";
@@ -88,7 +89,7 @@ function taskOf({ plan }: Topology, send: (record: OutputRecord) => void): Task 
   return new Task(host, { id: "0_0", subTopology, stores, marks });
 }
 
-test("with many records in flight, a task writes the same sequence as with mapValues", () =>
+test("with many records in flight, a task writes the same sequence as with mapValues", slow, () =>
   compare(async (topology, { inputs }, dice) => {
     const log: Pick<OutputRecord, "topic" | "key" | "value" | "timestamp">[] = [...inputs];
     const task = taskOf(topology, ({ topic: name, key, value, timestamp, changelog }) => {
@@ -112,9 +113,10 @@ test("with many records in flight, a task writes the same sequence as with mapVa
       }
     }
     return log;
-  }));
+  }),
+);
 
-test("the test driver writes the same topics and changelogs as with mapValues", () =>
+test("the test driver writes the same topics and changelogs as with mapValues", slow, () =>
   compare(async (topology, { inputs, cacheBytes }) => {
     using driver = new TopologyTestDriver(topology, {
       ...options,
@@ -125,4 +127,5 @@ test("the test driver writes the same topics and changelogs as with mapValues", 
     return [...driver.producedTopicNames()]
       .sort()
       .map((name) => [name, driver.outputTopic(topic(name)).readRecordsToList()]);
-  }));
+  }),
+);

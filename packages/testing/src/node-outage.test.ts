@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { sample, slow } from "@naru/harness/test-size";
 import { withShop } from "./shop.fixture.ts";
 
 test("without the controller, a new producer can write, but no topic can be created", () =>
@@ -12,18 +13,22 @@ test("without the controller, a new producer can write, but no topic can be crea
     await cluster.createTopic("later");
   }));
 
-test("a broker failure while the controller is down blocks acks=all until the controller returns", () =>
-  withShop({}, async ({ cluster, order }) => {
-    await cluster.controller.kill();
-    await cluster.brokers[2]!.kill();
-    const ordering = order("book");
-    assert.equal(await Promise.race([ordering, cluster.advance(50_000)]), undefined);
-    await cluster.controller.start();
-    await ordering;
-    assert.deepEqual(await cluster.values("orders"), ["book"]);
-  }));
+test(
+  "a broker failure while the controller is down blocks acks=all until the controller returns",
+  slow,
+  () =>
+    withShop({}, async ({ cluster, order }) => {
+      await cluster.controller.kill();
+      await cluster.brokers[2]!.kill();
+      const ordering = order("book");
+      assert.equal(await Promise.race([ordering, cluster.advance(50_000)]), undefined);
+      await cluster.controller.start();
+      await ordering;
+      assert.deepEqual(await cluster.values("orders"), ["book"]);
+    }),
+);
 
-for (const fault of ["kill", "pause"] as const) {
+for (const fault of sample(["kill", "pause"])) {
   test(`a broker serves only the new records of a topic that was recreated during the broker's ${fault}`, () =>
     withShop({}, async ({ cluster, kafka, order, untilInSync }) => {
       await order("old");

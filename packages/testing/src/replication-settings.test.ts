@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { withShop, type Shop } from "./shop.fixture.ts";
 
 const ORDERS = { topic: "orders", partition: 0 };
@@ -76,7 +77,7 @@ test("a broker that started on a full disk stays eligible after space has been f
     await untilLedBy(2);
   }));
 
-test("no record is lost when one of three racks loses power under load", () =>
+test("no record is lost when one of three racks loses power under load", slow, () =>
   withShop({ brokers: 6, racks: ["a", "b", "c"] }, async ({ cluster, kafka }) => {
     await cluster.createTopic("flights", { numPartitions: 12 });
     const { partitions } = await kafka.admin().describeTopic("flights");
@@ -92,7 +93,8 @@ test("no record is lost when one of three racks loses power under load", () =>
     await Promise.all(sends);
     const numbers = (await cluster.values("flights")).map(Number).toSorted((a, b) => a - b);
     assert.deepEqual(numbers, [...sends.keys()]);
-  }));
+  }),
+);
 
 test("a new leader acknowledges without waiting for its followers' long polls", () =>
   withShop(

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "./index.ts";
 import { withShop } from "./shop.fixture.ts";
@@ -47,7 +48,7 @@ test("the logs of a new topic are created concurrently on a slow disk", () =>
     assert.notEqual(await Promise.race([creating, cluster.advance(32 * 100)]), undefined);
   }));
 
-test("a consumer-protocol group gets its assignments after the clock is set back", () =>
+test("a consumer-protocol group gets its assignments after the clock is set back", slow, () =>
   withShop({}, async ({ cluster, kafka, order }) => {
     await order("book");
     for (const pattern of ["orders", "ord.*"]) {
@@ -62,7 +63,8 @@ test("a consumer-protocol group gets its assignments after the clock is set back
       assert.notEqual(await Promise.race([first, cluster.advance(30_000)]), undefined, pattern);
       cluster.jump(-3_600_000);
     }
-  }));
+  }),
+);
 
 test("a broker lists itself as soon as the cluster has started", async () => {
   for (const seed of [1, 4, 5]) {

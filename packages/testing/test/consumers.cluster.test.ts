@@ -3,12 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import { bySize, sample, slow } from "@naru/harness/test-size";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { startCluster, type TestKit } from "../src/index.ts";
 import { PATIENT_MS, startPatientBroker } from "./patient.ts";
 import { billing, naruServices, services } from "./services.ts";
 
-const ROUNDS = Number(process.env["NARU_SEED_COUNT"] ?? 2);
+const ROUNDS = Number(process.env["NARU_SEED_COUNT"] ?? bySize({ small: 1, medium: 2 }));
 const topics = ["orders", "invoices", "parcels", "copies"].map((name) => ({
   name,
   numPartitions: 3,
@@ -28,7 +29,7 @@ function slowHandlers(seed: number) {
   return handlers;
 }
 
-for (const [name, start] of Object.entries(services)) {
+for (const [name, start] of sample(Object.entries(services), 2)) {
   test(`${name}: a record sent after waitForGroup is processed by the time waitUntilConsumed returns`, async () => {
     for (let seed = 0; seed < ROUNDS; seed += 1) {
       const handlers = slowHandlers(seed);
@@ -84,22 +85,26 @@ for (const [name, start] of Object.entries(services)) {
   });
 }
 
-test("a forced rebalance makes every kind of member rejoin", { concurrency: true }, async (t) => {
-  const tests = Object.entries(services).map(([name, start]) =>
-    t.test(name, async () => {
-      await using broker = await startPatientBroker({ topics });
-      await using _service = await start(billing(broker));
-      await broker.waitForGroup("billing");
-      const rebalance = await broker.forceRebalance("billing");
-      await broker.waitForGroup("billing");
-      assert.equal(rebalance.count, 1);
-      await broker.send({ topic: "orders", value: "book" });
-      await broker.waitUntilConsumed("billing");
-      assert.equal((await broker.records("invoices")).length, 1);
-    }),
-  );
-  await Promise.all(tests);
-});
+test(
+  "a forced rebalance makes every kind of member rejoin",
+  { ...slow, concurrency: true },
+  async (t) => {
+    const tests = Object.entries(services).map(([name, start]) =>
+      t.test(name, async () => {
+        await using broker = await startPatientBroker({ topics });
+        await using _service = await start(billing(broker));
+        await broker.waitForGroup("billing");
+        const rebalance = await broker.forceRebalance("billing");
+        await broker.waitForGroup("billing");
+        assert.equal(rebalance.count, 1);
+        await broker.send({ topic: "orders", value: "book" });
+        await broker.waitUntilConsumed("billing");
+        assert.equal((await broker.records("invoices")).length, 1);
+      }),
+    );
+    await Promise.all(tests);
+  },
+);
 
 // Without the test broker's signal, closing takes 14 to 60 s.
 const promptly = { timeout: 12_000 };

@@ -3,12 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { bySize } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 import { SimulatedClock } from "@naru/runtime/simulated";
 import { startCluster, type Cluster } from "../src/index.ts";
 
-const SEEDS = 3;
+const SEEDS = bySize({ small: 1, medium: 3 });
 /** Closing a simulated connection takes a network delay. */
 const SOCKET_CLOSE_MS = 20;
 

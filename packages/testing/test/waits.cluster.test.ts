@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Kafka, serdes, topic } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger as logger } from "@naru/runtime";
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
@@ -187,23 +188,29 @@ test("a consumer does not auto-commit before its interval, until waitUntilConsum
   await broker.waitUntilConsumed("billing");
 });
 
-test("waitForGroup and waitUntilConsumed work in virtual time, even if a broker is killed", async () => {
-  await using cluster = await startCluster({ time: "virtual", topics });
-  const runtime = cluster.runtime("shop");
-  const listeners = new KafkaListeners(new Kafka({ ...cluster.clientOptions(), runtime, logger }));
-  let completed = 0;
-  listeners.listen("orders", { groupId: "billing" }, async () => {
-    await runtime.clock.after(10_000);
-    completed += 1;
-  });
-  await Promise.all(
-    [listeners.start(), cluster.waitForGroup("billing")].map((each) => cluster.run(each)),
-  );
-  await cluster.send(book);
-  await (await cluster.leader("orders", 0)).kill();
-  await cluster.waitUntilConsumed("billing");
-  assert.equal(completed, 1);
-});
+test(
+  "waitForGroup and waitUntilConsumed work in virtual time, even if a broker is killed",
+  slow,
+  async () => {
+    await using cluster = await startCluster({ time: "virtual", topics });
+    const runtime = cluster.runtime("shop");
+    const listeners = new KafkaListeners(
+      new Kafka({ ...cluster.clientOptions(), runtime, logger }),
+    );
+    let completed = 0;
+    listeners.listen("orders", { groupId: "billing" }, async () => {
+      await runtime.clock.after(10_000);
+      completed += 1;
+    });
+    await Promise.all(
+      [listeners.start(), cluster.waitForGroup("billing")].map((each) => cluster.run(each)),
+    );
+    await cluster.send(book);
+    await (await cluster.leader("orders", 0)).kill();
+    await cluster.waitUntilConsumed("billing");
+    assert.equal(completed, 1);
+  },
+);
 
 test("waitUntilConsumed returns before processing if the client commits offsets first", async () => {
   await using broker = await startPatientBroker({ topics });

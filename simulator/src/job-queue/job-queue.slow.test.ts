@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test, type TestContext } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { ShareReader } from "../../../packages/client/src/share/share-reader.ts";
 import { FailureBackpressure } from "../../../packages/listener/src/share/failure-backpressure.ts";
 import { GroupLimits } from "../../../packages/listener/src/share/group-limits.ts";
@@ -9,7 +10,7 @@ import { simulateJobQueue, simulateJobQueues } from "./job-queue.ts";
 
 const SEED_COUNT_MAX = 100;
 
-for (const seed of [1, 2, 5]) {
+for (const seed of bySize({ small: [1], medium: [1, 2], large: [1, 2, 5] })) {
   test(`listeners account for every job, seed ${seed}`, async () => {
     assert.deepEqual((await simulateJobQueues({ seed })).findings, []);
   });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { root } from "../../../../tools/releases/checkout.ts";
 import type { Measurement } from "./compare.ts";
 import { measure } from "./measure.ts";
@@ -37,7 +38,7 @@ test("a run that never ends is incorrect", async () => {
   assert.equal(failure, "unfinished after 900 s");
 });
 
-test("fetched bytes are counted, and take the time that the bandwidth requires", async () => {
+test("fetched bytes are counted, and take the time that the bandwidth requires", slow, async () => {
   const workload = { recordCount: 200, backlog: {}, link: { bytesPerSecond: 50_000 } };
   const { handlerCalls, fetchedPerByte, elapsedMs } = await measured(async (testbed) => {
     const options = { groupId: "g", topics: [INPUT], autoOffsetReset: "earliest" } as const;
@@ -52,7 +53,7 @@ test("fetched bytes are counted, and take the time that the bandwidth requires",
   assert.ok(elapsedMs > 4_000 && elapsedMs < 4_500, `${elapsedMs}`);
 });
 
-test("requests and reconnects are counted, identically in each measurement", async () => {
+test("requests and reconnects are counted, identically in each measurement", slow, async () => {
   const first = await measured(sendBetweenRestarts, { hasOutput: true });
 
   assert.equal(first.failure, undefined);

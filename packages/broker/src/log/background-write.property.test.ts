@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { SimulatedClock, SimulatedDisk, SimulatedRandom } from "@naru/runtime/simulated";
 import fc from "fast-check";
 import { LogRig, batch, marker, type RigOptions } from "./log.fixture.ts";
@@ -151,6 +152,6 @@ test("a log contains exactly the accepted appends after rolls, truncation or a f
         [again.log.logEndOffset, again.log.sizeBytes, again.log.latestEpoch],
       );
     }),
-    { numRuns: 150 },
+    { numRuns: bySize({ small: 30, medium: 150 }) },
   );
 });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 
 import { RecordBatch } from "@naru/protocol";
 import { SimulatedDisk } from "@naru/runtime/simulated";
@@ -76,7 +77,7 @@ for (const [what, tail] of [
 test("a bit flip in the last two batches either truncates the log there or changes no record", async () => {
   const { disk, bytes } = await tenBatches();
   const starts = boundaries(bytes);
-  for (let at = starts.at(-3)!; at < bytes.length; at += 1) {
+  for (let at = starts.at(-3)!; at < bytes.length; at += bySize({ small: 9, medium: 1 })) {
     for (let bit = 0; bit < 8; bit += 1) {
       const flipped = Buffer.from(bytes);
       flipped[at] = flipped[at]! ^ (1 << bit);

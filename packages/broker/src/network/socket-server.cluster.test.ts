@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import * as net from "node:net";
 import { test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { slow } from "@naru/harness/test-size";
 
 import { nodeRuntime } from "@naru/runtime/node";
 
@@ -95,7 +96,7 @@ function bytesOf(length: number, seed: number): Uint8Array {
 }
 
 for (const receiveBy of ["onread", "data"] as const) {
-  test(`frames of all sizes arrive intact when reading with ${receiveBy}`, async () => {
+  test(`frames of all sizes arrive intact when reading with ${receiveBy}`, slow, async () => {
     const { server, port } = await start(receiveBy);
     const client = new Client(port);
     const other = new Client(port);
@@ -125,7 +126,7 @@ async function mostInTurn(server: SocketServer, count: number): Promise<number> 
   return most;
 }
 
-test("a busy connection yields to the event loop after 1 MiB", async () => {
+test("a busy connection yields to the event loop after 1 MiB", slow, async () => {
   const { server, port } = await start("onread");
   const client = new Client(port);
   const frame = sumRequest(bytesOf(MIB / 16, 0), 0);

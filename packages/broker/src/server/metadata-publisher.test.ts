@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { randomUuid } from "@naru/protocol";
 import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
@@ -188,7 +189,7 @@ describe("MetadataPublisher", () => {
   });
 
   test("deleting a topic completes its pending appends without a broker failure", async () => {
-    for (let seed = 0; seed < 20; seed += 1) {
+    for (let seed = 0; seed < bySize({ small: 4, medium: 20 }); seed += 1) {
       await inRig(async ({ sim, data, publisher, replicas, create, remove, failures }) => {
         await create("orders");
         await publisher.whenPublished(data.controller.image.offset);
@@ -305,7 +306,7 @@ describe("MetadataPublisher", () => {
   }
 
   test("a topic that is repeatedly deleted and recreated ends up with only the logs of its newest topic id", async () => {
-    for (let seed = 0; seed < 20; seed += 1) {
+    for (let seed = 0; seed < bySize({ small: 4, medium: 20 }); seed += 1) {
       await inRig(async ({ sim, data, publisher, replicas, create, remove, failures }) => {
         for (const partitionCount of [20, 3, 18]) {
           await create("orders", partitionCount);

@@ -5,6 +5,7 @@ import { apis, ZERO_UUID, type Writer } from "@naru/protocol";
 import { messageOf, type Connection } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { RawSession } from "@naru/harness/security/raw-session";
+import { slow } from "@naru/harness/test-size";
 import { inSecuredWorld, passwords, type SecuredWorld } from "./simulated-secure-broker.ts";
 
 const WRONG =
@@ -189,7 +190,7 @@ test("unauthenticated frames use at most 16 MiB in total, and the largest are ev
     assert.equal(await (await world.talk("alice")).probe(), "NONE");
   }));
 
-test("the oldest unauthenticated connection is closed when there are more than 4,096", () =>
+test("the oldest unauthenticated connection is closed when there are more than 4,096", slow, () =>
   inSecuredWorld({}, async (world) => {
     const alice = await world.talk("alice");
     const oldest = await world.talk();
@@ -199,7 +200,8 @@ test("the oldest unauthenticated connection is closed when there are more than 4
       [await alice.probe(), await (await world.talk("bob")).probe()],
       ["NONE", "NONE"],
     );
-  }));
+  }),
+);
 
 // CVE-2026-111115, CVE-2026-111108, CVE-2026-111073
 test("element counts that exceed the frame size are rejected, and telemetry APIs are not supported", () =>

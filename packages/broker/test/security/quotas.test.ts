@@ -4,6 +4,7 @@ import type { TestAcl } from "@naru/broker";
 import type { ProduceResponse } from "@naru/protocol/messages/produce";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
 import type { RawSession } from "@naru/harness/security/raw-session";
+import { slow } from "@naru/harness/test-size";
 import { batchOf, textRecord } from "@naru/harness/wire/topic";
 import { inSecuredWorld } from "./simulated-secure-broker.ts";
 
@@ -57,7 +58,7 @@ test("a consumer receives all records, at the rate of its quota", () =>
     assert.ok(seconds >= 90 && seconds < 200, `${seconds} s for 100 KB at 1 KB/s`);
   }));
 
-test("a share consumer receives each record once, at the rate of its quota", () =>
+test("a share consumer receives each record once, at the rate of its quota", slow, () =>
   inSecuredWorld({ acls: [...acls, groupAcl] }, async ({ admin, talk, sim, client }) => {
     const bob = await talk("bob");
     for (let count = 0; count < 50; count += 1) await produceBytes(bob, 2_000);
@@ -74,7 +75,8 @@ test("a share consumer receives each record once, at the rate of its quota", () 
     };
     const seconds = await secondsOf(sim, read());
     assert.ok(seconds >= 60 && seconds < 200, `${seconds} s for 100 KB at 1 KB/s`);
-  }));
+  }),
+);
 
 test("CreateTopics is rejected when the mutation quota is exceeded, but old versions are only delayed", () =>
   inSecuredWorld({ acls }, async ({ admin, talk, sim }) => {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { CommandRig } from "../command.fixture.ts";
 
 const THERE = "--bootstrap-server localhost:9092";
@@ -12,7 +13,7 @@ test("on an existing cluster, lab compare prints leftover topics, traffic and it
   assert.match(err, /topic delete naru-lab-killed-1.*0 records\/s.*about 10 minutes.*--yes/s);
 });
 
-test("invalid arguments are rejected before any benchmark runs", async () => {
+test("invalid arguments are rejected before any benchmark runs", slow, async () => {
   const rig = await CommandRig.start();
   const mistakes = {
     "compare speed": /'speed' is not a goal/,

@@ -2,6 +2,7 @@
 // the lab's trials on three brokers in virtual time.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import * as lab from "@naru/lab/tools";
 import { naruRules } from "../local-cluster/broker-programs.ts";
 import { settingsInArgument } from "./given-settings.ts";
@@ -48,7 +49,7 @@ test("leader killed: acks=1 loses records in some of 100 kills", async () => {
 });
 
 test("leader killed: acks=all loses no records, and writes resume after the broker session expires", async () => {
-  for (const seed of lab.indexes(KILL_COUNT)) {
+  for (const seed of lab.indexes(bySize({ small: 1, medium: 20, large: KILL_COUNT }))) {
     const { gapSeconds, lostCount, doubledCount, reorderedCount } = await fail(
       "leader killed",
       "partitions=1",

@@ -4,6 +4,7 @@ import { fromProperties, fromSpring } from "@naru/client/config";
 import { consumerConfigs, Kafka, producerConfigs } from "@naru/client/tools";
 import { brokerConfigs, groupConfigs, topicConfigs } from "@naru/broker/tools";
 import type { ConfigTable } from "@naru/config";
+import { slow } from "@naru/harness/test-size";
 import { combineGoals, connect, goals, profile, topicChanges } from "@naru/lab/tools";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
@@ -25,34 +26,38 @@ test("the default that a tuning goal lists for each setting matches the client o
   }
 });
 
-test("the client accepts the profile of every goal pair as code, a properties file and Spring YAML", async () => {
-  const rig = await CommandRig.start();
-  const options = { runtime: rig.sim, logger: silentLogger };
-  const texts = (values: object = {}) =>
-    Object.entries(values)
-      .map((entry) => entry.join("="))
-      .sort();
-  for (const [first, second] of goals.flatMap((a) => goals.map((b) => [a, b] as const))) {
-    const { producer, consumer } = profile(first, second);
-    const kafka = new Kafka(options);
-    kafka.producer({ ...producer });
-    kafka.consumer({ groupId: "g", ...consumer });
-    await rig.sim.run(kafka.close());
-    for (const [format, read] of [
-      ["properties", fromProperties],
-      ["spring", fromSpring],
-    ] as const) {
-      const file = read(
-        (await rig.line(`lab profile ${first},${second} --format ${format}`)).out,
-        options,
-      );
-      assert.deepEqual(
-        [texts(file.producer), texts(file.consumer)],
-        [texts(producer), texts(consumer)],
-      );
+test(
+  "the client accepts the profile of every goal pair as code, a properties file and Spring YAML",
+  slow,
+  async () => {
+    const rig = await CommandRig.start();
+    const options = { runtime: rig.sim, logger: silentLogger };
+    const texts = (values: object = {}) =>
+      Object.entries(values)
+        .map((entry) => entry.join("="))
+        .sort();
+    for (const [first, second] of goals.flatMap((a) => goals.map((b) => [a, b] as const))) {
+      const { producer, consumer } = profile(first, second);
+      const kafka = new Kafka(options);
+      kafka.producer({ ...producer });
+      kafka.consumer({ groupId: "g", ...consumer });
+      await rig.sim.run(kafka.close());
+      for (const [format, read] of [
+        ["properties", fromProperties],
+        ["spring", fromSpring],
+      ] as const) {
+        const file = read(
+          (await rig.line(`lab profile ${first},${second} --format ${format}`)).out,
+          options,
+        );
+        assert.deepEqual(
+          [texts(file.producer), texts(file.consumer)],
+          [texts(producer), texts(consumer)],
+        );
+      }
     }
-  }
-});
+  },
+);
 
 test("the first of two conflicting goals takes precedence, and the conflict is reported", async () => {
   const { out } = await (await CommandRig.start()).line("lab profile durability,latency");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sample } from "@naru/harness/test-size";
+import { sample, slow } from "@naru/harness/test-size";
 import { connect, indexes } from "@naru/lab/tools";
 import { CommandRig } from "../command.fixture.ts";
 
@@ -95,7 +95,7 @@ for (const [flags, expected] of sample([
   });
 }
 
-test("lab size prints both readings if the members' concurrency is unknown", async () => {
+test("lab size prints both readings if the members' concurrency is unknown", slow, async () => {
   const { rig, send, work } = await withTopic();
   await rig.sim.run(send(600));
   for (const _ of indexes(2)) void work(250);
@@ -120,15 +120,21 @@ test("lab size warns about a skewed partition only if it exceeds the rate of one
   assert.doesNotMatch(await sizeAt("110/s"), /skewed/);
 });
 
-test("lab size refuses to measure a group that keeps up, even if it shows lag between commits", async () => {
-  const { rig, send, work } = await withTopic();
-  for (const second of indexes(30)) rig.sim.clock.schedule(second * 1_000, () => void send(10));
-  void work(10);
-  await rig.sim.clock.advance(1_000);
-  const { code, err } = await rig.line("lab size --topic emails --group g --rate 100/s --time 30s");
-  assert.equal(code, 1);
-  assert.match(err, /keeps up.*Stop it for a few minutes/);
-});
+test(
+  "lab size refuses to measure a group that keeps up, even if it shows lag between commits",
+  slow,
+  async () => {
+    const { rig, send, work } = await withTopic();
+    for (const second of indexes(30)) rig.sim.clock.schedule(second * 1_000, () => void send(10));
+    void work(10);
+    await rig.sim.clock.advance(1_000);
+    const { code, err } = await rig.line(
+      "lab size --topic emails --group g --rate 100/s --time 30s",
+    );
+    assert.equal(code, 1);
+    assert.match(err, /keeps up.*Stop it for a few minutes/);
+  },
+);
 
 test("lab size does not load the --handler module without confirmation", async () => {
   const { rig } = await withTopic();

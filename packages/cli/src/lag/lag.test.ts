@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import type { GroupLag } from "@naru/monitor";
 import { CommandRig } from "../command.fixture.ts";
 import { ESCAPE, LagScreen } from "./lag-screen.ts";
@@ -16,32 +17,42 @@ async function lagging(): Promise<CommandRig> {
   return rig;
 }
 
-test("lag prints one snapshot without a terminal, and --fail-above sets the exit code", async () => {
-  const rig = await lagging();
-  const [titles, worst, other] = (await rig.line("lag")).out.split("\n");
-  assert.match(titles!, /^GROUP +LAG +WAITING +IN\/S +OUT\/S +TREND +HEALTH +REASON$/);
-  assert.match(worst!, /^billing +3 +\d\d s +- +- +- +ok /);
-  assert.match(other!, /^audit +0 +0 s /);
-  const json = (await rig.line("lag --json")).out.trimEnd();
-  assert.equal(json, JSON.stringify(JSON.parse(json), undefined, 2));
-  assert.match((await rig.line("lag billing")).out, /\norders +0 +1 +4 +3 /);
-  for (const [words, code] of Object.entries({ "2": 2, "3": 0, "30s": 2, "2m": 0, "0 audit": 0 })) {
-    assert.equal((await rig.line(`lag --fail-above ${words}`)).code, code, words);
-  }
-  assert.deepEqual(await rig.line("lag biling"), {
-    code: 1,
-    out: "",
-    err: "Consumer group 'biling' was not found. Did you mean 'billing'?",
-  });
-  await rig.kafkaTool(
-    "kafka-consumer-groups",
-    "--bootstrap-server localhost:9092 --delete-offsets --group audit --topic orders",
-  );
-  const { code, err } = await rig.line("lag --fail-above 3");
-  assert.deepEqual([code, err], [1, "The lag is unknown for: audit."]);
-});
+test(
+  "lag prints one snapshot without a terminal, and --fail-above sets the exit code",
+  slow,
+  async () => {
+    const rig = await lagging();
+    const [titles, worst, other] = (await rig.line("lag")).out.split("\n");
+    assert.match(titles!, /^GROUP +LAG +WAITING +IN\/S +OUT\/S +TREND +HEALTH +REASON$/);
+    assert.match(worst!, /^billing +3 +\d\d s +- +- +- +ok /);
+    assert.match(other!, /^audit +0 +0 s /);
+    const json = (await rig.line("lag --json")).out.trimEnd();
+    assert.equal(json, JSON.stringify(JSON.parse(json), undefined, 2));
+    assert.match((await rig.line("lag billing")).out, /\norders +0 +1 +4 +3 /);
+    for (const [words, code] of Object.entries({
+      "2": 2,
+      "3": 0,
+      "30s": 2,
+      "2m": 0,
+      "0 audit": 0,
+    })) {
+      assert.equal((await rig.line(`lag --fail-above ${words}`)).code, code, words);
+    }
+    assert.deepEqual(await rig.line("lag biling"), {
+      code: 1,
+      out: "",
+      err: "Consumer group 'biling' was not found. Did you mean 'billing'?",
+    });
+    await rig.kafkaTool(
+      "kafka-consumer-groups",
+      "--bootstrap-server localhost:9092 --delete-offsets --group audit --topic orders",
+    );
+    const { code, err } = await rig.line("lag --fail-above 3");
+    assert.deepEqual([code, err], [1, "The lag is unknown for: audit."]);
+  },
+);
 
-test("--fail-above fails for a partition that is stuck before its first commit", async () => {
+test("--fail-above fails for a partition that is stuck before its first commit", slow, async () => {
   const rig = await CommandRig.start();
   await rig.line("topic create orders --partitions 2");
   const kafka = new Kafka({ bootstrapServers: "localhost:9092", runtime: rig.sim });

@@ -223,27 +223,31 @@ test(
   },
 );
 
-test("redirecting a reassignment keeps a new replica that is the only one in sync", async () => {
-  const rig = await clusterWith("aaaa", "2");
-  await rig.sim.run(async () => {
-    await rig.brokers.get(3)!.close();
+test(
+  "redirecting a reassignment keeps a new replica that is the only one in sync",
+  slow,
+  async () => {
+    const rig = await clusterWith("aaaa", "2");
+    await rig.sim.run(async () => {
+      await rig.brokers.get(3)!.close();
 
-    await using kafka = new Kafka({ bootstrapServers: "localhost:9092", runtime: rig.sim });
-    const admin = kafka.admin();
-    const set = { "unclean.leader.election.enable": "true" };
-    await admin.incrementalAlterConfigs([{ type: "topic", name: "orders", set }]);
-    await admin.alterPartitionReassignments([
-      { topic: "orders", partition: 0, targetReplicas: [1, 3] },
-    ]);
-    await rig.sim.clock.after(2_000);
-  });
-  await unregister(rig, 2, 3);
+      await using kafka = new Kafka({ bootstrapServers: "localhost:9092", runtime: rig.sim });
+      const admin = kafka.admin();
+      const set = { "unclean.leader.election.enable": "true" };
+      await admin.incrementalAlterConfigs([{ type: "topic", name: "orders", set }]);
+      await admin.alterPartitionReassignments([
+        { topic: "orders", partition: 0, targetReplicas: [1, 3] },
+      ]);
+      await rig.sim.clock.after(2_000);
+    });
+    await unregister(rig, 2, 3);
 
-  await succeeds(rig, "broker drain 3");
+    await succeeds(rig, "broker drain 3");
 
-  assert.deepEqual(await replicasOf(rig), ["14"]);
-  assert.doesNotMatch(await succeeds(rig, "broker list"), / 0 bytes/);
-});
+    assert.deepEqual(await replicasOf(rig), ["14"]);
+    assert.doesNotMatch(await succeeds(rig, "broker list"), / 0 bytes/);
+  },
+);
 
 test("invalid broker, topic and quorum commands fail with actionable messages", async () => {
   const rig = await clusterWith("ab", "1:2");

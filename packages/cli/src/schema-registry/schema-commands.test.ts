@@ -1,5 +1,5 @@
 // Checks each command's requests and output against scripted responses.
-// test/schema-registry.cluster.test.ts runs the commands against a real registry.
+// test/schema-registry.slow.test.ts runs the commands against a real registry.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RestClient } from "@naru/schema-registry/tools";

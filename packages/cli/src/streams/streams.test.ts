@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
+import { slow } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { RestClient } from "@naru/schema-registry/tools";
 import { KafkaStreams } from "@naru/streams";
@@ -28,26 +29,30 @@ async function started({ sim }: CommandRig, applicationId: string): Promise<Kafk
   return streams;
 }
 
-test("streams describe --optimize measures repartition bytes on the newest records, without side effects", async () => {
-  const rig = await rigWithSales(`${"old\n".repeat(50)}${`${"x".repeat(100)}\n`.repeat(1_000)}`);
-  effects.length = 0;
-  const lines = (await rig.naru(["streams", "describe", file, "--optimize"])).out
-    .trimEnd()
-    .split("\n");
-  assert.deepEqual(lines.slice(0, 6), [
-    "repartition topics            none       all      naru",
-    "number                           2         2         1",
-    "bytes for 1,000 records    204,000   204,000   101,000",
-    "totals-repartition: groupByKey follows selectKey (KSTREAM-KEY-SELECT-0000000001), which changes the key",
-    "  all:  not merged, because mapValues (KSTREAM-MAPVALUES-0000000002) stands between",
-    "  naru: merged with latest-repartition",
-  ]);
-  assert.match(
-    lines.at(-1)!,
-    /^Set topologyOptimization to "naru"\. This changes the internal topics/,
-  );
-  assert.deepEqual(effects, []);
-});
+test(
+  "streams describe --optimize measures repartition bytes on the newest records, without side effects",
+  slow,
+  async () => {
+    const rig = await rigWithSales(`${"old\n".repeat(50)}${`${"x".repeat(100)}\n`.repeat(1_000)}`);
+    effects.length = 0;
+    const lines = (await rig.naru(["streams", "describe", file, "--optimize"])).out
+      .trimEnd()
+      .split("\n");
+    assert.deepEqual(lines.slice(0, 6), [
+      "repartition topics            none       all      naru",
+      "number                           2         2         1",
+      "bytes for 1,000 records    204,000   204,000   101,000",
+      "totals-repartition: groupByKey follows selectKey (KSTREAM-KEY-SELECT-0000000001), which changes the key",
+      "  all:  not merged, because mapValues (KSTREAM-MAPVALUES-0000000002) stands between",
+      "  naru: merged with latest-repartition",
+    ]);
+    assert.match(
+      lines.at(-1)!,
+      /^Set topologyOptimization to "naru"\. This changes the internal topics/,
+    );
+    assert.deepEqual(effects, []);
+  },
+);
 
 test("streams describe works without the source topic, and warns that bytes are not counted", async () => {
   const rig = await CommandRig.start();
@@ -65,74 +70,95 @@ test("streams describe works without the source topic, and warns that bytes are 
   );
 });
 
-test("streams reset rejects a running application, and keeps the topics of shop-eu when it resets shop", async () => {
-  const rig = await rigWithSales("a\na\n");
-  const sales = await started(rig, "shop");
-  const other = await started(rig, "shop-eu");
-  assert.match((await rig.line("streams reset shop")).err, /'shop' is still active/);
-  await rig.sim.run(Promise.all([sales.close(), other.close()]));
-  assert.match(
-    (await rig.line("streams reset shop --dry-run")).out,
-    /^shop-totals-changelog would be deleted\.$/m,
-  );
-  assert.match(
-    (await rig.line("streams reset shop")).out,
-    /^sales will be read from the beginning\.\n(shop-(totals|latest)-\w+ was deleted\.\n){4}$/,
-  );
-  const again = await started(rig, "shop");
-  assert.equal(await again.store("totals").get("a"), 2);
-  assert.equal(again.metrics()["restore-total"], 0);
-  assert.equal((await rig.line("streams reset nobody")).code, 1);
-});
-
-test("streams reset --delete-subjects deletes only internal subjects, even after an earlier reset", async (t) => {
-  const rig = await rigWithSales("a\n");
-  for (const id of ["shop", "shop-eu"]) await rig.sim.run((await started(rig, id)).close());
-
-  const internal = [
-    "shop-totals-changelog-value",
-    "shop-totals-repartition-key",
-    "shop-j-subscription-registration-topic-vh-value",
-  ];
-  const others = ["sales-value", "shop-out-value", "shop-eu-totals-changelog-value"];
-  const deleted: string[] = [];
-  const { mock } = t.mock.method(
-    RestClient.prototype,
-    "request",
-    async (method: string, path: string) =>
-      method === "GET" ? [...internal, ...others] : [deleted.push(path)],
-  );
-
-  mock.mockImplementationOnce(() => Promise.reject(new Error("unreachable")));
-  assert.equal((await rig.line("streams reset shop --delete-subjects")).code, 1);
-  assert.match((await rig.line("streams reset shop --schema-registry x")).err, /requires --delete/);
-  assert.match(
-    (await rig.line("streams reset shop --delete-subjects --dry-run")).out,
-    /^Subject shop-totals-changelog-value would be soft-deleted/m,
-  );
-  assert.match((await rig.line("streams reset shop")).out, /shop-totals-changelog was deleted/);
-  assert.equal(deleted.length, 0);
-
-  await rig.line("streams reset shop --delete-subjects");
-  assert.deepEqual(
-    deleted,
-    internal.map((subject) => `/subjects/${subject}?permanent=false`),
-  );
-});
-
-test("kafka-streams-application-reset --force removes a member that did not leave", async () => {
-  const rig = await rigWithSales("a\na\n");
-  await rig.sim.run((await started(rig, "shop")).close({ leaveGroup: false }));
-  const reset = (more: string) =>
-    rig.kafkaTool(
-      "kafka-streams-application-reset",
-      `--application-id shop --input-topics sales ${more}`,
+test(
+  "streams reset rejects a running application, and keeps the topics of shop-eu when it resets shop",
+  slow,
+  async () => {
+    const rig = await rigWithSales("a\na\n");
+    const sales = await started(rig, "shop");
+    const other = await started(rig, "shop-eu");
+    assert.match((await rig.line("streams reset shop")).err, /'shop' is still active/);
+    await rig.sim.run(Promise.all([sales.close(), other.close()]));
+    assert.match(
+      (await rig.line("streams reset shop --dry-run")).out,
+      /^shop-totals-changelog would be deleted\.$/m,
     );
-  assert.match((await reset("--shift-by -1")).err, /^ERROR: Consumer group 'shop' is still active/);
-  assert.match((await reset("--force --internal-topics sales")).err, /sales is no internal topic/);
-  assert.match((await reset("--shift-by -1")).out, /^Topic: sales Partition: 0 Offset: 1$/m);
-  assert.equal(await (await started(rig, "shop")).store("totals").get("a"), 1);
-});
+    assert.match(
+      (await rig.line("streams reset shop")).out,
+      /^sales will be read from the beginning\.\n(shop-(totals|latest)-\w+ was deleted\.\n){4}$/,
+    );
+    const again = await started(rig, "shop");
+    assert.equal(await again.store("totals").get("a"), 2);
+    assert.equal(again.metrics()["restore-total"], 0);
+    assert.equal((await rig.line("streams reset nobody")).code, 1);
+  },
+);
+
+test(
+  "streams reset --delete-subjects deletes only internal subjects, even after an earlier reset",
+  slow,
+  async (t) => {
+    const rig = await rigWithSales("a\n");
+    for (const id of ["shop", "shop-eu"]) await rig.sim.run((await started(rig, id)).close());
+
+    const internal = [
+      "shop-totals-changelog-value",
+      "shop-totals-repartition-key",
+      "shop-j-subscription-registration-topic-vh-value",
+    ];
+    const others = ["sales-value", "shop-out-value", "shop-eu-totals-changelog-value"];
+    const deleted: string[] = [];
+    const { mock } = t.mock.method(
+      RestClient.prototype,
+      "request",
+      async (method: string, path: string) =>
+        method === "GET" ? [...internal, ...others] : [deleted.push(path)],
+    );
+
+    mock.mockImplementationOnce(() => Promise.reject(new Error("unreachable")));
+    assert.equal((await rig.line("streams reset shop --delete-subjects")).code, 1);
+    assert.match(
+      (await rig.line("streams reset shop --schema-registry x")).err,
+      /requires --delete/,
+    );
+    assert.match(
+      (await rig.line("streams reset shop --delete-subjects --dry-run")).out,
+      /^Subject shop-totals-changelog-value would be soft-deleted/m,
+    );
+    assert.match((await rig.line("streams reset shop")).out, /shop-totals-changelog was deleted/);
+    assert.equal(deleted.length, 0);
+
+    await rig.line("streams reset shop --delete-subjects");
+    assert.deepEqual(
+      deleted,
+      internal.map((subject) => `/subjects/${subject}?permanent=false`),
+    );
+  },
+);
+
+test(
+  "kafka-streams-application-reset --force removes a member that did not leave",
+  slow,
+  async () => {
+    const rig = await rigWithSales("a\na\n");
+    await rig.sim.run((await started(rig, "shop")).close({ leaveGroup: false }));
+    const reset = (more: string) =>
+      rig.kafkaTool(
+        "kafka-streams-application-reset",
+        `--application-id shop --input-topics sales ${more}`,
+      );
+    assert.match(
+      (await reset("--shift-by -1")).err,
+      /^ERROR: Consumer group 'shop' is still active/,
+    );
+    assert.match(
+      (await reset("--force --internal-topics sales")).err,
+      /sales is no internal topic/,
+    );
+    assert.match((await reset("--shift-by -1")).out, /^Topic: sales Partition: 0 Offset: 1$/m);
+    assert.equal(await (await started(rig, "shop")).store("totals").get("a"), 1);
+  },
+);
 
 test("a reset keeps an input topic that is named like a changelog", async () => {
   const rig = await rigWithSales("a\n");

@@ -2,6 +2,7 @@
 // Method: scripted leaders on a simulated network.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { apis } from "@naru/protocol";
 import type { ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
@@ -48,7 +49,7 @@ for (const [name, options, limit] of cases) {
   });
 }
 
-test("a batch stops growing once it has 500 records", async () => {
+test("a batch stops growing once it has 500 records", slow, async () => {
   const counts = (await send(values(15_000, 100))).batches.map((each) => each.records);
   assert.equal(Math.max(...counts), Math.ceil(500 / counts[0]!) * counts[0]!);
 });

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import type { ProducerRecord } from "../records/producer-record.ts";
 import { Producer } from "./producer.ts";
 import { startLeaders } from "./scripted-leaders.fixture.ts";
 
 describe("sendAll", () => {
-  test("applies backpressure to the source, and returns the record count", async () => {
+  test("applies backpressure to the source, and returns the record count", slow, async () => {
     const [cluster, leaders] = await startLeaders();
     leaders.delayMs = 100;
     const producer = new Producer(cluster.client());

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bySize } from "@naru/harness/test-size";
+import { bySize, slow } from "@naru/harness/test-size";
 import type { PartialFailureError } from "../partial-failure-error.ts";
 import type { ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
@@ -45,7 +45,7 @@ test("the halves of a split batch inherit its unanswered attempts", async () => 
   assert.deepEqual(await cluster.run(Promise.all(verdicts)), [true, true]);
 });
 
-test("a record that never left the client was not written", async () => {
+test("a record that never left the client was not written", slow, async () => {
   const { cluster, producer } = await start({}, [-1]);
   const sends = [
     producer.send(record),

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import type { Health } from "../findings.ts";
 import { GONE, KEEPING_UP, ModelledGroup } from "../modelled-group.fixture.ts";
 import { updateOutage } from "../rules/outage-timer.ts";
@@ -17,21 +18,25 @@ test("a group that falls behind raises one alert, which resolves when the group 
   );
 });
 
-test("a crashed group raises an alert after seven minutes regardless of retention, and later one reminder", () => {
-  const model = new ModelledGroup();
-  const brief = new ModelledGroup({ retentionMs: HOUR_MS });
-  for (const each of [model, brief]) each.simulate(70, KEEPING_UP);
-  model.simulate(600, GONE);
-  brief.simulate(8, GONE);
-  assert.deepEqual(
-    [model.alertLog, brief.alertLog],
-    [["began down", "reminder down"], ["began losing"]],
-  );
-  assert.deepEqual(
-    model.alerts.map(({ minute }) => minute),
-    [77, 317],
-  );
-});
+test(
+  "a crashed group raises an alert after seven minutes regardless of retention, and later one reminder",
+  slow,
+  () => {
+    const model = new ModelledGroup();
+    const brief = new ModelledGroup({ retentionMs: HOUR_MS });
+    for (const each of [model, brief]) each.simulate(70, KEEPING_UP);
+    model.simulate(600, GONE);
+    brief.simulate(8, GONE);
+    assert.deepEqual(
+      [model.alertLog, brief.alertLog],
+      [["began down", "reminder down"], ["began losing"]],
+    );
+    assert.deepEqual(
+      model.alerts.map(({ minute }) => minute),
+      [77, 317],
+    );
+  },
+);
 
 test("a worse health state escalates the alert, and lost records escalate it immediately", () => {
   const model = new ModelledGroup();

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import fc from "fast-check";
 import { Comparison, problem, type Problems } from "./comparison.ts";
 
@@ -53,7 +54,7 @@ test("a comparison reports at most 20 problems", () => {
   assert.equal(comparison.compare(0, 0).length, 20);
 });
 
-test("a comparison keeps at most 1,000,000 pairs of types", () => {
+test("a comparison keeps at most 1,000,000 pairs of types", slow, () => {
   const comparison = new Comparison<number>(() => []);
   for (let pair = 0; pair < 1_000_000; pair += 1) comparison.compare(pair >> 10, pair & 1_023);
   assert.throws(() => comparison.compare(-1, -1), /1000000 pairs/);

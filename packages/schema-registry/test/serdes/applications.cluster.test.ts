@@ -6,6 +6,7 @@ import type { AddressInfo } from "node:net";
 import { after, test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka, recordHeaders, serdes, topic, type RecordOf, type Topic } from "@naru/client";
+import { sample } from "@naru/harness/test-size";
 import { until } from "@naru/harness/waiting";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
@@ -181,7 +182,7 @@ function shop(name: string, options: SchemaOptions) {
   return { builder, sales, limits, left, total };
 }
 
-for (const [name, form] of Object.entries({ prefix: {}, header: inHeaders })) {
+for (const [name, form] of sample(Object.entries({ prefix: {}, header: inHeaders }))) {
   test(`streams repartition, join and restore across a schema change (${name})`, async () => {
     const users = ["a", "b", "c", "d", "e"];
     for (const each of ["sales", "limits", "left"])

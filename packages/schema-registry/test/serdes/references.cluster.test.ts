@@ -6,6 +6,7 @@ import { startBroker } from "@naru/broker";
 import { recordHeaders } from "@naru/client";
 import { seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
+import { bySize } from "@naru/harness/test-size";
 import { silentLogger } from "@naru/runtime";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import { avro, jsonSchema, SchemaRegistryClient } from "@naru/schema-registry/serdes";
@@ -93,7 +94,7 @@ async function registerGraph(
 for (const type of ["AVRO", "JSON"] as const) {
   test(`${type} references are usable in any order`, async () => {
     const { create } = formats[type];
-    for (const seed of seedsOfTest({ first: 1, count: 12 })) {
+    for (const seed of seedsOfTest({ first: 1, count: bySize({ small: 2, medium: 12 }) })) {
       const random = new SeededRandom(seed);
       const nodes = await registerGraph(type, random);
       const { name, schema, value, invalid } = nodes.pop()!;

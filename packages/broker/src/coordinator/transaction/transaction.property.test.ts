@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import fc from "fast-check";
 import { addPartitions } from "./add-partitions.ts";
 import { endTransactionV2 } from "./end-transaction-v2.ts";
@@ -262,6 +263,6 @@ test("epochs never decrease, transitions are valid, markers agree, and every log
         world.checkHistory();
       },
     ),
-    { numRuns: 150 },
+    { numRuns: bySize({ small: 30, medium: 150 }) },
   );
 });

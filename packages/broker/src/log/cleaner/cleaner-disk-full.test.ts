@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 
 import { DiskError } from "@naru/runtime";
 
@@ -24,8 +25,9 @@ async function aLog(): Promise<LogRig> {
 // disk failure, so the next startup completes or reverts the swap.
 // Method: each disk call of a pass fails with ENOSPC, one per run.
 test("a full disk at any disk call of a pass loses no data", async () => {
+  const stride = bySize({ small: 9, medium: 1 });
   let ended = 0;
-  for (let call = 1, isDone = false; !isDone; call += 1) {
+  for (let call = 1, isDone = false; !isDone; call += stride) {
     let rig = await aLog();
     const expected = await latestValues(rig);
     const before = rig.disk.callCount;
@@ -53,5 +55,5 @@ test("a full disk at any disk call of a pass loses no data", async () => {
     assert.ok((await clean(rig)) !== undefined);
     assert.deepEqual(await latestValues(rig), expected, `call ${call}, then cleaned`);
   }
-  assert.ok(ended > 20, `${ended} passes were ended`);
+  assert.ok(ended * stride > 20, `${ended} passes were ended`);
 });

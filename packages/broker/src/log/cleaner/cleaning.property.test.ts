@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 
 import fc from "fast-check";
 
@@ -181,7 +182,7 @@ test("compaction preserves each key's latest committed value and the producer st
       assert.deepEqual(producersOf(history.rig), before);
       await history.check();
     }),
-    { numRuns: 60 },
+    { numRuns: bySize({ small: 12, medium: 60 }) },
   );
 });
 

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { randomUuid } from "@naru/protocol";
 import type { Runtime } from "@naru/runtime";
 import { silentLogger } from "@naru/runtime";
@@ -177,7 +178,8 @@ test(
   { timeout: 120_000 },
   async () => {
     let crashes = 0;
-    for (let call = 1; ; call += 1) {
+    const stride = bySize({ small: 9, medium: 1 });
+    for (let call = 1; ; call += stride) {
       const sim = simulatedRuntime({ seed: call });
       const disk = new SimulatedDisk({ random: new SimulatedRandom(call) });
       const promised = nothingPromised();
@@ -207,6 +209,6 @@ test(
       if (ended) break;
       crashes += 1;
     }
-    assert.ok(crashes > 80, `${crashes} crashes`);
+    assert.ok(crashes * stride > 80, `${crashes} crashes`);
   },
 );

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { sample } from "@naru/harness/test-size";
 import { silentLogger, type Runtime } from "@naru/runtime";
 import { SimulatedDisk, SimulatedRandom, simulatedRuntime } from "@naru/runtime/simulated";
 import { readMeta } from "../data-directory/data-directory.ts";
@@ -54,11 +55,13 @@ function startingClusterId(runtime: Runtime) {
 
 // Method: cut the power before each disk call, and repeat the command on three outcomes of the
 // crash.
-for (const [name, changes] of Object.entries({
-  "the first voter": {},
-  "a voter with metadata.log.dir": { metadataPath: "/metadata" },
-  "a joining node": { join: JOINED },
-})) {
+for (const [name, changes] of sample(
+  Object.entries({
+    "the first voter": {},
+    "a voter with metadata.log.dir": { metadataPath: "/metadata" },
+    "a joining node": { join: JOINED },
+  }),
+)) {
   test(`the rebuild of ${name} can be repeated after a power loss at any disk call`, async () => {
     const request = { ...REQUEST, ...changes };
     const { metadataPath } = request;

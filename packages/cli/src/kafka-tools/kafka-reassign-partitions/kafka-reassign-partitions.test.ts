@@ -1,12 +1,13 @@
 // The side-by-side conformance suite compares all messages with Kafka's tool on a Kafka controller.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { CommandRig } from "../../command.fixture.ts";
 
 const AT = "--bootstrap-server localhost:9092";
 const PLAN = "--reassignment-json-file plan.json";
 
-test("a generated plan is executed, cancelled, executed again and verified", async () => {
+test("a generated plan is executed, cancelled, executed again and verified", slow, async () => {
   const rig = await CommandRig.startCluster("ab");
   const tool = async (line: string, at = AT): Promise<string> =>
     (await rig.kafkaTool("kafka-reassign-partitions", `${at} ${line}`)).out;

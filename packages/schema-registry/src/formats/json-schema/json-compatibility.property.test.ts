@@ -1,6 +1,7 @@
 // Goal: a reader that is declared compatible accepts the writer's documents. Ajv is the oracle.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { Ajv } from "ajv";
 import fc from "fast-check";
 import { JsonSchema } from "./json-schema.ts";
@@ -64,7 +65,7 @@ test("a compatible reader accepts every document that the writer accepts", () =>
       );
     }),
     {
-      numRuns: 500,
+      numRuns: bySize({ small: 100, medium: 500 }),
       examples: [
         [
           { additionalProperties: false, properties: { a: {} } },

@@ -119,7 +119,7 @@ test("random Protobuf data is rejected or round-trips", () => {
       readCount += 1;
       assert.deepEqual(read(write(value)), value);
     }),
-    { numRuns: bySize({ small: 500, medium: 5_000 }) },
+    { numRuns: 5_000 },
   );
   assert.ok(readCount > 100);
 });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import fc from "fast-check";
 import { ConsumerClient, GROUP } from "../consumer/consumer.fixture.ts";
 import { GroupRig, errorOf } from "../group.fixture.ts";
@@ -165,7 +166,7 @@ test("a group with members of both protocols assigns each partition once, and be
       await world.settle();
       assert.deepEqual(world.owned, [0, 1, 2, 3]);
     }),
-    { numRuns: 100, examples: [[expiresWhileSettling]] },
+    { numRuns: bySize({ small: 20, medium: 100 }), examples: [[expiresWhileSettling]] },
   );
 });
 

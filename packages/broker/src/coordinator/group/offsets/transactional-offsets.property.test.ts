@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { bySize } from "@naru/harness/test-size";
 import { codeOf, ZERO_UUID } from "@naru/protocol";
 import fc from "fast-check";
 import { GroupRig, untagged } from "../group.fixture.ts";
@@ -144,6 +145,6 @@ test("the offsets of a transaction are visible once it is committed, and never b
       const world = new World();
       for (const each of actions) world.act(each);
     }),
-    { numRuns: 200 },
+    { numRuns: bySize({ small: 40, medium: 200 }) },
   );
 });

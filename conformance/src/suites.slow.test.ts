@@ -65,6 +65,7 @@ describe(".ci/run", { skip: process.platform !== "linux" && "it needs GNU tools"
 
   test("--all selects the long form, and an unknown shard is rejected", () => {
     assert.match(runCi(["--all", "broker"]).stdout, /run conformance -- --shard broker --all$/m);
+    assert.match(runCi(["--all", "slow"]).stdout, /run test:slow -- --size large$/m);
     assert.equal(runCi(["borker"]).status, 2);
   });
 
