@@ -1,4 +1,5 @@
 // Runs the project's tests. See "Where tests go" in CONTRIBUTING.md.
+import { setMaxListeners } from "node:events";
 import * as os from "node:os";
 import { parseArgs } from "node:util";
 import { Report } from "./test-runner/report.ts";
@@ -95,11 +96,20 @@ const jobs = ["quick", "slow", "cluster"]
   })
   .values();
 const tracksPromises = size === "small" || flags["track-promises"];
+const interruption = new AbortController();
+for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => interruption.abort());
+const { signal } = interruption;
+setMaxListeners(0, signal);
+
 const report = new Report();
 const work = async () => {
-  for (const job of jobs) await runJob(job, report, { verbose: flags.verbose, tracksPromises });
+  for (const job of jobs)
+    if (!signal.aborted)
+      await runJob(job, report, { verbose: flags.verbose, tracksPromises, signal });
 };
 // Cluster tests often wait, so one worker more than there are cores keeps the cores busy.
 await Promise.all(Array.from({ length: os.availableParallelism() + 1 }, work));
 
-process.exitCode = report.finish() ? 0 : 1;
+if (size === "small" && report.counts.skipped > 0)
+  console.log("The small size skips slow tests. `npm run test:slow` runs them.");
+process.exitCode = report.finish() && !signal.aborted ? 0 : 1;

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import { simulateCluster } from "./cluster-simulation.ts";
 
-/** Regression seeds. Each one exposed a different bug. */
+/** Each seed once exposed a bug, but any change to the code alters what a seed does. */
 const regressionSeeds = [
   18, 20, 115, 118, 10_154, 10_177, 10_184, 10_198, 10_667, 10_738, 8_000_062, 9_000_514,
   15_000_355, 3_242_871_546,

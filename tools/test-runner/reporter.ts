@@ -9,6 +9,7 @@ import { inspect } from "node:util";
 
 export type TestMessage =
   | { readonly type: "passed" | "skipped" | "finished" }
+  | { readonly type: "started"; readonly title: string }
   | { readonly type: "failed"; readonly title: string; readonly error: string }
   | { readonly type: "output"; readonly text: string };
 
@@ -17,6 +18,13 @@ const names: string[] = [];
 
 function send(message: TestMessage): void {
   fs.writeFileSync(3, `${JSON.stringify(message)}\n`);
+}
+
+function titleOf(
+  name: string,
+  { file = ".", line }: { file?: string | undefined; line?: number | undefined },
+): string {
+  return `${name} (${path.relative(".", file)}:${line})`;
 }
 
 function sendPass({ details, skip, todo }: EventData.TestPass): void {
@@ -31,20 +39,22 @@ function sendFailure({ details: { error }, name, nesting, file, line }: EventDat
   const cause: unknown = error.cause ?? error;
   send({
     type: "failed",
-    title: `${fullName} (${path.relative(".", file ?? ".")}:${line})`,
+    title: titleOf(fullName, { file, line }),
     error: typeof cause === "string" ? cause : inspect(cause, { depth: 5 }),
   });
 }
 
 function report({ type, data }: TestEvent): void {
   switch (type) {
+    case "test:dequeue":
+      return send({ type: "started", title: titleOf(data.name, data) });
     case "test:start":
       names[data.nesting] = data.name;
       return;
     case "test:pass":
       return sendPass(data);
     case "test:fail":
-      return sendFailure(data);
+      return data.todo ? send({ type: "skipped" }) : sendFailure(data);
     case "test:diagnostic":
       // An error that is thrown after the end of its test is only a diagnostic.
       if (data.message.startsWith("Error")) send({ type: "output", text: `${data.message}\n` });

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { once } from "node:events";
+import { addAbortListener, once } from "node:events";
 import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
@@ -22,6 +22,8 @@ export interface JobOptions {
   readonly verbose: boolean;
   /** Attributes an uncaught error to its test, which slows simulations down. */
   readonly tracksPromises: boolean;
+  /** Kills the job, which then fails with the name of its last test. */
+  readonly signal: AbortSignal;
 }
 
 /** Timeout of a single test, so that a hanging test cannot block the run. */
@@ -57,7 +59,7 @@ function nodeArguments({ kind, files, size }: Job, options: JobOptions): string[
       ? []
       : ["--expose-internals", `--import=${import.meta.resolve("./untracked-promises.mjs")}`]),
     ...(kind === "cluster" ? [] : heapFlags),
-    ...files,
+    kind === "quick" ? path.join(import.meta.dirname, "load-quick-tests.ts") : files[0]!,
   ];
 }
 
@@ -67,6 +69,9 @@ export async function runJob(job: Job, report: Report, options: JobOptions): Pro
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-test-"));
   const outputFile = path.join(directory, "output");
   const output = fs.openSync(outputFile, "a");
+  const listFile = path.join(directory, "files");
+  fs.writeFileSync(listFile, job.files.toSorted().join("\n"));
+
   const child = spawn(process.execPath, nodeArguments(job, options), {
     stdio: ["ignore", output, output, "pipe"],
     env: {
@@ -74,22 +79,29 @@ export async function runJob(job: Job, report: Report, options: JobOptions): Pro
       ...process.env,
       NODE_COMPILE_CACHE: compileCache,
       NARU_TEST_SIZE: job.size,
+      NARU_TEST_LIST: listFile,
     },
   });
+  // A test in a busy loop handles no other signal.
+  const abortListener = addAbortListener(options.signal, () => child.kill("SIGKILL"));
 
   const seen = new Set<TestMessage["type"]>();
+  let lastTest = "none";
   createInterface(child.stdio[3] as Readable).on("line", (line) => {
     const message: TestMessage = JSON.parse(line);
     seen.add(message.type);
     if (message.type === "failed") report.fail(message.title, message.error);
+    else if (message.type === "started") lastTest = message.title;
     else if (message.type === "output") fs.writeSync(output, message.text);
     else if (message.type !== "finished") report.counts[message.type] += 1;
   });
   const [code, signal] = await once(child, "close");
+  abortListener[Symbol.dispose]();
 
   const name = job.files.length === 1 ? job.files[0]! : `${job.files.length} quick test files`;
   const exit = `The process exited with ${code ?? signal}`;
-  if (!seen.has("finished")) report.fail(name, `${exit} before its tests finished.`);
+  if (!seen.has("finished"))
+    report.fail(name, `${exit} before its tests finished. Last reported test: ${lastTest}`);
   else if (code !== 0 && !seen.has("failed")) report.fail(name, `${exit}.`);
 
   if (options.verbose || code !== 0 || !seen.has("finished"))

@@ -80,6 +80,23 @@ test("a file that does not load fails the run", slow, () => {
   assert.match(stdout, /absent\.ts[^]*\n1 passed, 2 failed\n$/);
 });
 
+test("an error outside a quick test fails the run", slow, () => {
+  for (const text of [
+    `test("a"); throw new Error("injected");`,
+    `test("a", () => void Promise.reject(new Error("injected")));`,
+  ])
+    assert.match(runTests({ "a.test.ts": text }, "quick").stdout, /injected[^]* 1 failed\n$/);
+});
+
+const withSignals = { skip: slow.skip || process.platform === "win32" };
+test("an interrupted run kills a test in a busy loop, and names it", withSignals, () => {
+  const text = `test("culprit", async () => { await tick(); process.kill(process.ppid); for (;;); });`;
+  const { status, stdout } = runTests({ "a.test.ts": text }, "quick");
+
+  assert.equal(status, 1);
+  assert.match(stdout, /Last reported test: culprit \(a\.test\.ts:3\)/);
+});
+
 test("the slow tier also runs the files that depend on the size, at the medium size", () => {
   const files = {
     "cases.ts": `import { sample } from "./test-size.ts"; export const cases = sample([1, 2, 3]);`,

@@ -5,7 +5,7 @@ import { orders } from "./crash-workload.ts";
 import { failAt } from "./crash-runs.ts";
 import { inWorld, isOfLog, type World } from "./world.ts";
 
-/** Only every 29th disk call is failed, because failing each call would be too slow. */
+/** Only a sample of the disk calls fails, because failing each call would be too slow. */
 const STRIDE = bySize({ small: 203, medium: 29 });
 
 describe("disk I/O errors", () => {

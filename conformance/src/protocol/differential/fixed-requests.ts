@@ -43,6 +43,7 @@ export async function compareFixedRequests(
   for (const [name, ask] of Object.entries(scenarios)) {
     await check(`fixed ${name} requests match Kafka`, async () => {
       const [ours, theirs] = await Promise.all([responsesOf(naru, ask), responsesOf(kafka, ask)]);
+      assert.deepEqual(new Set(ours.keys()), new Set(theirs.keys()));
       assertSame({ ours, theirs });
     });
   }
