@@ -6,6 +6,7 @@ import { startBroker, startController, type Broker } from "@naru/broker";
 import { Kafka } from "@naru/client";
 import { cliOutput } from "@naru/harness/cli-process";
 import { freePort } from "@naru/harness/ports";
+import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 
@@ -22,49 +23,53 @@ const byScram = {
   "broker.session.timeout.ms": 30_000,
 };
 
-test("nodes authenticate to each other with a SCRAM user created by kafka-storage", async () => {
-  const directory = newDirectory("scram-nodes");
-  const config = {
-    ...byScram,
-    "process.roles": "controller",
-    "node.id": 100,
-    listeners: "CONTROLLER://127.0.0.1:0",
-    "log.dirs": path.join(directory, "data"),
-  };
-  const file = path.join(directory, "controller.properties");
-  fs.writeFileSync(
-    file,
-    Object.entries(config)
-      .map((pair) => pair.join("=").replaceAll("\\", "\\\\"))
-      .join("\n"),
-  );
-  const words = [
-    "format --standalone -t MkU3OEVBNTcwNTJENDM2Qg",
-    "--feature streams.version=0",
-    `--add-scram ${mechanism}=[name=node,password=secret]`,
-  ].join(" ");
-  await cliOutput(["kafka-storage.sh", ...words.split(" "), "-c", file]);
-  await using controller = await startController({ config });
-  const join = (nodeId: number): Promise<Broker> =>
-    startBroker({
-      config: {
-        ...byScram,
-        "process.roles": "broker",
-        "node.id": nodeId,
-        "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
-      },
+test(
+  "nodes authenticate to each other with a SCRAM user created by kafka-storage",
+  slow,
+  async () => {
+    const directory = newDirectory("scram-nodes");
+    const config = {
+      ...byScram,
+      "process.roles": "controller",
+      "node.id": 100,
+      listeners: "CONTROLLER://127.0.0.1:0",
+      "log.dirs": path.join(directory, "data"),
+    };
+    const file = path.join(directory, "controller.properties");
+    fs.writeFileSync(
+      file,
+      Object.entries(config)
+        .map((pair) => pair.join("=").replaceAll("\\", "\\\\"))
+        .join("\n"),
+    );
+    const words = [
+      "format --standalone -t MkU3OEVBNTcwNTJENDM2Qg",
+      "--feature streams.version=0",
+      `--add-scram ${mechanism}=[name=node,password=secret]`,
+    ].join(" ");
+    await cliOutput(["kafka-storage.sh", ...words.split(" "), "-c", file]);
+    await using controller = await startController({ config });
+    const join = (nodeId: number): Promise<Broker> =>
+      startBroker({
+        config: {
+          ...byScram,
+          "process.roles": "broker",
+          "node.id": nodeId,
+          "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
+        },
+      });
+    await using first = await join(1);
+    await using _second = await join(2);
+    await using kafka = new Kafka({
+      bootstrapServers: first.bootstrapServers,
+      sasl: { mechanism, username: "node", password: "secret" },
     });
-  await using first = await join(1);
-  await using _second = await join(2);
-  await using kafka = new Kafka({
-    bootstrapServers: first.bootstrapServers,
-    sasl: { mechanism, username: "node", password: "secret" },
-  });
-  await kafka
-    .admin()
-    .createTopic({ name: "t", replicationFactor: 2, configs: { "min.insync.replicas": "2" } });
-  assert.equal((await kafka.producer().send({ topic: "t", value: "twice" })).offset, 0);
-});
+    await kafka
+      .admin()
+      .createTopic({ name: "t", replicationFactor: 2, configs: { "min.insync.replicas": "2" } });
+    assert.equal((await kafka.producer().send({ topic: "t", value: "twice" })).offset, 0);
+  },
+);
 
 // The broker reuses the request's buffer for other data while it connects to the controller.
 test("a SCRAM user can authenticate when its creation is the first request that a broker forwards", async () => {

@@ -6,6 +6,7 @@ import { after, test } from "node:test";
 import { cliOutput, runCli, spawnCli } from "@naru/harness/cli-process";
 import { freePort, freePorts } from "@naru/harness/ports";
 import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
+import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { HopelessError, until } from "@naru/harness/waiting";
 
@@ -89,24 +90,28 @@ test("health fails for a port that accepts connections and does not respond", as
   assert.match(stderr, /no response within 100 ms/);
 });
 
-test("--brokers gives each node a metrics port, relays their JSON logs and prints a shared warning once", async () => {
-  const [port, metricsPort] = [await freePorts(2), await freePorts(2)];
-  const words = `start --brokers=1 --memory --port=${port} --metrics-port=${metricsPort} --log-format=json --log-level=info`;
-  const cluster = spawnCli(words.split(" "), {
-    env: { KAFKA_NUM_PARTITIONS: "7" },
-  });
-  await printed(cluster, `metrics port ${metricsPort}`);
-  for (const each of [metricsPort, metricsPort + 1])
-    assert.ok((await fetch(`http://127.0.0.1:${each}/readyz`)).ok);
-  await cliOutput([
-    "health",
-    "--timeout-ms=50000",
-    `--bootstrap-server=127.0.0.1:${port},127.0.0.1:${port + 1}`,
-  ]);
-  await stop(cluster);
-  assert.deepEqual(
-    new Set(jsonLines(cluster.output).map(({ nodeId }) => nodeId)),
-    new Set([null, 1, 100]),
-  );
-  assert.equal(cluster.output.match(/KAFKA_NUM_PARTITIONS/g)?.length, 1);
-});
+test(
+  "--brokers gives each node a metrics port, relays their JSON logs and prints a shared warning once",
+  slow,
+  async () => {
+    const [port, metricsPort] = [await freePorts(2), await freePorts(2)];
+    const words = `start --brokers=1 --memory --port=${port} --metrics-port=${metricsPort} --log-format=json --log-level=info`;
+    const cluster = spawnCli(words.split(" "), {
+      env: { KAFKA_NUM_PARTITIONS: "7" },
+    });
+    await printed(cluster, `metrics port ${metricsPort}`);
+    for (const each of [metricsPort, metricsPort + 1])
+      assert.ok((await fetch(`http://127.0.0.1:${each}/readyz`)).ok);
+    await cliOutput([
+      "health",
+      "--timeout-ms=50000",
+      `--bootstrap-server=127.0.0.1:${port},127.0.0.1:${port + 1}`,
+    ]);
+    await stop(cluster);
+    assert.deepEqual(
+      new Set(jsonLines(cluster.output).map(({ nodeId }) => nodeId)),
+      new Set([null, 1, 100]),
+    );
+    assert.equal(cluster.output.match(/KAFKA_NUM_PARTITIONS/g)?.length, 1);
+  },
+);

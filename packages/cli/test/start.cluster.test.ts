@@ -6,6 +6,7 @@ import * as path from "node:path";
 import { after, test } from "node:test";
 import { spawnCli } from "@naru/harness/cli-process";
 import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
+import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
 import type { Io } from "../src/io.ts";
@@ -169,33 +170,41 @@ test("all invalid settings are reported with their source", async () => {
   assert.match(output, /--set: .*log\.segment\.bytes/);
 });
 
-test("a missing config file, a port in use, and --memory with --data-dir are rejected", async () => {
-  const missing = await finished(["start", "--config", "nobody.properties"]);
-  assert.deepEqual([missing.code, /nobody\.properties/.test(missing.output)], [1, true]);
-  const broker = await started("--memory", "--port", "0");
-  const taken = await finished(["start", "--memory", "--port", String(broker.port)]);
-  assert.deepEqual([taken.code, /EADDRINUSE/.test(taken.output)], [1, true]);
-  await stopped(broker, "SIGTERM");
-  const both = await finished(["start", "--memory", "--data-dir", "x"]);
-  assert.match(both.output, /--memory and --data-dir cannot be used together/);
-});
+test(
+  "a missing config file, a port in use, and --memory with --data-dir are rejected",
+  slow,
+  async () => {
+    const missing = await finished(["start", "--config", "nobody.properties"]);
+    assert.deepEqual([missing.code, /nobody\.properties/.test(missing.output)], [1, true]);
+    const broker = await started("--memory", "--port", "0");
+    const taken = await finished(["start", "--memory", "--port", String(broker.port)]);
+    assert.deepEqual([taken.code, /EADDRINUSE/.test(taken.output)], [1, true]);
+    await stopped(broker, "SIGTERM");
+    const both = await finished(["start", "--memory", "--data-dir", "x"]);
+    assert.match(both.output, /--memory and --data-dir cannot be used together/);
+  },
+);
 
-test("a signal stops a producer that is waiting for input, and earlier lines are written", async () => {
-  const broker = await started("--memory", "--port", "0");
-  const at = ["--bootstrap-server", `localhost:${broker.port}`];
-  const child = naru("produce", "typed", "--json", ...at);
-  child.write("one\n");
-  // Wait until a consumer can read the record.
-  const read = ["consume", "typed", "--from-beginning", "--max-messages", "1", ...at];
-  while ((await finished(read)).output !== "one\n");
-  child.signal("SIGINT");
-  const { code } = await child.exited;
-  assert.equal(code, 0);
-  assert.match(child.output, /"topic":"typed","records":1,/);
-  await stopped(broker, "SIGTERM");
-});
+test(
+  "a signal stops a producer that is waiting for input, and earlier lines are written",
+  slow,
+  async () => {
+    const broker = await started("--memory", "--port", "0");
+    const at = ["--bootstrap-server", `localhost:${broker.port}`];
+    const child = naru("produce", "typed", "--json", ...at);
+    child.write("one\n");
+    // Wait until a consumer can read the record.
+    const read = ["consume", "typed", "--from-beginning", "--max-messages", "1", ...at];
+    while ((await finished(read)).output !== "one\n");
+    child.signal("SIGINT");
+    const { code } = await child.exited;
+    assert.equal(code, 0);
+    assert.match(child.output, /"topic":"typed","records":1,/);
+    await stopped(broker, "SIGTERM");
+  },
+);
 
-test("a consumer retries while its broker restarts, and then resumes", async () => {
+test("a consumer retries while its broker restarts, and then resumes", slow, async () => {
   const first = await started("--data-dir", "again", "--port", "0");
   const at = ["--bootstrap-server", `localhost:${first.port}`];
   await finished(["produce", "t", ...at], "one\n");

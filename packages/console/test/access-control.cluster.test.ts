@@ -11,6 +11,7 @@ import { silentLogger } from "@naru/runtime";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import { SchemaRegistryClient } from "@naru/schema-registry/serdes";
 import { ConsoleClient } from "@naru/harness/console/console-client";
+import { slow } from "@naru/harness/test-size";
 
 const broker = await startBroker({
   memory: true,
@@ -108,68 +109,75 @@ test("a monitor reports the ACLs that it lacks, and shows the groups that it can
   ]);
 });
 
-test("a Kafka user's ACLs restrict all reads and changes, including lag and history", async () => {
-  // With DESCRIBE on the cluster, ListGroups returns every group to alice.
-  await admin.createAcls([
-    {
-      principal: "User:alice",
-      host: "*",
-      operation: "describe",
-      permissionType: "allow",
-      resourceType: "cluster",
-      resourceName: "kafka-cluster",
-      patternType: "literal",
-    },
-  ]);
-  const { bootstrapServers } = broker;
-  await using running = await start({
-    logIn: (username, password) => ({
-      bootstrapServers,
-      sasl: { mechanism: "SCRAM-SHA-512", username, password },
-    }),
-  });
-  const page = new ConsoleClient(running.url);
-  assert.equal((await page.post("logIn", { user: "alice", password: "wrong" })).status, 401);
-  assert.equal((await page.get("/metrics")).status, 401);
-  await page.logIn("alice", "wonderland");
-  const seen = [
-    "/api/overview",
-    "/api/topics?limit=9",
-    "/api/topic?topic=orders",
-    "/api/group?group=billing",
-    "/v3/kafka/default/consumer/billing/lag",
-  ];
-  const scrape = fetch(`${running.url}/metrics`, {
-    headers: { authorization: `Basic ${btoa("alice:wonderland")}` },
-  });
-  for (const response of await Promise.all([scrape, ...seen.map((path) => page.get(path))])) {
-    const text = await response.text();
-    assert.ok(
-      response.ok && text.includes("orders") && !text.includes("secret"),
-      `${response.url}: ${text}`,
+test(
+  "a Kafka user's ACLs restrict all reads and changes, including lag and history",
+  slow,
+  async () => {
+    // With DESCRIBE on the cluster, ListGroups returns every group to alice.
+    await admin.createAcls([
+      {
+        principal: "User:alice",
+        host: "*",
+        operation: "describe",
+        permissionType: "allow",
+        resourceType: "cluster",
+        resourceName: "kafka-cluster",
+        patternType: "literal",
+      },
+    ]);
+    const { bootstrapServers } = broker;
+    await using running = await start({
+      logIn: (username, password) => ({
+        bootstrapServers,
+        sasl: { mechanism: "SCRAM-SHA-512", username, password },
+      }),
+    });
+    const page = new ConsoleClient(running.url);
+    assert.equal((await page.post("logIn", { user: "alice", password: "wrong" })).status, 401);
+    assert.equal((await page.get("/metrics")).status, 401);
+    await page.logIn("alice", "wonderland");
+    const seen = [
+      "/api/overview",
+      "/api/topics?limit=9",
+      "/api/topic?topic=orders",
+      "/api/group?group=billing",
+      "/v3/kafka/default/consumer/billing/lag",
+    ];
+    const scrape = fetch(`${running.url}/metrics`, {
+      headers: { authorization: `Basic ${btoa("alice:wonderland")}` },
+    });
+    for (const response of await Promise.all([scrape, ...seen.map((path) => page.get(path))])) {
+      const text = await response.text();
+      assert.ok(
+        response.ok && text.includes("orders") && !text.includes("secret"),
+        `${response.url}: ${text}`,
+      );
+    }
+    assert.equal((await page.ask("group", { group: "billing" })).lag, 2);
+    const histories = {
+      "billing&topic=orders": 200,
+      billing: 403,
+      "billing&topic=secret-topic": 403,
+      "secret-group&topic=orders": 404,
+    };
+    for (const [asked, status] of Object.entries(histories))
+      assert.equal((await page.get(`/api/history?spanMs=1&group=${asked}`)).status, status, asked);
+    assert.deepEqual((await page.search({ topic: "orders" })).values, ["x"]);
+    assert.match((await page.search({ topic: "prices" })).said, /requires READ on topic prices/);
+    assert.match(
+      await (await page.post("produce", { topic: "orders" })).text(),
+      /requires WRITE on topic orders/,
     );
-  }
-  assert.equal((await page.ask("group", { group: "billing" })).lag, 2);
-  const histories = {
-    "billing&topic=orders": 200,
-    billing: 403,
-    "billing&topic=secret-topic": 403,
-    "secret-group&topic=orders": 404,
-  };
-  for (const [asked, status] of Object.entries(histories))
-    assert.equal((await page.get(`/api/history?spanMs=1&group=${asked}`)).status, status, asked);
-  assert.deepEqual((await page.search({ topic: "orders" })).values, ["x"]);
-  assert.match((await page.search({ topic: "prices" })).said, /requires READ on topic prices/);
-  assert.match(
-    await (await page.post("produce", { topic: "orders" })).text(),
-    /requires WRITE on topic orders/,
-  );
-  assert.equal((await page.post("deleteTopic", { topic: "orders", typed: "orders" })).status, 403);
-  for (const name of ["emptyTopic", "deleteGroup"]) {
-    const response = await page.post(name, { topic: "orders", group: "orders", typed: "orders" });
-    assert.match(await response.text(), /requires DELETE on (topic|group) orders/);
-  }
-});
+    assert.equal(
+      (await page.post("deleteTopic", { topic: "orders", typed: "orders" })).status,
+      403,
+    );
+    for (const name of ["emptyTopic", "deleteGroup"]) {
+      const response = await page.post(name, { topic: "orders", group: "orders", typed: "orders" });
+      assert.match(await response.text(), /requires DELETE on (topic|group) orders/);
+    }
+  },
+);
 
 test("a Kafka user sees only the subjects of topics that they may describe", async () => {
   await using server = await startSchemaRegistry({

@@ -46,7 +46,7 @@ test("the default export of a module is called on a thread, with the whole recor
   assert.deepEqual(await failuresOf("plain"), ["RangeError: on a thread: k 5 1 0; undefined"]);
 });
 
-test("a listener in a share group also calls the module on a thread", async () => {
+test("a listener in a share group also calls the module on a thread", slow, async () => {
   assert.deepEqual(await failuresOf("share", { groupType: "share" }), [
     "RangeError: on a thread: k 5 1 0; undefined",
   ]);

@@ -8,6 +8,7 @@ import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { KafkaStreams, StreamsBuilder } from "@naru/streams";
 import { RunningProcess } from "@naru/harness/processes";
+import { slow } from "@naru/harness/test-size";
 import { builder, counts, lines, wordCounts } from "./usage/word-count.ts";
 import { listOf } from "./test-cluster.ts";
 
@@ -52,7 +53,7 @@ async function life(
   return [count, streams.metrics()["restore-total"]];
 }
 
-test("an on-disk store across restarts", async (context) => {
+test("an on-disk store across restarts", slow, async (context) => {
   await context.test("a restart restores only the records after the checkpoint", async () => {
     // Two spaces produce an empty key.
     assert.deepEqual(await life("é  Kafka"), [null, 0]);

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { withShop } from "./shop.fixture.ts";
 
 test("an injected disk failure stops a broker, heal() restarts it, and the cluster still closes without error", () =>
@@ -24,7 +25,7 @@ test("disconnecting the brokers from the clients blocks sends, even after a node
     await ordering;
   }));
 
-test("the cluster state comes from brokers that can reach the controller", () =>
+test("the cluster state comes from brokers that can reach the controller", slow, () =>
   withShop({}, async ({ cluster, untilLedBy }) => {
     cluster.disconnect([1], ["controller"]);
     await untilLedBy(2);
@@ -34,7 +35,8 @@ test("the cluster state comes from brokers that can reach the controller", () =>
       cluster.until(() => false, { timeoutMs: 100 }),
       /orders-0: leader 2.*1 cut off from controller/s,
     );
-  }));
+  }),
+);
 
 test("a controller that was paused for longer than the session timeout fences no broker", () =>
   withShop({}, async ({ cluster, kafka }) => {

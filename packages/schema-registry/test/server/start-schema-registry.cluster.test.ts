@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { startBroker } from "@naru/broker";
+import { slow } from "@naru/harness/test-size";
 import { startSchemaRegistry } from "../../src/index.ts";
 
 const broker = await startBroker({ memory: true });
@@ -19,7 +20,7 @@ async function register(
   return (await response.json()) as { message: string };
 }
 
-test("a pattern that backtracks is interrupted, and the registry keeps serving", async () => {
+test("a pattern that backtracks is interrupted, and the registry keeps serving", slow, async () => {
   await using registry = await startSchemaRegistry({ bootstrapServers });
   await register(registry.url, { properties: { [`${"a".repeat(60)}b`]: {} } });
   const { message } = await register(registry.url, { patternProperties: { "^(a+)+$": false } });
