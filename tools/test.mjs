@@ -3,14 +3,14 @@ import { setMaxListeners } from "node:events";
 import * as os from "node:os";
 import { parseArgs } from "node:util";
 import { Report } from "./test-runner/report.ts";
-import { dependsOnSize, findTestFiles, kindOf, kinds } from "./test-runner/test-files.ts";
+import { dependsOnSize, findTestFiles, isSlow, kindOf, kinds } from "./test-runner/test-files.ts";
 import { runJob } from "./test-runner/test-process.ts";
 
 const USAGE = `Usage: node tools/test.mjs [quick] [cluster] [slow] [options]
 
   quick        *.test.ts: no ports, real clock or changes to global state
   cluster      *.cluster.test.ts: real loopback sockets, files and processes
-  slow         *.slow.test.ts, and the other files that depend on the test size
+  slow         *.slow.test.ts, *.slow.cluster.test.ts, and the files that depend on the test size
 
   --only PATH  Runs only the tests in this file or directory. Can be repeated
   --size SIZE  small, medium or large. Default: NARU_TEST_SIZE, or small (medium with "slow")
@@ -54,7 +54,8 @@ function parseCommandLine() {
 
 function selectFiles(requested, only) {
   const isRequested = (file) =>
-    requested.includes(kindOf(file)) || (requested.includes("slow") && dependsOnSize(file));
+    requested.includes(isSlow(file) ? "slow" : kindOf(file)) ||
+    (requested.includes("slow") && dependsOnSize(file));
   if (only === undefined) return DIRECTORIES.flatMap(findTestFiles).filter(isRequested);
 
   const files = only.flatMap((target) => {

@@ -10,6 +10,11 @@ export function kindOf(file: string): Kind {
   return file.endsWith(".cluster.test.ts") ? "cluster" : "quick";
 }
 
+/** Returns whether `npm test` omits a file. Loading the broker alone takes a process a second. */
+export function isSlow(file: string): boolean {
+  return /\.slow(\.cluster)?\.test\.ts$/.test(file);
+}
+
 /** Returns the test files at or below a path. */
 export function findTestFiles(target: string): string[] {
   const stats = fs.statSync(target, { throwIfNoEntry: false });

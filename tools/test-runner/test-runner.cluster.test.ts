@@ -103,10 +103,11 @@ test("the slow tier also runs the files that depend on the size, at the medium s
     "sized.test.ts": `import { cases } from "./cases.ts"; for (const _ of cases) test("case");`,
     "plain.test.ts": `test("plain");`,
     "long.slow.test.ts": `test("long");`,
+    "long.slow.cluster.test.ts": `test("long");`,
   };
 
-  assert.match(runTests(files, "quick").stdout, /\n2 passed, 0 failed\n$/);
-  assert.match(runTests(files, "slow").stdout, /\n4 passed, 0 failed\n$/);
+  assert.match(runTests(files, "quick", "cluster").stdout, /\n2 passed, 0 failed\n$/);
+  assert.match(runTests(files, "slow").stdout, /\n5 passed, 0 failed\n$/);
 });
 
 test("an invalid selection is rejected, and a run without a passing test fails", slow, () => {
