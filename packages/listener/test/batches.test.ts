@@ -164,3 +164,19 @@ for (const [verb, modify] of Object.entries(modifications)) {
       }));
   }
 }
+
+test("a handler may drain its messages after batch.fail", () =>
+  besideBroker(1, async (sim, kafka) => {
+    const listeners = new KafkaListeners(kafka);
+    const calls: string[] = [];
+    listeners.listen("t", { groupId: "g", batch: true, consumer }, (messages, batch) => {
+      if (calls.length === 0) batch.fail(3, new Error("deadlock"));
+      calls.push((messages as string[]).splice(0).join(""));
+    });
+
+    await sendNumbers(kafka, 4);
+    await listeners.start();
+    await sim.clock.after(5_000);
+
+    assert.deepEqual(calls, ["0123", "3"]);
+  }));

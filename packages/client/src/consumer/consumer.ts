@@ -8,6 +8,7 @@ import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { PartitionRecords } from "./assignment.ts";
 import { READER, type AssignmentReader } from "./assignment-reader.ts";
+import { endsOf } from "./batch-ends.ts";
 import type { ConsumerBatch, ConsumerOrigin } from "./consumer-batch.ts";
 import { serdesOf, subscriptionOf, type ConsumerOptions, type Topics } from "./consumer-options.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
@@ -464,7 +465,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
       groupMetadata: () => this.groupMetadata(),
       giveBack: () => assignment.unprocessed.rewind(),
       committed: () => {
-        partition.commitFloor = records.at(-1)!.offset + 1;
+        partition.commitFloor = endsOf(records).last!.offset + 1;
         partition.doneUpTo(partition.commitFloor);
       },
     };

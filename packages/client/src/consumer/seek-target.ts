@@ -1,4 +1,5 @@
 import { TOPIC_ID } from "../records/record-data.ts";
+import { endsOf } from "./batch-ends.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
 /** A seek target: a consumed record or batch, or an offset. */
@@ -8,7 +9,7 @@ export type Place =
 
 /** Returns the offset to seek to. Throws a RangeError for an invalid offset. */
 export function firstOffsetOf(place: Place): number {
-  const offset = "records" in place ? (place.records[0]?.offset ?? 0) : place.offset;
+  const offset = "records" in place ? (endsOf(place.records).first?.offset ?? 0) : place.offset;
   if (Number.isSafeInteger(offset) && offset >= 0) return offset;
   throw new RangeError(
     `${place.topic}-${place.partition}: the offset is ${offset} of type ` +
@@ -19,12 +20,12 @@ export function firstOffsetOf(place: Place): number {
 
 /** Returns the offset of the last record that a commit covers. */
 export function lastOffsetOf(place: Place): number {
-  return "records" in place ? (place.records.at(-1)?.offset ?? -1) : place.offset;
+  return "records" in place ? (endsOf(place.records).last?.offset ?? -1) : place.offset;
 }
 
 /** Returns false for a record or batch that was read from an earlier topic of the same name. */
 export function isOfTopic(place: Place, topicId: string | undefined): boolean {
-  const record = "records" in place ? (place.records[0] ?? {}) : place;
+  const record = "records" in place ? (endsOf(place.records).first ?? {}) : place;
   const readId: unknown = Reflect.get(record, TOPIC_ID);
   return readId === undefined || topicId === undefined || readId === topicId;
 }

@@ -1,3 +1,4 @@
+import { endsOf } from "../consumer/batch-ends.ts";
 import type { ConsumerBatch } from "../consumer/consumer-batch.ts";
 import type { OffsetToCommit } from "../consumer/group/group-member.ts";
 import type { ConsumerRecord } from "../records/consumer-record.ts";
@@ -23,6 +24,6 @@ export function batchOffsets({
         "its enableAutoCommit to false.",
     );
   }
-  const { offset, leaderEpoch } = records.at(-1)!;
+  const { offset, leaderEpoch } = endsOf(records).last!;
   return [{ topic, partition, offset: offset + 1, leaderEpoch }];
 }

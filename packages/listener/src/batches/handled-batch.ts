@@ -44,26 +44,19 @@ export class HandledBatch implements ListenerBatch {
       );
     }
 
-    if (this.failures.size === 0) this.#checkArrays();
+    this.#isModified ||= this.#arrays.some(
+      ({ given, original }) => given.length !== length || !Object.is(given[index], original[index]),
+    );
     this.failures.set(index, error);
   }
 
   /** Called when the handler has returned. Later calls to `fail` throw. */
   end(): void {
     this.#isOver = true;
-    if (this.failures.size > 0) this.#checkArrays();
   }
 
   /** Whether an index passed to `fail` may refer to either the original or a modified array. */
   get hasAmbiguousFailures(): boolean {
     return this.#isModified && this.#recordCount > 1;
-  }
-
-  #checkArrays(): void {
-    this.#isModified ||= this.#arrays.some(
-      ({ given, original }) =>
-        given.length !== original.length ||
-        original.some((each, index) => !Object.is(each, given[index])),
-    );
   }
 }
