@@ -8,6 +8,7 @@ import {
 } from "@naru/runtime";
 import { ConnectionError, isConnectionError, ProtocolError } from "@naru/protocol";
 import { describeClusterCall } from "@naru/protocol/messages/describe-cluster";
+import { ErrorReporter } from "../error-reporter.ts";
 import { defaultRetryPolicy, withRetries, type RetryOptions, type RetryPolicy } from "../retry.ts";
 import { parseBootstrapServers } from "./bootstrap-servers.ts";
 import { clusterViewOf, isUnsettled, type ClusterView, type TopicView } from "./cluster-view.ts";
@@ -84,6 +85,8 @@ export class Cluster {
   /** Producers and consumers that are still open. They are closed with their `Kafka`. */
   readonly clients = new Set<Closable>();
   readonly testHooks: TestHooks;
+  /** Shared by all admin calls, so that they log an outage once. */
+  readonly adminOutages: ErrorReporter;
   #bootstrap: readonly BrokerAddress[];
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
   readonly #usesControllers: boolean;
@@ -101,6 +104,7 @@ export class Cluster {
     const { runtime, retry = defaultRetryPolicy } = options;
     this.runtime = runtime;
     this.logger = options.logger ?? silentLogger;
+    this.adminOutages = new ErrorReporter(this.logger, "admin", runtime.clock);
     this.retry = retry;
     this.testHooks = new TestHooks(runtime.clock);
     this.requestTimeoutMs = options.requestTimeoutMs ?? defaults.requestTimeoutMs;

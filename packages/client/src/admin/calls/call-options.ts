@@ -1,6 +1,8 @@
 import { TimeoutError } from "@naru/protocol";
 import { messageOf, scheduleExpiry } from "@naru/runtime";
 import type { Cluster } from "../../cluster/cluster.ts";
+import { GRACE_MS } from "../../error-reporter.ts";
+import { isRetriable } from "../../retry.ts";
 
 /** Options accepted by every `Admin` call. */
 export interface AdminCallOptions {
@@ -26,7 +28,8 @@ export function requestTimeoutMs(
 
 /**
  * Runs `attempt` and retries it after retriable errors. Rejects on timeout or abort, even while a
- * request is in flight. `what` is the prefix of the timeout error's message.
+ * request is in flight. `what` is the prefix of the timeout error's message. A call that is still
+ * retried after the grace period logs an outage.
  */
 export async function withOptions<T>(
   cluster: Cluster,
@@ -41,12 +44,16 @@ export async function withOptions<T>(
   signal?.addEventListener("abort", end, { once: true });
 
   let cause: unknown;
+  const { adminOutages, runtime } = cluster;
+  const reportAtMs = runtime.clock.monotonicMs() + GRACE_MS;
   const recorded = (): Promise<T> =>
     attempt().catch((error: unknown) => {
       cause = error;
+      const isRetried = isRetriable(error) && !ended.signal.aborted;
+      if (isRetried && runtime.clock.monotonicMs() >= reportAtMs) adminOutages.failed(error, what);
       throw error;
     });
-  const timer = scheduleExpiry(cluster.runtime.clock, timeoutMs, () => {
+  const timer = scheduleExpiry(runtime.clock, timeoutMs, () => {
     const last = cause === undefined ? "" : ` Last error: ${messageOf(cause)}`;
     ended.abort(new TimeoutError(`${what}: timed out after ${timeoutMs} ms.${last}`, { cause }));
   });
@@ -56,7 +63,9 @@ export async function withOptions<T>(
   });
   try {
     const done = cluster.withRetries(what, recorded, { signal: ended.signal, timeoutMs });
-    return await Promise.race([done, isEnded]);
+    const result = await Promise.race([done, isEnded]);
+    adminOutages.recovered(what);
+    return result;
   } finally {
     timer.cancel();
     signal?.removeEventListener("abort", end);
