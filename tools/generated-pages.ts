@@ -43,6 +43,10 @@ export const generatedPages: readonly GeneratedPage[] = [
     render: async () => (await errorsPage()).errorsPage(),
   },
   {
+    path: "docs/reference/warnings.md",
+    render: async () => (await import("./warnings-page/warnings-page.ts")).warningsPage(),
+  },
+  {
     path: "docs/reference/error-handling.md",
     render: async () => (await import("./error-handling-page.ts")).errorHandlingPage(),
   },

@@ -24,4 +24,5 @@ test("the database lookup of the streams guide prints the output that it documen
 
   assert.equal(run.status, 0, run.stderr);
   assert.equal(run.stdout, expected);
+  assert.doesNotMatch(run.stderr, /WARN|NARU_/);
 });

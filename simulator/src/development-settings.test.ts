@@ -137,7 +137,8 @@ for (const protocol of ["classic", "consumer"] as const) {
         const warnings: string[] = [];
         const group = groupOn(sim, kafka, protocol, {
           ...silentLogger,
-          warn: (line) => warnings.push(line),
+          // A spare member of the consumer protocol is in the same state, and must not warn.
+          [protocol === "classic" ? "warn" : "info"]: (line: string) => warnings.push(line),
         });
         await group.start("killed", {}, 11_000);
         group.kill("killed");

@@ -87,7 +87,7 @@ test("a start reports a static setting that a dynamic value overrides", async ()
   assert.equal(await run(idle, { "log.retention.hours": "1" }), "");
   assert.match(
     await run(idle, { "log.retention.hours": "720" }),
-    /^log.retention.hours has no effect.* --entity-name 1 --delete-config log.retention.ms$/,
+    /^log.retention.hours has no effect.* --entity-name 1 --delete-config log.retention.ms \[/,
   );
 });
 

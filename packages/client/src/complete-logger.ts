@@ -1,4 +1,4 @@
-import type { Logger, LogLevel } from "@naru/runtime";
+import { advise, type Logger, type LogLevel } from "@naru/runtime";
 
 const levels: readonly LogLevel[] = ["error", "warn", "info", "debug"];
 
@@ -11,7 +11,11 @@ export function completeLogger(logger: Logger, fallback: Logger): Logger {
   if (levels.every(has)) return logger;
 
   if (!has("warn"))
-    fallback.warn("Kafka options: logger has no warn method, so warnings are written to stderr.");
+    advise(
+      { logger: fallback },
+      "NARU_INCOMPLETE_LOGGER",
+      "Kafka options: logger has no warn method, so warnings are written to stderr.",
+    );
 
   const method = (level: LogLevel) => (message: string) =>
     (has(level) ? logger : fallback)[level](message);

@@ -1,6 +1,6 @@
 import { readOptions } from "@naru/config";
 import type { SaslOptions } from "@naru/connection";
-import type { Logger, Runtime, TlsOptions } from "@naru/runtime";
+import { advise, type Logger, type Runtime, type TlsOptions } from "@naru/runtime";
 import { nodeRuntime, stderrLogger } from "@naru/runtime/node";
 import { Cluster, type ClusterOptions } from "./cluster/cluster.ts";
 import { completeLogger } from "./complete-logger.ts";
@@ -50,6 +50,6 @@ export function clusterOf(
     tls: ssl === true ? {} : ssl === false ? undefined : ssl,
     sasl,
   });
-  for (const note of notes) cluster.logger.warn(note);
+  for (const note of notes) advise(cluster, "NARU_CONFIGURATION", note);
   return cluster;
 }

@@ -184,7 +184,7 @@ for (const autoCommit of [true, false]) {
     }));
 }
 
-test("a reset to the latest offset warns that fromBeginning overrides it", () =>
+test("resetOffsets logs no warning", () =>
   inWorld(async (world) => {
     const lines: string[] = [];
     const kafka = world.newKafka({
@@ -195,5 +195,5 @@ test("a reset to the latest offset warns that fromBeginning overrides it", () =>
     for (const earliest of [true, false])
       await kafka.admin().resetOffsets({ groupId, topic, earliest });
 
-    assert.match(lines.join("\n"), /^Offset -1 .*fromBeginning.*resolveOffsets.*$/);
+    assert.deepEqual(lines, []);
   }));

@@ -97,3 +97,18 @@ test("only a hung handler is reported, once, and again when a rebalance abandons
     assert.match(warnings[1]!, /^orders-0@2 Abandoned .*revoked/);
   }),
 );
+
+test("long jobs are reported once, and a later job that hangs is still reported", slow, () =>
+  inWorld(async (world) => {
+    const { consumer, warnings } = await subscribed(world);
+    await consumer.run({
+      eachMessage: ({ message }) => world.clock.after(message.offset === "3" ? 200_000 : 40_000),
+    });
+
+    await world.clock.after(330_000);
+    assert.deepEqual(
+      warnings.map((line) => line.split(" ")[0]),
+      ["orders-0@0", "orders-0@3"],
+    );
+  }),
+);

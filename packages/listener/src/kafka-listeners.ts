@@ -1,4 +1,5 @@
 import type { Kafka, Topic } from "@naru/client";
+import { advise } from "@naru/runtime";
 import { declaredListeners, type HandlerOf } from "./decorators/declared-listeners.ts";
 import { HandlerScope } from "./delivery/handler-scope.ts";
 import { Listener } from "./listener.ts";
@@ -55,7 +56,9 @@ export class KafkaListeners implements AsyncDisposable {
     });
 
     if ("groupId" in options && settings.groupId === undefined) {
-      this.#kafka.logger.warn(
+      advise(
+        this.#kafka,
+        "NARU_GROUP_ID_UNDEFINED",
         `listener '${settings.id}': groupId is undefined, so the listener commits no offsets ` +
           "and by default rereads its topics at every start. If groupId comes from an " +
           "environment variable, load the variable before the listener's file is imported. " +

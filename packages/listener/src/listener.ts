@@ -10,6 +10,7 @@ import { ListenerContainer, type Container } from "./delivery/listener-container
 import { RetryInPlace } from "./delivery/retry-in-place.ts";
 import type { Call } from "./delivery/attempts.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
+import { listenerLogger } from "./listener-logger.ts";
 import type { ListenerState } from "./listener-state.ts";
 import { RecordProcessing, type Work } from "./record-processing.ts";
 import { RetryContainers } from "./retry-topics/retry-containers.ts";
@@ -48,7 +49,7 @@ export class Listener {
     scope: HandlerScope,
   ) {
     const { topics, consumer, groupId, batch: isBatch = false } = settings;
-    const { logger } = kafka;
+    const logger = listenerLogger(kafka.logger, settings.id);
     const { clock } = kafka.runtime;
     const events = new Emitter<ListenerEvents>(logger, (callback) => scope.run(callback));
 
@@ -56,7 +57,7 @@ export class Listener {
     this.#kafka = kafka;
     this.#events = events;
     this.#scope = scope;
-    this.#processing = new RecordProcessing(kafka, settings);
+    this.#processing = new RecordProcessing(kafka, settings, logger);
     this.#monitor = new ListenerMonitor({
       clock,
       logger,
@@ -70,6 +71,7 @@ export class Listener {
       ...limitsOf(settings),
       name: settings.id,
       kafka,
+      logger,
       consumer: { ...consumer, groupId, topics: topics.pattern ?? topics.names },
       isBatch,
       transactions: this.#processing.transactions,
@@ -101,7 +103,7 @@ export class Listener {
             instrument,
             processing: this.#processing,
           });
-    const policy = this.#retries?.policy ?? retryInPlace(kafka, settings, events);
+    const policy = this.#retries?.policy ?? retryInPlace(container, settings);
 
     const work = { call, isBatch, policy };
     this.#source = this.#createSource(
@@ -293,22 +295,28 @@ function topicPartitionOf({ topic, partition }: TopicPartition): TopicPartition 
 
 /** Creates the failure policy of a listener without retry topics. */
 function retryInPlace(
-  { logger, runtime: { clock, random } }: Kafka,
+  { kafka, logger, events }: Pick<ContainerOptions, "kafka" | "logger" | "events">,
   { retry, groupType }: ListenerSettings,
-  events: Emitter<ListenerEvents>,
 ): RetryInPlace {
+  const { clock, random } = kafka.runtime;
   // A share group cannot stop a partition at a rejected record. Any limit makes it skip one.
   const attempts = groupType === "share" ? (retry?.attempts ?? Infinity) : retry?.attempts;
   return new RetryInPlace({ attempts, backoff: retry?.backoff, clock, random, logger, events });
 }
 
-type Limit = "concurrency" | "ordering" | "commitIntervalMs" | "maxBufferedBytes";
+type Limit = "concurrency" | "ordering" | "commitIntervalMs" | "maxBufferedBytes" | "memoryShare";
 
 function limitsOf(settings: ListenerSettings): Pick<ContainerOptions, Limit> {
   const { concurrency, ordering, commitIntervalMs, maxBufferedBytes, retryableTopic } = settings;
   // The other half of the buffer is for the retry and dead-letter topics.
-  const share = retryableTopic === undefined ? 1 : 0.5;
-  return { concurrency, ordering, commitIntervalMs, maxBufferedBytes: maxBufferedBytes * share };
+  const memoryShare = retryableTopic === undefined ? 1 : 0.5;
+  return {
+    concurrency,
+    ordering,
+    commitIntervalMs,
+    maxBufferedBytes: maxBufferedBytes * memoryShare,
+    memoryShare,
+  };
 }
 
 /** Returns the topics that have serdes, by name. Retry topics use the serdes of their source. */
@@ -321,10 +329,10 @@ function typedTopics({ topics, retryableTopic }: ListenerSettings): Map<string, 
 
 /** Wraps a handler so that its result or error is sent to the requester as a reply. */
 function withReplies(
-  { kafka, events }: Pick<ContainerOptions, "kafka" | "events">,
+  { kafka, logger, events }: Pick<ContainerOptions, "kafka" | "logger" | "events">,
   work: Work,
   options: PayloadOptions,
 ): Work {
-  const replier = new Replier(kafka, events);
+  const replier = new Replier(kafka, logger, events);
   return { call: replier.replying(work.call, options), isBatch: work.isBatch, policy: replier };
 }

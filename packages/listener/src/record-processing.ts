@@ -1,4 +1,5 @@
 import type { Kafka } from "@naru/client";
+import type { Logger } from "@naru/runtime";
 import { batchAttempts } from "./batches/batch-attempts.ts";
 import { ForwardingWriter } from "./delivery/forwarding-writer.ts";
 import type { RecordsCall } from "./delivery/failed-records.ts";
@@ -22,34 +23,43 @@ export class RecordProcessing {
   /** undefined without `transactional`. */
   readonly transactions: ListenerTransactions | undefined;
   readonly #kafka: Kafka;
+  readonly #logger: Logger;
   readonly #forwarder: ForwardingWriter;
 
-  constructor(kafka: Kafka, settings: ListenerSettings) {
+  constructor(kafka: Kafka, settings: ListenerSettings, logger: Logger) {
     const { transactional, transactionIdPrefix, groupId = "", handlerTimeoutMs = 0 } = settings;
     this.#kafka = kafka;
+    this.#logger = logger;
     this.transactions =
       transactional === true
         ? new ListenerTransactions({
             kafka,
+            logger,
             idPrefix: transactionIdPrefix ?? groupId,
             handlerTimeoutMs,
           })
         : undefined;
-    this.#forwarder = new ForwardingWriter(kafka);
+    this.#forwarder = new ForwardingWriter(kafka, logger);
   }
 
   create(work: Work): Process {
     const { transactions } = this;
     if (transactions === undefined) return this.createPlain(work);
 
-    const { call: handle, policy } = withSerdeOutages(work, this.#kafka);
+    const { call: handle, policy } = withSerdeOutages(work, this.#kafka, this.#logger);
     const call = work.isBatch ? (handle as RecordsCall) : asRecordsCall(handle);
-    return new TransactionalAttempts({ kafka: this.#kafka, call, policy, transactions }).process;
+    return new TransactionalAttempts({
+      kafka: this.#kafka,
+      logger: this.#logger,
+      call,
+      policy,
+      transactions,
+    }).process;
   }
 
   /** Creates a processing function that uses no transactions. */
   createPlain(work: Work): PlainProcess {
-    const { call, policy } = withSerdeOutages(work, this.#kafka);
+    const { call, policy } = withSerdeOutages(work, this.#kafka, this.#logger);
     return work.isBatch
       ? batchAttempts(call as RecordsCall, policy, this.#forwarder)
       : recordAttempts(call, policy, this.#forwarder);

@@ -2,14 +2,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Consumer, Kafka } from "@naru/client";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
+import { silentLogger } from "@naru/runtime";
 
 const [PARTITIONS, RECORDS, VALUE_BYTES] = [30, 20, 4_000];
 const QUIET = PARTITIONS;
 
-async function catchUp(kafka: Kafka, { concurrency = 1, handlerMs = 0, fetchMaxBytes = 375_000 }) {
+async function catchUp(
+  kafka: Kafka,
+  { concurrency = 1, handlerMs = 0, fetchMaxBytes = 375_000, maxBufferedBytes = 1_000_000 },
+) {
   const value = "x".repeat(VALUE_BYTES);
   const record = (_: unknown, at: number) => ({ topic: "t", partition: at % PARTITIONS, value });
   await kafka
@@ -19,7 +23,7 @@ async function catchUp(kafka: Kafka, { concurrency = 1, handlerMs = 0, fetchMaxB
   const created = test.mock.method(kafka, "consumer");
   const started: number[] = [];
   const consumer = { autoOffsetReset: "earliest", fetchMaxBytes } as const;
-  const options = { groupId: "g", concurrency, maxBufferedBytes: 1_000_000, consumer };
+  const options = { groupId: "g", concurrency, maxBufferedBytes, consumer };
   await new KafkaListeners(kafka)
     .listen("t", options, (_, { partition }) => {
       started.push(partition);
@@ -77,3 +81,38 @@ test("a larger fetchMaxBytes raises a listener's budget", () =>
     assert.equal(started.length, PARTITIONS * RECORDS);
     assert.ok(downloadRatio() > 1 && downloadRatio() < 1.1, `${downloadRatio()}`);
   }));
+
+test("a live partition with a burst of batches does not wait behind the backlogs", slow, () =>
+  besideBroker(PARTITIONS + 1, async (sim, kafka) => {
+    const { started } = await catchUp(kafka, { concurrency: 4, handlerMs: 400 });
+    await sim.clock.after(3_000);
+    const record = { topic: "t", partition: QUIET, value: "x".repeat(70_000) };
+    await kafka.producer().send([record, record, record, record]);
+
+    await sim.clock.after(12_000);
+    assert.equal(started.filter((partition) => partition === QUIET).length, 4);
+  }),
+);
+
+test(
+  "a listener that fetches records repeatedly names a maxBufferedBytes that ends it",
+  slow,
+  async () => {
+    const warnings: string[] = [];
+    const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
+    const ratios: number[] = [];
+    const run = (maxBufferedBytes: number) =>
+      besideBroker(PARTITIONS, async (sim) => {
+        const options = { concurrency: PARTITIONS, handlerMs: 100, maxBufferedBytes };
+        const { downloadRatio } = await catchUp(clientOn(sim.node("app"), logger), options);
+        await sim.clock.after(10_000);
+        ratios.push(downloadRatio());
+      });
+
+    await run(1_000_000);
+    await run(Number(/^listener g: .*maxBufferedBytes to (\d+)/.exec(warnings.join())![1]));
+
+    assert.equal(warnings.length, 1);
+    assert.ok(ratios[0]! > 1.5 && ratios[1]! < 1.1, ratios.join());
+  },
+);

@@ -65,6 +65,6 @@ for (const [text, options, failure] of sample(failures)) {
     });
 
     const own = lines.filter((line) => line.startsWith("listener") && !line.includes("Invalid."));
-    assert.match(own.join("\n"), new RegExp(`^.*${text}.*\n.*recovered\\.$`));
+    assert.match(own.join("\n"), new RegExp(`^.*${text}.*\n.*recovered\\..*$`));
   });
 }

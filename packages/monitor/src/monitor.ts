@@ -1,6 +1,6 @@
 import { OutageLog, type Cluster } from "@naru/client/tools";
 import { isConnectionError } from "@naru/protocol";
-import { deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
+import { advise, deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
 import type { GroupLag, LagHistory, MonitorStatus } from "./findings.ts";
 import { groupFilter } from "./group-patterns.ts";
@@ -15,6 +15,8 @@ import { warningTexts } from "./messages.ts";
 
 const HISTORY_ROWS_PER_TURN = 400;
 const NOTICES_REMEMBERED = 1_000;
+/** The other notices report outages and damage. */
+const ADVISORY_NOTICES = new Set(["denied", "noCommitTimes", "noSqlite"]);
 
 /** External dependencies of a monitor, supplied by `startMonitor`. */
 export interface MonitorParts {
@@ -189,7 +191,7 @@ export class Monitor implements AsyncDisposable {
       skippedGroupCount: this.#watched.skipped.size,
       ...(groupLimit && { groupLimit }),
     };
-    for (const text of warningTexts(this.#status)) this.#warnOnce(text);
+    this.#logNotices(this.#status);
     this.#parts.afterLook(this.view(), this.#closing.signal);
   }
 
@@ -235,6 +237,16 @@ export class Monitor implements AsyncDisposable {
     this.#history?.close();
     this.#history = this.#parts.openHistory(clusterId);
     this.#alerting.attachHistory(this.#history);
+  }
+
+  #logNotices(status: MonitorStatus): void {
+    const notices = status.notices.filter(({ kind }) => ADVISORY_NOTICES.has(kind));
+    const advice = warningTexts({ ...status, notices });
+
+    for (const text of warningTexts(status)) {
+      if (advice.includes(text)) advise(this, "NARU_MONITOR_INCOMPLETE", text, { subject: text });
+      else this.#warnOnce(text);
+    }
   }
 
   #warnOnce(text: string): void {

@@ -1,9 +1,10 @@
+import { advise, type Logger, type WarningOwner } from "@naru/runtime";
 import type { CallHandler } from "@nestjs/common";
 import { observe, tapped } from "./observe.ts";
 
 export interface GlobalEnhancerOptions {
   readonly inheritAppConfig?: boolean | undefined;
-  readonly warn?: (message: string) => void;
+  readonly logger: Logger;
 }
 
 /** Nest's class that collects a handler's global, class and method enhancers of one kind. */
@@ -31,6 +32,9 @@ const kinds = [
 type Kind = (typeof kinds)[number];
 export type ContextCreators = Readonly<Record<Kind["field"], ContextCreator>>;
 
+/** The `ArgumentsHost` of each call whose error was passed to a global filter. */
+export const globallyFiltered = new WeakSet<object>();
+
 /**
  * Returns replacements for Nest's context creators. They omit the global enhancers, or log a
  * warning the first time that each one fails a record. Errors are not changed, because retry
@@ -38,39 +42,47 @@ export type ContextCreators = Readonly<Record<Kind["field"], ContextCreator>>;
  */
 export function listenerContextCreators(
   nest: ContextCreators,
-  { inheritAppConfig = true, warn }: GlobalEnhancerOptions,
+  options: GlobalEnhancerOptions,
+  { hasScopedFilters }: { readonly hasScopedFilters: boolean },
 ): ContextCreators {
-  const logged = new Set<string>();
-  const warnOnce = (message: string): void => {
-    if (!logged.has(message)) warn?.(message);
-    logged.add(message);
-  };
-
   const entries = kinds.map((kind) => {
     const creator = nest[kind.field];
+    // Without a scope, Nest returns only singletons. With one, older versions also return filters
+    // that were never constructed.
+    const usesScope = kind.method !== "catch" || hasScopedFilters;
     const getGlobalMetadata = (...scope: unknown[]): unknown[] =>
-      inheritAppConfig
-        ? creator.getGlobalMetadata(...scope).map((each) => watched(each, kind, warnOnce))
-        : [];
+      options.inheritAppConfig === false
+        ? []
+        : creator
+            .getGlobalMetadata(...(usesScope ? scope : []))
+            .map((each) => watched(each, kind, options));
     return [kind.field, Object.assign(Object.create(creator), { getGlobalMetadata })];
   });
   return Object.fromEntries(entries) as ContextCreators;
 }
 
 /** The result inherits from the enhancer, so that Nest still finds its class and `@Catch()`. */
-function watched(enhancer: unknown, kind: Kind, warn: (message: string) => void): unknown {
+function watched(enhancer: unknown, kind: Kind, owner: WarningOwner): unknown {
   if (typeof enhancer !== "object" || enhancer === null) return enhancer;
   const methods = enhancer as Record<Kind["method"], Method>;
   if (typeof methods[kind.method] !== "function") return enhancer;
 
   const report = (): void =>
-    warn(
-      `The global ${kind.name} ${enhancer.constructor?.name} failed a Kafka record. If it is ` +
-        "meant only for HTTP, set inheritAppConfig: false in KafkaModule.forRoot(), so that " +
-        "listeners skip global guards, interceptors, pipes and filters.",
-    );
+    warnOfFailedGlobal(owner, `${kind.name} ${enhancer.constructor?.name}`);
   const value = kind.watch((...args) => methods[kind.method](...args), report);
   return Object.create(enhancer, { [kind.method]: { value } });
+}
+
+/** Warns that a global enhancer, described as in "guard AuthGuard", failed a record. */
+export function warnOfFailedGlobal(owner: WarningOwner, subject: string): void {
+  advise(
+    owner,
+    "NARU_NEST_GLOBAL_ENHANCER_FAILED",
+    `The global ${subject} failed a Kafka record. If it is meant only for HTTP, set ` +
+      "inheritAppConfig: false in KafkaModule.forRoot(), so that listeners skip global guards, " +
+      "interceptors, pipes and filters.",
+    { subject },
+  );
 }
 
 function watchGuard(canActivate: Method, report: () => void): Method {
@@ -99,6 +111,7 @@ function watchPipe(transform: Method, report: () => void): Method {
 
 function watchFilter(filter: Method, report: () => void): Method {
   return (caught, host) => {
+    globallyFiltered.add(host as object);
     const onError = (error: unknown): void => {
       if (error !== caught) report();
     };

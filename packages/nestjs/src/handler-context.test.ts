@@ -2,10 +2,11 @@ import "reflect-metadata";
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { DltHandler, KafkaListener } from "@naru/listener";
-import { deferred } from "@naru/runtime";
+import { deferred, silentLogger } from "@naru/runtime";
 import {
   BadRequestException,
   Module,
+  UseFilters,
   UseGuards,
   UseInterceptors,
   UsePipes,
@@ -29,7 +30,7 @@ import { HandlerContext, type Called, type HandlerOptions } from "./handler-cont
 async function filtered(
   thrown: unknown,
   filter: (error: unknown) => unknown,
-  options: HandlerOptions = {},
+  options: Partial<HandlerOptions> = {},
 ): Promise<unknown> {
   class Orders {
     save(): never {
@@ -42,7 +43,10 @@ async function filtered(
   Module({ providers })(App);
   const app = await NestFactory.createApplicationContext(App, { logger: false });
   try {
-    const context = new HandlerContext(app.get(ExternalContextCreator), options);
+    const context = new HandlerContext(app.get(ExternalContextCreator), {
+      logger: silentLogger,
+      ...options,
+    });
     return await context.wrap({ instance: app.get(Orders), method: "save" })("order", {});
   } finally {
     await app.close();
@@ -78,7 +82,10 @@ test("an error counts as handled if the exception filter returns a value that is
   const warnings: string[] = [];
   const warn = (line: string) => void warnings.push(line);
 
-  assert.equal(await filtered(down, () => "skipped", { warn }), "skipped");
+  assert.equal(
+    await filtered(down, () => "skipped", { logger: { ...silentLogger, warn } }),
+    "skipped",
+  );
   assert.match(warnings.join(), /committed without a retry/);
 });
 
@@ -118,7 +125,7 @@ for (const [name, decorator] of Object.entries({
     const app = await NestFactory.createApplicationContext(Orders, { logger: false });
     t.after(() => app.close());
 
-    const context = new HandlerContext(app.get(ExternalContextCreator), {});
+    const context = new HandlerContext(app.get(ExternalContextCreator), { logger: silentLogger });
     const handler = context.wrap({ instance: app.get(Orders), method: "save" });
     await assert.rejects(async () => handler("order", {}), /Forbidden/);
   });
@@ -147,7 +154,9 @@ async function handlerWith(
     warnings.push(line);
     first.resolve(line);
   };
-  const context = new HandlerContext(app.get(ExternalContextCreator), { warn });
+  const context = new HandlerContext(app.get(ExternalContextCreator), {
+    logger: { ...silentLogger, warn },
+  });
   return {
     call: context.wrap({ instance: app.get(Orders), method: "save" }),
     warnings,
@@ -215,4 +224,12 @@ test("a pipe that rejects a dead letter is logged with its details, and keeps it
   assert.match(await logOf(DltHandler(), pipe), /before.* Orders.save ran.*total must be an/);
   assert.equal(await logOf(DltHandler(), UsePipes({ transform: String })), "");
   assert.equal(await logOf(KafkaListener({ topics: "orders" }), pipe), "");
+});
+
+test("a method's own filter handles an error without a warning", async (t) => {
+  const filter = UseFilters({ catch: () => "skipped" });
+  const { call, warnings } = await handlerWith(t, [filter], () => Promise.reject(down));
+
+  assert.equal(await call("order", {}), "skipped");
+  assert.deepEqual(warnings, []);
 });

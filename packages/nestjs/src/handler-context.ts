@@ -1,7 +1,10 @@
+import { advise } from "@naru/runtime";
 import "reflect-metadata";
 import type { ExternalContextCreator } from "@nestjs/core";
-import { isDltHandler, pipeFailureWarning } from "./dead-letter-pipes.ts";
+import { pipeFailureWarning } from "./dead-letter-pipes.ts";
+import { isDltHandler } from "./decorated-methods.ts";
 import {
+  globallyFiltered,
   listenerContextCreators,
   type ContextCreators,
   type GlobalEnhancerOptions,
@@ -71,18 +74,22 @@ export interface HandlerMethod {
 /** Applies Nest's guards, interceptors, pipes and exception filters to listener methods. */
 export class HandlerContext {
   readonly #creator: ExternalContextCreator;
-  readonly #warn: HandlerOptions["warn"];
+  readonly #options: HandlerOptions;
 
-  constructor(creator: ExternalContextCreator, options: HandlerOptions) {
+  constructor(
+    creator: ExternalContextCreator,
+    options: HandlerOptions,
+    scope = { hasScopedFilters: false },
+  ) {
     const nest = creator as unknown as Creator;
-    this.#warn = options.warn;
+    this.#options = options;
     this.#creator = Object.assign(Object.create(creator) as ExternalContextCreator, {
-      ...listenerContextCreators(nest, options),
+      ...listenerContextCreators(nest, options, scope),
       // Pipes apply only to the message, because they cannot handle the record argument.
       getParamValue: async (value: unknown, metadata: { type: unknown }, pipes: unknown[]) =>
         metadata.type === CONTEXT ? value : nest.getParamValue(value, metadata, pipes),
       transformToResult: resultOf,
-      interceptorsConsumer: watchSuppressedErrors(nest.interceptorsConsumer, options.warn),
+      interceptorsConsumer: watchSuppressedErrors(nest.interceptorsConsumer, options),
       externalErrorProxy: rethrowingErrorProxy(nest.externalErrorProxy, options),
     });
   }
@@ -118,7 +125,12 @@ export class HandlerContext {
       try {
         return await creator.getParamValue(value, metadata, pipes);
       } catch (error) {
-        if (pipes.length > 0) this.#warn?.(pipeFailureWarning(handlerName, error));
+        if (pipes.length > 0)
+          advise(
+            this.#options,
+            "NARU_NEST_DLT_PIPE_FAILED",
+            pipeFailureWarning(handlerName, error),
+          );
         throw error;
       }
     };
@@ -133,8 +145,6 @@ export class HandlerContext {
  * errors, which the listener already does.
  */
 function rethrowingErrorProxy(nest: ErrorProxy, options: HandlerOptions): ErrorProxy {
-  let hasWarned = false;
-
   return {
     createProxy(target, filters, type) {
       const next = async (error: unknown, host: unknown): Promise<unknown> => {
@@ -144,8 +154,9 @@ function rethrowingErrorProxy(nest: ErrorProxy, options: HandlerOptions): ErrorP
         const isFailure = answer === error || isError(answer);
         if (isFailure && options.commitOnReturnedError !== true) throw answer;
 
-        if (!hasWarned) options.warn?.(HANDLED_BY_FILTER);
-        hasWarned = true;
+        // A global filter may have been written to return the body of an HTTP response.
+        if (globallyFiltered.has(host as object))
+          advise(options, "NARU_NEST_GLOBAL_FILTER_HANDLED", HANDLED_BY_FILTER);
         return answer;
       };
       return nest.createProxy(target, { next }, type);

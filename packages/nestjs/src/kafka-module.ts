@@ -18,7 +18,10 @@ export interface KafkaModuleExtras {
   readonly clientCloseTimeoutMs?: number | undefined;
   /** Whether to commit a record when an exception filter returns an Error. Default: false. */
   readonly commitOnReturnedError?: boolean | undefined;
-  /** Whether global guards, interceptors, pipes and filters apply to listeners. Default: true. */
+  /**
+   * Whether global guards, interceptors, pipes and filters apply to listeners. By default they do,
+   * except for request-scoped filters.
+   */
   readonly inheritAppConfig?: boolean | undefined;
   /** Whether the `KafkaTemplate` writes values that JSON changes, such as `NaN`. Default: false. */
   readonly lossyJson?: boolean | undefined;
@@ -37,7 +40,7 @@ const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaOptions>(
       closeTimeoutMs: 30_000,
       clientCloseTimeoutMs: undefined,
       commitOnReturnedError: false,
-      inheritAppConfig: true,
+      inheritAppConfig: undefined,
       lossyJson: false,
     },
     withProviders,

@@ -16,7 +16,7 @@ const closedLater = new WeakSet<Kafka>();
 const clientCloseTimeoutsMs = new WeakMap<Kafka, number | undefined>();
 let moduleCount = 0;
 
-interface ListenersOptions extends HandlerOptions {
+interface ListenersOptions extends Omit<HandlerOptions, "logger"> {
   readonly closeTimeoutMs: number;
   readonly clientCloseTimeoutMs?: number | undefined;
 }
@@ -43,9 +43,9 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
   }
 
   async onApplicationBootstrap(): Promise<void> {
-    const warn = (message: string): void => this.#kafka.logger.warn(message);
-    registerProviders(this.#listeners, this.#moduleRef, { ...this.#options, warn });
-    watchLazyModules(this.#moduleRef, warn);
+    const { logger } = this.#kafka;
+    registerProviders(this.#listeners, this.#moduleRef, { ...this.#options, logger });
+    watchLazyModules(this.#moduleRef, logger);
 
     await this.#listeners.start();
   }

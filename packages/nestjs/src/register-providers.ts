@@ -1,6 +1,6 @@
 import { isDecorated, type KafkaListeners } from "@naru/listener";
+import { advise, type Logger } from "@naru/runtime";
 import {
-  ApplicationConfig,
   ContextIdFactory,
   DiscoveryService,
   ExternalContextCreator,
@@ -8,9 +8,9 @@ import {
   type ContextId,
   type ModuleRef,
 } from "@nestjs/core";
+import { listenerDeclarations } from "./decorated-methods.ts";
 import { HandlerContext, type Called, type HandlerOptions } from "./handler-context.ts";
-
-type Provider = ReturnType<DiscoveryService["getProviders"]>[number];
+import { isStatic, ScopedGlobals, type Provider } from "./scoped-globals.ts";
 
 /** Registers each provider and controller whose methods have `@KafkaListener`. */
 export function registerProviders(
@@ -18,24 +18,27 @@ export function registerProviders(
   moduleRef: ModuleRef,
   options: HandlerOptions,
 ): void {
-  const context = new HandlerContext(
-    moduleRef.get(ExternalContextCreator, { strict: false }),
-    options,
-  );
+  const creator = moduleRef.get(ExternalContextCreator, { strict: false });
+  const globals = new ScopedGlobals(moduleRef, options);
 
-  for (const [instance, provider] of listenerProviders(moduleRef)) {
-    if (options.inheritAppConfig !== false) addScopedGlobals(provider, moduleRef, options);
+  for (const [instance, provider] of withoutAliases(listenerProviders(moduleRef))) {
+    globals.addTo(provider);
+    const context = new HandlerContext(creator, options, {
+      hasScopedFilters: globals.hasFilters(provider),
+    });
     listeners.register(instance, (name) => {
       const method = String(name);
       return isStatic(provider)
         ? context.wrap({ instance, method })
-        : perRecord(provider, moduleRef, (place) => context.wrap({ ...place, method }));
+        : perRecord(provider, { moduleRef, globals }, (place) =>
+            context.wrap({ ...place, method }),
+          );
     });
   }
 }
 
 /** Warns about the listeners of lazy modules, for which Nest calls no lifecycle hooks. */
-export function watchLazyModules(moduleRef: ModuleRef, warn: (message: string) => void): void {
+export function watchLazyModules(moduleRef: ModuleRef, logger: Logger): void {
   const loader = moduleRef.get(LazyModuleLoader, { strict: false });
   const load = loader.load.bind(loader);
   const known = new Set(listenerProviders(moduleRef).keys());
@@ -50,7 +53,9 @@ export function watchLazyModules(moduleRef: ModuleRef, warn: (message: string) =
       if (known.has(instance)) continue;
 
       known.add(instance);
-      warn(
+      advise(
+        { logger },
+        "NARU_NEST_LAZY_MODULE",
         `KafkaModule does not start the listeners of ${String(name)}, because its module was loaded lazily. Import that module at startup.`,
       );
     }
@@ -72,8 +77,20 @@ function listenerProviders(moduleRef: ModuleRef): Map<object, Provider> {
   return found;
 }
 
-function isStatic(provider: Provider): boolean {
-  return provider.isDependencyTreeStatic() && !provider.isTransient;
+/** Omits each scoped factory whose token only repeats the listeners of other providers. */
+function withoutAliases(providers: Map<object, Provider>): Map<object, Provider> {
+  const kept = new Map(providers);
+
+  for (const [prototype, provider] of providers) {
+    if (isStatic(provider) || !provider.isFactory) continue;
+
+    const others = [...kept.keys()]
+      .filter((each) => each !== prototype)
+      .flatMap(listenerDeclarations);
+    if (listenerDeclarations(prototype).every((each) => others.includes(each)))
+      kept.delete(prototype);
+  }
+  return kept;
 }
 
 /** A scoped factory has not run at startup, so only its token can name the class. */
@@ -82,39 +99,13 @@ function prototypeOf({ isFactory, isAlias, token, metatype }: Provider): unknown
   return typeof type === "function" ? type.prototype : undefined;
 }
 
-/** Nest creates request-scoped global enhancers only for controllers. */
-function addScopedGlobals(
-  provider: Provider,
-  moduleRef: ModuleRef,
-  { warn }: HandlerOptions,
-): void {
-  const config = moduleRef.get(ApplicationConfig, { strict: false });
-  const missing = [
-    ...config.getGlobalRequestGuards(),
-    ...config.getGlobalRequestInterceptors(),
-    ...config.getGlobalRequestPipes(),
-    ...config.getGlobalRequestFilters(),
-  ].filter((enhancer) => !provider.getEnhancersMetadata()?.includes(enhancer));
-
-  for (const enhancer of missing) {
-    if (!isStatic(provider)) {
-      provider.addEnhancerMetadata(enhancer);
-    } else {
-      warn?.(
-        `The request-scoped global ${enhancer.metatype?.name} does not apply to the listeners of ` +
-          `${String(provider.name)}. To apply it, make that provider request-scoped.`,
-      );
-    }
-  }
-}
-
 /**
  * Resolves a request-scoped provider for each record. `@Inject(REQUEST)` gives the record or, for a
  * durable provider, the payload from the application's context strategy.
  */
 function perRecord(
   provider: Provider,
-  moduleRef: ModuleRef,
+  { moduleRef, globals }: { moduleRef: ModuleRef; globals: ScopedGlobals },
   wrap: (place: Omit<Parameters<HandlerContext["wrap"]>[0], "method">) => Called,
 ): Called {
   return async (message, record) => {
@@ -123,8 +114,14 @@ function perRecord(
     const { payload } = contextId;
     const given = provider.isDependencyTreeDurable() ? payload : Object.assign(request, payload);
     moduleRef.registerRequestByContextId(given, contextId);
+
     const token = provider.token as string;
-    const instance = await moduleRef.resolve<object>(token, contextId, { strict: false });
+    const instance = await moduleRef
+      .resolve<object>(token, contextId, { strict: false })
+      .catch(async (error: unknown) => {
+        await globals.reportFailed(provider, contextId);
+        throw error;
+      });
     return wrap({ instance, contextId, providerId: provider.id })(message, record);
   };
 }

@@ -1,3 +1,4 @@
+import { advise, type WarningOwner } from "@naru/runtime";
 import { of } from "rxjs";
 import { describeError } from "./describe-error.ts";
 import { observe, resultOf } from "./observe.ts";
@@ -17,18 +18,17 @@ export interface InterceptorsConsumer {
 /** Warns once for each method whose last call for a record fails while its interceptors succeed. */
 export function watchSuppressedErrors(
   nest: InterceptorsConsumer,
-  warn: ((message: string) => void) | undefined,
+  owner: WarningOwner,
 ): InterceptorsConsumer {
-  const logged = new Set<string>();
   const warnOnce = (name: string, error: unknown): void => {
-    if (logged.has(name)) return;
-
-    logged.add(name);
-    warn?.(
+    advise(
+      owner,
+      "NARU_NEST_ERROR_SUPPRESSED",
       `An interceptor suppressed an error of ${name}, so a failed Kafka record is committed ` +
         "without a retry or a dead letter. To retry such records, rethrow the error. To skip " +
         "global interceptors, set inheritAppConfig: false in KafkaModule.forRoot(). " +
         `This is logged once. Cause: ${describeError(error)}`,
+      { subject: name },
     );
   };
 

@@ -5,8 +5,15 @@ import { test } from "node:test";
 import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListener, KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
-import { Scope, UseGuards, type Provider } from "@nestjs/common";
-import { LazyModuleLoader, NestFactory } from "@nestjs/core";
+import { Scope, UseGuards, type Provider, type Type } from "@nestjs/common";
+import {
+  APP_FILTER,
+  APP_GUARD,
+  APP_INTERCEPTOR,
+  APP_PIPE,
+  LazyModuleLoader,
+  NestFactory,
+} from "@nestjs/core";
 
 const decorators: Record<string, MethodDecorator> = {
   listener: KafkaListener({ topics: "t", groupId: "g" }),
@@ -34,15 +41,24 @@ function ordersWith(names: string) {
 }
 
 /** Sends one record to an application, and returns its log. */
-async function run(providers: Provider[], lazy: Provider[] = []): Promise<string> {
+async function run(providers: Provider[], lazy: Provider[] = [], extras = {}): Promise<string> {
   const lines: string[] = [];
   const log = (line: string) => void lines.push(line);
 
   await besideBroker(1, async (sim) => {
-    const logger = { ...silentLogger, warn: log, error: log };
+    const logger = {
+      ...silentLogger,
+      info: (line: string) => log(`INFO ${line}`),
+      warn: log,
+      error: log,
+    };
     const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app"), logger };
     const app = await NestFactory.createApplicationContext(
-      { module: class App {}, imports: [KafkaModule.forRoot(options)], providers },
+      {
+        module: class App {},
+        imports: [KafkaModule.forRoot({ ...options, ...extras })],
+        providers,
+      },
       { logger: false, abortOnError: false },
     );
     await app.get(LazyModuleLoader).load(() => ({ module: class Lazy {}, providers: lazy }));
@@ -79,4 +95,61 @@ test("a request-scoped factory provides a listener", async () => {
 
 test("a listener in a lazy module is reported", async () => {
   assert.match(await run([], [ordersWith("listener").Orders]), /listeners of Orders.* lazily/);
+});
+
+test("a request-scoped factory that aliases a listener does not repeat it", async () => {
+  const { Orders, saved } = ordersWith("listener");
+  class SqlOrders extends Orders {}
+  const alias = { provide: Orders, useFactory: (orders: object) => orders, inject: [SqlOrders] };
+
+  assert.equal(await run([{ ...alias, scope: Scope.REQUEST }, SqlOrders]), "");
+  assert.deepEqual(saved, ["book"]);
+});
+
+function scoped(provide: string | Type, useClass: Type): Provider {
+  return { provide, useClass, scope: Scope.REQUEST };
+}
+
+class ForHttp {
+  catch(): object {
+    return { statusCode: 500 };
+  }
+}
+
+for (const [inheritAppConfig, expected] of [
+  [undefined, /^INFO .*ForHttp does not apply.*inheritAppConfig: true\.\n.*will be retried/],
+  [true, /^An exception filter returned a value.*$/],
+] as const) {
+  test(`a request-scoped global filter requires inheritAppConfig: true (${inheritAppConfig})`, async () => {
+    const { Orders } = ordersWith("listener deny");
+    const providers = [scoped(Orders, Orders), scoped(APP_FILTER, ForHttp)];
+
+    assert.match(await run(providers, [], { inheritAppConfig }), expected);
+  });
+}
+
+test("of the request-scoped globals that a singleton skips, only guards and pipes warn", async () => {
+  const globals = [APP_GUARD, APP_INTERCEPTOR, APP_PIPE, APP_FILTER].map((each) =>
+    scoped(each, ForHttp),
+  );
+
+  const log = await run([ordersWith("listener").Orders, ...globals]);
+
+  assert.deepEqual(log.match(/^INFO|SKIPPED/gm), ["SKIPPED", "INFO", "SKIPPED", "INFO"]);
+});
+
+test("a request-scoped global whose constructor fails is named once", async () => {
+  const { Orders, saved } = ordersWith("listener");
+  class Session {
+    readonly user = assert.fail("no cookies");
+  }
+
+  const log = await run([
+    scoped(Orders, Orders),
+    scoped(APP_GUARD, Session),
+    scoped(APP_PIPE, ForHttp),
+  ]);
+
+  assert.deepEqual(log.match(/The global \w+ \w+/g), ["The global guard Session"]);
+  assert.deepEqual(saved, []);
 });

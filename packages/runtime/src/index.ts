@@ -1,3 +1,5 @@
+export { advise, hasAdvised, thisProcess } from "./advise.ts";
+export type { WarningOccurrence, WarningOwner } from "./advise.ts";
 export { assert, AssertionError, isAssertionError } from "./assert.ts";
 export { exponentialBackoffMs } from "./backoff.ts";
 export type { BuiltInRuntime } from "./built-in-runtime.ts";
@@ -57,6 +59,7 @@ export { scheduleExpiry } from "./schedule-expiry.ts";
 export type { TlsOptions } from "./tls-options.ts";
 export type { TlsServer, TlsServerOptions } from "./tls-server.ts";
 export { waitAtMost } from "./wait-at-most.ts";
+export type { WarningCode } from "./warning-codes.ts";
 export { jobUrl } from "./workers.ts";
 export type { Job, Workers } from "./workers.ts";
 export { TextDecoder, TextEncoder } from "./node/text-coding.ts";

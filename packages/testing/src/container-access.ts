@@ -1,6 +1,6 @@
 import type { Broker, BrokerOptions } from "@naru/broker";
 import { DOCKER_HOST_NAME, isLoopbackHost } from "@naru/broker/tools";
-import { emitWarning } from "@naru/runtime/node";
+import { advise, thisProcess } from "@naru/runtime";
 
 /** Returns the broker settings for the `containers` option. */
 export function containerConfig(containers: boolean | string): BrokerOptions["config"] {
@@ -8,16 +8,14 @@ export function containerConfig(containers: boolean | string): BrokerOptions["co
   return { "naru.containers.host": containers === true ? DOCKER_HOST_NAME : containers };
 }
 
-let hasWarnedAboutContainers = false;
-
 /** Reports once per process who can connect. With a logger, the broker logs that instead. */
 export function warnAboutContainers({ containerBootstrapServers, endpoints }: Broker): void {
-  if (containerBootstrapServers === undefined || hasWarnedAboutContainers) return;
+  if (containerBootstrapServers === undefined) return;
 
-  hasWarnedAboutContainers = true;
-  emitWarning(
-    `The test broker accepts any container or machine that can reach ${endpoints.at(-1)!.host}.`,
+  advise(
+    thisProcess,
     "NARU_CONTAINER_LISTENER",
+    `The test broker accepts any container or machine that can reach ${endpoints.at(-1)!.host}.`,
   );
 }
 

@@ -1,25 +1,20 @@
-import { silentLogger, type Logger } from "@naru/runtime";
-import { emitWarning } from "@naru/runtime/node";
+import { advise, silentLogger, type Logger, type WarningOwner } from "@naru/runtime";
 
-const EXPIRED_RECORDS = /new records have the timestamp \d+, which is older than retention\.ms/;
+const CODE = "NARU_EXPIRED_RECORDS";
+const REMEDY = 'In a test, pass config: { "log.retention.ms": -1 }.';
 
 /**
- * Returns a logger that emits a process warning for the first records that are already past their
- * retention time. It discards other messages, because tests cause failures on purpose.
+ * Returns a logger that emits a process warning for the first records that retention deletes
+ * because of an old timestamp. It discards other messages, because tests cause failures on
+ * purpose.
  */
 export function defaultLogger(): Logger {
-  let hasWarned = false;
+  const owner: WarningOwner = { logger: undefined };
 
   return {
     ...silentLogger,
     warn(message: string): void {
-      if (hasWarned || !EXPIRED_RECORDS.test(message)) return;
-
-      hasWarned = true;
-      emitWarning(
-        `${message} In a test, pass config: { "log.retention.ms": -1 }.`,
-        "NARU_EXPIRED_RECORDS",
-      );
+      if (message.endsWith(`[${CODE}]`)) advise(owner, CODE, message.replace(`[${CODE}]`, REMEDY));
     },
   };
 }

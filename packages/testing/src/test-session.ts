@@ -1,8 +1,7 @@
 import type { ClientOptions } from "@naru/broker";
 import type { NewTopic, SendRecords, Topic } from "@naru/client";
 import { ClosedError } from "@naru/protocol";
-import { silentLogger, type Clock } from "@naru/runtime";
-import { emitWarning } from "@naru/runtime/node";
+import { advise, hasAdvised, silentLogger, type Clock, type WarningOwner } from "@naru/runtime";
 import type { SchemaRegistryServer } from "@naru/schema-registry";
 import { checkIntegers, checkOptionNames } from "./check-options.ts";
 import type { Fault, ForcedRebalance } from "./fault-options.ts";
@@ -45,7 +44,7 @@ export class TestSession {
   readonly #parts: SessionParts;
   readonly #closing = new AbortController();
   /** The groups whose skipped records have had their warning. */
-  readonly #warnedGroupIds = new Set<string>();
+  readonly #warnings: WarningOwner = { logger: undefined };
   #hasDataDir = false;
   #registry: SchemaRegistryServer | undefined;
   #clientsAtClose: string[] | undefined;
@@ -201,7 +200,7 @@ export class TestSession {
     const group = progress.find(groupId)!;
     // A share group may have acquired the earlier records from a previous broker.
     if (group.isShare && this.#hasDataDir) return;
-    if (action === "warn" && this.#warnedGroupIds.has(groupId)) return;
+    if (action === "warn" && hasAdvised(this.#warnings, "NARU_SKIPPED_RECORDS", groupId)) return;
 
     const record = await firstSkippedRecord(this.#parts.observer.kafka, progress, group);
     if (record === undefined) return;
@@ -210,8 +209,7 @@ export class TestSession {
       `waitUntilConsumed: group ${groupId} started at a later offset, and skipped ${record}. ` +
       'Call waitForGroup before sending, or pass skippedRecords: "ignore" if this is intended.';
     if (action === "fail") throw new Error(message);
-    this.#warnedGroupIds.add(groupId);
-    emitWarning(message, "NARU_SKIPPED_RECORDS");
+    advise(this.#warnings, "NARU_SKIPPED_RECORDS", message, { subject: groupId });
   }
 
   async #forceRebalance(groupId: string): Promise<ForcedRebalance> {

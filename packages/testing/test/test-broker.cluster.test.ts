@@ -64,7 +64,7 @@ test("startBroker warns about unknown options and keys, with or without a logger
   t.mock.method(process, "emitWarning", warn);
   for (const each of [options, { ...options, logger: { ...logger, warn } }]) {
     await (await startBroker(each)).close();
-    assert.match(warnings.splice(0).join("\n"), /^.*mean dataDir\?\n.*mean num.partitions\?$/);
+    assert.match(warnings.splice(0).join("\n"), /^.*mean dataDir\?.*\n.*mean num.partitions\?.*$/);
   }
 });
 

@@ -1,4 +1,5 @@
 import { codeOf, type ApiError } from "@naru/protocol";
+import { advise } from "@naru/runtime";
 
 import {
   wrongBrokerName,
@@ -101,7 +102,7 @@ function refuseBroker<Resource extends AlteredResource>(
   const scope = resourceName === "" ? "clusterDefault" : "broker";
   const result = alter(broker.configLayers(), scope, resource);
   if (result.error !== undefined) return result;
-  for (const note of result.notes) broker.logger.warn(note);
+  for (const note of result.notes) advise(broker, "NARU_CONFIGURATION", note);
   return (
     wrongCordons(broker.configLayers(), result.updates) ??
     storeRefusal(broker, resource, result.updates)

@@ -32,6 +32,8 @@ export interface ParsedBrokerConfig {
   readonly layers: BrokerConfigLayers;
   /** Log messages about keys that are unknown or have no effect. */
   readonly notes: readonly string[];
+  /** Warnings about listeners that other machines or containers can reach. */
+  readonly exposures: readonly string[];
   /** The keys that Kafka does not define. Each also has a note. */
   readonly unknownKeys: readonly ConfigProblem[];
 }
@@ -78,6 +80,7 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
     listeners,
     layers,
     unknownKeys,
+    exposures: [],
     notes: [...notes, ...unitNotes(byKey), ...combinedNotes(config)],
   };
 }

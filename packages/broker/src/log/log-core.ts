@@ -81,8 +81,6 @@ export class LogCore {
   failure: DiskError | undefined;
   /** Timers for delayed file deletions, with their segments, which a read may have reopened. */
   readonly removals = new Map<Timer, readonly Segment[]>();
-  /** When a future timestamp was last reported to delay retention. */
-  futureWarningMs = -Infinity;
   isTruncating = false;
   /** Incremented on each truncation, so that asynchronous work can detect one across an await. */
   truncationCount = 0;

@@ -61,7 +61,6 @@ export class LogWriter implements StagedLog {
   #outcomes: WriteOutcome[] = [];
   /** Ensures that a full disk is logged once instead of on every append. */
   #isDiskFull = false;
-  #hasWarnedOfExpiry = false;
   #abortedTransactions: AbortedTransaction[] = [];
   #epochsBefore: readonly EpochEntry[] | undefined;
   #backgroundWrite: BackgroundWrite | undefined;
@@ -105,8 +104,7 @@ export class LogWriter implements StagedLog {
     });
     if (offsets === undefined) return this.#reject({ error: "KAFKA_STORAGE_ERROR" });
 
-    if (!this.#hasWarnedOfExpiry)
-      this.#hasWarnedOfExpiry = warnIfExpired(core, appendTimeMs ?? valid.maxTimestamp, nowMs);
+    warnIfExpired(core, appendTimeMs ?? valid.maxTimestamp, nowMs);
     return acceptedAppend(offsets, {
       logAppendTimeMs: appendTimeMs ?? -1,
       logStartOffset: core.logStartOffset,

@@ -1,10 +1,10 @@
+import { advise } from "@naru/runtime";
 import type { LogCore } from "./log-core.ts";
 import { removeLater } from "./segment-removal.ts";
 import type { Segment } from "./segment.ts";
 
 /** The default of `message.timestamp.after.max.ms`. A smaller lead is ordinary clock skew. */
 const CLOCK_SKEW_MS_MAX = 3_600_000;
-const FUTURE_WARNING_INTERVAL_MS = 86_400_000;
 
 /**
  * Deletes old segments, and returns their number. Time and size retention apply if `cleanup.policy`
@@ -22,6 +22,7 @@ export async function retain(core: LogCore, nowMs: number, roll: () => boolean):
     deleted += count;
   };
   if (core.config.cleanupDelete) {
+    warnOfEarlyExpiry(core, nowMs);
     await deleteFirst(
       expiredCount(core, nowMs),
       "their newest record is older than the retention time",
@@ -44,23 +45,35 @@ export function prepareRetention(core: LogCore, nowMs: number): boolean {
   return count > 0 || belowStartCount(core) > 0;
 }
 
-/** Warns if a new batch is already past the retention time, and returns whether it is. */
-export function warnIfExpired(
-  core: LogCore,
-  timestamp: number | undefined,
-  nowMs: number,
-): boolean {
+/** Warns if a new batch is already past the retention time. */
+export function warnIfExpired(core: LogCore, timestamp: number | undefined, nowMs: number): void {
   const { cleanupDelete, retentionMs } = core.config;
-  if (timestamp === undefined || timestamp < 0) return false;
-  if (!cleanupDelete || retentionMs < 0 || nowMs - timestamp <= retentionMs) return false;
+  if (timestamp === undefined || timestamp < 0) return;
+  if (!cleanupDelete || retentionMs < 0 || nowMs - timestamp <= retentionMs) return;
 
-  core.parts.logger.warn(
+  core.segments.active.expiredAppendMs = nowMs;
+  advise(
+    core.parts,
+    "NARU_OLD_TIMESTAMP",
     `${core.parts.name}: new records have the timestamp ${timestamp}, which is ` +
       `older than retention.ms=${retentionMs}. The next retention check can delete them. Send ` +
       "timestamps in milliseconds. To keep old records, increase retention.ms, or set " +
       "message.timestamp.type=LogAppendTime before you send them.",
   );
-  return true;
+}
+
+/** Warns if retention deletes records that it would have kept with a current timestamp. */
+function warnOfEarlyExpiry(core: LogCore, nowMs: number): void {
+  const { retentionMs } = core.config;
+  const expired = core.segments.all.slice(0, expiredCount(core, nowMs));
+  if (!expired.some(({ expiredAppendMs }) => nowMs - expiredAppendMs <= retentionMs)) return;
+
+  advise(
+    core.parts,
+    "NARU_EXPIRED_RECORDS",
+    `${core.parts.name}: retention is deleting records whose timestamps were already older than ` +
+      `retention.ms=${retentionMs} when they arrived.`,
+  );
 }
 
 /** Warns if the oldest segment that retention keeps has a future timestamp. */
@@ -70,13 +83,14 @@ function warnIfInFuture(core: LogCore, oldest: Segment | undefined, nowMs: numbe
 
   const { timestamp, offset } = oldest.largest;
   if (timestamp - nowMs <= CLOCK_SKEW_MS_MAX) return;
-  if (nowMs - core.futureWarningMs < FUTURE_WARNING_INTERVAL_MS) return;
 
-  core.futureWarningMs = nowMs;
-  core.parts.logger.warn(
+  advise(
+    core.parts,
+    "NARU_FUTURE_TIMESTAMP",
     `${core.parts.name}: the batch at offset ${offset} has the future timestamp ${timestamp}. ` +
       `Until it expires, retention.ms=${retentionMs} deletes neither its segment nor later ones. ` +
       "retention.bytes and DeleteRecords still apply. To reject such records, lower message.timestamp.after.max.ms.",
+    { nowMs },
   );
 }
 

@@ -1,4 +1,4 @@
-import type { Logger, Network } from "@naru/runtime";
+import { advise, type Logger, type Network } from "@naru/runtime";
 import { IPV4_LOOPBACK, IPV6_LOOPBACK, type ClientAddress } from "../security/added-loopback.ts";
 import { javaAddress } from "../security/addresses.ts";
 
@@ -28,7 +28,9 @@ export class HostNames {
       const found = await this.#network.addressesOf(name);
       this.#addresses.set(name, found.map(javaAddress));
       if (found.length === 0)
-        this.#logger.warn(
+        advise(
+          { logger: this.#logger },
+          "NARU_CONFIGURATION",
           `Host ${name} could not be resolved, so its connection limit has no effect.`,
         );
     }

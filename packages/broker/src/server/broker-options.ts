@@ -1,6 +1,6 @@
 import { ConfigError, unknownOptions, type ConfigEntry } from "@naru/config";
-import type { Logger, Runtime } from "@naru/runtime";
-import { emitWarning, environmentVariable, readWholeFile } from "@naru/runtime/node";
+import { advise, type Logger, type Runtime } from "@naru/runtime";
+import { environmentVariable, readWholeFile } from "@naru/runtime/node";
 import { resolveConfigProviders } from "../config/config-providers.ts";
 import { clientAuthOf } from "../config/listener-config.ts";
 import { isLoopbackHost, type Endpoint } from "../config/listeners.ts";
@@ -65,11 +65,14 @@ export function reportUnknownSettings(
     ...unknownOptions("startBroker", options, optionNames),
     ...(logger ? [] : unknownKeys),
   ];
-  for (const { problem } of problems) {
-    const message = `startBroker ignores a setting: ${problem}`;
-    if (logger) logger.warn(message);
-    else emitWarning(message, "NARU_UNKNOWN_SETTING");
-  }
+  for (const { problem } of problems)
+    advise({ logger }, "NARU_UNKNOWN_SETTING", `startBroker ignores a setting: ${problem}`);
+}
+
+/** Logs the warnings about a configuration. */
+export function logConfigWarnings({ notes, exposures }: ParsedBrokerConfig, logger: Logger): void {
+  for (const note of notes) advise({ logger }, "NARU_CONFIGURATION", note);
+  for (const exposure of exposures) advise({ logger }, "NARU_INSECURE_LISTENER", exposure);
 }
 
 /** Merges and validates the settings. Throws a ConfigError that lists every problem. */
@@ -122,10 +125,10 @@ function readOptions(options: BrokerOptions, listener: DefaultListener): ParsedB
   if (open.length > 0 && options.insecureListen !== true) throw refusedListeners(open);
   // A test's own runtime usually has a simulated network.
   if (options.runtime !== undefined) return parsed;
-  const warnings = open.map(
+  const exposures = open.map(
     (each) => `${riskOf(each)} Use this listener only on a trusted network.`,
   );
-  return { ...parsed, notes: [...parsed.notes, ...warnings] };
+  return { ...parsed, exposures };
 }
 
 /** Binds the default listener to ::1 too, for clients of `localhost`. It advertises 127.0.0.1. */

@@ -1,4 +1,5 @@
 import { randomUuid } from "@naru/protocol";
+import { advise } from "@naru/runtime";
 import { FetchSessionCache } from "../apis/fetch-session-cache.ts";
 import type { RootLogger } from "../apis/root-logger.ts";
 import { apiTable, requestTable } from "../apis/table.ts";
@@ -412,9 +413,10 @@ export class BrokerStartup {
     await logs.endRecovery();
     this.#throwIfFailed();
 
-    for (const warning of [logs.describeRecovery(), ...configs.describeDynamicOverrides()]) {
-      if (warning !== undefined) this.#options.logger.warn(warning);
-    }
+    const recovery = logs.describeRecovery();
+    if (recovery !== undefined) this.#options.logger.warn(recovery);
+    for (const override of configs.describeDynamicOverrides())
+      advise(this.#options, "NARU_CONFIGURATION", override);
   }
 
   #startHousekeeping(

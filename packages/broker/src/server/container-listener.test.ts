@@ -22,7 +22,7 @@ test("the address of docker0 is found in the routing tables", () => {
 test("all interfaces need insecureListen, and a note says who can connect", () => {
   const config = { [HOST]: "host", [BIND]: "0.0.0.0" };
   assert.throws(() => readBrokerOptions({ config }), /insecureListen/);
-  assert.match(readBrokerOptions({ config, insecureListen: true }).notes.join(), /any machine/);
+  assert.match(readBrokerOptions({ config, insecureListen: true }).exposures.join(), /any machine/);
 });
 
 test("invalid and ineffective settings are rejected", () => {

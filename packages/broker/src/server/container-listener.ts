@@ -47,7 +47,7 @@ export function withContainerListener(
   const endpoint = { listenerName: CONTAINER_LISTENER, securityProtocol, port };
   return {
     ...parsed,
-    notes: [...parsed.notes, describeAccess(host, securityProtocol === "PLAINTEXT")],
+    exposures: [...parsed.exposures, describeAccess(host, securityProtocol === "PLAINTEXT")],
     listeners: {
       ...parsed.listeners,
       listeners: [...listeners, { ...endpoint, host }],

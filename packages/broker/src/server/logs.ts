@@ -1,4 +1,4 @@
-import { isDiskError, renameWhenFree } from "@naru/runtime";
+import { advise, isDiskError, renameWhenFree } from "@naru/runtime";
 import type { Logger, Runtime, Timer, Workers } from "@naru/runtime";
 import type { DiskReserve } from "../log/disk-reserve.ts";
 import type { SegmentRest } from "../log/find-intact-batch.ts";
@@ -217,7 +217,7 @@ export class Logs {
     const newCount = replicas.filter((replica) => !this.#open.has(nameOf(replica))).length;
     if (newCount === 0) return;
     const warning = this.#descriptors.warning(this.#open.size + newCount);
-    if (warning !== undefined) this.#options.logger.warn(warning);
+    if (warning !== undefined) advise(this.#options, "NARU_FILE_DESCRIPTOR_LIMIT", warning);
   }
 
   /** Opens or creates a log, unless it is open. */

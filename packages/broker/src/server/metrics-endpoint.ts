@@ -1,5 +1,5 @@
 import { ConfigError } from "@naru/config";
-import { messageOf, type Logger, type Runtime } from "@naru/runtime";
+import { advise, messageOf, type Logger, type Runtime } from "@naru/runtime";
 import { serveText } from "@naru/runtime/node";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
 import { metricsRoutes } from "../metrics/metrics-routes.ts";
@@ -26,7 +26,11 @@ export async function openMetricsEndpoint(
   const [host, port] = [config.naruMetricsHost, config.naruMetricsPort];
   if (port === null) {
     if (layers.fixed.has("naru.metrics.host"))
-      logger.warn("naru.metrics.host has no effect without naru.metrics.port (--metrics-port).");
+      advise(
+        { logger },
+        "NARU_CONFIGURATION",
+        "naru.metrics.host has no effect without naru.metrics.port (--metrics-port).",
+      );
     return undefined;
   }
 

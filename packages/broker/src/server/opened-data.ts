@@ -1,4 +1,4 @@
-import type { Logger, Runtime } from "@naru/runtime";
+import { advise, type Logger, type Runtime } from "@naru/runtime";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import { EmbeddedController } from "../controller/embedded-controller.ts";
 import type { ElectionIntervals } from "../controller/periodic-elections.ts";
@@ -211,7 +211,7 @@ async function startEmbeddedController(
   });
 
   if (controller.image.acls.size > 0 && !options.security.hasAuthorizer)
-    logger.warn(ACLS_NOT_ENFORCED);
+    advise({ logger }, "NARU_ACLS_NOT_ENFORCED", ACLS_NOT_ENFORCED);
 
   controller.subscribe((delta) => logUnsupportedMetadata(delta, logger));
   controller.subscribe((delta) => logClusterChanges(delta, logger));
@@ -235,7 +235,9 @@ function logUnsupportedMetadata({ image, featuresChanged }: MetadataDelta, logge
   const unsupported = featuresChanged ? [...unservedFinalizedFeatures(image.features)] : [];
   if (unsupported.length > 0) {
     const names = unsupported.map(([name, level]) => `${name}=${level}`).join(", ");
-    logger.warn(
+    advise(
+      { logger },
+      "NARU_CONFIGURATION",
       `The cluster metadata has features that Naru does not support: ${names}. Their data is ` +
         "preserved, and they are not advertised to clients.",
     );

@@ -3,9 +3,10 @@ import { DiskError, isDiskError, silentLogger } from "@naru/runtime";
 import { completeRuntime, nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { RootLogger } from "../apis/root-logger.ts";
 import {
+  logConfigWarnings,
   readBrokerOptions,
-  usesMemory,
   reportUnknownSettings,
+  usesMemory,
   type BrokerOptions,
 } from "./broker-options.ts";
 import { BrokerStartup } from "./broker-startup.ts";
@@ -44,7 +45,7 @@ export async function startBroker(options: BrokerOptions = {}): Promise<Broker> 
   const logger = new RootLogger(secured.logger ?? silentLogger);
   const { testHooks, controllerLauncher, ...publicOptions }: HookedBrokerOptions = options;
   reportUnknownSettings(publicOptions, parsed, testHooks);
-  for (const note of parsed.notes) logger.warn(note);
+  logConfigWarnings(parsed, logger);
 
   const runtime = isInMemory ? withMemoryDisk(hostRuntime) : hostRuntime;
   const metricsEndpoint = await openMetricsEndpoint(runtime, logger, parsed);

@@ -2,7 +2,12 @@ import { componentLogger, deferred, silentLogger, type Disk } from "@naru/runtim
 import { nodeRuntime, withMemoryDisk } from "@naru/runtime/node";
 import { controllerSettingsOf } from "../config/controller-settings.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
-import { readControllerOptions, usesMemory, type BrokerOptions } from "./broker-options.ts";
+import {
+  logConfigWarnings,
+  readControllerOptions,
+  usesMemory,
+  type BrokerOptions,
+} from "./broker-options.ts";
 import { INHERITED_SETTINGS, readSettings } from "./data-directory/controller-settings-file.ts";
 import { restoreController } from "./metadata-log/restore-controller.ts";
 import { dataPathOf, openData, type OpenedData } from "./opened-data.ts";
@@ -48,7 +53,7 @@ export async function startController(options: ControllerOptions): Promise<Contr
   const isInMemory = usesMemory(secured);
   const withDataDir = isInMemory ? { ...secured, dataDir: MEMORY_DATA_DIR } : secured;
   const own = readControllerOptions(withDataDir);
-  for (const note of own.notes) logger.warn(note);
+  logConfigWarnings(own, logger);
   const runtime = isInMemory ? withMemoryDisk(hostRuntime) : hostRuntime;
   const stopped = deferred<void>();
   // A failure during startup is thrown by `startController` instead.

@@ -298,10 +298,15 @@ test("a client's new connections use the last valid content of its store files",
 
   fs.rmSync(link);
   for (const _ of [1, 2]) assert.match(await userOf(broker, ssl), /Alice/);
-  assert.equal(lines.filter((line) => line.includes("Could not reload")).length, 1);
+  assert.equal(lines.filter((line) => line.includes("Could not reload")).length, 0);
 
-  fs.symlinkSync(keys.write("bob.pem", bob), link);
+  fs.symlinkSync(keys.write("renewed.pem", await keys.identity("O=Shop, CN=Alice")), link);
+  assert.match(await userOf(broker, ssl), /Alice/);
+  assert.doesNotMatch(lines.join(), /SUBJECT_CHANGED/);
+
+  fs.writeFileSync(link, bob);
   assert.equal(await userOf(broker, { ...ssl }), "CN=Bob");
+  assert.match(lines.join(), /as CN=Bob instead of CN=Alice,O=Shop/);
   assert.match(await userOf(broker, { ...ssl, key: alice, cert: alice }), /Alice/);
 
   const [key = "", certificate = ""] = alice.split(/(?=-----BEGIN CERT)/);
@@ -310,6 +315,7 @@ test("a client's new connections use the last valid content of its store files",
     fs.writeFileSync(link, broken);
     assert.equal(await userOf(broker, ssl), "CN=Bob");
   }
+  assert.match(lines.join(), /Could not reload/);
 
   keys.write("trust.pem", certificate);
   assert.equal(await userOf(broker, ssl), "refused");

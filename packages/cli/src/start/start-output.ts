@@ -9,6 +9,8 @@ export interface StartOutput extends Pick<Io, "out" | "err"> {
   /** The node ID in JSON lines. It is set once the configuration has been read. */
   nodeId: number | null;
   readonly logger: Logger;
+  /** Writes a warning of the banner to standard output, regardless of --log-level. */
+  warn(line: string): void;
   /** Writes a status message to standard error, regardless of --log-level. */
   status(line: string): void;
   /** Writes a line from the standard error of a child process. */
@@ -27,6 +29,7 @@ export function startOutput({ logFormat, logLevel: level }: StartOptions, io: Io
       logger: nodeLogger(level, write),
       out: (line) => io.out(line),
       err: (line) => io.err(line),
+      warn: (line) => io.out(line),
       status: (line) => io.err(line),
       relay: (name, line) => io.err(`${name}: ${line}`),
     };
@@ -40,7 +43,8 @@ export function startOutput({ logFormat, logLevel: level }: StartOptions, io: Io
   const output: StartOutput = {
     nodeId: null,
     logger: jsonLogger({ level, nodeId, write }, "cli"),
-    out: (line) => stdout[line.startsWith("Warning:") ? "warn" : "info"](line.trim()),
+    out: (line) => stdout.info(line.trim()),
+    warn: (line) => stdout.warn(line),
     err: (line) => stderr.error(line.trim()),
     status: (line) => stderr.info(line),
     relay: (name, line) =>

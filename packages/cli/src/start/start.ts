@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { startBroker, type Broker } from "@naru/broker";
 import type { ConfigEntry } from "@naru/config";
 import type { HookedBrokerOptions } from "@naru/broker/tools";
-import { componentLogger } from "@naru/runtime";
+import { advise, componentLogger } from "@naru/runtime";
 import { failureText } from "../failure.ts";
 import type { Io } from "../io.ts";
 import { wantsRegistry, withRegistry } from "../schema-registry/registry-thread.ts";
@@ -87,7 +87,8 @@ async function startNodes(
   }
 
   if (process.env[MEMBER_VARIABLE] === undefined) {
-    for (const warning of environmentWarnings(process.env, options)) io.logger.warn(warning);
+    for (const warning of environmentWarnings(process.env, options))
+      advise(io, "NARU_CONFIGURATION", warning);
   }
 
   const secure = options.secure
@@ -113,7 +114,7 @@ function warnAboutOwner(
 ): void {
   const logDir = entries.findLast(({ key }) => /^log\.dirs?$/.test(key))?.value;
   const warning = ownerWarning(dataDir ?? logDir ?? DEFAULT_DATA_DIR);
-  if (warning !== undefined) logger.warn(warning);
+  if (warning !== undefined) advise({ logger }, "NARU_DATA_DIRECTORY_OWNER", warning);
 }
 
 async function plainEntries(
@@ -121,7 +122,7 @@ async function plainEntries(
   { readText }: Services,
   { logger }: StartOutput,
 ): Promise<readonly ConfigEntry[]> {
-  const warn = (message: string): void => logger.warn(message);
+  const warn = (message: string): void => advise({ logger }, "NARU_CONFIGURATION", message);
   const given = [...(await configEntries(options, readText, { warn })), ...clusterEntries(options)];
   const entries = withHostListeners(options, [...given, ...voterEntries(options, given)]);
   return options.preset?.apply(entries) ?? entries;
@@ -266,7 +267,9 @@ function printBanner(
       : `in ${broker.dataDir}`;
   io.out(`Data is stored ${location}.`);
   if (broker.isUnguarded) {
-    io.out(
+    advise(
+      { logger: io },
+      "NARU_ACLS_NOT_ENFORCED",
       "Warning: the data directory contains users or ACLs, but authentication is disabled. " +
         "Start with --secure to enforce them.",
     );

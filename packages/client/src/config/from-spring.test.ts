@@ -163,13 +163,16 @@ spring:
     consumer.value-deserializer: org.springframework.kafka.support.serializer.JsonDeserializer
     properties.apicurio.registry.url: http://registry
 `);
-    assert.deepEqual(notes, [
-      "line 4 (spring.kafka.admin.fail-fast): admin clients use the common settings, so it is ignored.",
-      "line 6 (spring.kafka.properties.apicurio.registry.url): apicurio.registry.url is not known here and is ignored.",
-      "line 5 (spring.kafka.consumer.value-deserializer): value.deserializer does not " +
-        "apply here. Java classes cannot run in Node.js. Set the value serde with " +
-        "`topic(name, { value })`.",
-    ]);
+    assert.deepEqual(
+      notes,
+      [
+        "line 4 (spring.kafka.admin.fail-fast): admin clients use the common settings, so it is ignored.",
+        "line 6 (spring.kafka.properties.apicurio.registry.url): apicurio.registry.url is not known here and is ignored.",
+        "line 5 (spring.kafka.consumer.value-deserializer): value.deserializer does not " +
+          "apply here. Java classes cannot run in Node.js. Set the value serde with " +
+          "`topic(name, { value })`.",
+      ].map((note) => `${note} [NARU_CONFIGURATION]`),
+    );
   });
 });
 

@@ -7,6 +7,7 @@ import {
   type ConfigTable,
 } from "@naru/config";
 import { securityOptions } from "@naru/connection";
+import { advise } from "@naru/runtime";
 import { stderrLogger, storeFileReader } from "@naru/runtime/node";
 import type { KafkaOptions } from "../kafka-options.ts";
 import { clientConfigs } from "../options/client-configs.ts";
@@ -78,7 +79,7 @@ export function kafkaOptionsOf(
   }
   const { tls, sasl } = securityOf(shared, found);
   if (problems.length > 0) throw new ConfigError(problems.map((each) => located(each, settings)));
-  for (const note of notes) logger.warn(note);
+  for (const note of notes) advise({ logger }, "NARU_CONFIGURATION", note);
   return {
     ...within(clientConfigs, shared),
     ssl: options.ssl ?? tls,

@@ -39,6 +39,8 @@ export class AssignedPartition implements TopicPartition {
   readonly name: string;
   /** The id of the topic that the offsets belong to; undefined while it is not known. */
   topicId: string | undefined;
+  /** The id of the cluster that had that topic. */
+  clusterId: string | null = null;
   /** -1 until a committed offset, an offset reset or a seek sets the starting position. */
   position = -1;
   done = -1;
@@ -63,6 +65,10 @@ export class AssignedPartition implements TopicPartition {
   isGone = false;
   /** Whether a new topic has taken the name. Nothing more is fetched, delivered or committed. */
   isRecreated = false;
+  /** Whether that topic is on another cluster, which may mirror the records and the offsets. */
+  hasChangedCluster = false;
+  /** Whether the partition starts at offset 0 if it has no committed offset. */
+  startsAtZero = false;
   /** Whether "latest" does not apply, because the topic was recreated or the group was reset. */
   startsAtEarliest = false;
   /** Whether the partition was created while the consumer ran, and was not assigned before. */

@@ -8,7 +8,7 @@ import { AddedPartitions } from "./added-partitions.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Assignment, type PartitionRecords } from "./assignment.ts";
 import type { ConsumerMetrics } from "./consumer-metrics.ts";
-import type { ConsumerSettings } from "./consumer-settings.ts";
+import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
 import { FetchMemory } from "./fetch/fetch-memory.ts";
 import { Fetcher, type FetchWatch } from "./fetch/fetcher.ts";
 import { RecordView } from "./fetch/record-view.ts";
@@ -85,13 +85,19 @@ export class AssignmentReader implements MetadataFollower {
   /** Stops the partitions whose topic id changed. Their offsets mean nothing in the new topic. */
   metadataChanged(): void {
     const { cluster, onRecreated = () => this.replaceRecreated() } = this.#options;
+    const { clusterId } = cluster.metadata;
     for (const partition of this.assignment.partitions) {
       const topicId = topicIdOf(cluster.metadata, partition.topic);
       if (partition.topicId === undefined) this.#bindTopicId(partition);
+      if (topicId === partition.topicId) partition.clusterId = clusterId;
       if (topicId === undefined || topicId === partition.topicId || partition.isRecreated) continue;
 
-      cluster.logger.warn(
-        `${partition.name}: the topic was deleted and recreated. Consuming from offset 0.`,
+      partition.hasChangedCluster = (partition.clusterId ?? clusterId) !== clusterId;
+      loggerOf(this.#options).warn(
+        partition.hasChangedCluster
+          ? `${partition.name}: the topic was recreated or mirrored on another cluster (${clusterId}). ` +
+              "Consuming from the offset that is committed there, or else from offset 0."
+          : `${partition.name}: the topic was deleted and recreated. Consuming from offset 0.`,
       );
       partition.isRecreated = true;
       partition.changed();
@@ -120,7 +126,9 @@ export class AssignmentReader implements MetadataFollower {
   }
 
   #bindTopicId(partition: AssignedPartition): void {
-    partition.topicId = topicIdOf(this.#options.cluster.metadata, partition.topic);
+    const { metadata } = this.#options.cluster;
+    partition.topicId = topicIdOf(metadata, partition.topic);
+    partition.clusterId = metadata.clusterId;
     partition.startsAtEarliest ||= this.recreatedTopics.isUnread(partition);
   }
 

@@ -18,7 +18,10 @@ export interface BatchLimit {
 
 const NO_LIMIT: BatchLimit = { acceptedBytes: () => Infinity, recordOverheadBytes: 0 };
 
-type RevokedState = Pick<AssignedPartition, "topic" | "partition" | "isPaused" | "isRecreated">;
+type RevokedState = Pick<
+  AssignedPartition,
+  "topic" | "partition" | "isPaused" | "isRecreated" | "hasChangedCluster"
+>;
 
 /** The partitions assigned to a consumer. They are read in round-robin order. */
 export class Assignment {
@@ -93,6 +96,7 @@ export class Assignment {
   /**
    * Adds the partitions that are new, and returns them. One that was just removed keeps its pause.
    * If its topic was recreated, it starts at offset 0, because all of its records are unread.
+   * After a change of cluster, a committed offset takes precedence.
    */
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
     const added: AssignedPartition[] = [];
@@ -107,7 +111,8 @@ export class Assignment {
 
       const previous = this.findRevoked(partition);
       partition.isPaused = previous?.isPaused ?? false;
-      if (previous?.isRecreated === true) partition.seek(0);
+      if (previous?.hasChangedCluster === true) partition.startsAtZero = true;
+      else if (previous?.isRecreated === true) partition.seek(0);
       partition.changed();
     }
 
@@ -132,6 +137,7 @@ export class Assignment {
         partition,
         isPaused: found.isPaused,
         isRecreated: found.isRecreated,
+        hasChangedCluster: found.hasChangedCluster,
       });
     }
   }

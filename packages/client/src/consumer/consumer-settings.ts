@@ -1,5 +1,6 @@
 import { ConfigError, readOptions, type ConfigCheck, type ConfigValues } from "@naru/config";
 import { DECOMPRESSION_BUDGET_BYTES } from "@naru/protocol";
+import type { Logger } from "@naru/runtime";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
 import { consumerConfigs } from "../options/consumer-configs.ts";
 import type { FlowControl } from "./flow-control.ts";
@@ -64,11 +65,21 @@ export interface ConsumerSettings extends Omit<
   /** If false, a classic member never heartbeats early to share a timer with other members. */
   readonly alignsHeartbeats?: boolean;
   readonly flowControl?: FlowControl | undefined;
+  /** The logger of the listener that owns the consumer. */
+  readonly listenerLogger?: Logger | undefined;
+}
+
+/** Returns the logger for a consumer's messages that do not name its group. */
+export function loggerOf(consumer: {
+  readonly cluster: { readonly logger: Logger };
+  readonly settings: Pick<ConsumerSettings, "listenerLogger">;
+}): Logger {
+  return consumer.settings.listenerLogger ?? consumer.cluster.logger;
 }
 
 /** Applies defaults. Throws a ConfigError that lists every invalid option. */
 export function consumerSettings(
-  options: ConsumerKeys & Pick<ConsumerSettings, "flowControl">,
+  options: ConsumerKeys & Pick<ConsumerSettings, "flowControl" | "listenerLogger">,
 ): ConsumerSettings {
   const {
     partitionAssignmentStrategy: strategy,
@@ -76,6 +87,7 @@ export function consumerSettings(
     maxDecompressedBatchBytes,
     groupId,
     flowControl,
+    listenerLogger,
     ...keys
   } = options;
   const given = strategy === undefined || typeof strategy === "string" ? [] : [strategy].flat();
@@ -103,6 +115,7 @@ export function consumerSettings(
     autoOffsetReset: parseOffsetReset(values.autoOffsetReset) ?? "latest",
     outOfRange: checkedOutOfRange(outOfRange ?? "reset"),
     flowControl,
+    listenerLogger,
     growsFetches: keys.maxPartitionFetchBytes === undefined,
     maxDecompressedBatchBytes: checkedBatchLimit(maxDecompressedBatchBytes),
     assignors: values.partitionAssignmentStrategy.flatMap((name) => byName(name) ?? []),

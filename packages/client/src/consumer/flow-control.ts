@@ -8,4 +8,6 @@ export interface FlowControl {
   readonly batchConcurrency: number | undefined;
   /** Returns whether queued records wait for a handler, so that more records would only wait. */
   hasBacklog(): boolean;
+  /** Called while many records are fetched twice, with a budget that would hold them. */
+  onRefetching(fittingBytes: number): void;
 }

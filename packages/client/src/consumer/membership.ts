@@ -5,7 +5,7 @@ import { diagnostics, type RebalanceMessage } from "../diagnostics.ts";
 import type { Topic } from "../serdes/topic.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerOptions } from "./consumer-options.ts";
-import type { ConsumerSettings } from "./consumer-settings.ts";
+import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
 import { topicPartitionOf, type TopicPartition } from "./topic-partition.ts";
 import { fetchCommitted, type CommittedOffset } from "./group/committed-offsets.ts";
 import type {
@@ -331,7 +331,7 @@ export class Membership implements PartitionOwner {
     await Promise.race([this.#left, isLate]);
     timer.cancel();
     if (!this.reader.assignment.unprocessed.isEmpty) {
-      this.#options.cluster.logger.warn(
+      loggerOf(this.#options).warn(
         `consumer: closed after ${timeoutMs} ms while a record was still being processed. ` +
           "The record will be redelivered. Awaiting close() inside the consume loop blocks " +
           "until this timeout. Use break or stop() there.",

@@ -6,7 +6,7 @@ import { diagnostics } from "../diagnostics.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { Assignment } from "./assignment.ts";
-import type { ConsumerSettings } from "./consumer-settings.ts";
+import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
 import type { GroupMember, OffsetToCommit } from "./group/group-member.ts";
 import { restartOffsets } from "./recreated-topics.ts";
 import { isOfTopic, lastOffsetOf, type Place } from "./seek-target.ts";
@@ -42,7 +42,8 @@ export class OffsetCommits {
   #lastRestart: Promise<void> = Promise.resolve();
 
   constructor(options: OffsetCommitsOptions) {
-    const { logger, runtime } = options.cluster;
+    const { runtime } = options.cluster;
+    const logger = loggerOf(options);
     this.#options = options;
     this.#errorReporter = new ErrorReporter(logger, "consumer: auto-commit", runtime.clock);
     this.#uncommitted = options.assignment.subset(
@@ -200,7 +201,7 @@ export class OffsetCommits {
     try {
       await this.commitDone(this.#withoutDeleted(partitions));
     } catch (error) {
-      this.#options.cluster.logger.warn(
+      loggerOf(this.#options).warn(
         "consumer: offsets were not committed before partitions were revoked. Uncommitted " +
           `records will be redelivered. ${toError(error).message}`,
       );
@@ -216,15 +217,15 @@ export class OffsetCommits {
     const fresh = [...assignment.recreated].filter((each) => !this.#restarted.has(each));
     for (const partition of fresh) this.#restarted.add(partition);
 
-    const offsets = restartOffsets(cluster.metadata, settings, fresh);
     const isListener = settings.flowControl !== undefined && settings.groupId !== null;
-    if (offsets.length === 0 || !(this.#isAutoCommit || isListener)) return this.#lastRestart;
+    if (fresh.length === 0 || !(this.#isAutoCommit || isListener)) return this.#lastRestart;
 
     this.#last = this.#last
-      .then(() => this.#commit(offsets, {}))
+      .then(() => restartOffsets(cluster, settings, fresh))
+      .then((offsets) => (offsets.length > 0 ? this.#commit(offsets, {}) : undefined))
       .catch((error: unknown) => {
         const text = "consumer: offset 0 of a recreated topic was not committed.";
-        cluster.logger.warn(`${text} ${toError(error).message}`);
+        loggerOf(this.#options).warn(`${text} ${toError(error).message}`);
       });
     return (this.#lastRestart = this.#last);
   }

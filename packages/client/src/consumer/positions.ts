@@ -4,7 +4,7 @@ import { isRetriable } from "../retry.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { ErrorReporter, GRACE_MS } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
-import type { ConsumerSettings } from "./consumer-settings.ts";
+import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
 import { ofPartition } from "./partition-error.ts";
 import type { CommittedOffset } from "./group/committed-offsets.ts";
 import {
@@ -41,7 +41,8 @@ export class Positions {
   #isClosed = false;
 
   constructor(options: PositionsOptions) {
-    const { logger, runtime } = options.cluster;
+    const { runtime } = options.cluster;
+    const logger = loggerOf(options);
     this.#options = options;
     this.#errorReporter = new ErrorReporter(logger, "consumer", runtime.clock);
   }
@@ -62,6 +63,12 @@ export class Positions {
         found.lastCommit = { leaderEpoch, metadata, atMs };
         found.metadata = metadata;
         this.#resolved(found);
+      }
+
+      for (const partition of unknown) {
+        if (!partition.startsAtZero || partition.hasPosition) continue;
+        partition.seek(0);
+        this.#resolved(partition);
       }
 
       await this.#reset(
@@ -85,7 +92,7 @@ export class Positions {
         const consequence = isLatest
           ? " auto.offset.reset is latest, so any records before that offset are skipped."
           : "";
-        this.#options.cluster.logger.warn(
+        loggerOf(this.#options).warn(
           `${partition.name}: offset ${position} is out of range. Resetting to offset ` +
             `${partition.position}.${consequence}`,
         );
@@ -227,7 +234,7 @@ export class Positions {
 
   /** Warns if a partition that was added to a consumed topic starts after its first records. */
   #warnIfAdded({ name, position, isAddedToTopic, isGone }: AssignedPartition): void {
-    const { cluster, settings } = this.#options;
+    const { settings } = this.#options;
     if (!isAddedToTopic || isGone || position === 0 || settings.autoOffsetReset !== "latest")
       return;
 
@@ -235,7 +242,7 @@ export class Positions {
       settings.earliestTopics === undefined
         ? "set autoOffsetReset to earliest"
         : "subscribe with fromBeginning: true";
-    cluster.logger.warn(
+    loggerOf(this.#options).warn(
       `${name}: skipping offsets 0 to ${position - 1}. The partition is new and has no committed ` +
         "offset, so it starts at the latest offset. To process the records, seek to offset 0. " +
         `To prevent this, ${remedy} before you add partitions.`,

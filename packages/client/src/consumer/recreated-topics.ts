@@ -1,7 +1,9 @@
-import type { Metadata } from "../cluster/metadata.ts";
+import type { Cluster } from "../cluster/cluster.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
+import { fetchCommitted } from "./group/committed-offsets.ts";
 import type { OffsetToCommit } from "./group/group-member.ts";
+import { indexByPartition } from "./topic-partition.ts";
 
 /**
  * Remembers topic ids across rebalances, because deleting a topic often causes one. All records of
@@ -35,15 +37,24 @@ export class RecreatedTopics {
   }
 }
 
-/** Returns offset 0 for each recreated partition that its next owner would start at the end. */
-export function restartOffsets(
-  metadata: Metadata,
-  { autoOffsetReset, earliestTopics }: ConsumerSettings,
+/**
+ * Returns offset 0 for each recreated partition that its next owner would start at the end. An
+ * offset that is committed on another cluster is kept, because it may have been mirrored.
+ */
+export async function restartOffsets(
+  cluster: Cluster,
+  settings: ConsumerSettings,
   partitions: readonly AssignedPartition[],
-): OffsetToCommit[] {
-  if (autoOffsetReset !== "latest") return [];
-  return partitions
-    .filter(({ isRecreated, topic }) => isRecreated && earliestTopics?.has(topic) !== true)
-    .filter(({ topic, partition }) => metadata.partition(topic, partition) !== undefined)
+): Promise<OffsetToCommit[]> {
+  if (settings.autoOffsetReset !== "latest") return [];
+
+  const recreated = partitions
+    .filter(({ isRecreated, topic }) => isRecreated && settings.earliestTopics?.has(topic) !== true)
+    .filter(({ topic, partition }) => cluster.metadata.partition(topic, partition) !== undefined);
+  const moved = recreated.filter(({ hasChangedCluster }) => hasChangedCluster);
+  const findCommitted = indexByPartition(await fetchCommitted(cluster, settings, moved));
+
+  return recreated
+    .filter((each) => findCommitted(each) === undefined)
     .map(({ topic, partition }) => ({ topic, partition, offset: 0 }));
 }

@@ -1,4 +1,5 @@
 import { isRetriable, ProtocolError, TimeoutError } from "@naru/protocol";
+import { advise, type WarningOwner } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { LeaderAvailability } from "./leader-availability.ts";
 import type { ProducerSettings } from "./producer-options.ts";
@@ -19,10 +20,11 @@ export interface ProducerTopicsOptions {
 export class ProducerTopics {
   readonly #options: ProducerTopicsOptions;
   readonly #known = new Map<string, ProducerTopic>();
-  #hasWarnedOfKeys = false;
+  readonly #warnings: WarningOwner;
 
   constructor(options: ProducerTopicsOptions) {
     this.#options = options;
+    this.#warnings = { logger: options.cluster.logger };
   }
 
   get names(): Iterable<string> {
@@ -100,11 +102,11 @@ export class ProducerTopics {
   }
 
   #warnOfIgnoredKeys(topic: string): void {
-    const { cluster, settings } = this.#options;
-    if (this.#hasWarnedOfKeys || settings.partitionerIgnoreKeys) return;
+    if (this.#options.settings.partitionerIgnoreKeys) return;
 
-    this.#hasWarnedOfKeys = true;
-    cluster.logger.warn(
+    advise(
+      this.#warnings,
+      "NARU_KEYS_IGNORED",
       `producer: topic ${topic}: the configured partitioner.class ignores keys, so ` +
         "records with the same key can be consumed out of order. Use the default partitioner to " +
         "keep their order, or set partitioner.ignore.keys=true to disable this warning.",

@@ -1,5 +1,5 @@
 /** Lets the producer recognize `{ ...record, topic, value }`, so that the copy keeps its key. */
-import { emitWarning } from "@naru/runtime/node";
+import { advise, thisProcess } from "@naru/runtime";
 import type { Topic } from "../serdes/topic.ts";
 import type { ConsumerRecord } from "./consumer-record.ts";
 import type { ProducerRecord } from "./producer-record.ts";
@@ -35,15 +35,14 @@ export function forwardedKey(record: MaybeCopy): Buffer | undefined {
   return isForwarded ? record.raw!.key! : undefined;
 }
 
-let hasWarned = false;
-
 /** Warns once per process when a copy of a lazy record is sent without its key and headers. */
 export function warnOfLazyCopy(record: MaybeCopy): void {
-  if (record[HAS_LAZY_FIELDS] !== true || hasWarned || "key" in record) return;
-  hasWarned = true;
-  emitWarning(
+  if (record[HAS_LAZY_FIELDS] !== true || "key" in record) return;
+
+  advise(
+    thisProcess,
+    "NARU_LAZY_RECORD_COPIED",
     "A spread copy of a lazy record was sent, which omits its key and headers. Pass key and " +
       "headers explicitly, or consume with batches({ lazy: false }).",
-    "NARU_LAZY_RECORD_COPIED",
   );
 }

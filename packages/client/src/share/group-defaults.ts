@@ -1,3 +1,4 @@
+import { advise } from "@naru/runtime";
 import { Admin } from "../admin/admin.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { ConsumerKeyOptions } from "../generated/options.ts";
@@ -17,7 +18,9 @@ export async function checkGroupDefaults(
   for (const { option, key } of given) {
     const value = config?.entries.get(key)?.value ?? "not readable";
     if (value === defaults[option]) continue;
-    cluster.logger.warn(
+    advise(
+      cluster,
+      "NARU_CONFIGURATION",
       `share group ${groupId}: the consumer default ${option}=${defaults[option]} does not apply. ` +
         `Set ${key} in the group's configuration, where it is ${value}.`,
     );

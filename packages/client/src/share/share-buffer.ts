@@ -1,4 +1,4 @@
-import { deferred, Fifo, type Clock } from "@naru/runtime";
+import { deferred, Fifo, type Clock, type Logger } from "@naru/runtime";
 import type { RecordView } from "../consumer/fetch/record-view.ts";
 import type { AcquisitionLock } from "./acquisition-lock.ts";
 
@@ -10,6 +10,8 @@ export type LockedRecord = RecordView & {
 
 /** An application that is notified of records instead of waiting for them: a listener. */
 export interface ShareSink {
+  /** The logger of the listener that owns the reader. */
+  readonly logger?: Logger;
   /** Returns the number of records to request. It is called when a request is about to be sent. */
   demand(): number;
   /** Called when a request has ended, an error is stored, or locks may have expired. */

@@ -1,4 +1,5 @@
 import { camelCase, ConfigError, readOptions, type ConfigValues } from "@naru/config";
+import type { Logger } from "@naru/runtime";
 import { checkedBatchLimit } from "../consumer/consumer-settings.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { ShareConsumerKeyOptions } from "../generated/options.ts";
@@ -23,6 +24,7 @@ export interface ShareConsumerOptions<
 export interface ShareSettings extends ConfigValues<typeof shareConsumerConfigs> {
   readonly groupId: string;
   readonly maxDecompressedBatchBytes: number;
+  readonly listenerLogger?: Logger | undefined;
 }
 
 /** Consumer options that a share group takes from its configuration on the broker. */

@@ -4,6 +4,7 @@ import {
   type ShareGroupHeartbeatResponse,
 } from "@naru/protocol/messages/share-group-heartbeat";
 import { exponentialBackoffMs, toError } from "@naru/runtime";
+import { loggerOf } from "../consumer/consumer-settings.ts";
 import { GroupCoordinator } from "../consumer/group/group-coordinator.ts";
 import type { Subscription } from "../consumer/group/group-member.ts";
 import { HeartbeatTimer } from "../consumer/group/heartbeat-timer.ts";
@@ -53,7 +54,7 @@ export class ShareMember {
     this.#coordinator = new GroupCoordinator(cluster, settings.groupId);
     this.#heartbeats = new HeartbeatTimer({
       clock: cluster.runtime.clock,
-      logger: cluster.logger,
+      logger: loggerOf(options),
       beat: () => this.#beat(),
     });
     this.#watch = new TopicWatch({

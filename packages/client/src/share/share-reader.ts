@@ -46,7 +46,7 @@ export class ShareReader {
     sink?: ShareSink,
   ) {
     const { clock, random } = cluster.runtime;
-    this.settings = shareSettings(options);
+    this.settings = { ...shareSettings(options), listenerLogger: sink?.logger };
     const serdes = serdesOf(options.topics);
     const isAsync = [...serdes.values()].some(({ key, value }) => key.async || value.async);
     this.monitor = new ShareMonitor(this.settings.groupId, cluster.logger);

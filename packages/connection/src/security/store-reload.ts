@@ -1,6 +1,6 @@
 import type { ConfigProblem } from "@naru/config";
-import { messageOf, type Logger, type TlsOptions } from "@naru/runtime";
-import { verifyStores } from "@naru/runtime/node";
+import { advise, messageOf, silentLogger, type Logger, type TlsOptions } from "@naru/runtime";
+import { keyStoreSubject, verifyStores } from "@naru/runtime/node";
 import { StoreReader, type ReadFile } from "./stores.ts";
 
 /** A key store or a trust store. `parse` returns the TLS options that the store determines. */
@@ -26,7 +26,7 @@ export function loadStore(source: StoreSource, problems: ConfigProblem[]): TlsOp
 
   const content = store.ca ?? store.pfx ?? store.key;
   if (file !== undefined && typeof content === "object")
-    files.set(content, new StoreFile(source, file));
+    files.set(content, new StoreFile(source, file, store));
   return store;
 }
 
@@ -44,11 +44,13 @@ export function withCurrentStores(tls: TlsOptions, logger?: Logger): TlsOptions 
 class StoreFile {
   readonly #source: StoreSource;
   readonly #path: string;
+  readonly #first: TlsOptions;
   #lastBytes: Uint8Array;
   #lastError: string | undefined;
   #replacement: TlsOptions | undefined;
 
-  constructor(source: StoreSource, file: { path: string; bytes: Uint8Array }) {
+  constructor(source: StoreSource, file: { path: string; bytes: Uint8Array }, first: TlsOptions) {
+    this.#first = first;
     this.#source = source;
     this.#path = file.path;
     this.#lastBytes = file.bytes;
@@ -57,18 +59,22 @@ class StoreFile {
   /** Reads the file. Returns undefined until a valid store has replaced the first one. */
   replacement(logger: Logger | undefined): TlsOptions | undefined {
     try {
-      this.#reload();
+      this.#reload(logger ?? silentLogger);
       this.#lastError = undefined;
     } catch (error) {
       const message = messageOf(error);
+      // Programs delete a temporary file with secrets once it is loaded.
+      const level = (error as NodeJS.ErrnoException | null)?.code === "ENOENT" ? "info" : "warn";
       if (message !== this.#lastError)
-        logger?.warn(`Could not reload ${this.#path}, so its previous content is used: ${message}`);
+        logger?.[level](
+          `Could not reload ${this.#path}, so its previous content is used: ${message}`,
+        );
       this.#lastError = message;
     }
     return this.#replacement;
   }
 
-  #reload(): void {
+  #reload(logger: Logger): void {
     const bytes = this.#source.readFile(this.#path);
     if (Buffer.compare(bytes, this.#lastBytes) === 0) return;
     this.#lastBytes = bytes;
@@ -77,6 +83,12 @@ class StoreFile {
     const store = this.#source.parse(new StoreReader(() => bytes, problems));
     if (problems.length > 0) throw new Error(problems[0]!.problem);
     verifyStores(store);
+
+    const [before, now] = [this.#replacement ?? this.#first, store].map(keyStoreSubject);
+    if (before !== undefined && before !== now) {
+      const message = `Reloaded ${this.#path}. New connections authenticate as ${now ?? "an empty subject"} instead of ${before}.`;
+      advise({ logger }, "NARU_KEY_STORE_SUBJECT_CHANGED", message);
+    }
 
     // A new key store may have another format, so it replaces all options of the old one.
     this.#replacement =

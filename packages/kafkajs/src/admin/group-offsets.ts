@@ -81,15 +81,6 @@ export async function setOffsets(
     const { topics } = await cluster.requestNode(nodeId, offsetCommitCall, request);
     throwFirstError(topics.flatMap((each) => each.partitions));
   });
-
-  if (partitions.some(({ committedOffset }) => committedOffset === LATEST)) {
-    link.logger.warn(
-      "Offset -1 also means no committed offset, so a consumer with fromBeginning: true will " +
-        "start at the earliest offset. To commit the latest offsets, call fetchOffsets with " +
-        "this topic and resolveOffsets: true before the consumer starts.",
-      { groupId, topic },
-    );
-  }
 }
 
 /** Replaces "-2" (earliest) and "-1" (latest) with actual offsets in the list, and commits them. */

@@ -1,5 +1,5 @@
 import type { TimeSlice } from "@naru/client/parts";
-import { deferred } from "@naru/runtime";
+import { advise, deferred, type Logger } from "@naru/runtime";
 import { asyncContext } from "@naru/runtime/node";
 import type {
   Batch,
@@ -37,7 +37,8 @@ interface HandlerCall {
   readonly offset: number;
   /** When the call began, or last called `heartbeat`. */
   activeMs: number;
-  hasWarned: boolean;
+  /** The longest time without a `heartbeat` call that exceeded the session timeout, or 0. */
+  silentMs: number;
 }
 
 /** The batch that started the running code. A context for each record would be too expensive. */
@@ -48,7 +49,8 @@ export const currentCall = asyncContext<object>("kafkajs.handler");
  */
 const OWN_HANDLER_MS = 1_000;
 
-const warnedOfAutoResolve = new WeakSet<ConsumerRunConfig>();
+/** For each consumer, the longest `silentMs` of a slow call that has returned. */
+const longestSilencesMs = new WeakMap<ClusterLink, number>();
 
 /** Passes one batch to the application's handler. */
 export class BatchCall {
@@ -96,24 +98,34 @@ export class BatchCall {
     if (this.#running === undefined || this.#isAbandoned) return;
 
     this.#isAbandoned = true;
-    this.#warn(
+    this.#loggerAt(this.#running.offset).warn(
       `Abandoned a running handler, because ${reason}. Its uncommitted records will be redelivered.`,
-      this.#running.offset,
     );
   }
 
-  /** Warns once per handler call, at the point where KafkaJS's session would have expired. */
+  /**
+   * Warns where KafkaJS's session would have expired. After a slow call has returned, long jobs are
+   * known to be normal, so only a call that takes twice as long is reported.
+   */
   warnIfStuck(sessionTimeoutMs: number): void {
+    const { link } = this.#parts;
     const call = this.#running;
-    if (call === undefined || call.hasWarned) return;
-    if (this.#parts.link.clock.monotonicMs() - call.activeMs < sessionTimeoutMs) return;
+    if (call === undefined) return;
 
-    call.hasWarned = true;
-    this.#warn(
+    const silentMs = link.clock.monotonicMs() - call.activeMs;
+    if (silentMs < sessionTimeoutMs) return;
+    call.silentMs = Math.max(call.silentMs, silentMs);
+
+    const limitMs = 2 * (longestSilencesMs.get(link) ?? 0);
+    if (silentMs < limitMs) return;
+
+    advise(
+      link,
+      "NARU_HANDLER_WITHOUT_HEARTBEAT",
       `A handler has neither returned nor called heartbeat() for ${sessionTimeoutMs} ms ` +
         "(sessionTimeout), and is blocking later records. Set timeouts on the calls that it " +
         "awaits, or call heartbeat() during long work.",
-      call.offset,
+      { subject: String(limitMs), logger: this.#loggerAt(call.offset) },
     );
   }
 
@@ -155,7 +167,7 @@ export class BatchCall {
       } catch (error) {
         throw this.#logged(error, "eachMessage", String(reader.offset));
       } finally {
-        this.#running = undefined;
+        this.#end();
       }
       this.held.resolve(reader.offset + 1);
       nowMs = clock.monotonicMs();
@@ -205,7 +217,7 @@ export class BatchCall {
     } catch (error) {
       throw this.#logged(error, "eachBatch", batch.firstOffset());
     } finally {
-      this.#running = undefined;
+      this.#end();
     }
 
     // After either report, the handler is expected to have skipped the rest of the batch.
@@ -220,19 +232,27 @@ export class BatchCall {
     const { assigned, resolved } = this.held;
     if (resolved > lastOffset || this.#isStale(this.#parts.link.clock.monotonicMs())) return;
     if (!this.#hasReportedRebalance && !this.#parts.flowControl.isPaused(assigned)) return;
-    if (warnedOfAutoResolve.has(this.#parts.config)) return;
 
-    warnedOfAutoResolve.add(this.#parts.config);
-    this.#warn(
+    advise(
+      this.#parts.link,
+      "NARU_BATCH_AUTO_RESOLVED",
       `eachBatch returned during a pause or rebalance without resolving offsets ${resolved} to ` +
         `${lastOffset}, so they were resolved automatically. If the handler can return early, ` +
         "set eachBatchAutoResolve to false to have such records redelivered. This is logged once.",
-      resolved,
+      { logger: this.#loggerAt(resolved) },
     );
   }
 
   #begin(offset: number, nowMs: number): void {
-    this.#running = { offset, activeMs: nowMs, hasWarned: false };
+    this.#running = { offset, activeMs: nowMs, silentMs: 0 };
+  }
+
+  #end(): void {
+    const { link } = this.#parts;
+    const { silentMs } = this.#running!;
+    if (silentMs > 0 && silentMs > (longestSilencesMs.get(link) ?? 0))
+      longestSilencesMs.set(link, silentMs);
+    this.#running = undefined;
   }
 
   /** An application may resolve after its handler has returned, but then only forward. */
@@ -284,11 +304,12 @@ export class BatchCall {
     while (slice.isSpent()) await slice.pause();
   }
 
-  #warn(message: string, offset: number): void {
+  #loggerAt(offset: number): Pick<Logger, "warn"> {
     const { topic, partition } = this.held.assigned;
-    this.#parts.link.logger
-      .namespace("Runner")
-      .warn(message, { topic, partition, offset: String(offset) });
+    const logger = this.#parts.link.logger.namespace("Runner");
+    return {
+      warn: (message) => logger.warn(message, { topic, partition, offset: String(offset) }),
+    };
   }
 
   #logged(error: unknown, handler: string, offset: string | null): unknown {

@@ -189,7 +189,14 @@ export class GroupRun implements PartitionOwner {
     if (partitions.length === 0) return;
 
     this.#drop(partitions);
-    this.#hold(this.#reader.add(partitions));
+    const added = this.#reader.add(partitions);
+    this.#hold(added);
+
+    // After a change of cluster, the starting offsets are known only later.
+    this.#reader
+      .waitForPositions(added)
+      .then(() => this.commits.commitStartingOffsets())
+      .catch((error: unknown) => this.membershipFailed(error));
   }
 
   async partitionsRevoked(partitions: readonly TopicPartition[]): Promise<void> {
@@ -202,12 +209,10 @@ export class GroupRun implements PartitionOwner {
     await this.commits.settled();
     this.#drop(partitions);
 
-    const restarts = restartOffsets(
-      cluster.metadata,
-      settings,
-      revoked.map(({ assigned }) => assigned),
-    );
-    await this.commits.handOver(restarts).catch((error: unknown) => this.membershipFailed(error));
+    const dropped = revoked.map(({ assigned }) => assigned);
+    await restartOffsets(cluster, settings, dropped)
+      .then((restarts) => this.commits.handOver(restarts))
+      .catch((error: unknown) => this.membershipFailed(error));
 
     // With the consumer protocol no join follows a revocation, so emit GROUP_JOIN here.
     if (settings.groupProtocol === "consumer" && this.#isRunning) this.#reportAssignment();

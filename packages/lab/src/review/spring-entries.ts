@@ -55,9 +55,9 @@ export function springEntries(file: SettingsFile, keys: SettingKeys): FileEntrie
     problems: problemsOf(read, entries, file.name),
     notes: [
       ...notes,
-      ...read.notes
-        .filter((note) => /\(spring\.kafka\.(producer|consumer)\..*no such key/.test(note))
-        .map((note) => unboundNote(nameIn(note) ?? "", keys)),
+      ...(read.unboundSources ?? [])
+        .flatMap((source) => nameIn(source) ?? [])
+        .map((name) => unboundNote(name, keys)),
       ...misplaced.map(
         (name) => `Spring Boot does not pass ${name} to Kafka. It is outside spring.kafka.`,
       ),

@@ -1,5 +1,5 @@
 import type { Topic } from "@naru/client";
-import type { Logger } from "@naru/runtime";
+import { advise, type Logger, type WarningOwner } from "@naru/runtime";
 import { recordsOf, singlesOf, type Delivery } from "../delivery/delivery.ts";
 import type { FailedRecord } from "../delivery/failed-records.ts";
 import { serdeFailure, type HandlerCallOptions } from "../delivery/handler-call.ts";
@@ -14,11 +14,10 @@ type AnyBatchHandler = (messages: readonly unknown[], batch: ListenerBatch) => u
 export class BatchCall {
   readonly #topics: ReadonlyMap<string, Topic>;
   readonly #handler: AnyBatchHandler;
-  readonly #logger: Logger;
-  #hasWarned = false;
+  readonly #warnings: WarningOwner;
 
   constructor({ handler, topics }: HandlerCallOptions, logger: Logger) {
-    this.#logger = logger;
+    this.#warnings = { logger };
     this.#topics = topics;
     this.#handler = handler as unknown as AnyBatchHandler;
   }
@@ -63,14 +62,13 @@ export class BatchCall {
 
   /** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
   #failAll({ topic, failures }: HandledBatch): never {
-    if (!this.#hasWarned) {
-      this.#hasWarned = true;
-      this.#logger.warn(
-        `listener: a whole batch of ${topic} failed, because the handler modified messages or ` +
-          "batch.records in place, which makes the index of batch.fail ambiguous. Modify a " +
-          "copy, and pass the original index.",
-      );
-    }
+    advise(
+      this.#warnings,
+      "NARU_BATCH_MODIFIED",
+      `listener: a whole batch of ${topic} failed, because the handler modified messages or ` +
+        "batch.records in place, which makes the index of batch.fail ambiguous. Modify a " +
+        "copy, and pass the original index.",
+    );
 
     const errors = [...failures.values()];
     throw errors.find(isHold) ?? errors[0];

@@ -1,4 +1,5 @@
 import type { Kafka } from "@naru/client";
+import { advise } from "@naru/runtime";
 import type { DeadLetter } from "./dead-letter.ts";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { retryTopicsOf, type NamedRetryTopic } from "./retry-topic-names.ts";
@@ -84,7 +85,9 @@ export class Routes {
     const read = known.find(({ suffix }) => groups.get(groupId + suffix));
     if (read !== undefined || known[0] === undefined) return read;
     const { name, suffix } = known[0];
-    this.#kafka.logger.warn(
+    advise(
+      this.#kafka,
+      "NARU_RETRY_TOPIC_UNREAD",
       `dead letters of ${source}: ${name} has no active consumer. The records stay there ` +
         `until a member of group ${groupId}${suffix} consumes them.`,
     );

@@ -19,7 +19,7 @@ function setUp(scene: ListenerScene, call: Call, outcome: FailureOutcome) {
       return outcome;
     },
   };
-  const copies = new ForwardingWriter(scene.kafka({ producer: () => ({ send }) }));
+  const copies = new ForwardingWriter(scene.kafka({ producer: () => ({ send }) }), scene.logger);
   return { seen, delivery: deliveryOf(recordOf()), process: recordAttempts(call, policy, copies) };
 }
 

@@ -1,4 +1,5 @@
 import type { ConsumerOptions, Kafka } from "@naru/client";
+import type { Logger } from "@naru/runtime";
 import type { Emitter, ListenerEvents } from "../events.ts";
 import type { OffsetTransactions } from "./offset-commits.ts";
 import type { Ordering } from "./partition-worker.ts";
@@ -9,6 +10,8 @@ export interface ContainerOptions {
   /** The listener's name in log and error messages. */
   readonly name: string;
   readonly kafka: Kafka;
+  /** Appends the listener's id. Use it for each message that does not contain `name`. */
+  readonly logger: Logger;
   readonly consumer: ConsumerOptions;
   readonly concurrency: number;
   readonly ordering: Ordering;
@@ -17,6 +20,8 @@ export interface ContainerOptions {
   readonly commitIntervalMs: number;
   /** Total for all partitions, divided among them. */
   readonly maxBufferedBytes: number;
+  /** The fraction of the listener's `maxBufferedBytes` that the container has. */
+  readonly memoryShare: number;
   readonly process: Process;
   /** Set if `process` uses transactions. */
   readonly transactions?: OffsetTransactions | undefined;

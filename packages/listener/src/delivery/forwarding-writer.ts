@@ -1,5 +1,5 @@
 import type { Kafka } from "@naru/client";
-import { messageOf } from "@naru/runtime";
+import { messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
 import { ForwardingProducer, hasCode, tooLargeAdvice } from "./forwarding-producer.ts";
 import type { Copy, Delivery } from "./delivery.ts";
@@ -13,12 +13,14 @@ const TOO_LARGE_BACKOFF_MS = 10_000;
 /** Writes copies of failed records to retry and dead-letter topics, with retries. */
 export class ForwardingWriter {
   readonly #kafka: Kafka;
+  readonly #logger: Logger;
   readonly #outages: OutageLog;
   readonly #producer: ForwardingProducer;
 
-  constructor(kafka: Kafka) {
+  constructor(kafka: Kafka, logger: Logger) {
     this.#kafka = kafka;
-    this.#outages = new OutageLog(kafka.logger);
+    this.#logger = logger;
+    this.#outages = new OutageLog(logger);
     this.#producer = new ForwardingProducer(kafka);
   }
 
@@ -26,7 +28,7 @@ export class ForwardingWriter {
    * Returns "done" once all in-sync replicas have the copy. The handler is not called meanwhile.
    */
   async write(delivery: Delivery, copy: Copy): Promise<Verdict> {
-    const { logger, runtime } = this.#kafka;
+    const { runtime } = this.#kafka;
     const { topic } = copy.record;
     const subject = `listener: writing to ${topic}`;
     const isRetry = delivery.failureOutcome === copy;
@@ -41,7 +43,7 @@ export class ForwardingWriter {
       const nowMs = runtime.clock.monotonicMs();
       if (!hasCode(error, "CLOSED") && this.#outages.isNew(subject, error)) {
         const advice = isTooLarge(error) ? tooLargeAdvice(topic) : "";
-        logger.error(
+        this.#logger.error(
           `listener: a failed record could not be written to ${topic} yet. Retrying. ` +
             `${messageOf(error)}${advice}`,
         );

@@ -13,6 +13,7 @@ import {
   type FlowControl,
 } from "@naru/client/parts";
 import {
+  advise,
   deferred,
   exponentialBackoffMs,
   isErrorNamed,
@@ -65,7 +66,7 @@ export class ListenerConsumer {
   #closing: Promise<void> | undefined;
 
   constructor(options: ContainerOptions, isPaused: (partition: TopicPartition) => boolean) {
-    const { kafka, events, ordering } = options;
+    const { kafka, logger, events, ordering } = options;
     const { clock } = kafka.runtime;
     const { testHooks, metadata } = clusterBehind(kafka);
 
@@ -77,7 +78,11 @@ export class ListenerConsumer {
     this.#queue = this.#createQueue();
 
     const configured = consumerOptionsOf(options);
-    const consumerOptions = { ...configured, flowControl: this.#createFlowControl(configured) };
+    const consumerOptions = {
+      ...configured,
+      flowControl: this.#createFlowControl(configured),
+      listenerLogger: logger,
+    };
     this.#hasGroup = consumerOptions.groupId !== undefined;
     this.#consumer = kafka.consumer({
       ...consumerOptions,
@@ -93,7 +98,7 @@ export class ListenerConsumer {
     this.workers = new PartitionWorkers({
       clock,
       closeClock: testHooks.closeClock,
-      logger: this.#logger,
+      logger,
       metadata,
       reader: readerBehind(this.#consumer),
       queue: this.#queue,
@@ -107,7 +112,7 @@ export class ListenerConsumer {
     if (this.#hasGroup) {
       this.workers.commits = new OffsetCommits({
         clock,
-        logger: this.#logger,
+        logger,
         commitIntervalMs: options.commitIntervalMs,
         testHooks,
         consumer: this.#consumer,
@@ -131,7 +136,7 @@ export class ListenerConsumer {
       // Wakes the poll loop, which may now read the next batch.
       onSlotFree: isBatch ? () => readerBehind(this.#consumer).changed() : undefined,
       onInternalError: (worker, { message }) =>
-        this.#logger.error(
+        this.#options.logger.error(
           `listener: ${nameOf(worker)} stopped after an unrecoverable error. ${message}`,
         ),
     });
@@ -144,7 +149,20 @@ export class ListenerConsumer {
       recordOverheadBytes: DELIVERY_BYTES,
       batchConcurrency: isBatch ? concurrency : undefined,
       hasBacklog: () => this.#queue.hasBacklog,
+      onRefetching: (fittingBytes) => this.#warnOfRefetching(fittingBytes),
     };
+  }
+
+  #warnOfRefetching(fittingBytes: number): void {
+    const { kafka, memoryShare } = this.#options;
+    const mebibytes = Math.ceil(fittingBytes / memoryShare / 2 ** 20);
+    advise(
+      this.#options,
+      "NARU_RECORDS_REFETCHED",
+      `${this.#name}: many records are fetched more than once, because the batches of its partitions ` +
+        `do not fit in its memory. Set maxBufferedBytes to ${mebibytes * 2 ** 20} (${mebibytes} MiB).`,
+      { logger: kafka.logger },
+    );
   }
 
   /**
@@ -204,7 +222,7 @@ export class ListenerConsumer {
       return;
     }
 
-    this.#logger.warn(
+    this.#options.logger.warn(
       `listener: no record is processed until the starting offset is committed. ${error.message}`,
     );
   }

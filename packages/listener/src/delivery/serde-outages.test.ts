@@ -7,7 +7,7 @@ import { withSerdeOutages } from "./serde-outages.ts";
 test("a second outage is logged, although the record of the first was revoked", () =>
   ListenerScene.run(async (scene) => {
     const handling = { call() {}, policy: { failed: () => assert.fail("an attempt was used") } };
-    const { policy } = withSerdeOutages(handling, scene.kafka());
+    const { policy } = withSerdeOutages(handling, scene.kafka(), scene.logger);
     const cause = Object.assign(new Error("503"), { retriable: true });
 
     const logCounts: number[] = [];

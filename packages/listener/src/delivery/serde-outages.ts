@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
-import { isMarkedRetriable, messageOf } from "@naru/runtime";
+import { isMarkedRetriable, messageOf, type Logger } from "@naru/runtime";
 import { isSerdeUnavailable } from "../hold-and-reject.ts";
 import type { Call, FailurePolicy } from "./attempts.ts";
 import { recordsOf, type Delivery, type RawRecord } from "./delivery.ts";
@@ -19,7 +19,11 @@ interface Handling {
  * Retries a record in place while its serde is unavailable. These attempts do not count, because
  * a registry outage would otherwise move valid records to the dead-letter topic.
  */
-export function withSerdeOutages({ call, policy }: Handling, { runtime, logger }: Kafka): Handling {
+export function withSerdeOutages(
+  { call, policy }: Handling,
+  { runtime }: Kafka,
+  logger: Logger,
+): Handling {
   const outages = new OutageLog(logger);
   // Only this record shows a recovery, because the schemas of other records may be cached.
   let lastFailed: RawRecord | undefined;

@@ -1,4 +1,5 @@
 import type { Kafka, TopicPartition } from "@naru/client";
+import { advise } from "@naru/runtime";
 import { hasCode } from "../delivery/forwarding-producer.ts";
 
 /** Together, these limit the wait for another application's members to commit. */
@@ -62,7 +63,9 @@ export async function awaitPositions(
     if (partitions.every((_, index) => (committed[index]?.offset ?? -1) >= 0)) return;
     await kafka.runtime.clock.after(POLL_INTERVAL_MS);
   }
-  kafka.logger.warn(
+  advise(
+    kafka,
+    "NARU_RETRY_GROUP_UNCOMMITTED",
     `listener: a member of group ${groupId} has not committed an offset for ` +
       `${[...group.topics.keys()].join(", ")}. If it restarts before it commits, it may skip ` +
       `retries. Set auto.offset.reset=earliest in that member.`,

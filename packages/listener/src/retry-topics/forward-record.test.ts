@@ -18,7 +18,13 @@ const worker = {} as PartitionWorker;
 function setUp(scene: ListenerScene, options: RetryableTopicOptions = {}) {
   const retryableTopic = { backoff: { delay: 100, multiplier: 2 }, ...options };
   const { events } = scene;
-  const topics = new RetryTopics({ kafka: scene.kafka(), events, groupId: "g", retryableTopic });
+  const topics = new RetryTopics({
+    kafka: scene.kafka(),
+    logger: scene.logger,
+    events,
+    groupId: "g",
+    retryableTopic,
+  });
   const fail = (record: RawRecord, attempt = 1, thrown = error): Copy => {
     const from = topics.chain.retries.find(({ suffix }) => record.topic.endsWith(suffix));
     const delivery = Object.assign(deliveryOf(record), { attempt });

@@ -46,7 +46,7 @@ export class RetryContainers {
   #uncommitted: readonly ReadTopics[] = [];
 
   constructor({ container, settings, call, instrument, processing }: RetryContainersOptions) {
-    const { kafka, events } = container;
+    const { kafka, logger, events } = container;
     const { retryableTopic = {}, dltHandler, groupId = "" } = settings;
 
     this.#container = container;
@@ -54,7 +54,7 @@ export class RetryContainers {
     this.#instrument = instrument;
     this.#sources = settings.topics.names;
     this.#groupId = groupId;
-    this.#topics = new RetryTopics({ kafka, events, groupId, retryableTopic });
+    this.#topics = new RetryTopics({ kafka, logger, events, groupId, retryableTopic });
     this.#processing = processing;
     this.#call = call;
 
@@ -152,11 +152,11 @@ export class RetryContainers {
   }
 
   #createDeadLetterContainers(handler: AnyHandler): ListenerContainer[] {
-    const { kafka, events } = this.#container;
+    const { kafka, logger, events } = this.#container;
     const { clock } = kafka.runtime;
     const policy = new DeadLetterRetries({
       clock,
-      logger: kafka.logger,
+      logger,
       events,
       dltStrategy: this.#options.retryableTopic?.dltStrategy,
     });
@@ -188,6 +188,7 @@ export class RetryContainers {
   ): ListenerContainer {
     const container = this.#container;
     const { retries, deadLetters } = this.#topics.chain;
+    const count = Math.max(1, retries.length + deadLetters.length);
     return new ListenerContainer({
       ...container,
       name: container.name + suffix,
@@ -200,8 +201,8 @@ export class RetryContainers {
       },
       concurrency: this.#options.retryableTopic?.concurrency ?? container.concurrency,
       isBatch: false,
-      maxBufferedBytes:
-        container.maxBufferedBytes / Math.max(1, retries.length + deadLetters.length),
+      maxBufferedBytes: container.maxBufferedBytes / count,
+      memoryShare: container.memoryShare / count,
       ordering,
       process,
     });

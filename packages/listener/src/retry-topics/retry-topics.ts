@@ -1,4 +1,5 @@
 import type { Kafka, ProducerRecord } from "@naru/client";
+import type { Logger } from "@naru/runtime";
 import { randomized } from "../backoff.ts";
 import type { Failure, RawRecord } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
@@ -11,6 +12,7 @@ import { topicChain, type RetryTopic, type TopicChain } from "./topic-chain.ts";
 
 export interface RetryTopicsOptions {
   readonly kafka: Kafka;
+  readonly logger: Logger;
   readonly events: Emitter<ListenerEvents>;
   /** The group of the source topic. The chain's groups append their topic's suffix to it. */
   readonly groupId: string;
@@ -81,7 +83,7 @@ export class RetryTopics {
     { record, failure, attempt, isDead, delayMs, copy }: RoutingDecision,
     thrown: unknown,
   ): void {
-    const { events, kafka } = this.options;
+    const { events, logger } = this.options;
     const level = isHold(thrown) ? "info" : isDead ? "error" : "warn";
     const action = isDead
       ? copy === undefined
@@ -89,7 +91,7 @@ export class RetryTopics {
         : `was sent to dead-letter topic ${copy.topic}`
       : `will be retried in ${delayMs} ms from ${copy?.topic}`;
     const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
-    kafka.logger[level](
+    logger[level](
       `listener: ${place} failed on attempt ${attempt} and ${action}. ${failure.message}`,
     );
 

@@ -74,7 +74,7 @@ test("spring.kafka settings are the defaults for options that a listener does no
   assert.equal(own.settings.concurrency, 1);
   assert.deepEqual(log, [
     "spring.kafka.listener.ack-mode does not apply here. Offsets are committed every " +
-      "commitIntervalMs, never past an unprocessed record.",
+      "commitIntervalMs, never past an unprocessed record. [NARU_CONFIGURATION]",
   ]);
 });
 

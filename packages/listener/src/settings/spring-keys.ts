@@ -1,5 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { ConfigError, nearestKey, parseDuration, type ConfigProblem } from "@naru/config";
+import { advise } from "@naru/runtime";
 import { flag, numberFrom, text, wholeNumber, type OptionRule } from "./option-rules.ts";
 
 /** How to parse and validate the string value of a Spring property. */
@@ -55,7 +56,7 @@ export function springOptions<Options>(
       const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
       problems.push({ key: path, source, problem: `it is not a key of Spring Boot.${hint}` });
     } else if (typeof known === "string") {
-      kafka.logger.warn(`${source} does not apply here. ${known}`);
+      advise(kafka, "NARU_CONFIGURATION", `${source} does not apply here. ${known}`);
     } else if (value !== "") {
       const [option, { read, rule }] = known;
       options[option] = read(value);

@@ -1,4 +1,5 @@
 import type { TopicPartition } from "@naru/client";
+import { advise } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
 import {
   CLOSE_TIMEOUT_MS,
@@ -57,7 +58,9 @@ export class ShareContainer implements Container {
       throw new Error(`listener ${name}: closed before it had started.`);
     if (this.failure !== undefined) throw this.failure;
     if (limits.hasDeadLetters) return;
-    kafka.logger.warn(
+    advise(
+      kafka,
+      "NARU_NO_DEAD_LETTER_TOPIC",
       `listener ${name}: there is no dead-letter topic, so a record is given up if crashes or restarts ` +
         `interrupt it ${limits.deliveryCountLimit} times. Configure one with retryableTopic.`,
     );

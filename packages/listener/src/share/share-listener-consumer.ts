@@ -72,6 +72,7 @@ export class ShareListenerConsumer {
       },
       {},
       {
+        logger: options.logger,
         demand: () => (this.#backoff === undefined ? this.deliveries.demand : 0),
         changed: () => {
           void limits.refresh();

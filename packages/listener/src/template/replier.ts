@@ -1,5 +1,5 @@
 import type { Kafka, Producer, ProducerRecord } from "@naru/client";
-import { messageOf } from "@naru/runtime";
+import { messageOf, type Logger } from "@naru/runtime";
 import { clusterBehind, isTooLarge } from "@naru/client/parts";
 import type { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
@@ -20,20 +20,22 @@ const REPLY_TIMEOUT_MS = 10_000;
  */
 export class Replier implements FailurePolicy {
   readonly #kafka: Kafka;
+  readonly #logger: Logger;
   readonly #events: Emitter<ListenerEvents>;
   /** The failure policy for records without a reply address. */
   readonly #noReplyPolicy: FailurePolicy;
   #producer: Producer | undefined;
 
-  constructor(kafka: Kafka, events: Emitter<ListenerEvents>) {
+  constructor(kafka: Kafka, logger: Logger, events: Emitter<ListenerEvents>) {
     const { clock, random } = kafka.runtime;
     this.#kafka = kafka;
+    this.#logger = logger;
     this.#events = events;
     this.#noReplyPolicy = new RetryInPlace({
       attempts: 1,
       clock,
       random,
-      logger: kafka.logger,
+      logger,
       events,
     });
   }
@@ -82,7 +84,7 @@ export class Replier implements FailurePolicy {
       return undefined;
     } catch (error) {
       const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
-      this.#kafka.logger.error(
+      this.#logger.error(
         `listener: the reply to ${place} was not delivered to ${topic}. ${messageOf(error)}`,
       );
       return error;

@@ -1,5 +1,5 @@
 import type { Kafka } from "@naru/client";
-import { Fifo } from "@naru/runtime";
+import { advise, Fifo } from "@naru/runtime";
 import {
   currentTransaction,
   type HandlerTransaction,
@@ -13,9 +13,6 @@ const TRANSACTIONS_MAX = 10;
 /** The default of `transaction.timeout.ms`. */
 const TRANSACTION_TIMEOUT_MS = 60_000;
 
-/** The Kafka instances for which the warning has been logged. */
-const warned = new WeakSet<Kafka>();
-
 /** Runs the transactions of `executeInTransaction`. */
 export class TemplateTransactions {
   readonly #kafka: Kafka;
@@ -28,7 +25,8 @@ export class TemplateTransactions {
   constructor(kafka: Kafka, idPrefix = "kafka-template") {
     this.#kafka = kafka;
     const { transactionTimeoutMs = TRANSACTION_TIMEOUT_MS } = kafka.defaults.producer ?? {};
-    const options = { kafka, idPrefix, handlerTimeoutMs: transactionTimeoutMs - COMMIT_TIMEOUT_MS };
+    const handlerTimeoutMs = transactionTimeoutMs - COMMIT_TIMEOUT_MS;
+    const options = { kafka, logger: kafka.logger, idPrefix, handlerTimeoutMs };
     this.#transactions = new ListenerTransactions(options);
   }
 
@@ -70,10 +68,9 @@ export class TemplateTransactions {
   }
 
   #warn(): void {
-    if (warned.has(this.#kafka)) return;
-
-    warned.add(this.#kafka);
-    this.#kafka.logger.warn(
+    advise(
+      this.#kafka,
+      "NARU_OVERLAPPING_TRANSACTIONS",
       "listener: a KafkaTemplate was used while a transaction of another async context was open. " +
         "If sends pass through a shared queue or a callback API, they can join the wrong " +
         "transaction or none, which loses or duplicates records. In a transaction, send with " +

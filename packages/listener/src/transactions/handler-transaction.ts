@@ -7,13 +7,10 @@ import type {
   Transaction,
 } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
-import { isErrorNamed, messageOf, toError } from "@naru/runtime";
+import { advise, isErrorNamed, messageOf, toError, type Logger } from "@naru/runtime";
 import { asyncContext } from "@naru/runtime/node";
 
 const current = asyncContext<HandlerTransaction | undefined>("listener.transaction");
-
-/** The Kafka instances for which the warning has been logged. */
-const warned = new WeakSet<Kafka>();
 
 /**
  * Returns the transaction of the calling handler, or undefined outside of a transaction. Also
@@ -23,14 +20,14 @@ const warned = new WeakSet<Kafka>();
 export function currentTransaction(kafka: Kafka): HandlerTransaction | undefined {
   const found = current.get();
   if (found === undefined || found.kafka === kafka) return found;
-  if (!warned.has(kafka)) {
-    warned.add(kafka);
-    kafka.logger.warn(
-      "listener: a transactional handler used a template of a different Kafka instance, so " +
-        "the send is not part of its transaction. Create the template from the listener's " +
-        "Kafka instance.",
-    );
-  }
+
+  advise(
+    kafka,
+    "NARU_FOREIGN_TEMPLATE",
+    "listener: a transactional handler used a template of a different Kafka instance, so " +
+      "the send is not part of its transaction. Create the template from the listener's " +
+      "Kafka instance.",
+  );
   return undefined;
 }
 
@@ -53,6 +50,7 @@ export function transactionOf(input: object | undefined): HandlerTransaction | u
 
 export interface HandlerTransactionOptions {
   readonly kafka: Kafka;
+  readonly logger: Logger;
   readonly producer: Producer;
   readonly transaction: Transaction;
   /** Called when the transaction has ended, with its error if it failed. */
@@ -157,8 +155,8 @@ export class HandlerTransaction implements AsyncDisposable {
    * Retries the commit until its outcome is known, which decides whether to redeliver the record.
    */
   async #commit(): Promise<void> {
-    const { transaction, kafka } = this.#options;
-    const outages = new OutageLog(kafka.logger);
+    const { transaction, logger } = this.#options;
+    const outages = new OutageLog(logger);
     const subject = "listener: transaction commit";
 
     for (;;) {
@@ -180,7 +178,7 @@ export class HandlerTransaction implements AsyncDisposable {
         "template.inTransactionOf(record) or the argument of the inTransaction callback.",
     );
     // Before the commit starts, the error fails the attempt and needs no separate log line.
-    if (this.#isEnding) this.#options.kafka.logger.error(`listener: ${error.message}`);
+    if (this.#isEnding) this.#options.logger.error(`listener: ${error.message}`);
     return this.include(Promise.reject(error));
   }
 }

@@ -1,11 +1,13 @@
 import type { GroupMetadata, Kafka, OffsetToCommit, Producer } from "@naru/client";
 import { clusterBehind, type CopyCompression } from "@naru/client/parts";
 import { apis, ClosedError, ProtocolError } from "@naru/protocol";
+import type { Logger } from "@naru/runtime";
 import { forwardingProducerOptions } from "../delivery/forwarding-producer.ts";
 import { HandlerTransaction } from "./handler-transaction.ts";
 
 export interface ListenerTransactionsOptions {
   readonly kafka: Kafka;
+  readonly logger: Logger;
   /** The prefix of every transactional id, for use with prefixed ACLs. */
   readonly idPrefix: string;
   readonly handlerTimeoutMs: number;
@@ -116,7 +118,8 @@ export class ListenerTransactions {
     const onEnd = (error: unknown): void => this.#release(pooled, idle, error);
     try {
       const transaction = await producer.beginTransaction();
-      return new HandlerTransaction({ kafka: this.#options.kafka, producer, transaction, onEnd });
+      const { kafka, logger } = this.#options;
+      return new HandlerTransaction({ kafka, logger, producer, transaction, onEnd });
     } catch (error) {
       onEnd(error);
       throw error;

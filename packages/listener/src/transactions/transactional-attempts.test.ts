@@ -41,8 +41,14 @@ class Script {
       this.worker.batchDeliveries({ records, origin } as unknown as Delivery["batch"]),
     );
     this.delivery = this.worker.take()!;
-    this.transactions = new ListenerTransactions({ kafka, idPrefix: "g", handlerTimeoutMs: 0 });
+    this.transactions = new ListenerTransactions({
+      kafka,
+      logger: kafka.logger,
+      idPrefix: "g",
+      handlerTimeoutMs: 0,
+    });
     this.#attempts = new TransactionalAttempts({
+      logger: kafka.logger,
       kafka,
       transactions: this.transactions,
       call: async (delivery) => {

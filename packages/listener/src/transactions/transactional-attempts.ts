@@ -1,5 +1,5 @@
 import type { Kafka, RecordMetadata } from "@naru/client";
-import { exponentialBackoffMs, messageOf } from "@naru/runtime";
+import { exponentialBackoffMs, messageOf, type Logger } from "@naru/runtime";
 import { isTooLarge, OutageLog } from "@naru/client/parts";
 import { tooLargeAdvice, type CopyForm } from "../delivery/forwarding-producer.ts";
 import { recordsOf, type Copy, type Delivery } from "../delivery/delivery.ts";
@@ -18,6 +18,7 @@ import type { ListenerTransactions } from "./listener-transactions.ts";
 
 export interface TransactionalAttemptsOptions {
   readonly kafka: Kafka;
+  readonly logger: Logger;
   readonly call: RecordsCall;
   readonly policy: FailurePolicy;
   readonly transactions: ListenerTransactions;
@@ -57,7 +58,7 @@ export class TransactionalAttempts {
 
   constructor(options: TransactionalAttemptsOptions) {
     this.#options = options;
-    this.#outages = new OutageLog(options.kafka.logger);
+    this.#outages = new OutageLog(options.logger);
   }
 
   readonly process: Process = async (delivery, worker) => {
@@ -176,7 +177,7 @@ export class TransactionalAttempts {
 
     // A revoked partition is not retried, so no recovery follows.
     if (worker.isClosed || this.#outages.isNew(subjectOf(worker), error)) {
-      this.#options.kafka.logger.warn(
+      this.#options.logger.warn(
         "listener: a transaction was aborted, and its records will be redelivered. " +
           messageOf(error),
       );

@@ -31,6 +31,6 @@ export {
   processUsage,
 } from "./process-usage.ts";
 export type { ProcessUsage } from "./process-usage.ts";
-export { storeFileReader, verifyStores } from "./store-files.ts";
+export { keyStoreSubject, storeFileReader, verifyStores } from "./store-files.ts";
 export { serveText } from "./text-server.ts";
 export type { TextRequest, TextResponse, TextServer, TextServerOptions } from "./text-server.ts";

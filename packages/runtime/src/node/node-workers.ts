@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import type { Worker } from "node:worker_threads";
+import { advise, thisProcess } from "../advise.ts";
 
 import { toError } from "../is-error.ts";
 import type { Job, Workers } from "../workers.ts";
@@ -163,22 +164,19 @@ export class NodeWorkers implements Workers {
   }
 }
 
-let hasWarnedOfMissingJobs = false;
-
 /** The fallback for an application that bundles Naru, and therefore lacks the job modules. */
 async function runOnMainThread<Input, Output>(
   job: Job<Input, Output>,
   input: Input,
   signal = new AbortController().signal,
 ): Promise<Awaited<Output>> {
-  if (!hasWarnedOfMissingJobs) {
-    hasWarnedOfMissingJobs = true;
-    process.emitWarning(
-      "Naru's worker thread modules were not found, so their work runs on the main thread. " +
-        "To use worker threads, mark Naru as external in your bundler.",
-      { code: "NARU_NO_WORKER_THREADS" },
-    );
-  }
+  advise(
+    thisProcess,
+    "NARU_NO_WORKER_THREADS",
+    "Naru's worker thread modules were not found, so their work runs on the main thread. " +
+      "To use worker threads, mark Naru as external in your bundler.",
+  );
+
   signal.throwIfAborted();
   return await job.run(input, signal);
 }

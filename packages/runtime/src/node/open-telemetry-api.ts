@@ -1,7 +1,5 @@
+import { advise, thisProcess } from "../advise.ts";
 import { optionalModule } from "./optional-module.ts";
-import { emitWarning } from "./process.ts";
-
-let hasWarned = false;
 
 /**
  * Loads `@opentelemetry/api`, resolved from the module `from`. Returns undefined if it is missing
@@ -11,13 +9,11 @@ export function openTelemetryApi(from: string | undefined): unknown {
   const api = optionalModule("@opentelemetry/api", from) as object | undefined;
   if (api === undefined || ("metrics" in api && "createNoopMeter" in api)) return api;
 
-  if (!hasWarned) {
-    emitWarning(
-      "Naru emits no spans or metrics, because the installed @opentelemetry/api has no metrics " +
-        "API. Install @opentelemetry/api 1.4 or later.",
-      "NARU_UNSUPPORTED_OPENTELEMETRY",
-    );
-  }
-  hasWarned = true;
+  advise(
+    thisProcess,
+    "NARU_UNSUPPORTED_OPENTELEMETRY",
+    "Naru emits no spans or metrics, because the installed @opentelemetry/api has no metrics " +
+      "API. Install @opentelemetry/api 1.4 or later.",
+  );
   return undefined;
 }

@@ -3,6 +3,16 @@ export function environmentVariable(name: string): string | undefined {
   return process.env[name] || undefined;
 }
 
+/** Returns the codes in NARU_DISABLE_WARNINGS. */
+export function disabledWarnings(): string[] {
+  try {
+    return environmentVariable("NARU_DISABLE_WARNINGS")?.split(/[\s,]+/) ?? [];
+  } catch {
+    // Deno throws without --allow-env.
+    return [];
+  }
+}
+
 /** Emits a process warning, for code that has no logger. */
 export function emitWarning(message: string, code: string): void {
   process.emitWarning(message, { code });

@@ -26,6 +26,16 @@ export function storeFileReader(): (path: string) => Uint8Array {
   };
 }
 
+/** Returns the subject of a key store's certificate, or undefined if none can be read. */
+export function keyStoreSubject(store: TlsOptions): string | undefined {
+  try {
+    const { cert } = withPemKeyStore(store);
+    return cert && new X509Certificate(cert).subject.split("\n").toReversed().join(",");
+  } catch {
+    return undefined;
+  }
+}
+
 /** Throws if a store is incomplete, cannot be decrypted, or has the key of another certificate. */
 export function verifyStores(stores: TlsOptions): void {
   const { ca = [], cert, key, passphrase } = withPemKeyStore(stores);

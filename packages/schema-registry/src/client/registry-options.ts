@@ -7,7 +7,7 @@ import {
   type ConfigValues,
 } from "@naru/config";
 import { securityConfigs, securityOptions } from "@naru/connection";
-import type { Logger, Runtime, TlsOptions } from "@naru/runtime";
+import { advise, type Logger, type Runtime, type TlsOptions } from "@naru/runtime";
 import { nodeRuntime, stderrLogger, storeFileReader } from "@naru/runtime/node";
 import { registryConfigs } from "./registry-configs.ts";
 
@@ -61,7 +61,7 @@ export function registrySettings(options: SchemaRegistryClientOptions): Registry
     { ...file.options, ...given },
     { place: PLACE },
   );
-  for (const note of [...file.notes, ...notes]) logger.warn(note);
+  for (const note of [...file.notes, ...notes]) advise({ logger }, "NARU_CONFIGURATION", note);
   if ((values.proxyHost === null) !== (values.proxyPort === -1))
     throw invalidOption("proxyHost", "proxyHost and proxyPort must be set together.");
   const inFile = headerEntries.map(({ key, value }) => [key.slice(HEADER.length), value] as const);
@@ -93,7 +93,7 @@ function entriesOf(properties: Readonly<Record<string, string>>): ConfigEntry[] 
 
 function tlsOf(entries: readonly ConfigEntry[], logger: Logger): TlsOptions {
   const { options, notes } = readProperties(securityConfigs, entries);
-  for (const note of notes) logger.warn(note);
+  for (const note of notes) advise({ logger }, "NARU_CONFIGURATION", note);
   return securityOptions({ ...options, securityProtocol: "SSL" }, storeFileReader()).tls!;
 }
 

@@ -1,4 +1,4 @@
-import { isMarkedRetriable, messageOf } from "@naru/runtime";
+import { advise, isMarkedRetriable, messageOf } from "@naru/runtime";
 import { LookupCache } from "./lookup-cache.ts";
 import { subjectPath, type RestClient } from "./rest-client.ts";
 import { SchemaRegistryError } from "./schema-registry-error.ts";
@@ -91,7 +91,9 @@ export class SchemaLookups {
     } catch (error) {
       if (isMarkedRetriable(error)) throw error;
       // A producer may lack read permission, or reach a follower that does not have the ID yet.
-      this.rest.settings.logger.warn(
+      advise(
+        this.rest.settings,
+        "NARU_RULES_NOT_CHECKED",
         `Cannot check subject ${subject} for rules. ${messageOf(error)}`,
       );
       return undefined;

@@ -1,14 +1,11 @@
-import { escapeControls } from "@naru/runtime";
+import { advise, escapeControls } from "@naru/runtime";
 import { SchemaRegistryError } from "../client/schema-registry-error.ts";
 import type { Rule, RuleSet } from "../client/schema-source.ts";
 import type { SerdeSettings } from "./serde-options.ts";
 
-const WARNINGS_MAX = 1_000;
-
 /** Reports the data contract rules of schemas, because the serdes do not execute rules. */
 export class RuleGuard {
   readonly #settings: SerdeSettings;
-  readonly #reported = new Set<string>();
 
   constructor(settings: SerdeSettings) {
     this.#settings = settings;
@@ -32,10 +29,11 @@ export class RuleGuard {
   /** Logs each enabled rule once. */
   warn(owner: string, ruleSet: RuleSet | undefined): void {
     for (const rule of this.#enabled(ruleSet).map(labelOf)) {
-      if (this.#reported.has(rule) || this.#reported.size === WARNINGS_MAX) continue;
-      this.#reported.add(rule);
-      this.#settings.logger.warn(
+      advise(
+        this.#settings,
+        "NARU_RULE_NOT_EXECUTED",
         `${owner} has ${rule}, which Naru does not execute. Set ignoreRules (ignore.rules) to turn off this warning.`,
+        { subject: rule },
       );
     }
   }

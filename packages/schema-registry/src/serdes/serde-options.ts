@@ -1,4 +1,5 @@
 import { readOptions, type ConfigOptions } from "@naru/config";
+import { advise } from "@naru/runtime";
 import { serdeConfigs } from "../client/registry-configs.ts";
 import { invalidOption, type RegistrySettings } from "../client/registry-options.ts";
 
@@ -36,7 +37,7 @@ export interface SerdeSettings extends RegistrySettings {
 export function serdeSettings(defaults: RegistrySettings, options: SchemaOptions): SerdeSettings {
   const { schema: _schema, references: _references, subject, ...keys } = options;
   const { values, given, notes } = readOptions(serdeConfigs, keys, { place: "serde options" });
-  for (const note of notes) defaults.logger.warn(note);
+  for (const note of notes) advise(defaults, "NARU_CONFIGURATION", note);
   const choices = ["autoRegisterSchemas", "useLatestVersion", "useSchemaId"] as const;
   const overrides = Object.fromEntries([...given].map((name) => [name, values[name]]));
   const settings = { ...defaults, ...overrides, subject };

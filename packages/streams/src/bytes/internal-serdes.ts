@@ -5,7 +5,7 @@
  * default added after the value was stored).
  */
 import { isPlainData, isPlainObject } from "@naru/client/parts";
-import type { Logger } from "@naru/runtime";
+import { advise, type Logger } from "@naru/runtime";
 import type { AnySerde, Serdes } from "./codec.ts";
 import { lossIn } from "./json-loss.ts";
 import { preparedSerde } from "./prepared-serde.ts";
@@ -116,7 +116,7 @@ export function warningOfJsonLoss(serde: MaybeJson, logger: Logger): AnySerde {
       const loss = lossIn(value, serde.deserialize(Buffer.from(text), to), part);
       if (loss === undefined) return text;
       checksLeft = 0;
-      logger.warn(`streams: ${lossMessage(to.topic, loss, part)}`);
+      advise({ logger }, "NARU_STREAMS_JSON_LOSS", `streams: ${lossMessage(to.topic, loss, part)}`);
       return text;
     },
   };

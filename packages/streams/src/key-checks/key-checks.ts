@@ -1,3 +1,4 @@
+import { advise } from "@naru/runtime";
 import { bufferOf, bytesOf, partitionOf } from "../bytes/bytes.ts";
 import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
@@ -114,7 +115,7 @@ export class KeyChecks implements KeyChecker {
     if (this.#reported.has(problem)) return;
 
     this.#host.metrics["key-mismatch-total"] = this.#reported.add(problem).size;
-    this.#host.logger.warn(`streams: ${problem}. ${details}`);
+    advise(this.#host, "NARU_STREAMS_KEY_MISMATCH", `streams: ${problem}. ${details}`);
   }
 }
 

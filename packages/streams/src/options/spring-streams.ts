@@ -2,6 +2,7 @@ import type { Kafka } from "@naru/client";
 import { consumerConfigs, producerConfigs } from "@naru/client/parts";
 import { camelCase, ConfigError, judgeProperties, nearestKey } from "@naru/config";
 import type { ConfigEntry, ConfigProblem, ConfigTable } from "@naru/config";
+import { advise } from "@naru/runtime";
 import { streamsConfigs } from "./streams-configs.ts";
 import { reserved, type StreamsOptions } from "./streams-options.ts";
 
@@ -30,16 +31,21 @@ export function withSpringSettings(kafka: Kafka, given: Partial<StreamsOptions>)
     const fixed: readonly string[] = target === "streams" ? [] : reserved[target];
     const usable = entriesOf(target).filter(({ key, source }) => {
       const isFixed = fixed.includes(camelCase(key));
-      if (isFixed) kafka.logger.warn(`${source} is ignored, because Kafka Streams sets ${key}.`);
+      if (isFixed)
+        advise(
+          kafka,
+          "NARU_CONFIGURATION",
+          `${source} is ignored, because Kafka Streams sets ${key}.`,
+        );
       return !isFixed;
     });
     const judged = judgeProperties(table, usable);
     for (const each of judged.problems) {
       // Kafka Streams in Java also starts with a misspelled key.
       if (each.key in table) problems.push(each);
-      else kafka.logger.warn(`${each.source} is ignored. ${each.problem}`);
+      else advise(kafka, "NARU_CONFIGURATION", `${each.source} is ignored. ${each.problem}`);
     }
-    for (const note of judged.notes) kafka.logger.warn(note);
+    for (const note of judged.notes) advise(kafka, "NARU_CONFIGURATION", note);
     return judged.options;
   };
   const topic = Object.fromEntries(entriesOf("topic").map(({ key, value }) => [key, value]));
@@ -69,7 +75,7 @@ function springEntries(kafka: Kafka): ConfigEntry[] {
         ? "The application calls start() and deletes its own state directory."
         : "Spring Boot has no such key.";
       const hint = nearest === undefined ? "" : ` Did you mean ${nearest}?`;
-      kafka.logger.warn(`${source} is ignored. ${advice}${hint}`);
+      advise(kafka, "NARU_CONFIGURATION", `${source} is ignored. ${advice}${hint}`);
     }
   }
   const specificity = ({ key }: ConfigEntry): number =>

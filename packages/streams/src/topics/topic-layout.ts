@@ -1,7 +1,7 @@
 import type { Admin, TopicDescription, TopicPartition } from "@naru/client";
 import { createWithFirstAccepted, isRecreated } from "@naru/client/parts";
 import { ProtocolError } from "@naru/protocol";
-import { messageOf } from "@naru/runtime";
+import { advise, messageOf } from "@naru/runtime";
 import { codeOf, invalid, StreamsError } from "../streams-error.ts";
 import type { TaskHost } from "../task/task-host.ts";
 import { isGenerated } from "../topology/graph.ts";
@@ -191,7 +191,9 @@ export class TopicLayout {
       for (const { name, entries } of await this.#admin.describeConfigs(resources)) {
         const policy = entries.get("cleanup.policy")?.value;
         if (policy === "compact") continue;
-        logger.warn(
+        advise(
+          { logger },
+          "NARU_STREAMS_TOPIC_NOT_COMPACTED",
           `streams: topic ${name} serves as the changelog of its table, but its cleanup.policy ` +
             `is ${policy}, expected compact. Restoring would lose old rows.`,
         );

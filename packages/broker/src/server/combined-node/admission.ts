@@ -1,4 +1,4 @@
-import { messageOf } from "@naru/runtime";
+import { advise, messageOf } from "@naru/runtime";
 import { controllerAddresses } from "../../config/combined-node.ts";
 import { isRebuiltCluster } from "../quorum-rebuild/rebuilt-cluster-id.ts";
 import { serverOf } from "../remote-controller/controller-address.ts";
@@ -35,7 +35,9 @@ export async function becomeVoter(context: NodeContext, own: ControllerIdentity)
   });
   logger.info(`Controller ${nodeId} is one of the voters ${quorum.voterIds.join(", ")}.`);
   if (isStatic(quorum))
-    logger.warn(
+    advise(
+      { logger },
+      "NARU_STATIC_QUORUM",
       `The quorum has static voters, so a lost disk is not safe to replace. ${UPGRADE_QUORUM}`,
     );
 }

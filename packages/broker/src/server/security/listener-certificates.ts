@@ -1,4 +1,5 @@
 import {
+  advise,
   messageOf,
   silentLogger,
   type Logger,
@@ -139,7 +140,9 @@ export class ListenerCertificates implements ListenerTls {
     const [issuer] = this.server.issuers ?? [];
     if (issuer === undefined || next.issuers?.length !== 0 || next.trustsItself() === true) return;
 
-    logger.warn(
+    advise(
+      { logger },
+      "NARU_CERTIFICATE_CHAIN",
       `Listener ${listenerName}: the new keystore has no chain certificates, but the previous ` +
         `one had ${issuer.subject}. If an intermediate CA issued the certificate, add the ` +
         "intermediate to the keystore, or clients that trust only the root cannot connect.",

@@ -1,5 +1,5 @@
 import { ConfigError, wrongValue } from "@naru/config";
-import { messageOf, type Disk, type Logger, type Runtime, type Timer } from "@naru/runtime";
+import { advise, messageOf, type Disk, type Logger, type Runtime, type Timer } from "@naru/runtime";
 import { appendToFile } from "@naru/runtime/node";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import {
@@ -121,7 +121,9 @@ export class NodeSecurity implements ServerSecurity {
     if (this.listeners.hasTls) this.#watchStores();
     const names = [...this.layers.broker.keys(), ...this.layers.clusterDefault.keys()];
     for (const name of names.filter((key) => isLoginKey(listenerConfigBase(key) ?? key))) {
-      this.#options.logger.warn(
+      advise(
+        this.#options,
+        "NARU_CONFIGURATION",
         `${name} has a dynamic value, which Naru ignores. Set it in the configuration file.`,
       );
     }
@@ -212,7 +214,9 @@ function authorizerOf(
     .filter((user) => user !== "");
   if (name === "") {
     if (superUsers.length > 0)
-      logger.warn(
+      advise(
+        { logger },
+        "NARU_ACLS_NOT_ENFORCED",
         "super.users is set without authorizer.class.name, so ACLs are not enforced and all users have full access.",
       );
     return undefined;

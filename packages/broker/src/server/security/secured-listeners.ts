@@ -1,6 +1,6 @@
 import { ConfigError, type ConfigProblem } from "@naru/config";
 import type { SecurityOptions } from "@naru/connection";
-import { messageOf, type Runtime, type TlsServer } from "@naru/runtime";
+import { advise, messageOf, type Runtime, type TlsServer } from "@naru/runtime";
 import type { BrokerConfig } from "../../config/broker-config.ts";
 import { isCombinedNode } from "../../config/combined-node.ts";
 import { hasRemoteController } from "../../config/config-checks.ts";
@@ -127,7 +127,9 @@ export class SecuredListeners {
       const { logger } = parts;
       if (clientAuth !== config.sslClientAuth) {
         const key = `listener.name.${listenerName.toLowerCase()}.ssl.client.auth`;
-        logger.warn(
+        advise(
+          { logger },
+          "NARU_CONFIGURATION",
           `As in Kafka, ssl.client.auth does not apply to a SASL_SSL listener. Set ${key} instead.`,
         );
       }
@@ -168,7 +170,11 @@ export class SecuredListeners {
         "sasl.mechanism.inter.broker.protocol, sasl.mechanism.controller.protocol, and the " +
         "username and password in sasl.jaas.config.";
       if (hasRemoteController(config)) throw new Error(problem);
-      parts.logger.warn(`Listener ${name}: ${problem} A single-node cluster does not need them.`);
+      advise(
+        parts,
+        "NARU_CONFIGURATION",
+        `Listener ${name}: ${problem} A single-node cluster does not need them.`,
+      );
     }
     if (protocol === "SASL_PLAINTEXT") return () => ({ tls: undefined, sasl });
     const checksServerName = config.sslEndpointIdentificationAlgorithm !== "";

@@ -1,4 +1,4 @@
-import { exponentialBackoffMs, type Clock, type Logger } from "@naru/runtime";
+import { advise, exponentialBackoffMs, type Clock, type Logger } from "@naru/runtime";
 import type { ShareGroupConfig } from "../../config/share-group-config.ts";
 import { Semaphore } from "../../log/semaphore.ts";
 import type { ArchivingRange } from "../record-window.ts";
@@ -14,7 +14,6 @@ const ATTEMPTS_MAX = 30;
 const RETRY_BACKOFF = { initialMs: 100, maxMs: 5_000 };
 /** Bounds the memory of all share partitions. A write holds no records between its attempts. */
 const BATCHES_IN_FLIGHT_MAX = 16;
-const WARNED_GROUPS_MAX = 1_000;
 
 /** The dead letters that one share partition needs. */
 export interface DeadLetterWrite extends DeadLetterSource {
@@ -44,7 +43,6 @@ export class DeadLetterWriter {
   readonly #inFlight = new Semaphore(BATCHES_IN_FLIGHT_MAX);
   /** Each function ends the backoff of one write. */
   readonly #backoffs = new Set<() => void>();
-  readonly #warnedGroups = new Set<string>();
   #isClosed = false;
 
   constructor(options: DeadLetterWriterOptions) {
@@ -53,16 +51,16 @@ export class DeadLetterWriter {
 
   /** Returns whether a group gets dead letters. Warns once if share.version is too low. */
   isEnabled(groupId: string): boolean {
-    const { topics, logger } = this.#options;
     const { deadLetterTopic } = this.#options.configOf(groupId);
     if (deadLetterTopic === "") return false;
-    if (topics.areSupported()) return true;
-    if (this.#warnedGroups.has(groupId)) return false;
-    if (this.#warnedGroups.size >= WARNED_GROUPS_MAX) this.#warnedGroups.clear();
-    this.#warnedGroups.add(groupId);
-    logger.warn(
+    if (this.#options.topics.areSupported()) return true;
+
+    advise(
+      this.#options,
+      "NARU_SHARE_DEAD_LETTERS_DISABLED",
       `share group ${groupId}: no dead letters are written to ${deadLetterTopic}, because ` +
         "share.version is below 2. Enable them with: naru feature upgrade share.version=2",
+      { subject: groupId },
     );
     return false;
   }

@@ -20,6 +20,8 @@ type Part = keyof typeof springKeys;
 export interface KafkaSettings extends Required<FileSettings> {
   /** For listeners, templates and Kafka Streams, under Spring's names. */
   readonly handedOn: Readonly<Record<string, string>>;
+  /** The locations of producer and consumer keys that Spring Boot does not have. */
+  readonly unboundSources?: readonly string[];
 }
 
 /** The result of reading one setting. */
@@ -31,6 +33,7 @@ interface Reading {
   readonly handedOn?: readonly [path: string, value: string];
   readonly problem?: ConfigProblem;
   readonly note?: string;
+  readonly unboundSource?: string | undefined;
 }
 
 interface Context {
@@ -79,6 +82,7 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
       readings.flatMap((each) => (each.handedOn ? [each.handedOn] : [])),
     ),
     problems: readings.flatMap(({ problem }) => problem ?? []),
+    unboundSources: readings.flatMap(({ unboundSource }) => unboundSource ?? []),
     notes: settings.size === 0 ? [empty] : readings.flatMap(({ note }) => note ?? []),
   };
 }
@@ -147,7 +151,10 @@ function readUnknown(path: string, { source }: SpringProperty, { settings }: Con
       related === undefined
         ? `Put Kafka configuration keys under ${part}properties.`
         : `Did you mean ${related}?`;
-    return { note: `${source}: Spring Boot has no such key, so it is ignored. ${advice}` };
+    return {
+      note: `${source}: Spring Boot has no such key, so it is ignored. ${advice}`,
+      unboundSource: side === undefined ? undefined : source,
+    };
   }
   const problem = `${key} is not a key of Spring Boot. Did you mean ${nearest}?`;
   return { problem: { key: path, source, problem } };

@@ -11,9 +11,17 @@ import type { Assignment } from "../assignment.ts";
 import type { ConsumerSettings } from "../consumer-settings.ts";
 import type { PartitionSubset } from "../partition-subset.ts";
 import type { FetchPlan } from "./fetch-plan.ts";
+import type { FetchedChunk } from "./fetched-chunk.ts";
 
 /** How long a partition waits for memory while all of a listener's handlers are busy. */
 const STARVED_AFTER_MS = 60_000;
+/** The same limit for a live partition, which had no backlog within `LIVE_MS` before its wait. */
+const LIVE_STARVED_AFTER_MS = 1_000;
+const LIVE_MS = 5_000;
+/** The part of its fetched bytes that a listener may discard without a warning. */
+const DISCARDED_RATIO_MAX = 0.25;
+/** A partition needs memory for two fetched batches, and for as much in its queue. */
+const BATCHES_PER_PARTITION = 4;
 const PARTITION_FETCH_BYTES_MIN = 1_024;
 /** A grown fetch holds the records that the network and the application handle in this time. */
 const GROWN_FETCH_MS = 500;
@@ -37,6 +45,10 @@ export class FetchMemory {
   #largestBatchBytes = PARTITION_FETCH_BYTES_MIN;
   /** The time since which each partition has waited for memory. */
   readonly #waitingSinceMs = new WeakMap<AssignedPartition, number>();
+  /** When a response last found each partition without a backlog. */
+  readonly #caughtUpMs = new WeakMap<AssignedPartition, number>();
+  /** The recently discarded bytes beyond `DISCARDED_RATIO_MAX`. */
+  #excessBytes = 0;
 
   constructor(settings: ConsumerSettings, assignment: Assignment) {
     this.#settings = settings;
@@ -66,7 +78,7 @@ export class FetchMemory {
     const wantedBytes = isStarved ? neededBytes : 1;
     this.#reclaim(blocked, wantedBytes, ({ firstChunk }) => firstChunk!.freeDecompressed());
     if (isStarved || hasCaughtUp)
-      this.#reclaim(blocked, wantedBytes, (each) => each.discardBuffered());
+      this.#reclaim(blocked, wantedBytes, (each) => this.#discard(each));
 
     if (this.#freeBytes >= neededBytes || this.#buffered.size === 0) return "all";
     return this.#freeBytes > 0 ? "caught up" : "none";
@@ -88,10 +100,18 @@ export class FetchMemory {
     return Math.max(maxPartitionFetchBytes, this.#grownBytes(partition, nowMs));
   }
 
-  /** Records the size of a fetched batch, which ends the partition's wait. */
-  received(partition: AssignedPartition, batchBytes: number): void {
+  /** Records whether a partition is live. Call it before a response updates its end offsets. */
+  responded(partition: AssignedPartition, nowMs: number): void {
+    const isCommittedOnly = this.#settings.isolationLevel === "read_committed";
+    const end = isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
+    if (end >= 0 && partition.position >= end) this.#caughtUpMs.set(partition, nowMs);
+  }
+
+  /** Records the size of a fetched chunk, which ends the partition's wait. */
+  received(partition: AssignedPartition, { sizeBytes, firstBatchBytes }: FetchedChunk): void {
     this.#waitingSinceMs.delete(partition);
-    this.#largestBatchBytes = Math.max(this.#largestBatchBytes, batchBytes);
+    this.#largestBatchBytes = Math.max(this.#largestBatchBytes, firstBatchBytes);
+    this.#excessBytes = Math.max(0, this.#excessBytes - sizeBytes * DISCARDED_RATIO_MAX);
   }
 
   /** Returns how many more bytes a listener may queue for a partition. */
@@ -158,8 +178,23 @@ export class FetchMemory {
     for (const partition of waiting)
       if (!this.#waitingSinceMs.has(partition)) this.#waitingSinceMs.set(partition, nowMs);
 
-    const limitMs = this.#settings.flowControl?.hasBacklog() === true ? STARVED_AFTER_MS : 0;
-    return waiting.some((partition) => nowMs - this.#waitingSinceMs.get(partition)! >= limitMs);
+    if (this.#settings.flowControl?.hasBacklog() !== true) return waiting.length > 0;
+    return waiting.some((partition) => {
+      const sinceMs = this.#waitingSinceMs.get(partition)!;
+      const isLive = sinceMs - (this.#caughtUpMs.get(partition) ?? -Infinity) < LIVE_MS;
+      return nowMs - sinceMs >= (isLive ? LIVE_STARVED_AFTER_MS : STARVED_AFTER_MS);
+    });
+  }
+
+  /** Discards a partition's fetched records, and reports to the listener if that is frequent. */
+  #discard(partition: AssignedPartition): void {
+    this.#excessBytes += partition.bufferedBytes;
+    partition.discardBuffered();
+    if (this.#excessBytes <= this.#budgetBytes) return;
+
+    const fittingBytes =
+      (this.#backlogged.size + 1) * BATCHES_PER_PARTITION * this.#largestBatchBytes;
+    this.#settings.flowControl?.onRefetching(Math.max(fittingBytes, 2 * this.#budgetBytes));
   }
 
   /** Applies `free`, from the least recently read partition, until `wantedBytes` are free. */

@@ -300,6 +300,7 @@ export class Fetcher {
       return;
     }
 
+    this.#memory.responded(partition, this.#clock.monotonicMs());
     partition.highWatermark = data.highWatermark;
     partition.lastStableOffset = data.lastStableOffset;
     partition.logStartOffset = data.logStartOffset;
@@ -325,7 +326,7 @@ export class Fetcher {
       origin: { sizeBytes, sentMs },
       buffers: this.#buffers,
     });
-    this.#memory.received(partition, chunk.firstBatchBytes);
+    this.#memory.received(partition, chunk);
     partition.add(chunk);
   }
 

@@ -4,7 +4,7 @@ import type { Cluster } from "../../cluster/cluster.ts";
 import { ErrorReporter } from "../../error-reporter.ts";
 import { isRetriable } from "../../retry.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
-import type { ConsumerSettings } from "../consumer-settings.ts";
+import { loggerOf, type ConsumerSettings } from "../consumer-settings.ts";
 import { actionFor, errorRules } from "../error-rules.ts";
 import { noLeaderError, ofPartition } from "../partition-error.ts";
 
@@ -28,7 +28,8 @@ export class PartitionErrors {
   readonly #reporter: ErrorReporter;
 
   constructor(options: PartitionErrorsOptions) {
-    const { logger, runtime } = options.cluster;
+    const { runtime } = options.cluster;
+    const logger = loggerOf(options);
     this.#options = options;
     this.#reporter = new ErrorReporter(logger, "consumer", runtime.clock);
   }
@@ -100,7 +101,7 @@ export class PartitionErrors {
    * fetched records. Resumes at the divergence point, unless `auto.offset.reset` is "none".
    */
   truncated(partition: AssignedPartition, endOffset: number): void {
-    const { cluster, settings, onError } = this.#options;
+    const { settings, onError } = this.#options;
     if (endOffset >= partition.fetchOffset) {
       // Only an epoch without records was removed, so every fetched record is still in the log.
       partition.fetchEpoch = -1;
@@ -120,7 +121,7 @@ export class PartitionErrors {
       return;
     }
 
-    cluster.logger.warn(`${description}. Resuming from the truncation offset.`);
+    loggerOf(this.#options).warn(`${description}. Resuming from the truncation offset.`);
     partition.move(Math.min(endOffset, partition.position));
   }
 }

@@ -1,4 +1,4 @@
-import type { Clock, Logger, Timer } from "@naru/runtime";
+import { advise, type Clock, type Logger, type Timer } from "@naru/runtime";
 
 export interface HeartbeatTimerOptions {
   readonly clock: Clock;
@@ -87,7 +87,9 @@ export class HeartbeatTimer {
   #checkLateness(lateMs: number): void {
     if (lateMs < Math.max(this.#intervalMs, 2 * this.#blockedMsMax, BLOCKED_MS_MIN)) return;
     this.#blockedMsMax = lateMs;
-    this.#options.logger.warn(
+    advise(
+      this.#options,
+      "NARU_EVENT_LOOP_BLOCKED",
       `consumer: the event loop was blocked for ${Math.round(lateMs)} ms or longer, so no ` +
         "heartbeat was sent. The group removes a member that sends no heartbeat within the " +
         "session timeout. Move long-running work to a worker thread, or yield to the event " +

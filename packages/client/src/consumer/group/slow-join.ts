@@ -17,14 +17,16 @@ const symptoms = {
     "of them.",
 };
 
-/** Schedules a warning about the likely cause of a slow join. It is logged if `isWaiting`. */
+/** Schedules a message about the likely cause of a slow join. It is logged if `isWaiting`. */
 export function watchSlowJoin(
   { logger, runtime }: Cluster,
   { groupId, protocol }: { readonly groupId: string; readonly protocol: keyof typeof symptoms },
   isWaiting: () => boolean = () => true,
 ): Timer {
+  // Under the consumer protocol, a spare member cannot be distinguished from one that waits.
+  const level = protocol === "classic" ? "warn" : "info";
   return runtime.clock.schedule(SLOW_JOIN_SECONDS * 1_000, () => {
     if (isWaiting())
-      logger.warn(`consumer: group ${groupId}: ${symptoms[protocol]} ${KILLED_MEMBER}`);
+      logger[level](`consumer: group ${groupId}: ${symptoms[protocol]} ${KILLED_MEMBER}`);
   });
 }

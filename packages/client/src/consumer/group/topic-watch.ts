@@ -5,13 +5,16 @@ import type { TopicView } from "../../cluster/cluster-view.ts";
 import type { MetadataFollower } from "../../cluster/metadata-updates.ts";
 import { ErrorReporter } from "../../error-reporter.ts";
 import { OutageLog } from "../../outage-log.ts";
-import type { ConsumerSettings } from "../consumer-settings.ts";
+import { loggerOf, type ConsumerSettings } from "../consumer-settings.ts";
 import { actionFor, errorRules } from "../error-rules.ts";
 import type { Subscription } from "./group-member.ts";
 
 export interface TopicWatchOptions {
   readonly cluster: Cluster;
-  readonly settings: Pick<ConsumerSettings, "allowAutoCreateTopics" | "excludeInternalTopics">;
+  readonly settings: Pick<
+    ConsumerSettings,
+    "allowAutoCreateTopics" | "excludeInternalTopics" | "listenerLogger"
+  >;
   /** Called after each update of the metadata. */
   readonly onUpdate: () => void;
   /** Called if a topic that was subscribed to by name is unauthorized or invalid. */
@@ -38,7 +41,8 @@ export class TopicWatch implements MetadataFollower {
   readonly #missed = new Map<string, number>();
 
   constructor(options: TopicWatchOptions) {
-    const { logger, runtime } = options.cluster;
+    const { runtime } = options.cluster;
+    const logger = loggerOf(options);
     this.#options = options;
     this.#errorReporter = new ErrorReporter(logger, "consumer", runtime.clock);
     this.#outages = new OutageLog(logger);

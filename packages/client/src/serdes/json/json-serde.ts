@@ -1,4 +1,4 @@
-import { emitWarning } from "@naru/runtime/node";
+import { advise, hasAdvised, thisProcess } from "@naru/runtime";
 import type { Serde, SerdeContext } from "../serde.ts";
 import { hasRoundedInteger, parseExact, stringifyExact } from "./exact-json.ts";
 import { corruptionError, corruptionIn, LOSSY_SERDE } from "./json-corruption.ts";
@@ -135,14 +135,13 @@ function checkedOptions(options: object = {}): JsonOptions {
   );
 }
 
-let hasWarnedOfRounding = false;
-
 function warnOfRounding(text: string, topic: string): void {
-  if (hasWarnedOfRounding || !hasRoundedInteger(text)) return;
-  hasWarnedOfRounding = true;
-  emitWarning(
+  if (hasAdvised(thisProcess, "NARU_JSON_INTEGER_ROUNDED") || !hasRoundedInteger(text)) return;
+
+  advise(
+    thisProcess,
+    "NARU_JSON_INTEGER_ROUNDED",
     `serdes.json rounded an integer beyond 2^53 in topic ${topic}. ` +
       'Use serdes.json({ largeIntegers: "bigint" }) to keep such values exact, or "number" to accept rounding.',
-    "NARU_JSON_INTEGER_ROUNDED",
   );
 }

@@ -1,5 +1,5 @@
 import { parseExact } from "@naru/client/tools";
-import type { Logger } from "@naru/runtime";
+import { advise, type Logger } from "@naru/runtime";
 import type { SchemaSource } from "../../client/schema-source.ts";
 import { parseAvro, scanAvro, type AvroParser } from "../../formats/avro/avro-parser.ts";
 import { simpleNameOf, type AvroType } from "../../formats/avro/avro-type.ts";
@@ -92,7 +92,9 @@ function avroEncoder({ root, rootName }: AvroParser, own: AvroType): Encoder {
 function warnIfRenamed({ target, own }: { target: AvroType; own: AvroType }, logger: Logger): void {
   if (target.kind !== "record" || own.kind !== "record") return;
   if (counterpartsOf({ target, own }).length > 0) return;
-  logger.warn(
+  advise(
+    { logger },
+    "NARU_AVRO_RECORD_RENAMED",
     `Values of ${own.name} are written as ${target.name}, which useLatestVersion or useSchemaId selects. ` +
       "Check the subject, or add an alias if the record was renamed.",
   );

@@ -4,7 +4,7 @@ import { joinGroupCall, type JoinGroupResponse } from "@naru/protocol/messages/j
 import { syncGroupCall } from "@naru/protocol/messages/sync-group";
 import { toError } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
-import type { ConsumerSettings } from "../../consumer-settings.ts";
+import { loggerOf, type ConsumerSettings } from "../../consumer-settings.ts";
 import { errorRules } from "../../error-rules.ts";
 import { compareText } from "../assignors/partition-assignor.ts";
 import { CommitCalls } from "../commit-calls.ts";
@@ -63,7 +63,7 @@ export class ClassicMember implements GroupMember {
     this.#commits = new CommitCalls({ cluster, settings, coordinator: this.#coordinator });
     this.#heartbeats = new HeartbeatTimer({
       clock,
-      logger: cluster.logger,
+      logger: loggerOf({ cluster, settings }),
       isAligned: settings.alignsHeartbeats,
       beat: () => this.#beat(),
     });
@@ -74,7 +74,7 @@ export class ClassicMember implements GroupMember {
       onError: (error) => owner.membershipFailed(error),
     });
     this.#leader = new GroupLeader({ cluster, assignors, watch: this.#watch });
-    this.#backoff = new RejoinBackoff(cluster, settings.groupId);
+    this.#backoff = new RejoinBackoff(cluster, settings);
     this.#loop = new MemberLoop({
       clock: cluster.testHooks.closeClock,
       next: () => this.#rules.next(),

@@ -2,6 +2,7 @@ import type { ErrorName } from "@naru/protocol";
 import { exponentialBackoffMs } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import { ErrorReporter } from "../../../error-reporter.ts";
+import { loggerOf, type ConsumerSettings } from "../../consumer-settings.ts";
 import { coordinatorError } from "../coordinator-errors.ts";
 
 /** An ordinary join may be rejected for an expired id, a missing id and another member's join. */
@@ -16,10 +17,14 @@ export class RejoinBackoff {
   readonly #errorReporter: ErrorReporter;
   #rejectionCount = 0;
 
-  constructor(cluster: Cluster, groupId: string) {
+  constructor(cluster: Cluster, settings: ConsumerSettings & { readonly groupId: string }) {
     this.#cluster = cluster;
-    this.#groupId = groupId;
-    this.#errorReporter = new ErrorReporter(cluster.logger, "consumer", cluster.runtime.clock);
+    this.#groupId = settings.groupId;
+    this.#errorReporter = new ErrorReporter(
+      loggerOf({ cluster, settings }),
+      "consumer",
+      cluster.runtime.clock,
+    );
   }
 
   wait(signal: AbortSignal): Promise<void> {

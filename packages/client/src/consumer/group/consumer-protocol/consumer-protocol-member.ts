@@ -4,7 +4,7 @@ import { toError, type Timer } from "@naru/runtime";
 import type { Cluster } from "../../../cluster/cluster.ts";
 import { isRetriable } from "../../../retry.ts";
 import { ErrorReporter } from "../../../error-reporter.ts";
-import type { ConsumerSettings } from "../../consumer-settings.ts";
+import { loggerOf, type ConsumerSettings } from "../../consumer-settings.ts";
 import { compareText } from "../assignors/partition-assignor.ts";
 import { CommitCalls } from "../commit-calls.ts";
 import { GroupCoordinator } from "../group-coordinator.ts";
@@ -70,7 +70,7 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#commits = new CommitCalls({ cluster, settings, coordinator: this.#coordinator });
     this.#heartbeats = new HeartbeatTimer({
       clock,
-      logger: cluster.logger,
+      logger: loggerOf({ cluster, settings }),
       beat: () => this.#beat(),
     });
     this.#watch = new TopicWatch({

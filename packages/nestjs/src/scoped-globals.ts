@@ -1,0 +1,87 @@
+import { advise } from "@naru/runtime";
+import {
+  ApplicationConfig,
+  type ContextId,
+  type DiscoveryService,
+  type ModuleRef,
+} from "@nestjs/core";
+import { warnOfFailedGlobal, type GlobalEnhancerOptions } from "./global-enhancers.ts";
+
+export type Provider = ReturnType<DiscoveryService["getProviders"]>[number];
+
+export function isStatic(provider: Provider): boolean {
+  return provider.isDependencyTreeStatic() && !provider.isTransient;
+}
+
+/** The request-scoped global enhancers, which Nest creates only for controllers. */
+export class ScopedGlobals {
+  readonly #moduleRef: ModuleRef;
+  readonly #options: GlobalEnhancerOptions;
+  readonly #enhancers: readonly { readonly kind: string; readonly enhancer: Provider }[];
+
+  constructor(moduleRef: ModuleRef, options: GlobalEnhancerOptions) {
+    const config = moduleRef.get(ApplicationConfig, { strict: false });
+    const byKind: Record<string, Provider[]> = {
+      guard: config.getGlobalRequestGuards(),
+      interceptor: config.getGlobalRequestInterceptors(),
+      pipe: config.getGlobalRequestPipes(),
+      "exception filter": config.getGlobalRequestFilters(),
+    };
+
+    this.#moduleRef = moduleRef;
+    this.#options = options;
+    this.#enhancers = Object.entries(byKind).flatMap(([kind, enhancers]) =>
+      enhancers.map((enhancer) => ({ kind, enhancer })),
+    );
+  }
+
+  /** Makes Nest create the enhancers with a provider, and logs those that do not apply to it. */
+  addTo(provider: Provider): void {
+    const { inheritAppConfig, logger } = this.#options;
+    if (inheritAppConfig === false) return;
+
+    for (const { kind, enhancer } of this.#enhancers) {
+      if (has(provider, enhancer)) continue;
+
+      // A filter that returns the body of an HTTP response would commit failed records.
+      const remedies = [
+        ...(isStatic(provider) ? ["make that provider request-scoped"] : []),
+        ...(kind === "exception filter" && inheritAppConfig !== true
+          ? ["set inheritAppConfig: true"]
+          : []),
+      ];
+      if (remedies.length === 0) {
+        provider.addEnhancerMetadata(enhancer);
+        continue;
+      }
+
+      const message =
+        `The request-scoped global ${enhancer.metatype?.name} does not apply to the listeners of ` +
+        `${String(provider.name)}. To apply it, ${remedies.join(" and ")}.`;
+      if (kind === "guard" || kind === "pipe")
+        advise(this.#options, "NARU_NEST_ENHANCER_SKIPPED", message);
+      else logger.info(message);
+    }
+  }
+
+  hasFilters(provider: Provider): boolean {
+    return this.#enhancers.some(
+      ({ kind, enhancer }) => kind === "exception filter" && has(provider, enhancer),
+    );
+  }
+
+  /** Names the enhancers that cannot be constructed for a record, which Nest's error does not. */
+  async reportFailed(provider: Provider, contextId: ContextId): Promise<void> {
+    for (const { kind, enhancer } of this.#enhancers) {
+      if (!has(provider, enhancer)) continue;
+
+      await this.#moduleRef
+        .resolve(enhancer.token as string, contextId, { strict: false })
+        .catch(() => warnOfFailedGlobal(this.#options, `${kind} ${enhancer.metatype?.name}`));
+    }
+  }
+}
+
+function has(provider: Provider, enhancer: Provider): boolean {
+  return (provider.getEnhancersMetadata() ?? []).includes(enhancer);
+}

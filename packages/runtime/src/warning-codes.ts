@@ -1,0 +1,64 @@
+/** Without `oncePer`, a warning is logged at each occurrence. */
+export interface RepeatRule {
+  /** Names the owner and the subject for which the warning is logged only once. */
+  readonly oncePer?: string;
+  /** The time after which the warning is logged again. */
+  readonly intervalMs?: number;
+}
+
+/**
+ * The warnings that advise about usage or configuration. Users filter and disable them by code, so
+ * a code is never renamed. Reports of outages and damage have no code.
+ */
+export const warningCodes = {
+  NARU_ACLS_NOT_ENFORCED: {},
+  NARU_AVRO_RECORD_RENAMED: {},
+  NARU_BATCH_AUTO_RESOLVED: { oncePer: "consumer" },
+  NARU_BATCH_MODIFIED: { oncePer: "listener" },
+  NARU_CERTIFICATE_CHAIN: {},
+  NARU_CONFIGURATION: {},
+  NARU_CONTAINER_LISTENER: { oncePer: "process" },
+  NARU_DATA_DIRECTORY_OWNER: {},
+  NARU_EVENT_LOOP_BLOCKED: {},
+  NARU_EXPIRED_RECORDS: { oncePer: "partition" },
+  NARU_FILE_DESCRIPTOR_LIMIT: {},
+  NARU_FOREIGN_TEMPLATE: { oncePer: "client" },
+  NARU_FUTURE_TIMESTAMP: { oncePer: "partition", intervalMs: 86_400_000 },
+  NARU_GROUP_ID_UNDEFINED: {},
+  NARU_HANDLER_WITHOUT_HEARTBEAT: {
+    oncePer: "consumer, and again for a call that takes twice as long as any that has returned",
+  },
+  NARU_INCOMPLETE_LOGGER: {},
+  NARU_INSECURE_LISTENER: {},
+  NARU_JSON_INTEGER_ROUNDED: { oncePer: "process" },
+  NARU_KEYS_IGNORED: { oncePer: "producer" },
+  NARU_KEY_STORE_SUBJECT_CHANGED: {},
+  NARU_LAZY_RECORD_COPIED: { oncePer: "process" },
+  NARU_MONITOR_INCOMPLETE: { oncePer: "monitor and message" },
+  NARU_NEST_DLT_PIPE_FAILED: {},
+  NARU_NEST_ENHANCER_SKIPPED: {},
+  NARU_NEST_ERROR_SUPPRESSED: { oncePer: "method" },
+  NARU_NEST_GLOBAL_ENHANCER_FAILED: { oncePer: "enhancer" },
+  NARU_NEST_GLOBAL_FILTER_HANDLED: { oncePer: "application" },
+  NARU_NEST_LAZY_MODULE: {},
+  NARU_NO_DEAD_LETTER_TOPIC: {},
+  NARU_NO_WORKER_THREADS: { oncePer: "process" },
+  NARU_OLD_TIMESTAMP: { oncePer: "partition" },
+  NARU_OVERLAPPING_TRANSACTIONS: { oncePer: "client" },
+  NARU_RECORDS_REFETCHED: { oncePer: "consumer of a listener" },
+  NARU_RETRY_GROUP_UNCOMMITTED: {},
+  NARU_RETRY_TOPIC_UNREAD: {},
+  NARU_RULES_NOT_CHECKED: {},
+  NARU_RULE_NOT_EXECUTED: { oncePer: "serde and rule" },
+  NARU_SHARE_DEAD_LETTERS_DISABLED: { oncePer: "broker and group" },
+  NARU_SKIPPED_RECORDS: { oncePer: "test broker and group" },
+  NARU_STATIC_QUORUM: {},
+  NARU_STREAMS_JSON_LOSS: {},
+  NARU_STREAMS_KEY_MISMATCH: {},
+  NARU_STREAMS_TOPIC_NOT_COMPACTED: {},
+  NARU_UNKNOWN_SETTING: {},
+  NARU_UNSUPPORTED_OPENTELEMETRY: { oncePer: "process" },
+} as const satisfies Record<`NARU_${string}`, RepeatRule>;
+
+/** The stable code of a warning that advises about usage or configuration. */
+export type WarningCode = keyof typeof warningCodes;

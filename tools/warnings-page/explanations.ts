@@ -1,0 +1,179 @@
+import type { WarningCode } from "../../packages/runtime/src/warning-codes.ts";
+
+export const explanations: Record<WarningCode, readonly [cause: string, remedy: string]> = {
+  NARU_ACLS_NOT_ENFORCED: [
+    "The cluster has ACLs, users or super users that this broker does not enforce.",
+    "Start with `--secure`, or set `authorizer.class.name`.",
+  ],
+  NARU_AVRO_RECORD_RENAMED: [
+    "Values are written with a registered schema of another name.",
+    "Check the subject, or add an alias.",
+  ],
+  NARU_BATCH_AUTO_RESOLVED: [
+    "`eachBatch` returned with unresolved offsets during a pause or rebalance. Naru cannot know whether it processed them.",
+    "Call `resolveOffset` for processed records. If the handler can return early, set `eachBatchAutoResolve: false`.",
+  ],
+  NARU_BATCH_MODIFIED: [
+    "A handler modified `messages` or `batch.records` before it called `batch.fail`.",
+    "Modify a copy, and pass the original index.",
+  ],
+  NARU_CERTIFICATE_CHAIN: [
+    "A renewed key store lacks the chain that its predecessor had.",
+    "Add the intermediate certificates.",
+  ],
+  NARU_CONFIGURATION: [
+    "A setting is unknown, ignored, overridden, or probably has the wrong unit.",
+    "Correct or remove the setting that the message names.",
+  ],
+  NARU_CONTAINER_LISTENER: [
+    "The test broker accepts connections from containers.",
+    "Use `containers` only on a trusted network.",
+  ],
+  NARU_DATA_DIRECTORY_OWNER: [
+    "Root starts the broker on another user's data.",
+    "Start the broker as that user.",
+  ],
+  NARU_EVENT_LOOP_BLOCKED: [
+    "Synchronous work delayed a heartbeat, by at least twice the consumer's longest reported delay.",
+    "Move the work to a worker thread, or yield to the event loop.",
+  ],
+  NARU_EXPIRED_RECORDS: [
+    "Retention deleted records early, because their timestamps were already too old on arrival.",
+    "Send current timestamps, or raise `retention.ms`.",
+  ],
+  NARU_FILE_DESCRIPTOR_LIMIT: [
+    "The broker's partitions bring it near its file descriptor limit.",
+    "Raise the limit.",
+  ],
+  NARU_FOREIGN_TEMPLATE: [
+    "A transactional handler used the template of another `Kafka`, whose sends are not in its transaction.",
+    "Create the template from the listener's `Kafka`.",
+  ],
+  NARU_FUTURE_TIMESTAMP: [
+    "A timestamp in the future keeps retention from deleting segments.",
+    "Lower `message.timestamp.after.max.ms`.",
+  ],
+  NARU_GROUP_ID_UNDEFINED: [
+    "A listener has `groupId: undefined`, often from an unset environment variable.",
+    "Set the group, or omit the option.",
+  ],
+  NARU_HANDLER_WITHOUT_HEARTBEAT: [
+    "A handler has been running for longer than `sessionTimeout` without calling `heartbeat()`.",
+    "Set timeouts on the calls that it awaits. If long jobs are normal, disable the warning.",
+  ],
+  NARU_INCOMPLETE_LOGGER: ["The `logger` of a `Kafka` has no `warn` method.", "Add the method."],
+  NARU_INSECURE_LISTENER: [
+    "Other machines or containers can reach a listener that has no authentication or encryption.",
+    "Secure the listener, or use it only on a trusted network.",
+  ],
+  NARU_JSON_INTEGER_ROUNDED: ["`serdes.json` read an integer beyond 2^53.", "Set `largeIntegers`."],
+  NARU_KEYS_IGNORED: [
+    "A record has a key, but the configured partitioner ignores keys.",
+    "Use the default partitioner, or set `partitioner.ignore.keys=true`.",
+  ],
+  NARU_KEY_STORE_SUBJECT_CHANGED: [
+    "A reloaded key store has a certificate with another subject, so brokers may see another principal.",
+    "Check the ACLs of the new subject. Give each client identity its own file.",
+  ],
+  NARU_LAZY_RECORD_COPIED: [
+    "A spread copy of a lazy record was sent without its key and headers.",
+    "Pass them explicitly, or consume with `lazy: false`.",
+  ],
+  NARU_MONITOR_INCOMPLETE: [
+    "The lag monitor lacks a permission or `node:sqlite`, or has reached its group limit.",
+    "Grant the permission, upgrade Node.js, or raise the limit.",
+  ],
+  NARU_NEST_DLT_PIPE_FAILED: [
+    "A pipe rejected a record before the `@DltHandler` ran.",
+    "Put the pipe only on the `@KafkaListener` method.",
+  ],
+  NARU_NEST_ENHANCER_SKIPPED: [
+    "A request-scoped global guard or pipe cannot apply to the listeners of a singleton.",
+    "Make the provider request-scoped, or set `inheritAppConfig: false`.",
+  ],
+  NARU_NEST_ERROR_SUPPRESSED: [
+    "An interceptor suppressed a handler's error, so the record was committed.",
+    "Rethrow the error to retry the record.",
+  ],
+  NARU_NEST_GLOBAL_ENHANCER_FAILED: [
+    "A global guard, interceptor, pipe or filter failed a record, or could not be constructed for it.",
+    "If it is meant only for HTTP, set `inheritAppConfig: false`.",
+  ],
+  NARU_NEST_GLOBAL_FILTER_HANDLED: [
+    "A global exception filter returned a value, so a failed record was committed.",
+    "Rethrow the error to retry the record. If the commit is intended, attach the filter with `@UseFilters`.",
+  ],
+  NARU_NEST_LAZY_MODULE: [
+    "A lazily loaded module has listeners, which are not started.",
+    "Import the module at startup.",
+  ],
+  NARU_NO_DEAD_LETTER_TOPIC: [
+    "A listener in a share group starts without a dead-letter topic.",
+    "Set `retryableTopic`.",
+  ],
+  NARU_NO_WORKER_THREADS: [
+    "Naru was bundled without its worker thread modules.",
+    "Mark Naru as external in the bundler.",
+  ],
+  NARU_OLD_TIMESTAMP: [
+    "New records have timestamps that are older than `retention.ms`.",
+    "Send timestamps in milliseconds, or raise `retention.ms`.",
+  ],
+  NARU_OVERLAPPING_TRANSACTIONS: [
+    "A template relied on the async context while transactions overlapped. " +
+      "Directly awaited sends are safe, but Naru cannot distinguish them from sends through a shared queue.",
+    "Send with [the bound template](../guides/kafka-template.md#transactions).",
+  ],
+  NARU_RECORDS_REFETCHED: [
+    "A listener's memory cannot hold a batch of every partition, so it discards more than a quarter of what it fetches.",
+    "Set `maxBufferedBytes` to the size in the message, or produce smaller batches.",
+  ],
+  NARU_RETRY_GROUP_UNCOMMITTED: [
+    "Another member of a retry group has not committed a starting offset.",
+    "Set `auto.offset.reset=earliest` in that member.",
+  ],
+  NARU_RETRY_TOPIC_UNREAD: [
+    "Dead letters were redriven to a retry topic whose group has no members.",
+    "Start the listener.",
+  ],
+  NARU_RULES_NOT_CHECKED: [
+    "The registry did not return a schema, so its rules are unknown.",
+    "Grant read access to the subject, or set `ignoreRules`.",
+  ],
+  NARU_RULE_NOT_EXECUTED: [
+    "A schema has a data contract rule, which Naru does not execute.",
+    "Enforce the rule in the application, and set `ignoreRules`.",
+  ],
+  NARU_SHARE_DEAD_LETTERS_DISABLED: [
+    "A share group has a dead-letter topic, but `share.version` is below 2.",
+    "Run `naru feature upgrade share.version=2`.",
+  ],
+  NARU_SKIPPED_RECORDS: [
+    "A group started at the latest offset, after the test had sent records.",
+    "Call `waitForGroup` before sending.",
+  ],
+  NARU_STATIC_QUORUM: [
+    "The quorum has static voters, so a lost disk is not safe to replace.",
+    "Upgrade `kraft.version`, as the message describes.",
+  ],
+  NARU_STREAMS_JSON_LOSS: [
+    "A JSON serde wrote its first value that does not survive a round trip.",
+    "Use plain data or another serde.",
+  ],
+  NARU_STREAMS_KEY_MISMATCH: [
+    "A topic or store was found to have [keys that joins or queries can miss](streams.md#key-mismatches).",
+    "Repartition the input, or restore the earlier serde.",
+  ],
+  NARU_STREAMS_TOPIC_NOT_COMPACTED: [
+    "A source topic is the changelog of its table, but retention can delete its records.",
+    "Set `cleanup.policy=compact`.",
+  ],
+  NARU_UNKNOWN_SETTING: [
+    "`startBroker` received an unknown option.",
+    "Correct or remove the option.",
+  ],
+  NARU_UNSUPPORTED_OPENTELEMETRY: [
+    "The installed `@opentelemetry/api` has no metrics API.",
+    "Install version 1.4 or later.",
+  ],
+};
