@@ -11,6 +11,7 @@ import { nodeProgram, nodeVersions } from "./node-versions.ts";
 import { npmProject, npmInstallFlags } from "./npm-project.ts";
 import { packedTarball, testRunners, toolFile } from "./project.ts";
 import { output } from "@naru/harness/processes";
+import { outputWithoutWarnings } from "@naru/harness/warnings";
 import { bothTargets, type Suite, type SuiteContext } from "../runner/suite.ts";
 
 const LIMIT_MS = 180_000;
@@ -184,7 +185,14 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
       .readFileSync(path.join(exampleDirectory, "src/main.ts"), "utf8")
       .match(/(?<=^\/\/ {3}).*/gm);
     assert.deepEqual(
-      (await node(newer, ["dist/main.js", broker.bootstrap])).trimEnd().split("\n"),
+      (
+        await outputWithoutWarnings(process.execPath, ["dist/main.js", broker.bootstrap], {
+          cwd: newer,
+          limitMs: LIMIT_MS,
+        })
+      )
+        .trimEnd()
+        .split("\n"),
       promised,
     );
   });

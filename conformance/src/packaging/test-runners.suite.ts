@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { output } from "@naru/harness/processes";
+import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
 import {
   guideTests,
   ownTest,
@@ -34,7 +34,14 @@ export const testRunners: Suite = {
     const runTest = async ({ name, text, runner }: TestFile): Promise<void> => {
       fs.writeFileSync(path.join(directory, name), text);
       const words = runner.words(name);
-      await output(process.execPath, words, { cwd: directory, env, limitMs: RUN_LIMIT_MS });
+      // The cluster tests stop brokers on purpose.
+      const expected = name.startsWith("cluster") ? REPORTS : undefined;
+      await outputWithoutWarnings(process.execPath, words, {
+        cwd: directory,
+        expected,
+        env,
+        limitMs: RUN_LIMIT_MS,
+      });
     };
     for (const runner of testRunnerKinds) {
       await check(`the README's example runs under ${runner.name}`, () =>
@@ -53,7 +60,7 @@ export const testRunners: Suite = {
     await check("the tests that moved from Testcontainers pass", async () => {
       const cwd = path.join(directory, "migrated");
       writeMigratedProject(cwd);
-      await output(process.execPath, vitest.words(vitest.ending), {
+      await outputWithoutWarnings(process.execPath, vitest.words(vitest.ending), {
         cwd,
         env,
         limitMs: RUN_LIMIT_MS,

@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { createRequire } from "node:module";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
-import { output } from "@naru/harness/processes";
+import { outputWithoutWarnings } from "@naru/harness/warnings";
 import naru from "../../../package.json" with { type: "json" };
 import type { TypeScript } from "../../../tools/releases/entry-points.ts";
 import conformance from "../../package.json" with { type: "json" };
@@ -37,7 +37,7 @@ export const types: Suite = {
   async run({ check }) {
     const project = await createProject();
     const run = (...args: string[]): Promise<string> =>
-      output(process.execPath, args, { cwd: project, limitMs: LIMIT_MS });
+      outputWithoutWarnings(process.execPath, args, { cwd: project, limitMs: LIMIT_MS });
     const programs = fs.globSync("{programs,example}/*.ts", { cwd: project });
     for (const [name, version] of Object.entries(compilers)) {
       const compile = async (files: readonly string[], options: object): Promise<void> => {

@@ -4,6 +4,7 @@ import * as path from "node:path";
 import { Kafka, topic, type Serde } from "@naru/client";
 import { naruCommand, repository } from "@naru/harness/brokers/naru";
 import { output, run } from "@naru/harness/processes";
+import { outputWithoutWarnings } from "@naru/harness/warnings";
 import { silentLogger } from "@naru/runtime";
 import { startSchemaRegistry } from "@naru/schema-registry";
 import {
@@ -139,9 +140,13 @@ export const schemaSerdes: Suite = {
       },
     );
     await check("examples/schema-evolution runs", async () => {
-      const printed = await output(process.execPath, ["--conditions=@naru/source", example], {
-        limitMs: LIMIT_MS,
-      });
+      const printed = await outputWithoutWarnings(
+        process.execPath,
+        ["--conditions=@naru/source", example],
+        {
+          limitMs: LIMIT_MS,
+        },
+      );
       assert.match(
         printed,
         /9007199254740993: 19.99 USD.*9007199254740994: 25000.00 KRW.*total is "free".*customer/s,

@@ -32,7 +32,10 @@ async function main(): Promise<void> {
   const given = values["bootstrap-server"];
   await using broker = given === undefined ? await startBroker({ memory: true }) : undefined;
   // Every failed attempt logs a warning, and this example fails many on purpose.
-  const logger = { ...console, warn: () => undefined };
+  const warn = (message: string): void => {
+    if (!message.includes("will be retried")) console.warn(`[email-send] WARN ${message}`);
+  };
+  const logger = { ...console, warn };
   await using kafka = new Kafka({ bootstrapServers: given ?? broker!.bootstrapServers, logger });
   await kafka.admin().createTopic({ name: "email.send", numPartitions: 3 });
 

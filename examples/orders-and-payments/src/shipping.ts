@@ -50,5 +50,8 @@ export async function startShipping(options: ShippingOptions): Promise<Kafka> {
 }
 
 const nothing = (): void => {};
-/** Logs only errors, because every retry of an unpaid order would log a warning. */
-const logger = { ...console, debug: nothing, info: nothing, warn: nothing };
+/** Logs only warnings with a code, because retries and killed instances cause many others. */
+const warn = (message: string): void => {
+  if (message.includes("[NARU_")) console.warn(message);
+};
+const logger = { ...console, debug: nothing, info: nothing, warn };

@@ -1,4 +1,5 @@
 import type { Kafka } from "@naru/client";
+import { silentLogger } from "@naru/runtime";
 import {
   SimulatedRandom,
   simulatedRuntime,
@@ -30,6 +31,8 @@ export class FaultyWorld {
   readonly chance: SimulatedRandom;
   /** A client that is affected only by broker outages. */
   readonly kafka: Kafka;
+  /** The warnings of the programs. */
+  readonly warnings: string[] = [];
   powerLosses = 0;
   /** Number of client processes started so far. */
   processCount = 0;
@@ -70,6 +73,8 @@ export class FaultyWorld {
 
   /** Runs a program, and restarts it after each kill until it returns true. */
   async repeat(program: (kafka: Kafka) => Promise<boolean>): Promise<void> {
+    const logger = { ...silentLogger, warn: (line: string) => void this.warnings.push(line) };
+
     for (let isDone = false; !isDone;) {
       this.processCount += 1;
       const machine = this.#sim.node(`client ${this.processCount}`);
@@ -77,7 +82,7 @@ export class FaultyWorld {
       const { isPeaceful, lifeMsMax } = this.#options;
       const lifeMs = isPeaceful === true ? Infinity : this.chance.integer(lifeMsMax);
       const killed = this.#sim.clock.after(lifeMs).then(() => false);
-      isDone = await Promise.race([program(clientOn(machine)), killed]);
+      isDone = await Promise.race([program(clientOn(machine, logger)), killed]);
       machine.crash();
       this.#clients.delete(machine.name);
     }

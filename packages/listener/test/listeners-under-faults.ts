@@ -12,6 +12,9 @@ import { firstDelaysMs, memberships, planOf, type ListenerPlan } from "./listene
 import { violatedGuarantees } from "./guarantees.ts";
 import { ABORTED, writeNumbers, writtenRecords } from "./numbered-records.ts";
 
+/** Even without faults, handlers fail and hang on purpose, which also delays rebalances. */
+const EXPECTED_WARNINGS = /will be retried|still being processed|the join has not completed/;
+
 const TOPIC = "numbers";
 const GROUP = "g";
 const PARTITIONS = 4;
@@ -113,6 +116,7 @@ class ListenersUnderFaults {
         const written = await writtenRecords(kafka, TOPIC);
         const history = { written, calls, closed, dead, commits };
         this.#broken.push(...violatedGuarantees(history, guarantees));
+        if (this.#plan.isPeaceful) this.#broken.push(...this.#unexpectedWarnings());
       },
     });
     return {
@@ -163,6 +167,13 @@ class ListenersUnderFaults {
       if (committed.length > 0 && committed.every(({ offset }) => offset >= 0)) return;
       await kafka.runtime.clock.after(100);
     }
+  }
+
+  #unexpectedWarnings(): string[] {
+    const hasTinyMemory = this.#plan.maxBufferedBytes !== undefined;
+    return this.#world.warnings.filter(
+      (line) => !EXPECTED_WARNINGS.test(line) && !(hasTinyMemory && line.includes("REFETCHED")),
+    );
   }
 
   /** Runs one process from start to close. Returns true when all records are finished. */

@@ -113,7 +113,11 @@ export const programs: Readonly<Record<string, Program>> = {
   async kafkajs({ name, client, fetch, session, onValue, onError }) {
     const { bootstrapServers, runtime, requestTimeoutMs: requestTimeout = 30_000 } = client;
     const config = { brokers: [bootstrapServers], runtime, requestTimeout };
-    const kafka = new KafkaJS({ ...config, logLevel: logLevel.NOTHING });
+    const kafka = new KafkaJS({
+      ...config,
+      logLevel: logLevel.WARN,
+      logCreator: () => (entry) => client.logger?.warn(entry.log.message),
+    });
 
     const consumer = kafka.consumer({
       groupId: name,

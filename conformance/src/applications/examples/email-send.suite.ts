@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
-import { describeFailure, run } from "@naru/harness/processes";
+import { outputWithoutWarnings } from "@naru/harness/warnings";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "email-send");
@@ -20,15 +20,14 @@ export const emailSend: Suite = {
       await using broker = target.name === "naru" ? undefined : await target.start();
       const options = broker === undefined ? [] : ["--", "--bootstrap-server", broker.bootstrap];
       const words = ["start", "--silent", ...options];
-      const finished = await run("npm", words, { cwd: example, limitMs: LIMIT_MS });
-      if (finished.code !== 0) throw new Error(describeFailure("npm", words, finished));
-      const counts = finished.stdout.match(/^ +\d+ (?:sent|dead).*$/gm)?.map((line) => line.trim());
+      const stdout = await outputWithoutWarnings("npm", words, { cwd: example, limitMs: LIMIT_MS });
+      const counts = stdout.match(/^ +\d+ (?:sent|dead).*$/gm)?.map((line) => line.trim());
       assert.deepEqual(counts?.toSorted(), [
         "264 sent at try 1",
         "30 sent at try 3",
         "6 dead: there is no gone.example",
       ]);
-      assert.match(finished.stdout, /^ *15\.\d s +└─▶ email\.send\.dlt/m);
+      assert.match(stdout, /^ *15\.\d s +└─▶ email\.send\.dlt/m);
     });
   },
 };

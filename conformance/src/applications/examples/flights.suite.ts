@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
-import { describeFailure, run } from "@naru/harness/processes";
+import { outputWithoutWarnings } from "@naru/harness/warnings";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "flights", "src", "main.ts");
@@ -20,11 +20,9 @@ export const flights: Suite = {
       // With the Naru target, the example starts its own broker.
       await using broker = target.name === "naru" ? undefined : await target.start();
       if (broker !== undefined) words.push("--bootstrap-server", broker.bootstrap);
-      const finished = await run(process.execPath, words, { limitMs: LIMIT_MS });
-      if (finished.code !== 0) throw new Error(describeFailure("node", words, finished));
-      assert.match(finished.stdout, /Both topics hold the 200,000 flights of the file/);
-      for (const [line] of finished.stdout.matchAll(/^(counting|producing|reading).*$/gm))
-        note(line);
+      const stdout = await outputWithoutWarnings(process.execPath, words, { limitMs: LIMIT_MS });
+      assert.match(stdout, /Both topics hold the 200,000 flights of the file/);
+      for (const [line] of stdout.matchAll(/^(counting|producing|reading).*$/gm)) note(line);
     });
   },
 };

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
-import { describeFailure, run } from "@naru/harness/processes";
+import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
 import type { Suite } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "losing-a-broker", "src", "main.ts");
@@ -17,11 +17,13 @@ export const losingABroker: Suite = {
   async run({ check, note }) {
     await check("20,000 flights are acknowledged, and only acks=1 loses some", async () => {
       const words = ["--conditions=@naru/source", example];
-      const finished = await run(process.execPath, words, { limitMs: LIMIT_MS });
-      if (finished.code !== 0) throw new Error(describeFailure("node", words, finished));
-      assert.match(finished.stdout, /^acknowledged +20,000 +20,000$/m);
-      assert.match(finished.stdout, /^acknowledged, and lost +0 +[1-9][\d,]*$/m);
-      note(finished.stdout.trimEnd().split("\n").at(-1) ?? "");
+      const stdout = await outputWithoutWarnings(process.execPath, words, {
+        limitMs: LIMIT_MS,
+        expected: REPORTS,
+      });
+      assert.match(stdout, /^acknowledged +20,000 +20,000$/m);
+      assert.match(stdout, /^acknowledged, and lost +0 +[1-9][\d,]*$/m);
+      note(stdout.trimEnd().split("\n").at(-1) ?? "");
     });
   },
 };

@@ -3,10 +3,11 @@ import * as path from "node:path";
 import * as timers from "node:timers/promises";
 import { repository } from "@naru/harness/brokers/naru";
 import { RestartableBroker } from "@naru/harness/brokers/restartable-broker";
-import { describeFailure, run, RunningProcess } from "@naru/harness/processes";
+import { describeFailure, RunningProcess } from "@naru/harness/processes";
 import { seedOfRun } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
 import { until } from "@naru/harness/waiting";
+import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
 import { bothTargets, type Suite, type SuiteContext } from "../../runner/suite.ts";
 
 const example = path.join(repository, "examples", "orders-and-payments", "src", "main.ts");
@@ -34,10 +35,12 @@ export const ordersAndPayments: Suite = {
       async () => {
         await using broker = await startBroker(context, "first");
         const words = wordsFor(broker, 4);
-        const finished = await run(process.execPath, words, { limitMs: RUN_LIMIT_MS });
-        if (finished.code !== 0) throw new Error(describeFailure("node", words, finished));
-        assert.equal(finished.stdout.match(/^killed/gm)?.length, 4);
-        note(RESULT.exec(finished.stdout)![0]);
+        const stdout = await outputWithoutWarnings(process.execPath, words, {
+          limitMs: RUN_LIMIT_MS,
+          expected: REPORTS,
+        });
+        assert.equal(stdout.match(/^killed/gm)?.length, 4);
+        note(RESULT.exec(stdout)![0]);
       },
     );
     await check("each paid order is shipped once although the broker is killed", async () => {

@@ -3,8 +3,9 @@ import * as path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
-import { output, RunningProcess } from "@naru/harness/processes";
+import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
+import { outputWithoutWarnings } from "@naru/harness/warnings";
 import {
   connect,
   type Database,
@@ -48,7 +49,7 @@ export const postgresOutbox: Suite = {
       const main = nodeArguments("../../../../examples/postgres-outbox/src/main.ts");
       for (const words of [main, [...main, server.url]])
         assert.match(
-          await output(process.execPath, words),
+          await outputWithoutWarnings(process.execPath, words),
           /Received tea.*Received tea.*Invoices: tea, book\./s,
         );
     });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
-import { output } from "@naru/harness/processes";
+import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
 import { RestartableCluster } from "../../cluster/restartable-cluster.ts";
 import { bothTargets, type Suite } from "../../runner/suite.ts";
 
@@ -37,7 +37,8 @@ export const streamsKills: Suite = {
         brokers.bootstrap,
         ...size,
       ];
-      const said = await output(process.execPath, words, {
+      const said = await outputWithoutWarnings(process.execPath, words, {
+        expected: REPORTS,
         limitMs: isLong ? LIMIT_MS : LIMIT_MS / 4,
       });
       assert.match(said, /^Each of \d+ paid orders was shipped once\.$/m);

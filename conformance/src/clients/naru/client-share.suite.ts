@@ -4,7 +4,6 @@ import { Kafka } from "@naru/client";
 import { apacheKafkaMissing } from "@naru/harness/apache-kafka/installation";
 import { startKafka } from "@naru/harness/apache-kafka/server";
 import { repository } from "@naru/harness/brokers/naru";
-import { describeFailure, run } from "@naru/harness/processes";
 import { silentLogger } from "@naru/runtime";
 import { clientMachine } from "@naru/testing";
 import {
@@ -13,6 +12,7 @@ import {
   take,
   type ShareScenario,
 } from "@naru/harness/share-queue";
+import { outputWithoutWarnings } from "@naru/harness/warnings";
 import { shareScenarios } from "../../../../packages/client/test/share-scenarios.ts";
 import { jobQueueScenarios } from "../../../../packages/listener/test/job-queue-scenarios.ts";
 import { shareListenerScenarios } from "../../../../packages/listener/test/share-scenarios.ts";
@@ -58,10 +58,12 @@ export const clientShare: Suite = {
     if (target.name !== "naru") return;
     await check("examples/job-queue runs", async () => {
       const words = ["--conditions=@naru/source", example];
-      const finished = await run(process.execPath, words, { limitMs: LIMIT_MS });
-      if (finished.code !== 0) throw new Error(describeFailure("node", words, finished));
-      assert.match(finished.stdout, /^Resized 59 of 60 images\.$/m);
-      assert.match(finished.stdout, /^Dead letter: 13\.png is not an image$/m);
+      const stdout = await outputWithoutWarnings(process.execPath, words, {
+        limitMs: LIMIT_MS,
+        expected: /failed on attempt|will be retried/,
+      });
+      assert.match(stdout, /^Resized 59 of 60 images\.$/m);
+      assert.match(stdout, /^Dead letter: 13\.png is not an image$/m);
     });
   },
 };
