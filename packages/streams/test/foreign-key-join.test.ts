@@ -3,12 +3,12 @@ import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
 import { seedsOfTest } from "@naru/harness/seed";
 import { SeededRandom } from "@naru/harness/seeded-random";
-import { bySize } from "@naru/harness/test-size";
+import { bySize, slow } from "@naru/harness/test-size";
 import { StreamsBuilder, type KTable, type TableJoined } from "@naru/streams";
 import { TopologyTestDriver } from "@naru/streams/testing";
 import { subscriptionSerde } from "../src/bytes/subscription-serdes.ts";
 import { NO_HEADERS } from "../src/stream-record.ts";
-import { input, output, Stage, text } from "./test-cluster.ts";
+import { exactlyOnce, input, output, Stage, text } from "./test-cluster.ts";
 
 type Table = KTable<string, string>;
 type Update = [key: string, value: string | null];
@@ -158,7 +158,7 @@ for (const kind of ["join", "leftJoin"] as const) {
     driver.inputTopic(customers).pipeInput("a", "Lee");
 
     assert.match(driver.outputTopic(output).readValuesToList().join(), /^a\d+ Kim,a\d+ Lee$/);
-    assert.equal(driver.metrics()["dropped-records-total"], 2);
+    assert.equal(driver.metrics()["dropped-records-total"], 1);
   });
 
   test(`${kind}: after a function changes, each right update has one result per row`, () => {
@@ -179,6 +179,42 @@ for (const kind of ["join", "leftJoin"] as const) {
     driver.inputTopic(customers).pipeInput("a", "Choi");
     assert.deepEqual(results.readValuesToList(), [null]);
   });
+
+  test(`${kind}: responses that overtake each other repeat no result`, slow, () =>
+    Stage.run(1, async (stage) => {
+      const dice = new SeededRandom(1);
+      await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
+      await stage.start(joining(kind), { ...NO_CACHE, ...exactlyOnce });
+      await stage.send(
+        Array.from("abcd", (key) => [key, "Kim"]),
+        customers.name,
+      );
+
+      const orders = Array.from({ length: 200 }, (_, version): Update => [
+        `order-${version % 50}`,
+        dice.pick(["a", "a", "b", "c", "d", "missing"]) + version,
+      ]);
+      await stage.send(orders);
+
+      const results = (await stage.results()).filter((result) => result.endsWith("Kim"));
+      const matched = orders.slice(-50).filter(([, order]) => !order!.startsWith("missing"));
+      assert.deepEqual(results.sort(), matched.map(([id, order]) => `${id}=${order} Kim`).sort());
+    }),
+  );
+
+  test(`${kind}: after a restart with a new format, each right update has one result`, slow, () =>
+    Stage.run(1, async (stage) => {
+      await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 1 });
+      const before = await stage.start(joining(kind), NO_CACHE);
+      await stage.send([["a", "Kim"]], customers.name);
+      await stage.send([["k", "a"]]);
+      await before.close();
+
+      await stage.start(joining(kind, saltedOrders), NO_CACHE);
+      for (const name of ["Lee", "Lee"]) await stage.send([["a", name]], customers.name);
+      assert.deepEqual(await stage.results(), ["k=a Kim", "k=a Lee", "k=a Lee"]);
+    }),
+  );
 
   test(`${kind}: quick updates of a row cause no resubscription`, () =>
     Stage.run(1, async (stage) => {

@@ -9,6 +9,7 @@
  * distinguished from a missing row.
  */
 import type { Serde } from "@naru/client";
+import { crc32c } from "@naru/protocol";
 import { BytesReader } from "./bytes-reader.ts";
 import { bufferOf, bytesOf, int32, type Bytes } from "./bytes.ts";
 import { serializeNow, type AnySerde } from "./codec.ts";
@@ -38,6 +39,8 @@ export interface Subscription {
 /** A foreign row, for the left row whose value has this hash. */
 export interface SubscriptionResponse extends Pick<Subscription, "hash"> {
   readonly foreignValue: unknown;
+  /** The CRC of the serialized response. Set by deserialization, and not stored. */
+  readonly checksum?: number;
 }
 
 /** The serde of keys that are already serialized. */
@@ -76,6 +79,7 @@ export function responseSerde(inner: AnySerde): Serde<SubscriptionResponse> {
       const valueAt = 1 + readVersion(bytes, 0).hashBytes;
       return {
         hash: bytes.toString("latin1", 1, valueAt) || null,
+        checksum: crc32c(bytes),
         foreignValue:
           bytes.length > valueAt ? inner.deserialize(bytes.subarray(valueAt), from) : null,
       };

@@ -9,10 +9,12 @@
  * partitions can overtake each other. Each carries a hash of the left value, and is dropped as
  * stale if that value has changed.
  *
- * A hash also changes when a deployment changes a serde or a function. Unlike in Java, the row of a
- * dropped response therefore resubscribes, unless it still awaits a newer response. The response to
- * a resubscription is accepted by the hash that was sent, so the exchange ends even if a value
- * never serializes the same way twice.
+ * A hash also changes when a deployment changes a serde or a function. Unlike in Java, a task
+ * therefore tracks the latest hash that it sent for each updated row. A response with another hash
+ * is superseded. The row of a dropped response resubscribes in two cases:
+ *
+ * - The row is not tracked, so its stored subscription may have the hash of an earlier deployment.
+ * - The response is a deletion, and the latest subscription gets no response without a match.
  *
  * A response does not contain its foreign key, so a changed extractor is not detected.
  */
@@ -34,10 +36,8 @@ import type {
   TaskContext,
   UserFunction,
 } from "./node-context.ts";
+import { SentSubscriptions } from "./sent-subscriptions.ts";
 import type { Join } from "./table-joins.ts";
-
-/** Maximum subscriptions that a task tracks. Beyond it, a stale response can repeat a result. */
-const AWAITED_COUNT_MAX = 50_000;
 
 export interface ForeignKeyJoinOptions extends Join {
   /** (left value, key) */
@@ -141,18 +141,18 @@ export class ForeignKeyJoin {
     const get = left(context, "forwarded");
     return (record) => {
       const { key } = record;
-      const { hash, foreignValue } = record.value as SubscriptionResponse;
+      const { foreignValue } = record.value as SubscriptionResponse;
       const value = get(key)?.value ?? null;
       const isUnmatched = kind === "join" && foreignValue === null;
 
-      if (subscriber.accept(key, value, hash)) {
+      const verdict = subscriber.receive(record, value);
+      if (verdict === "current") {
         const joined = isUnmatched || value === null ? null : joiner(value, foreignValue, key);
         return context.forward(derive(record, key, joined));
       }
 
       context.drop(record);
-      // A stale deletion cannot wait, because a newer value without a match gets no response.
-      if (!isUnmatched && subscriber.awaitsResponse(key)) return;
+      if (verdict === "redundant") return;
       if (!subscriber.resubscribe(record, value)) context.forward(derive(record, key, null));
     };
   };
@@ -174,10 +174,7 @@ export class Subscriber {
   readonly #primaryKeys: Codec;
   readonly #foreignKeys: Codec;
   readonly #values: Codec;
-  /** The hash of each changed row, until its response arrives. An inner join may get none. */
-  readonly #awaited = new Map<Bytes, Bytes | null>();
-  /** The hash of each resubscribed row, until its response arrives or the row changes. */
-  readonly #resubscribed = new Map<Bytes, Bytes | null>();
+  readonly #sent = new SentSubscriptions();
 
   constructor(options: ForeignKeyJoinOptions, context: NodeContext) {
     this.#options = options;
@@ -196,8 +193,14 @@ export class Subscriber {
     const hash = this.#hashOf(newValue);
     const send = this.#sender(record, { primaryKey, hash });
 
-    this.#resubscribed.delete(primaryKey);
-    this.#awaitResponse({ primaryKey, hash }, oldValue);
+    // A new row has no earlier responses, unless it was just deleted.
+    if (oldValue !== null || this.#sent.get(primaryKey) !== undefined)
+      this.#sent.set(primaryKey, {
+        hash,
+        isResponseCertain: false,
+        timestamp: -1,
+        mayRepeat: false,
+      });
 
     let newKey: unknown;
     try {
@@ -214,18 +217,24 @@ export class Subscriber {
     if (oldKey !== null) send(oldKey, "unsubscribeAndRespond");
   };
 
-  /** Records the arrival of a response, and returns whether it is for the row's current value. */
-  accept(key: unknown, value: unknown, hash: Bytes | null): boolean {
-    const primaryKey = this.#primaryKeys.encode(key);
-    if (hash === this.#awaited.get(primaryKey)) this.#awaited.delete(primaryKey);
+  /** Classifies a response to a row. After a "doubtful" one, the row must resubscribe. */
+  receive(record: StreamRecord, value: unknown): "current" | "redundant" | "doubtful" {
+    const { hash, foreignValue, checksum } = record.value as SubscriptionResponse;
+    const primaryKey = this.#primaryKeys.encode(record.key);
+    const sent = this.#sent.get(primaryKey);
+    if (sent === undefined) return hash === this.#hashOf(value) ? "current" : "doubtful";
+    if (hash !== sent.hash)
+      return foreignValue !== null || sent.isResponseCertain ? "redundant" : "doubtful";
 
-    const isCurrent = hash === this.#resubscribed.get(primaryKey) || hash === this.#hashOf(value);
-    if (isCurrent) this.#resubscribed.delete(primaryKey);
-    return isCurrent;
-  }
+    // A later timestamp shows that the foreign row was written again with the same value.
+    const isRepeat =
+      sent.mayRepeat && checksum === sent.checksum && record.timestamp <= sent.timestamp;
+    if (isRepeat) sent.mayRepeat = false;
+    sent.checksum = checksum;
+    sent.timestamp = Math.max(sent.timestamp, record.timestamp);
+    this.#sent.set(primaryKey, sent);
 
-  awaitsResponse(key: unknown): boolean {
-    return this.#awaited.has(this.#primaryKeys.encode(key));
+    return isRepeat ? "redundant" : "current";
   }
 
   /** Requests a response for a row's current value. Returns false to delete its result instead. */
@@ -241,21 +250,20 @@ export class Subscriber {
     if (value === null || (foreignKey === null && !isLeftJoin)) return false;
 
     const primaryKey = this.#primaryKeys.encode(record.key);
-    if (this.#resubscribed.has(primaryKey)) return true;
+    const sent = this.#sent.get(primaryKey);
+    const hash = sent?.hash ?? this.#hashOf(value);
+    const timestamp = Math.max(record.timestamp, sent?.timestamp ?? -1);
 
-    const hash = this.#hashOf(value);
-    this.#awaited.delete(primaryKey);
-    this.#resubscribed.set(primaryKey, hash);
+    // If it were evicted, a value that never serializes the same way would resubscribe endlessly.
+    this.#sent.pin(primaryKey, {
+      ...sent,
+      hash,
+      isResponseCertain: true,
+      timestamp,
+      mayRepeat: true,
+    });
     this.#sender(record, { primaryKey, hash })(foreignKey, "subscribeAndRespond");
     return true;
-  }
-
-  #awaitResponse({ primaryKey, hash }: HashedRow, oldValue: unknown): void {
-    // A new row has no earlier responses, unless it was just deleted.
-    if (oldValue === null && !this.#awaited.has(primaryKey)) return;
-
-    if (this.#awaited.size >= AWAITED_COUNT_MAX) this.#awaited.clear();
-    this.#awaited.set(primaryKey, hash);
   }
 
   #hashOf(value: unknown): Bytes | null {
@@ -288,7 +296,10 @@ export class Subscriber {
 
   #sender(record: StreamRecord, { primaryKey, hash }: HashedRow): Send {
     const { task, forward } = this.#context;
-    return (foreignKey, instruction) =>
+    return (foreignKey, instruction) => {
+      const sent = this.#sent.get(primaryKey);
+      if (sent !== undefined) sent.isResponseCertain = instruction.endsWith("AndRespond");
+
       forward(
         derive(record, foreignKey, {
           instruction,
@@ -297,5 +308,6 @@ export class Subscriber {
           primaryPartition: task.partition,
         }),
       );
+    };
   }
 }
