@@ -116,6 +116,29 @@ test("sends that were denied their topics succeed at the next attempt, with any 
     await Promise.all(send());
   }));
 
+test("sends to a forbidden topic fail without a backoff, until the ACL is restored", () =>
+  withAcls(async ({ kafka }) => {
+    const { clock } = kafka.runtime;
+    const producer = kafka.producer();
+    const send = () => producer.send({ topic: "audit", value: "v" });
+    const denial = {
+      ...everybody,
+      resourceType: "topic",
+      resourceName: "audit",
+      operation: "all",
+      permissionType: "deny",
+    } as const;
+    await kafka.admin().createAcls([denial]);
+
+    const startMs = clock.monotonicMs();
+    for (let count = 0; count < 20; count += 1)
+      await assert.rejects(send(), { code: "TOPIC_AUTHORIZATION_FAILED" });
+    assert.ok(clock.monotonicMs() - startMs < 500);
+
+    await kafka.admin().deleteAcls([denial]);
+    assert.equal((await send()).offset, 0);
+  }));
+
 test("a member that was denied its group does not wait for its own session to expire", () =>
   withAcls(async ({ kafka, listeners }) => {
     const values: string[] = [];

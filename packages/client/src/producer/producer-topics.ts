@@ -84,10 +84,17 @@ export class ProducerTopics {
    * Returns the non-retriable error for a topic, such as an authorization failure, if there is one.
    */
   fatalErrorOf(name: string): Error | undefined {
-    const { metadata, updates } = this.#options.cluster;
+    const { updates } = this.#options.cluster;
     if (updates.refusal !== undefined) return updates.refusal;
-    const error = updates.hasRefreshed(name) ? metadata.errorOf(name) : undefined;
-    return error === undefined || isRetriable(error) ? undefined : this.blockedError(name);
+    return updates.hasRefreshed(name) && this.isRejected(name)
+      ? this.blockedError(name)
+      : undefined;
+  }
+
+  /** Returns whether the cached metadata has a non-retriable error for a topic. */
+  isRejected(name: string): boolean {
+    const error = this.#options.cluster.metadata.errorOf(name);
+    return error !== undefined && !isRetriable(error);
   }
 
   #learn(name: string): ProducerTopic | undefined {

@@ -54,6 +54,7 @@ export class RecordIntake {
    * record.
    */
   readonly #clock: Clock;
+  readonly #recheckedTopics = new Set<string>();
 
   constructor(options: RecordIntakeOptions) {
     const { cluster, settings, topics } = options;
@@ -279,8 +280,28 @@ export class RecordIntake {
     const { metadata, updates } = this.#options.cluster;
     if (metadata.topic(topic) !== undefined) return;
 
-    void updates.update([topic], { allowAutoTopicCreation: true });
+    if (this.#options.topics.isRejected(topic)) void this.#recheck(topic);
+    else void updates.update([topic], { allowAutoTopicCreation: true });
     this.#options.onMetadataRequest();
+  }
+
+  /**
+   * Requests the metadata of a rejected topic, whose ACL may have been restored. A regular update
+   * would wait for `retry.backoff.ms`, and would include all other topics.
+   */
+  async #recheck(topic: string): Promise<void> {
+    if (this.#recheckedTopics.has(topic)) return;
+
+    const { cluster, topics } = this.#options;
+    const options = { allowAutoTopicCreation: true };
+    this.#recheckedTopics.add(topic);
+    const view = await cluster.refresh([topic], options).catch(() => undefined);
+    this.#recheckedTopics.delete(topic);
+
+    // A regular update reports and retries a failed request.
+    if (view === undefined) void cluster.updates.update([topic], options);
+    else if (topics.isRejected(topic)) this.waiting.fail(topics.blockedError(topic), topic);
+    else this.retryWaiting();
   }
 
   /** Cancels the records that are not in a batch yet when the signal aborts. */
