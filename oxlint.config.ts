@@ -13,6 +13,7 @@ const aliasGlobals = ["globalThis", "global"];
 const runtimeProperties = [
   { object: "Math", property: "random", message: takeRuntime },
   { object: "AbortSignal", property: "timeout", message: takeRuntime },
+  { object: "AbortSignal", property: "any", message: "It leaks. Use `LinkedAbortController`." },
 ];
 /** Packages that support Node 20. `lib` in tsconfig.base.json rejects the rest of ES2024. */
 const clientPackages =

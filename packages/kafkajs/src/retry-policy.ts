@@ -1,4 +1,4 @@
-import { exponentialBackoffMs, type Runtime } from "@naru/runtime";
+import { exponentialBackoffMs, LinkedAbortController, type Runtime } from "@naru/runtime";
 import type { RetryOptions } from "../types/index.js";
 import { KafkaJSNumberOfRetriesExceeded } from "./errors/error-classes.ts";
 import { translate } from "./errors/translate.ts";
@@ -78,7 +78,10 @@ export class RetryPolicy {
         if (retryCount >= this.options.retries) throw this.exceeded(error);
       }
       // Use a derived signal, because Node warns about more than ten listeners on one signal.
-      await this.#runtime.clock.after(this.backoffMsAfter(retryCount), AbortSignal.any([signal]));
+      const backoff = new LinkedAbortController(signal);
+      await this.#runtime.clock
+        .after(this.backoffMsAfter(retryCount), backoff.signal)
+        .finally(() => backoff.unlink());
     }
   }
 }

@@ -41,6 +41,7 @@ export {
   messageOf,
   toError,
 } from "./is-error.ts";
+export { LinkedAbortController } from "./linked-abort-controller.ts";
 export { componentLogger, escapeControls, silentLogger } from "./logger.ts";
 export type { Logger, LogLevel } from "./logger.ts";
 export { NetworkError } from "./network.ts";

@@ -1,5 +1,5 @@
 import type { Consumer, ConsumerRecord } from "@naru/client";
-import type { Clock, Timer } from "@naru/runtime";
+import { LinkedAbortController, type Clock, type Timer } from "@naru/runtime";
 
 /** The conditions that stop `readRecords`. */
 export interface StopConditions {
@@ -31,12 +31,12 @@ export async function readRecords(
   let left = countMax;
   if (left <= 0) return false;
   const idle = new AbortController();
-  const signal = AbortSignal.any([idle.signal, ...signals]);
+  const stop = new LinkedAbortController(idle.signal, ...signals);
   const timerOf = (ms: number): Timer | undefined =>
     Number.isFinite(ms) ? clock.schedule(ms, () => idle.abort()) : undefined;
   let timer = timerOf(firstIdleMs);
   try {
-    for await (const batch of consumer.batches({ until, signal })) {
+    for await (const batch of consumer.batches({ until, signal: stop.signal })) {
       timer?.cancel();
       const done = await use(batch.records.slice(0, left));
       left -= done;
@@ -47,6 +47,7 @@ export async function readRecords(
       timer = timerOf(idleMs);
     }
   } finally {
+    stop.unlink();
     timer?.cancel();
   }
   return idle.signal.aborted;

@@ -1,4 +1,5 @@
 import { deadLetters, type DeadLetter } from "@naru/listener";
+import { LinkedAbortController } from "@naru/runtime";
 import { jsonOfRecord } from "../consume/json-record.ts";
 import { isoTime } from "../group/times.ts";
 import { plainLine, type Io } from "../io.ts";
@@ -19,7 +20,7 @@ export async function showDeadLetters(
     io.err(filter);
     return 1;
   }
-  const signal = AbortSignal.any([services.stop, io.outputEnded]);
+  const { signal } = new LinkedAbortController(services.stop, io.outputEnded);
   let count = 0;
   await withKafka(services, options, async (kafka) => {
     for await (const letter of deadLetters(kafka, topic).letters({ ...filter, signal })) {

@@ -1,5 +1,6 @@
 import { styleText } from "node:util";
 import type { Monitor } from "@naru/monitor";
+import { LinkedAbortController } from "@naru/runtime";
 import { ESCAPE, LagScreen, type ScreenLine } from "./lag-screen.ts";
 
 const CSI = `${ESCAPE}[`;
@@ -29,8 +30,8 @@ export async function liveLag(
 ): Promise<void> {
   const { stdin, stdout } = process;
   const screen = new LagScreen(groupId);
-  const quit = new AbortController();
-  const ended = AbortSignal.any([stop, quit.signal]);
+  const quit = new LinkedAbortController(stop);
+  const ended = quit.signal;
   const draw = (): void => {
     const lines = screen.lines({
       view: monitor.view(),

@@ -104,6 +104,23 @@ test("timeoutMs limits the wait, and reports whether the record can still be wri
   assert.equal(await send(-1), false);
 });
 
+test("sends with timeoutMs share one listener on their signal, and remove it", async ({ mock }) => {
+  const { cluster, producer } = await start();
+  const controller = new AbortController();
+  const { signal } = controller;
+  const added = mock.method(signal, "addEventListener").mock;
+  const removed = mock.method(signal, "removeEventListener").mock;
+  const send = (topic: string) => producer.send({ ...record, topic }, { signal, timeoutMs: 500 });
+
+  await cluster.run(Promise.allSettled(["t", "t", "missing"].map(send)));
+  assert.equal(removed.callCount(), 1);
+  for (const call of added.calls) assert.deepEqual(call.arguments, removed.calls[0]!.arguments);
+
+  const cancelled = send("missing");
+  controller.abort(new Error("shutdown"));
+  await assert.rejects(cancelled, /shutdown/);
+});
+
 test("a signal has no effect once its record has left the queue for a batch", async () => {
   const { cluster, leaders, producer } = await start();
   const controller = new AbortController();

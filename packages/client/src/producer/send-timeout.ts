@@ -1,5 +1,5 @@
 import { TimeoutError } from "@naru/protocol";
-import type { Clock } from "@naru/runtime";
+import { LinkedAbortController, type Clock } from "@naru/runtime";
 import { sendError } from "./send-error.ts";
 
 /** Limits the wait for a send. The timeout also aborts the signal that `send` receives. */
@@ -11,8 +11,8 @@ export async function sendWithTimeout<Result>(
   if (!Number.isFinite(timeoutMs) || timeoutMs < 0)
     throw sendError(new RangeError(`timeoutMs: found ${timeoutMs}, expected 0 or more.`), false);
 
-  const timeout = new AbortController();
-  const sent = send(signal ? AbortSignal.any([signal, timeout.signal]) : timeout.signal);
+  const timeout = new LinkedAbortController(signal);
+  const sent = send(timeout.signal);
 
   return new Promise((resolve, reject) => {
     const errorOf = (outcome: string): Error =>
@@ -23,6 +23,9 @@ export async function sendWithTimeout<Result>(
       // If that cancelled all records, `sent` rejects first.
       queueMicrotask(() => reject(sendError(errorOf("The records may still be written."), true)));
     });
-    void sent.then(resolve, reject).then(() => timer.cancel());
+    void sent.then(resolve, reject).then(() => {
+      timer.cancel();
+      timeout.unlink();
+    });
   });
 }

@@ -1,4 +1,4 @@
-import type { Runtime, Timer, Workers } from "@naru/runtime";
+import { LinkedAbortController, type Runtime, type Timer, type Workers } from "@naru/runtime";
 import type { SchemaLookups } from "@naru/schema-registry/tools";
 import { httpError } from "../input.ts";
 import { filterErrors } from "./filter-errors.ts";
@@ -59,12 +59,12 @@ export class FilterWorkers {
     this.#threads ??= workers.threads(THREADS);
     this.#idle?.cancel();
     this.#idle = clock.schedule(IDLE_MS, () => void this.close());
-    const late = new AbortController();
+    const late = new LinkedAbortController(signal);
     const timer = clock.schedule(CHUNK_MS_MAX, () => late.abort());
     try {
-      return await this.#threads.run(filterJob, input, [], AbortSignal.any([signal, late.signal]));
+      return await this.#threads.run(filterJob, input, [], late.signal);
     } catch (error) {
-      if (!late.signal.aborted) throw error;
+      if (signal.aborted || !late.signal.aborted) throw error;
       throw httpError(
         400,
         "The search was cancelled because filtering one fetch took more than " +
@@ -72,6 +72,7 @@ export class FilterWorkers {
       );
     } finally {
       timer.cancel();
+      late.unlink();
     }
   }
 }

@@ -1,3 +1,4 @@
+import { LinkedAbortController } from "@naru/runtime";
 import { DiskBudget } from "../cluster/disk-budget.ts";
 import {
   fitDiskLimit,
@@ -102,16 +103,17 @@ export class SpeedBench {
       await using load = await this.#load(topics, settings, reading);
       const isRead = reading !== "not at all";
       await load.open(isRead ? partitionCountOf(settings) : 0, signal);
+      const stop = new LinkedAbortController(signal, space.signal);
       const result = await measure({
         load,
-        signal: AbortSignal.any([signal, space.signal]),
+        signal: stop.signal,
         turnMs,
         recordCountMax,
         isRead,
         clock: cluster.runtime.clock,
         recordBytes: this.recordBytes,
         brokerCpuSeconds: () => cluster.own?.cpuSeconds(),
-      });
+      }).finally(() => stop.unlink());
       await load.pause("producing");
       return { result, sent: (await load.sample()).sent };
     };

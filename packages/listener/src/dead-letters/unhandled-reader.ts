@@ -1,4 +1,5 @@
 import type { Consumer, Kafka } from "@naru/client";
+import { LinkedAbortController } from "@naru/runtime";
 import type { RawRecord } from "../delivery/delivery.ts";
 import { RangeWalk } from "./offset-ranges.ts";
 import type { UnhandledPartition } from "./unhandled-partitions.ts";
@@ -37,10 +38,13 @@ export class UnhandledReader {
     for (let { offset } = partition; offset < end;) {
       this.#consumer.seek({ ...partition, offset });
       const idle = new AbortController();
-      const until = signal === undefined ? idle.signal : AbortSignal.any([signal, idle.signal]);
+      const stop = new LinkedAbortController(signal, idle.signal);
       let timer = clock.schedule(IDLE_MS, () => idle.abort());
       try {
-        for await (const { records } of this.#consumer.batches({ until: "end", signal: until })) {
+        for await (const { records } of this.#consumer.batches({
+          until: "end",
+          signal: stop.signal,
+        })) {
           timer.cancel();
           offset = records.at(-1)!.offset + 1;
           const waiting = records.filter((each) => each.offset < end && !done.has(each.offset));
@@ -49,6 +53,7 @@ export class UnhandledReader {
           timer = clock.schedule(IDLE_MS, () => idle.abort());
         }
       } finally {
+        stop.unlink();
         timer.cancel();
       }
       if (!idle.signal.aborted) return;

@@ -1,7 +1,7 @@
 import type { Cluster } from "@naru/client/tools";
 import type { ApiCall } from "@naru/connection";
 import { errorByCode, isDecodeError, TimeoutError } from "@naru/protocol";
-import { groupBy, toError } from "@naru/runtime";
+import { groupBy, LinkedAbortController, toError } from "@naru/runtime";
 import type { Notice } from "../findings.ts";
 import type { EvaluationContext } from "../rules/evaluation-context.ts";
 import type { ClusterState } from "../state/cluster-state.ts";
@@ -88,12 +88,14 @@ export class Poll {
 
   /** Rejects when the response takes too long, or when the monitor closes. */
   withTimeout<T>(answer: Promise<T>): Promise<T> {
-    const done = new AbortController();
-    const signal = AbortSignal.any([done.signal, this.#parts.signal]);
-    const late = this.cluster.runtime.clock.after(REQUEST_TIMEOUT_MS, signal).then(() => {
+    const done = new LinkedAbortController(this.#parts.signal);
+    const late = this.cluster.runtime.clock.after(REQUEST_TIMEOUT_MS, done.signal).then(() => {
       throw new TimeoutError(`no response within ${REQUEST_TIMEOUT_MS / 1_000} s.`);
     });
-    return Promise.race([answer, late]).finally(() => done.abort(null));
+    return Promise.race([answer, late]).finally(() => {
+      done.abort(null);
+      done.unlink();
+    });
   }
 
   /** Processes each broker's items in chunks of at most `size`, with all brokers in parallel. */

@@ -1,5 +1,5 @@
 import { unescape } from "node:querystring";
-import { isError, messageOf, type Clock } from "@naru/runtime";
+import { isError, LinkedAbortController, messageOf, type Clock } from "@naru/runtime";
 
 const RESPONSE_MS_MAX = 10_000;
 const RESPONSE_BYTES_MAX = 4 * 1_048_576;
@@ -15,7 +15,7 @@ export interface HttpRequest {
 
 /** Returns the body of a successful response. Errors omit the URL, which can contain secrets. */
 export async function httpRequest({ url, body, clock, signal }: HttpRequest): Promise<string> {
-  const late = new AbortController();
+  const late = new LinkedAbortController(signal);
   const timer = clock.schedule(RESPONSE_MS_MAX, () =>
     late.abort(new Error(`no response within ${RESPONSE_MS_MAX / 1_000} s`)),
   );
@@ -30,7 +30,7 @@ export async function httpRequest({ url, body, clock, signal }: HttpRequest): Pr
             headers: { ...headers, "content-type": "application/json" },
           }),
       redirect: "manual",
-      signal: AbortSignal.any(signal === undefined ? [late.signal] : [late.signal, signal]),
+      signal: late.signal,
     });
     const text = await textOf(response);
     if (!response.ok)
@@ -40,6 +40,7 @@ export async function httpRequest({ url, body, clock, signal }: HttpRequest): Pr
     throw new Error(`${reasonOf(error)}.`, { cause: error });
   } finally {
     timer.cancel();
+    late.unlink();
   }
 }
 

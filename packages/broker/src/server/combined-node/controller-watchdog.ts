@@ -1,4 +1,4 @@
-import { messageOf } from "@naru/runtime";
+import { LinkedAbortController, messageOf } from "@naru/runtime";
 import { restartFamilies } from "../../metrics/quorum-metrics.ts";
 import { QuorumMonitor } from "../quorum-monitor.ts";
 import { isSilent, logPosition, reachableVoters } from "./controller-probes.ts";
@@ -19,7 +19,7 @@ const launched: Activity = { hasStarted: false, idleMs: 0, silentMs: 0 };
 
 /** Watches a controller that has just been launched, until the node or the supervisor stops. */
 export function watchController(context: NodeContext, supervisor: ControllerSupervisor): void {
-  const signal = AbortSignal.any([context.signal, supervisor.stopped]);
+  const { signal } = new LinkedAbortController(context.signal, supervisor.stopped);
   context.metrics?.sources.push({ families: () => restartFamilies(supervisor.restartCounts) });
   void new ControllerWatchdog({ ...context, signal }, supervisor).run();
 }
@@ -96,13 +96,15 @@ class ControllerWatchdog {
 
   /** After an exit, the supervisor waits for space, and uses the same probe file. */
   async #untilSpaceOrExit({ exited }: ControllerProcess): Promise<void> {
-    const exit = new AbortController();
+    const exit = new LinkedAbortController(this.#context.signal);
     void exited.then(() => exit.abort());
-    const signal = AbortSignal.any([this.#context.signal, exit.signal]);
+    const { signal } = exit;
 
-    await untilSpaceForController({ ...this.#context, signal }).catch((error: unknown) => {
-      if (!signal.aborted) throw error;
-    });
+    await untilSpaceForController({ ...this.#context, signal })
+      .catch((error: unknown) => {
+        if (!signal.aborted) throw error;
+      })
+      .finally(() => exit.unlink());
   }
 
   async #observe(sinceMs: number): Promise<Activity> {

@@ -8,6 +8,7 @@
  * locked. Kafka cannot see Naru's lock.
  */
 import { ConfigError } from "@naru/config";
+import { LinkedAbortController } from "@naru/runtime";
 import { separateMetadataPath, voterAddress } from "../../config/combined-node.ts";
 import type { VoterEndpoint } from "../data-directory/format-directory.ts";
 import { listenerAddressOf } from "../network-settings.ts";
@@ -42,8 +43,8 @@ export async function openCombinedNode(
       "only 'naru start' runs. For a broker without a controller, set process.roles=broker.";
     throw new ConfigError([{ key: "process.roles", problem }]);
   }
-  const failed = new AbortController();
-  const context = await contextOf(options, AbortSignal.any([launcher.signal, failed.signal]));
+  const failed = new LinkedAbortController(launcher.signal);
+  const context = await contextOf(options, failed.signal);
   const { runtime, logger, settings, metadataPath } = context;
   const lock = await lockDirectories(context);
   let supervisor: ControllerSupervisor | undefined;

@@ -1,4 +1,5 @@
 import type { ShareConsumerOptions } from "@naru/client";
+import { LinkedAbortController } from "@naru/runtime";
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { clientSettings } from "../framework/client-properties.ts";
@@ -65,6 +66,6 @@ async function printOptions(given: Given, services: Services, io: Io): Promise<P
     rejectsOnError: given.has("reject-message-on-error"),
     maxMessages: maxMessages === -1 ? Infinity : maxMessages,
     timeoutMs: timeoutMs < 0 ? undefined : timeoutMs,
-    signal: AbortSignal.any([services.stop, io.outputEnded]),
+    signal: new LinkedAbortController(services.stop, io.outputEnded).signal,
   };
 }

@@ -1,0 +1,34 @@
+/** The controllers of a signal share one listener, because Node warns about more than ten. */
+const linked = new WeakMap<AbortSignal, Set<LinkedAbortController>>();
+
+/**
+ * An `AbortController` that also aborts when one of its sources does. It replaces
+ * `AbortSignal.any`, which on Node 20 retains memory for each call as long as a source exists.
+ */
+export class LinkedAbortController extends AbortController {
+  readonly #sources: readonly AbortSignal[];
+
+  constructor(...sources: readonly (AbortSignal | undefined)[]) {
+    super();
+    this.#sources = sources.filter((source) => source !== undefined);
+
+    for (const source of this.#sources) {
+      if (source.aborted) this.abort(source.reason);
+      linked.set(source, (linked.get(source) ?? new Set<LinkedAbortController>()).add(this));
+      source.addEventListener("abort", abortLinked);
+    }
+  }
+
+  /** Stops following the sources. Call it when the work ends, unless the sources end with it. */
+  unlink(): void {
+    for (const source of this.#sources) {
+      const controllers = linked.get(source)!;
+      controllers.delete(this);
+      if (controllers.size === 0) source.removeEventListener("abort", abortLinked);
+    }
+  }
+}
+
+function abortLinked(this: AbortSignal): void {
+  for (const controller of linked.get(this)!) controller.abort(this.reason);
+}
