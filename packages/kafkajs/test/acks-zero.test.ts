@@ -43,36 +43,61 @@ for (const limitBytes of [700, 2_000, 65_536]) {
   );
 }
 
-test("acks=0 sends need no response once the topic has accepted their batch size", () =>
+test("acks=0 sends wait for no response, even behind sends that do", () =>
   inWorld(async (world) => {
-    const { send } = await start(world, 2_000);
-    await send(["a", "b"]);
+    const { producer, send } = await start(world, 2_000);
+    await send(["a"]);
 
     world.cluster.brokers[0]!.pause();
-    assert.ok((await world.timeOf(() => send(["c", "d"]))) < 100);
+    const acknowledged: Promise<unknown>[] = [];
+    for (const value of "bcdefgh") {
+      acknowledged.push(producer.send({ topic, messages: [{ value }] }));
+      await world.clock.after(10);
+    }
+    assert.ok((await world.timeOf(() => send(["i", "j"]))) < 100);
+
     await world.cluster.heal();
+    await Promise.all(acknowledged);
+    await producer.disconnect();
+    assert.equal((await world.cluster.values(topic)).join(""), "abcdefghij");
   }));
 
-test("a size probe neither rejects nor duplicates acks=0 sends", () =>
+test("a rejected acks=0 record loses neither earlier sends nor the rest of its send", () =>
   inWorld(async (world) => {
-    const { send, lines } = await start(world, 2_000);
-    world.cluster.failNext({ api: "Produce", error: "TOPIC_AUTHORIZATION_FAILED" });
-    await send(["a", "b"]);
-    world.cluster.loseNextResponse({ api: "Produce" });
-    await send(["c", "d"]);
+    const { producer, send } = await start(world, 2_000);
+    const order = (value: string) => ({ topic: "orders", messages: [{ value, partition: 0 }] });
+    const oversized = { topic, messages: [{ value: "x".repeat(1_100_000) }] };
+    await send(["fits"]);
+    await producer.send(order("a"));
+
+    await Promise.all([
+      ...["b", "c", "d"].map((value) => producer.send({ ...order(value), acks: 0 })),
+      producer.sendBatch({ topicMessages: [oversized, order("e")], acks: 0 }),
+    ]);
     await world.clock.after(1_000);
 
-    assert.deepEqual(await world.cluster.values(topic), ["c", "d"]);
-    assert.match(lines[0]!, /acks=0.*TOPIC_AUTHORIZATION_FAILED/);
+    assert.equal((await world.cluster.values("orders")).join(""), "abcde");
   }));
 
-test("disconnects after acks=0 requests are logged once a minute", () =>
+test("acks=0 sends that a full socket has blocked are retried in order", slow, () =>
   inWorld(async (world) => {
-    const { send, lines } = await start(world, 2_000);
-    for (let count = 0; count < 3; count += 1) {
-      await send(["x".repeat(3_000)]);
-      await world.clock.after(40_000);
-    }
+    const { send } = await start(world, 100_000);
+    const numbers = Array.from({ length: 40 }, (_, index) => index + 1);
+    await send(["0"]);
 
-    assert.equal(lines.filter((line) => /acks=0.*max.message.bytes/.test(line)).length, 2);
-  }));
+    world.cluster.brokers[0]!.pause();
+    const pending = new Set(numbers);
+    for (const number of numbers)
+      void send([String(number).padEnd(50_000)]).then(() => pending.delete(number));
+    await world.clock.after(29_000);
+    const blocked = [...pending];
+    assert.ok(blocked.length > 0);
+
+    await world.clock.after(2_000);
+    await world.cluster.heal();
+    await world.clock.after(5_000);
+
+    const written = (await world.cluster.values(topic)).map(Number);
+    assert.deepEqual(written.slice(-blocked.length), blocked);
+  }),
+);

@@ -26,10 +26,6 @@ export function grownBatchBytes({ acks, maxRequestSize, bufferMemory }: GrowthSe
 export class BatchGrowth {
   /** Maximum batch size before compression. */
   bytesMax: number;
-  /** Size before compression at which a batch stops accepting further acks=0 writes. */
-  sharedBytesMax: number = Number.POSITIVE_INFINITY;
-  /** The largest size on the wire that a response has acknowledged since the last rejection. */
-  acknowledgedBytes = 0;
   #acceptedBytes: number;
 
   constructor({ batchSize, grownBatchSize }: { batchSize: number; grownBatchSize: number }) {
@@ -43,7 +39,6 @@ export class BatchGrowth {
   }
 
   accepted(wireBytes: number): void {
-    this.acknowledgedBytes = Math.max(this.acknowledgedBytes, wireBytes);
     this.#acceptedBytes = Math.max(this.#acceptedBytes, wireBytes);
   }
 
@@ -53,8 +48,6 @@ export class BatchGrowth {
    */
   rejected(plainBytes: number): void {
     this.bytesMax = Math.min(this.bytesMax, plainBytes >> 1);
-    this.sharedBytesMax = Math.min(this.sharedBytesMax, plainBytes >> 1);
-    this.acknowledgedBytes = 0;
     this.#acceptedBytes = 0;
   }
 }

@@ -8,7 +8,6 @@ import { diagnostics, type BatchMessage } from "../diagnostics.ts";
 import { ErrorReporter } from "../error-reporter.ts";
 import { intervalsOf, TOPIC_ID } from "../scripted-broker.fixture.ts";
 import { BatchOutcomes } from "./batch-outcomes.ts";
-import { LossWarnings } from "./loss-warnings.ts";
 import { noIdentity } from "./producer-identity.ts";
 import { ProducerCounts } from "./producer-metrics.ts";
 import { producerSettings, type ProducerOptions } from "./producer-options.ts";
@@ -273,7 +272,6 @@ test("the buffer of a batch without a response is not reused, because a socket m
     accumulator,
     identity: noIdentity,
     errorReporter: new ErrorReporter(cluster.logger, "producer", cluster.runtime.clock),
-    lossWarnings: new LossWarnings(cluster.logger, cluster.runtime.clock),
     counts: new ProducerCounts(),
     onBufferAvailable() {},
   });

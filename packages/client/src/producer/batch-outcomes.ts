@@ -9,7 +9,6 @@ import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics } from "../diagnostics.ts";
 import { isRetriable } from "../retry.ts";
 import type { ErrorReporter } from "../error-reporter.ts";
-import type { LossWarnings } from "./loss-warnings.ts";
 import type { ProducerIdentity } from "./partition-sequences.ts";
 import { isTooLarge, outcomeOf } from "./produce-outcome.ts";
 import { partitionResponses, produceError, recordErrorOf } from "./produce-request.ts";
@@ -28,7 +27,6 @@ export interface BatchOutcomesOptions {
   readonly accumulator: RecordAccumulator;
   readonly identity: IdentitySource;
   readonly errorReporter: ErrorReporter;
-  readonly lossWarnings: LossWarnings;
   readonly counts: ProducerCounts;
   readonly onBufferAvailable: () => void;
 }
@@ -80,6 +78,7 @@ export class BatchOutcomes {
     for (const batch of batches) {
       batch.sentTo = leaderId;
       batch.possibleAppends += 1;
+      if (!batch.isWriteWithoutAcks) batch.queue.inFlightCount += 1;
     }
     this.#inFlight.push(batches);
   }
@@ -94,13 +93,6 @@ export class BatchOutcomes {
       this.#options.counts.delivered(batch);
       this.#release(batch, () => batch.complete(-1, -1));
     }
-  }
-
-  /** Completes acks=0 batches whose probe got no response. A retry could duplicate them. */
-  completeInDoubt(batches: readonly ProducerBatch[], error: unknown): void {
-    this.#options.lossWarnings.warn(error);
-    this.completeWithoutAcks(batches);
-    void this.#options.cluster.updates.update();
   }
 
   handleResponse(
@@ -248,13 +240,6 @@ export class BatchOutcomes {
 
   #failRejected(batch: ProducerBatch, result: PartitionResponse): void {
     const place = this.#placeOf(batch);
-    if (batch.writeSettings?.acks === 0) {
-      // The response belongs to a probe. The caller expects no errors from the broker.
-      this.#options.lossWarnings.warn(produceError(place, result));
-      this.#release(batch, () => batch.complete(-1, -1));
-      return;
-    }
-
     this.#abandon(batch, produceError(place, result), recordErrorOf(place, result));
     this.#release(batch);
   }
@@ -342,7 +327,7 @@ export class BatchOutcomes {
 
     this.#inFlight.splice(index, 1);
     for (const batch of batches) {
-      batch.queue.inFlightCount -= 1;
+      if (!batch.isWriteWithoutAcks) batch.queue.inFlightCount -= 1;
       if (batch.queue.probe === batch) batch.queue.probe = undefined;
     }
   }

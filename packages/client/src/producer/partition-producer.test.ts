@@ -44,6 +44,23 @@ async function start(options: Partial<PartitionProducerOptions> = {}) {
   return { cluster, leaders, coordinator, client, producer, write, outcomes, results };
 }
 
+test("acks=0 writes are compressed concurrently, and are sent in order", async () => {
+  const { cluster, producer, outcomes } = await start({ enableIdempotence: false });
+  const compress = (bytes: Uint8Array) => cluster.sim.clock.after(1_000).then(() => bytes);
+  const settings = { ...writeSettings, acks: 0, compress } as const;
+
+  for (const value of "abc") {
+    const records = [{ timestamp: 0, key: null, value }];
+    producer.write({ topic: "t", partition: 0 }, records, settings, {
+      written: () => outcomes.push(value),
+      failed: assert.ifError,
+    });
+  }
+  await cluster.pass(1_500);
+
+  assert.deepEqual(outcomes, ["a", "b", "c"]);
+});
+
 test("writes share a batch, and each write reports its own base offset once", async () => {
   const { cluster, leaders, write, outcomes, results } = await start();
   await cluster.pass(1_000);

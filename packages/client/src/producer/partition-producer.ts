@@ -41,8 +41,9 @@ let producerCount = 0;
 
 /**
  * A producer for callers that choose partitions themselves. The records of one write stay in one
- * batch, so they are appended atomically. Writes with the same `WriteSettings` share batches. There
- * is no `buffer.memory` limit, so callers apply backpressure by awaiting their writes.
+ * batch, so they are appended atomically. Writes with the same `WriteSettings` share requests, and
+ * batches unless `acks` is 0: a shared batch above `max.message.bytes` would be lost silently.
+ * There is no `buffer.memory` limit, so callers apply backpressure by awaiting their writes.
  */
 export class PartitionProducer implements MetadataFollower {
   /** Begins and ends transactions. Undefined without a `transactionalId`. */

@@ -38,17 +38,12 @@ export function outcomeOf(
   const { error, mayRetry } = context;
   if (error === "NONE" || error === "DUPLICATE_SEQUENCE_NUMBER") return "written";
   if (helpsToSplit(batch, context) && batch.splitIndex > 0) return "split";
-  // An acks=0 write gets a response only as part of a size probe, and is not retried.
-  if (!mayRetry || isWithoutAcks(batch)) return "failed";
+  if (!mayRetry) return "failed";
 
   if (error === "UNKNOWN_PRODUCER_ID") return outcomeOfUnknownProducer(batch, context);
   if (error === "OUT_OF_ORDER_SEQUENCE_NUMBER")
     return outcomeOfSequenceGap(batch, sequences, context);
   return isRetriable(error) ? "retry" : "failed";
-}
-
-function isWithoutAcks({ writeSettings }: ProducerBatch): boolean {
-  return writeSettings?.acks === 0;
 }
 
 function helpsToSplit({ writeSettings }: ProducerBatch, context: OutcomeContext): boolean {

@@ -59,7 +59,7 @@ export interface PartitionQueue extends TopicPartition, Linked<PartitionQueue> {
   readonly growth: BatchGrowth;
   /** Number of batches that await a response. */
   inFlightCount: number;
-  /** The merged batch in flight that is larger than any that the topic has accepted. */
+  /** The grown batch in flight that is larger than any that the topic has accepted. */
   probe: ProducerBatch | undefined;
   /** The log start offset from the last successful response. */
   logStartOffset?: number;
@@ -78,11 +78,15 @@ interface ProducerBatchOptions {
 /** The producer id and epoch of a non-idempotent batch. */
 const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 
+let batchCount = 0;
+
 /**
  * A batch of records for one partition. It is filled, closed, and then sent until it succeeds or
  * fails.
  */
 export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
+  /** Increases in the order of creation. The halves of a split batch keep its id. */
+  id: number = (batchCount += 1);
   readonly queue: PartitionQueue;
   readonly createdMs: number;
   /** Set only for the batches of a `PartitionProducer`. */
@@ -159,6 +163,10 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
   /** Whether none of its records was ever sent. */
   get isNew(): boolean {
     return this.sentTo === -1 && !this.isSplitBatch;
+  }
+
+  get isWriteWithoutAcks(): boolean {
+    return this.writeSettings?.acks === 0;
   }
 
   get mayHaveBeenWritten(): boolean {
@@ -302,6 +310,7 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
         batch.tryAppend(record, Number.POSITIVE_INFINITY);
       }
 
+      batch.id = this.id;
       batch.closedBy = "full";
       batch.isSplitBatch = true;
       batch.possibleAppends = this.possibleAppends;

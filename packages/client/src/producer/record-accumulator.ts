@@ -1,4 +1,4 @@
-import type { BatchOptions, CompressionType, RecordBatchBuilder } from "@naru/protocol";
+import { RecordBatchBuilder, type BatchOptions, type CompressionType } from "@naru/protocol";
 import type { Clock } from "@naru/runtime";
 import { BatchGrowth, GROWN_RECORD_COUNT_MAX } from "./batch-growth.ts";
 import { BatchMemory } from "./batch-memory.ts";
@@ -180,16 +180,17 @@ export class RecordAccumulator {
   ): ProducerBatch {
     const last = queue.batches.at(-1);
     if (last !== undefined && last.closedBy === undefined) {
-      const { batchSize } = this.#options;
-      const limitBytes =
-        writeSettings.acks === 0 ? Math.min(batchSize, queue.growth.sharedBytesMax) : batchSize;
-      if (last.writeSettings === writeSettings && last.sizeBytes < limitBytes) return last;
+      if (last.writeSettings === writeSettings && last.sizeBytes < this.#options.batchSize)
+        return last;
       last.closedBy = "full";
     }
 
     const options = { createdMs: clock.monotonicMs(), reservedBytes: 0, writeSettings };
-    const builder = this.#memory.take().begin(writeSettings);
-    return this.#enqueue(new ProducerBatch(queue, builder, options));
+    // The buffer of an acks=0 batch is never reused, so it starts small.
+    const builder = writeSettings.acks === 0 ? new RecordBatchBuilder(0) : this.#memory.take();
+    const batch = new ProducerBatch(queue, builder.begin(writeSettings), options);
+    if (batch.isWriteWithoutAcks) batch.closedBy = "full";
+    return this.#enqueue(batch);
   }
 
   #enqueue(batch: ProducerBatch): ProducerBatch {
@@ -228,16 +229,14 @@ export class RecordAccumulator {
     const { queue, sizeBytes } = batch;
     this.#ratio.observe(batch.builder.sizeBytes, sizeBytes);
     if (batch.hasGrown && !queue.growth.isKnownToFit(sizeBytes)) queue.probe = batch;
-
-    // Writes that each fit in `max.message.bytes` must not be lost because they share a batch.
-    const isSharedWithoutAcks = batch.writeSettings?.acks === 0 && batch.splitIndex > 0;
-    if (isSharedWithoutAcks && sizeBytes > queue.growth.acknowledgedBytes) queue.probe = batch;
   }
 
-  /** Requeues a batch for a retry, ahead of all batches with a higher or no sequence. */
+  /** Requeues a batch for a retry, in the order of sequence numbers, or else of creation. */
   requeue(queue: PartitionQueue, batch: ProducerBatch): void {
     const isLater = (other: ProducerBatch): boolean =>
-      other.identity === undefined || isLower(batch.baseSequence, other.baseSequence);
+      batch.identity === undefined
+        ? other.id >= batch.id
+        : other.identity === undefined || isLower(batch.baseSequence, other.baseSequence);
     const index = queue.batches.findIndex(isLater);
     queue.batches.splice(index === -1 ? queue.batches.length : index, 0, batch);
     this.queuedPartitions.add(queue);

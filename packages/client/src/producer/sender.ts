@@ -33,6 +33,8 @@ export interface SenderOptions {
 
 /** How long a batch lingers while a request is in flight, if `linger.ms` is not set. */
 const BUSY_LINGER_MS = 5;
+/** Limits acks=0 writes in place of the number of requests, because they await no response. */
+const UNSENT_BYTES_MAX = 262_144;
 
 /**
  * Drains ready batches, and sends the batches for each leader together. Without `linger.ms`, a
@@ -45,6 +47,8 @@ export class Sender {
   readonly #lossWarnings: LossWarnings;
   /** The number of requests in flight, by leader id. */
   readonly #inFlightCounts = new Map<number, number>();
+  /** The size of the acks=0 writes that the operating system has not accepted, by leader id. */
+  readonly #unsentBytes = new Map<number, number>();
   readonly #connecting = new Set<number>();
   readonly #budgets = new WeakMap<BrokerConnection, GrowthBudget>();
   #isWoken = false;
@@ -66,7 +70,6 @@ export class Sender {
       accumulator,
       identity,
       counts,
-      lossWarnings: this.#lossWarnings,
       errorReporter: new ErrorReporter(cluster.logger, "producer", this.#clock),
       onBufferAvailable,
     });
@@ -257,7 +260,10 @@ export class Sender {
   /** Returns whether compression and ordering rules allow sending the partition's first batch. */
   #canSend(queue: PartitionQueue, identity: ProducerIdentity | "none"): boolean {
     const first = queue.batches[0]!;
-    if (first.compressing === "due") void this.#compress(first);
+    if (first.compressing === "due") {
+      const batches = first.isWriteWithoutAcks ? queue.batches.slice() : [first];
+      for (const batch of batches) if (batch.compressing === "due") void this.#compress(batch);
+    }
     if (first.compressing !== "done") return false;
 
     if (identity !== "none") return queue.sequences.canSend(first, identity);
@@ -283,7 +289,16 @@ export class Sender {
     if (connection === undefined) return;
 
     let ready = queues.filter((queue) => this.#canSend(queue, identity));
-    while (ready.length > 0 && this.#inFlightTo(leaderId) < maxInFlightRequestsPerConnection) {
+    while (ready.length > 0) {
+      const isWithoutAcks = identity === "none" && ready.some(hasWriteWithoutAcks);
+      const isAtLimit = isWithoutAcks
+        ? this.#unsentBytesTo(leaderId) >= UNSENT_BYTES_MAX
+        : this.#inFlightTo(leaderId) >= maxInFlightRequestsPerConnection;
+      if (isAtLimit) break;
+
+      // A rejected acks=0 write closes the connection, so it must not overtake an earlier write.
+      if (isWithoutAcks) ready.sort((one, other) => one.batches[0]!.id - other.batches[0]!.id);
+
       const mayGrow = grownBatchSize > 0 && ready.some(({ batches }) => batches.length > 1);
       const budgetBytes = mayGrow ? this.#budgetOf(connection).forBacklog(nowMs) : 0;
       void this.#send(leaderId, connection, this.#drain(ready, identity, budgetBytes));
@@ -296,7 +311,11 @@ export class Sender {
       );
     }
 
-    // The batches that are now first in their queues have their own linger deadlines.
+    this.#wakeAfterLinger(leaderId, queues, nowMs);
+  }
+
+  /** The batches that are now first in their queues have their own linger deadlines. */
+  #wakeAfterLinger(leaderId: number, queues: readonly PartitionQueue[], nowMs: number): void {
     for (const queue of queues) {
       const readyAtMs = queue.batches.length === 0 ? 0 : this.#readyAtMs(queue, leaderId);
       if (readyAtMs > nowMs) this.#wakeAt(readyAtMs);
@@ -350,7 +369,8 @@ export class Sender {
 
       accumulator.grow(queue, Math.min(budgetBytes, settings.maxRequestSize) - bytes);
       bytes += accumulator.requestBytes(first);
-      if (batches.length > 0 && bytes > settings.maxRequestSize) break;
+      // The rest of an acks=0 send would be lost behind a rejected request.
+      if (batches.length > 0 && bytes > settings.maxRequestSize && !first.isWriteWithoutAcks) break;
 
       first.closedBy ??= this.#closingReason();
       if (first.attempts === 0 && !first.isSplitBatch) this.#options.onFirstSend(first);
@@ -358,7 +378,6 @@ export class Sender {
       if (identity !== "none" && first.identity === undefined) {
         queue.sequences.assign(first, identity);
       }
-      queue.inFlightCount += 1;
       batches.push(first);
     }
 
@@ -379,7 +398,7 @@ export class Sender {
   ): Promise<void> {
     const { cluster, settings, accumulator, identity, counts } = this.#options;
     const { requestTimeoutMs: timeoutMs, transactionalId } = settings;
-    const { writeSettings } = batches[0]!;
+    const { writeSettings, isWriteWithoutAcks } = batches[0]!;
     const { acks } = writeSettings ?? settings;
 
     const inFlightCount = this.#inFlightTo(leaderId) + 1;
@@ -387,36 +406,32 @@ export class Sender {
     this.#outcomes.markInFlight(batches, leaderId);
     counts.requested(batches);
     const sentMs = this.#clock.monotonicMs();
-    let isAcksRaised = false;
+    const unsentBytes = isWriteWithoutAcks ? sizeOf(batches) : 0;
+    this.#unsentBytes.set(leaderId, this.#unsentBytesTo(leaderId) + unsentBytes);
 
     try {
       const options = { acks, timeoutMs: writeSettings?.timeoutMs ?? timeoutMs, transactionalId };
-      let request = produceRequest(batches, cluster.metadata, options);
+      const request = produceRequest(batches, cluster.metadata, options);
       for (const batch of batches) accumulator.built(batch);
 
-      // Only a response shows whether the topic accepts the size of a probe.
-      isAcksRaised = acks === 0 && batches.some((batch) => batch.queue.probe === batch);
-      if (isAcksRaised) request = { ...request, acks: 1 };
-
-      const isUnanswered = request.acks === 0;
+      const isUnanswered = acks === 0;
       if (isUnanswered) this.#lossWarnings.watch(connection, timeoutMs);
       this.#hasSentWithoutAcks ||= isUnanswered;
       const call = produceCallFor(request, identity);
       const response = await connection.request(call, request, { timeoutMs, isUnanswered });
 
-      const bytes = batches.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       const durationMs = (this.#clock.monotonicMs() - sentMs) / inFlightCount;
-      this.#budgetOf(connection).responded(bytes, durationMs);
+      this.#budgetOf(connection).responded(sizeOf(batches), durationMs);
 
       if (isUnanswered) this.#outcomes.completeWithoutAcks(batches);
       else this.#outcomes.handleResponse(batches, request, response);
     } catch (error) {
-      if (isAcksRaised) this.#outcomes.completeInDoubt(batches, error);
-      else this.#outcomes.handleRequestFailure(batches, error);
+      this.#outcomes.handleRequestFailure(batches, error);
     }
 
     counts.responded(this.#clock.monotonicMs() - sentMs);
     this.#inFlightCounts.set(leaderId, this.#inFlightTo(leaderId) - 1);
+    this.#unsentBytes.set(leaderId, this.#unsentBytesTo(leaderId) - unsentBytes);
     this.wake();
   }
 
@@ -427,6 +442,10 @@ export class Sender {
       this.#budgets.set(connection, budget);
     }
     return budget;
+  }
+
+  #unsentBytesTo(leaderId: number): number {
+    return this.#unsentBytes.get(leaderId) ?? 0;
   }
 
   #inFlightTo(leaderId: number): number {
@@ -443,4 +462,12 @@ export class Sender {
     this.#timerAtMs = atMs;
     this.#timer = this.#clock.schedule(atMs - this.#clock.monotonicMs(), () => this.wake());
   }
+}
+
+function hasWriteWithoutAcks({ batches }: PartitionQueue): boolean {
+  return batches[0]!.writeSettings !== undefined && batches.some((each) => each.isWriteWithoutAcks);
+}
+
+function sizeOf(batches: readonly ProducerBatch[]): number {
+  return batches.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
 }

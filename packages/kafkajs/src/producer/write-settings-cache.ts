@@ -32,8 +32,9 @@ export class WriteSettingsCache {
     check(compression, `Invalid compression ${type}, expected one of CompressionTypes`);
     const compress =
       codec && (async (records: Uint8Array) => codec().compress({ buffer: asBuffer(records) }));
-    if (this.#kept.unshift({ acks, timeoutMs, compression, codec, compress }) > KEPT_COUNT_MAX)
-      this.#kept.pop();
-    return this.#kept[0]!;
+    const settings = { acks, timeoutMs, compression, codec, compress } as const;
+    // As in KafkaJS, each acks=0 send has its own requests.
+    if (acks !== 0 && this.#kept.unshift(settings) > KEPT_COUNT_MAX) this.#kept.pop();
+    return settings;
   }
 }
