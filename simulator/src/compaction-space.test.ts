@@ -1,5 +1,6 @@
 // The volumes have 10 MB, so the default reserve is 1 MB. Topics have the default segment.bytes.
 import assert from "node:assert/strict";
+import { countCleanerWrites } from "./cleaner-writes.ts";
 import { leaveFree } from "./disk-damage.ts";
 import { ORDERS, ordersTest, type OrdersRig } from "./orders.fixture.ts";
 import { differingReplicas } from "./replica-logs.ts";
@@ -12,7 +13,10 @@ const single = { ...small, replicas: [1] };
 const RECORD_BYTES = 50_000;
 
 /** Writes 1 MB a second, and fails on the first rejected record. */
-async function write(rig: OrdersRig, { topic = "orders", bytes = MB, keyCount = Infinity }) {
+async function write(
+  rig: OrdersRig,
+  { topic = "orders", bytes = MB, keyCount = Infinity, firstKey = 0 },
+) {
   const options = { compressionType: "none", enableIdempotence: false, retries: 0 } as const;
   await using producer = rig.kafka.producer(options);
   await rig.wait(1_000);
@@ -20,7 +24,7 @@ async function write(rig: OrdersRig, { topic = "orders", bytes = MB, keyCount = 
   for (let index = 0; index < bytes / RECORD_BYTES; index += 1) {
     await producer.send({
       topic,
-      key: `${index % keyCount}`,
+      key: `${firstKey + (index % keyCount)}`,
       value: `${index}`.padEnd(RECORD_BYTES),
     });
     await rig.wait(50);
@@ -111,7 +115,8 @@ ordersTest(
   { ...single, topic: {} },
   async (rig) => {
     const admin = rig.kafka.admin();
-    await write(rig, { bytes: 5.5 * MB });
+    await write(rig, { bytes: 5.5 * MB, keyCount: 105 });
+    const written = countCleanerWrites(rig.cluster.disk("b1"), "orders");
     await admin.incrementalAlterConfigs([{ type: "topic", name: "orders", set: COMPACT }]);
 
     await admin.createTopic({ name: "prices", replicasAssignments: [[1]], configs: COMPACT });
@@ -121,5 +126,64 @@ ordersTest(
     assert.ok(bytesOf(rig, "prices") < MB);
     assert.equal(rig.logged(/orders-0: compaction is postponed/).length, 1);
     assert.deepEqual(rig.logged(/reserve/), []);
+    assert.equal(written.bytes, 0);
   },
 );
+
+ordersTest(
+  "a pass that does not fit is idle until space is freed",
+  { ...single, topic: {} },
+  async (rig) => {
+    await write(rig, { bytes: 3 * MB, keyCount: 50 });
+    await fill(rig, 1.8 * MB);
+    await rig.kafka
+      .admin()
+      .incrementalAlterConfigs([{ type: "topic", name: "orders", set: COMPACT }]);
+    await rig.wait();
+
+    const stop = rig.cluster
+      .disk("b1")
+      .failAt(({ kind, path }) => kind.startsWith("read") && path.includes("orders-0"), "EIO");
+    await rig.wait(60_000);
+    stop();
+    assert.deepEqual(rig.cluster.failures, []);
+    assert.equal((await rig.values()).length, 60);
+
+    await fill(rig, 3 * MB);
+    assert.equal((await rig.values()).length, 50);
+  },
+);
+
+ordersTest("new keys near the reserve do not cause copies of the log", single, async (rig) => {
+  await write(rig, { bytes: 4 * MB });
+  await fill(rig, 1.7 * MB);
+  const written = countCleanerWrites(rig.cluster.disk("b1"), "orders");
+
+  for (let firstKey = 100; firstKey < 110; firstKey += 2)
+    await write(rig, { bytes: 2 * RECORD_BYTES, firstKey });
+  await rig.wait(30_000);
+  assert.ok(written.bytes <= 0.5 * MB, `${written.bytes}`);
+});
+
+for (const [trigger, run] of Object.entries({
+  "the disk is full": (rig: OrdersRig) => fill(rig, 0.95 * MB),
+  "max.compaction.lag.ms": (rig: OrdersRig) => rig.wait(130_000),
+})) {
+  const topic = { ...COMPACT, "max.compaction.lag.ms": "120000" };
+  ordersTest(
+    `a pass that frees little waits until ${trigger}`,
+    { ...single, topic },
+    async (rig) => {
+      await fill(rig, 6 * MB);
+      await write(rig, { bytes: 3 * MB });
+      await rig.wait();
+      await write(rig, { bytes: 2 * RECORD_BYTES });
+      await write(rig, { bytes: 0.5 * MB, firstKey: 100 });
+      await rig.wait(30_000);
+      assert.equal((await rig.values()).length, 72);
+
+      await run(rig);
+      assert.equal((await rig.values()).length, 70);
+    },
+  );
+}

@@ -3,12 +3,19 @@ import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedDisk } from "@naru/runtime/simulated";
 
-import { clean, compacted, latestValues, pairs, put } from "./cleaner/cleaner.fixture.ts";
+import {
+  clean,
+  compacted,
+  describeLog,
+  latestValues,
+  pairs,
+  put,
+} from "./cleaner/cleaner.fixture.ts";
 import { DiskReserve, type DiskReserveOptions } from "./disk-reserve.ts";
 import { HotTail } from "./hot-tail.ts";
 import { JournalFile } from "./journal/journal-file.ts";
 import { LogTail } from "./log-tail.ts";
-import { LogRig } from "./log.fixture.ts";
+import { LogRig, marker } from "./log.fixture.ts";
 import { SavedRecords } from "./saved-records.ts";
 
 const MIB = 1_048_576;
@@ -73,6 +80,46 @@ test("compaction starts sooner as space shrinks, but its segments stay large at 
   });
 
   assert.deepEqual(limitsMib, ["100 108", "0.0625 8", "0.0625 0.0625"]);
+});
+
+test("the cleaner's copy neither stops producers nor makes other logs urgent", () => {
+  for (const [isCombinedNode, copyMib] of [
+    [false, 76],
+    [true, 52],
+  ] as const) {
+    const space = { totalBytes: 1_000 * MIB, usableBytes: 100 * MIB };
+    const reserve = reserveOf(space, { configuredBytes: 64 * MIB, isCombinedNode });
+    const { uncompactedBytesMax } = reserve;
+
+    reserve.claimCopy("/copy", copyMib * MIB);
+    space.usableBytes -= copyMib * MIB;
+    assert.throws(() => reserve.claimCopy("/copy", 1), { code: "ENOSPC" });
+    assert.equal(reserve.uncompactedBytesMax, uncompactedBytesMax);
+    assert.equal(reserve.claim("produce", 16 * MIB + 1), false);
+    assert.equal(reserve.claim("produce", 16 * MIB), true);
+
+    reserve.releaseCopy(copyMib * MIB);
+    assert.equal(reserve.isReached, true);
+  }
+});
+
+test("a pass that skips unchanged segments has the same result as a full pass", async () => {
+  const results: string[][] = [];
+  for (const usableBytes of [1_000 * MIB, 10.1 * MIB]) {
+    const reserve = reserveOf({ totalBytes: 100 * MIB, usableBytes });
+    const rig = await LogRig.open({ config: { ...compacted, segmentBytes: 70_100 }, reserve });
+    const transactional = { producerId: 1, isTransactional: true, baseSequence: 0 };
+    await put(rig, pairs([["large", "x".repeat(70_000)]], transactional));
+    await put(rig, marker("COMMIT", { producerId: 1 }), "coordinator");
+    await put(rig, pairs([["deleted", null]]));
+    rig.log.roll();
+
+    await clean(rig);
+    results.push((await describeLog(rig)).slice(1));
+  }
+
+  const expected = ["1-1 marker", "2-2 horizon deleted=null"];
+  assert.deepEqual(results, [expected, expected]);
 });
 
 test("nothing is rejected if the reserve is 0, or the volume reports no size", () => {

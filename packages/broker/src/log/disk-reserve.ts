@@ -12,6 +12,10 @@
  * The rest is left for the metadata log, checkpoints and recovery. On a combined node, every writer
  * leaves half of the reserve to Apache Kafka's controller.
  *
+ * The cleaner's copy of a segment is temporary, so it counts as free space in this table. No writer
+ * takes the part that is left for the metadata log. While producers are accepted, the copy stops a
+ * quarter of the reserve before that part, so that they can write until the copy is swapped in.
+ *
  * An append costs a subtraction. The volume is measured every second, and whenever a sixteenth of
  * the reserve has been claimed, because other processes may write to it too.
  *
@@ -28,11 +32,11 @@ const MEASUREMENTS_PER_RESERVE = 16;
 const UNCOMPACTED_FRACTION = 1 / 8;
 /** Compacting less would free little more than the blocks of a new segment's files. */
 const UNCOMPACTED_BYTES_MIN = 65_536;
+/** The fraction of the reserve that the cleaner's copy leaves for concurrent appends. */
+const COPY_MARGIN_FRACTION = 1 / 4;
 
 /** The fraction of the reserve that must be free for each kind of write. */
 const freeFractions = {
-  // While space is plentiful, the cleaner's temporary copy must not cause rejected records.
-  compactEarly: 5 / 4,
   produce: 1,
   replicate: 3 / 4,
   create: 1 / 2,
@@ -40,7 +44,7 @@ const freeFractions = {
   compact: 1 / 8,
 } as const;
 
-export type WriteKind = keyof typeof freeFractions;
+type WriteKind = keyof typeof freeFractions;
 
 /** The reason that is reported for a rejected write. */
 export const RESERVE_REACHED = "free disk space is below the reserve (naru.disk.reserve.bytes)";
@@ -63,6 +67,8 @@ export class DiskReserve {
   #bytes = 0;
   /** The last measurement, minus all later claims. Infinite if there is no reserve. */
   #freeBytes = Infinity;
+  /** The part of `#freeBytes` that the cleaner's copies occupy. */
+  #copyBytes = 0;
   #measureBelowBytes = 0;
   #wasReached = false;
 
@@ -86,7 +92,7 @@ export class DiskReserve {
     return this.#freeBytes < 2 * this.#bytes;
   }
 
-  /** The size at which a compacted log is rolled and cleaned, regardless of its configuration. */
+  /** The size at which a compacted log is rolled and considered for an early pass. */
   get uncompactedBytesMax(): number {
     return Math.max((this.#freeBytes - this.#bytes) * UNCOMPACTED_FRACTION, UNCOMPACTED_BYTES_MIN);
   }
@@ -94,6 +100,34 @@ export class DiskReserve {
   /** The size limit of a compacted log's segments, so that the cleaner has space to copy one. */
   get segmentBytesMax(): number {
     return Math.max(this.#freeBytes * UNCOMPACTED_FRACTION, UNCOMPACTED_BYTES_MIN);
+  }
+
+  /**
+   * Returns the gain that justifies an early pass, even if the pass writes more than it frees.
+   * `share` is the log's fraction of all compacted logs, which fill the same free space.
+   */
+  reclaimableBytesMin(share: number): number {
+    return Math.max((share * (this.#freeBytes - this.#bytes)) / 2, UNCOMPACTED_BYTES_MIN);
+  }
+
+  /** The number of bytes that the cleaner may add to its copies. */
+  get copyBytesMax(): number {
+    const marginBytes = this.isReached ? 0 : this.#bytes * COPY_MARGIN_FRACTION;
+    return Math.max(0, this.#writableBytes - marginBytes);
+  }
+
+  /** Claims space for the cleaner's copy of a segment, or throws the error of a full disk. */
+  claimCopy(path: string, bytes: number): void {
+    this.measure();
+    if (bytes > this.copyBytesMax) throw reserveError(path, bytes);
+
+    this.#copyBytes += bytes;
+  }
+
+  /** Ends the claims of a copy that was swapped in or discarded. */
+  releaseCopy(bytes: number): void {
+    this.#copyBytes -= bytes;
+    this.measure();
   }
 
   /** Returns whether a write may proceed, and if so, deducts it from the free space. */
@@ -107,10 +141,7 @@ export class DiskReserve {
 
   /** Like `claim`, but throws the error of a full disk. */
   claimOrThrow(kind: WriteKind, path: string, bytes: number): void {
-    if (this.claim(kind, bytes)) return;
-
-    const message = `${path}: ${bytes} bytes were not written, to keep the disk reserve free (naru.disk.reserve.bytes).`;
-    throw new DiskError(message, { code: "ENOSPC", path });
+    if (!this.claim(kind, bytes)) throw reserveError(path, bytes);
   }
 
   /** Measures the volume, and logs when the reserve is reached or free again. */
@@ -141,8 +172,14 @@ export class DiskReserve {
     }
 
     this.#bytes = configuredBytes ?? this.#defaultBytes(space.totalBytes);
-    this.#freeBytes = Math.max(0, space.usableBytes - tail.stagedBytes);
+    this.#freeBytes = Math.max(0, space.usableBytes - tail.stagedBytes) + this.#copyBytes;
     this.#measureBelowBytes = this.#freeBytes - this.#bytes / MEASUREMENTS_PER_RESERVE;
+  }
+
+  /** The unoccupied space, without the part that is left for the metadata log. */
+  get #writableBytes(): number {
+    const metadataFraction = this.#options.isCombinedNode ? 1 / 2 : freeFractions.compact;
+    return this.#freeBytes - this.#copyBytes - this.#bytes * metadataFraction;
   }
 
   /**
@@ -150,9 +187,10 @@ export class DiskReserve {
    * overtake a rejected one.
    */
   #allows(kind: WriteKind, bytes: number): boolean {
+    if (bytes > this.#writableBytes) return false;
+
     const limitBytes = this.#bytes * freeFractions[kind];
-    const halfBytes = this.#bytes / 2;
-    const floorBytes = this.#options.isCombinedNode ? halfBytes : Math.min(limitBytes, halfBytes);
+    const floorBytes = Math.min(limitBytes, this.#bytes / 2);
     return this.#freeBytes >= limitBytes && this.#freeBytes - bytes >= floorBytes;
   }
 
@@ -162,4 +200,9 @@ export class DiskReserve {
       : [0, 64 * MIB];
     return Math.min(Math.max(Math.floor(volumeBytes / 10), bytesMin), bytesMax);
   }
+}
+
+function reserveError(path: string, bytes: number): DiskError {
+  const message = `${path}: ${bytes} bytes were not written, to keep the disk reserve free (naru.disk.reserve.bytes).`;
+  return new DiskError(message, { code: "ENOSPC", path });
 }

@@ -5,9 +5,8 @@ import type { Timer } from "@naru/runtime";
 import { abortedTransactions } from "./aborted-transactions.ts";
 import type { AppendError, AppendResult, ValidAppend } from "./append-result.ts";
 import { validateOffLoop } from "./append-validation.ts";
-import { cleanLog, type CleanOptions } from "./cleaner/clean-log.ts";
+import { cleanLog, type CleanOptions, type PassResult } from "./cleaner/clean-log.ts";
 import { cleanableOf, type CleanableLog } from "./cleaner/cleanable.ts";
-import type { CleaningReport } from "./cleaner/cleaning-report.ts";
 import { loadEarlierBatches } from "./earlier-batches.ts";
 import { finishLog } from "./finish-log.ts";
 import type { EpochEndOffset } from "./leader-epoch-cache.ts";
@@ -348,7 +347,7 @@ export class Log {
    * Compacts the log below the recovery point, which must already be checkpointed. Returns
    * undefined if the log was closed, truncated or deleted during the pass.
    */
-  async clean(options: CleanOptions): Promise<CleaningReport | undefined> {
+  async clean(options: CleanOptions): Promise<PassResult | undefined> {
     if (this.#isClosed) return undefined;
     const { clock } = this.#options.runtime;
     const cleanable = this.cleanable(clock.nowMs(), this.recoveryPoint);

@@ -43,6 +43,7 @@ test("a pass continues when reads of other segments close the file that it is re
   const throttle = new Throttle(clock, bytesPerSecond);
   const options = { memoryBytes: 1_048_576, loadFactor: 0.9, chunkBytes: 300, throttle };
   const report = await clock.run(log.clean(options));
+  assert.ok(report !== undefined && "endOffset" in report);
   assert.ok(report !== undefined && report.recordsAfter < report.recordsBefore);
   assert.deepEqual(rig.failures, []);
 });

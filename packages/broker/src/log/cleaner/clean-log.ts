@@ -6,12 +6,14 @@
  * Reading and writing run concurrently with appends, retention and truncation. Only swapping in a
  * cleaned segment is exclusive. The cleaned segment is discarded if its source segments have
  * changed.
+ *
+ * If the log is large for the free space, a dry run comes first. It decides whether the pass is
+ * postponed (`pass-plan.ts`), and finds the segments that need no copy.
  */
 import { batchesIn } from "@naru/protocol";
 import { isDiskError } from "@naru/runtime";
 
 import { abortedTransactions } from "../aborted-transactions.ts";
-import type { WriteKind } from "../disk-reserve.ts";
 import { CLEANED_SUFFIX, SEGMENT_SUFFIXES, offsetFileName } from "../file-names.ts";
 import type { LogCore } from "../log-core.ts";
 import { Segment } from "../segment.ts";
@@ -23,6 +25,8 @@ import type { CleanableLog } from "./cleanable.ts";
 import { CleanedTransactions } from "./cleaned-transactions.ts";
 import type { CleaningReport } from "./cleaning-report.ts";
 import { KeyMap } from "./key-map.ts";
+import { copyBytes, postponementOf, sumOf } from "./pass-plan.ts";
+import type { GroupResult, Postponement } from "./pass-plan.ts";
 import { areClosedSegments, replaceSegments } from "./replace-segments.ts";
 import { groupSegments } from "./segment-groups.ts";
 import type { Throttle } from "./throttle.ts";
@@ -34,7 +38,11 @@ export interface CleanOptions {
   readonly chunkBytes: number;
   readonly throttle: Throttle;
   readonly signal?: AbortSignal;
+  /** The size of all compacted logs on the volume. By default, this log is the only one. */
+  readonly compactedBytes?: number;
 }
+
+export type PassResult = CleaningReport | Postponement;
 
 export interface PassOptions extends CleanOptions {
   readonly cleanable: CleanableLog;
@@ -56,7 +64,7 @@ class Interruption extends Error {
 export async function cleanLog(
   core: LogCore,
   options: PassOptions,
-): Promise<CleaningReport | undefined> {
+): Promise<PassResult | undefined> {
   const pass = new CleaningPass(core, options);
   try {
     return await pass.run();
@@ -74,25 +82,21 @@ class CleaningPass {
   readonly #options: PassOptions;
   readonly #nowMs: number;
   readonly #truncationCount: number;
-  readonly #logBytes: number;
-  readonly #writeKind: WriteKind;
+  readonly #compactedBytes: number;
   /** The source segments of the current step. */
   #sources: readonly Segment[] = [];
+  /** The copy that is being written. Without one, filtering writes nothing. */
   #cleaned: Segment | undefined;
-  #bytesAfter = 0;
-  #recordsBefore = 0;
-  #recordsAfter = 0;
-  #keylessCount = 0;
+  #claimedBytes = 0;
   readonly #transactions = new CleanedTransactions((transaction) => {
-    this.#cleaned!.transactionIndex.append(transaction);
+    this.#cleaned?.transactionIndex.append(transaction);
   });
 
   constructor(core: LogCore, options: PassOptions) {
     this.#core = core;
     this.#options = options;
     this.#truncationCount = core.truncationCount;
-    this.#logBytes = core.segments.sizeBytes;
-    this.#writeKind = core.parts.reserve?.isNear === true ? "compact" : "compactEarly";
+    this.#compactedBytes = options.compactedBytes ?? core.segments.sizeBytes;
     this.#nowMs = core.parts.runtime.clock.nowMs();
   }
 
@@ -108,31 +112,33 @@ class CleaningPass {
     return this.#sources.length > 0 && !areClosedSegments(this.#core, this.#sources);
   }
 
-  async run(): Promise<CleaningReport> {
+  async run(): Promise<PassResult> {
     const { clock } = this.#core.parts.runtime;
     const startedMs = clock.monotonicMs();
     const { firstDirtyOffset: startOffset } = this.#options.cleanable;
     const map = await this.#buildMap();
     const endOffset = map.latestOffset + 1;
     const segments = this.#segmentsBelow(endOffset);
-    const bytesBefore = segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
     const groups = groupSegments(segments, {
       segmentBytes: this.#core.segmentBytesMax,
       indexBytes: this.#core.config.segmentIndexBytes,
       endOffset: this.#options.cleanable.endOffset,
     });
-    for (const group of groups) await this.#cleanGroup(group, map);
+
+    const results = await this.#cleanGroups(groups, map);
+    if ("reason" in results) return results;
+
     this.#core.cleanedOffset = endOffset;
     return {
       startOffset,
       endOffset,
       segmentsBefore: segments.length,
       segmentsAfter: groups.length,
-      bytesBefore,
-      bytesAfter: this.#bytesAfter,
-      recordsBefore: this.#recordsBefore,
-      recordsAfter: this.#recordsAfter,
-      keylessCount: this.#keylessCount,
+      bytesBefore: sumOf(results, "bytesBefore"),
+      bytesAfter: sumOf(results, "bytesAfter"),
+      recordsBefore: sumOf(results, "recordsBefore"),
+      recordsAfter: sumOf(results, "recordsAfter"),
+      keylessCount: sumOf(results, "keylessCount"),
       keys: map.state.count,
       elapsedMs: clock.monotonicMs() - startedMs,
     };
@@ -186,67 +192,136 @@ class CleaningPass {
     }
   }
 
-  async #cleanGroup(group: readonly Segment[], map: KeyMap): Promise<void> {
+  async #cleanGroups(
+    groups: readonly Segment[][],
+    map: KeyMap,
+  ): Promise<GroupResult[] | Postponement> {
+    const { reserve } = this.#core.parts;
+    const results: GroupResult[] = [];
+    if (reserve === undefined || this.#core.segments.sizeBytes < reserve.uncompactedBytesMax) {
+      for (const group of groups) results.push(await this.#cleanGroup(group, map));
+      return results;
+    }
+
+    const dryRun = new CleanedTransactions();
+    for (const group of groups) results.push(await this.#filterGroup(group, map, dryRun));
+
+    // The records beyond a full map can be examined only after this pass.
+    const isRequired = this.#options.cleanable.isDue || map.isFull;
+    const share = sumOf(results, "bytesBefore") / Math.max(1, this.#compactedBytes);
+    const postponement = postponementOf(results, reserve, { isRequired, share });
+    if (postponement !== undefined) return postponement;
+
+    for (const [index, group] of groups.entries()) {
+      const expected = results[index]!;
+      if (expected.isChanged) {
+        const neededBytes = copyBytes(expected);
+        if (neededBytes > reserve.copyBytesMax) return { reason: "does-not-fit", neededBytes };
+        results[index] = await this.#cleanGroup(group, map);
+      } else if (expected.hasTransactions) {
+        // A marker in a later segment must be kept while its transaction has records here.
+        await this.#filterGroup(group, map, this.#transactions);
+      }
+    }
+    return results;
+  }
+
+  async #cleanGroup(group: readonly Segment[], map: KeyMap): Promise<GroupResult> {
     const core = this.#core;
     this.#sources = group;
     this.#checkInterrupted();
     const cleaned = Segment.create(core.parts.context, group[0]!.baseOffset, CLEANED_SUFFIX);
     this.#cleaned = cleaned;
+    this.#claimedBytes = 0;
     let isInPlace = false;
     try {
-      const last = this.#options.lastOfProducers();
-      for (const segment of group) await this.#cleanSegment(segment, cleaned, map, last);
+      const result = await this.#filterGroup(group, map, this.#transactions);
       cleaned.seal();
       await cleaned.sync({ indexes: true });
       this.#checkInterrupted();
       await core.syncFolder();
-      this.#bytesAfter += cleaned.sizeBytes;
       // From here on `replaceSegments` checks that the segments have not changed.
       this.#sources = [];
       isInPlace = await replaceSegments(core, {
         old: group,
         cleaned,
-        needsSpace: this.#logBytes >= (core.parts.reserve?.uncompactedBytesMax ?? Infinity),
+        // The replaced segments of many small logs must not add up to a shortage of space.
+        needsSpace: this.#compactedBytes >= (core.parts.reserve?.uncompactedBytesMax ?? Infinity),
         isStillValid: () => !this.isInterrupted,
       });
       if (!isInPlace) throw new Interruption("The segments have changed.");
+      return result;
     } finally {
-      if (!isInPlace) await this.#discard(cleaned);
-      core.parts.reserve?.measure();
-    }
-  }
-
-  async #cleanSegment(
-    segment: Segment,
-    cleaned: Segment,
-    map: KeyMap,
-    lastOfProducers: ReadonlyMap<number, LastOfProducer>,
-  ): Promise<void> {
-    const { chunkBytes, throttle, signal } = this.#options;
-    this.#transactions.add(this.#abortedIn(segment));
-    for await (const { bytes, fault } of readChunks(segment, { from: 0, chunkBytes })) {
-      this.#checkInterrupted(fault);
-      const plans = this.#plan(bytes, lastOfProducers);
-      const read = bytes.length;
-      const filtered = await this.#filter(bytes, plans, map);
-      this.#checkInterrupted(filtered.fault);
-      if (filtered.bytes.length > 0) {
-        this.#core.parts.reserve?.claimOrThrow(
-          this.#writeKind,
-          cleaned.path,
-          filtered.bytes.length,
-        );
-        cleaned.write([filtered.bytes]);
+      this.#cleaned = undefined;
+      try {
+        if (!isInPlace) await this.#discard(cleaned);
+      } finally {
+        core.parts.reserve?.releaseCopy(this.#claimedBytes);
       }
-      this.#recordsBefore += filtered.recordsRead;
-      this.#recordsAfter += filtered.recordsKept;
-      this.#keylessCount += filtered.keylessCount;
-      await throttle.passed(read + filtered.bytes.length, signal);
-      this.#checkInterrupted();
     }
   }
 
-  #plan(bytes: Uint8Array, lastOfProducers: ReadonlyMap<number, LastOfProducer>): BatchPlan[] {
+  async #filterGroup(
+    group: readonly Segment[],
+    map: KeyMap,
+    transactions: CleanedTransactions,
+  ): Promise<GroupResult> {
+    const { chunkBytes, throttle, signal } = this.#options;
+    this.#sources = group;
+    this.#checkInterrupted();
+
+    const lastOfProducers = this.#options.lastOfProducers();
+    const result: GroupResult = {
+      bytesBefore: 0,
+      bytesAfter: 0,
+      recordsBefore: 0,
+      recordsAfter: 0,
+      keylessCount: 0,
+      isChanged: group.length > 1,
+      hasTransactions: false,
+    };
+
+    for (const segment of group) {
+      transactions.add(this.#abortedIn(segment));
+      for await (const { bytes, fault } of readChunks(segment, { from: 0, chunkBytes })) {
+        this.#checkInterrupted(fault);
+        for (const batch of batchesIn(bytes)) result.hasTransactions ||= batch.isTransactional;
+
+        const plans = this.#plan(bytes, transactions, lastOfProducers);
+        const read = bytes.length;
+        const filtered = await this.#filter(bytes, plans, map);
+        this.#checkInterrupted(filtered.fault);
+        const written = this.#write(filtered.bytes);
+
+        result.bytesBefore += read;
+        result.bytesAfter += filtered.bytes.length;
+        result.recordsBefore += filtered.recordsRead;
+        result.recordsAfter += filtered.recordsKept;
+        result.keylessCount += filtered.keylessCount;
+        result.isChanged ||= filtered.isUnchanged !== true;
+
+        await throttle.passed(read + written, signal);
+        this.#checkInterrupted();
+      }
+    }
+    return result;
+  }
+
+  /** Appends to the copy, if there is one. Returns the number of bytes written. */
+  #write(bytes: Uint8Array): number {
+    if (this.#cleaned === undefined || bytes.length === 0) return 0;
+
+    this.#core.parts.reserve?.claimCopy(this.#cleaned.path, bytes.length);
+    this.#claimedBytes += bytes.length;
+    this.#cleaned.write([bytes]);
+    return bytes.length;
+  }
+
+  #plan(
+    bytes: Uint8Array,
+    transactions: CleanedTransactions,
+    lastOfProducers: ReadonlyMap<number, LastOfProducer>,
+  ): BatchPlan[] {
     const context = {
       nowMs: this.#nowMs,
       keepsTombstones: this.#core.keepsTombstones,
@@ -255,7 +330,7 @@ class CleaningPass {
     };
     const plans: BatchPlan[] = [];
     for (const batch of batchesIn(bytes)) {
-      plans.push(planBatch(batch, this.#transactions.isDiscarded(batch), context));
+      plans.push(planBatch(batch, transactions.isDiscarded(batch), context));
     }
     return plans;
   }

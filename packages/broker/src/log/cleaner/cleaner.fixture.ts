@@ -79,7 +79,10 @@ export async function clean(
     const options = { memoryBytes, loadFactor: 0.9, chunkBytes, throttle };
     return await rig.log.clean({ ...options, ...(signal === undefined ? {} : { signal }) });
   })();
-  return await rig.clock.run(passing);
+
+  const result = await rig.clock.run(passing);
+  if (result !== undefined && "reason" in result) throw new Error(`Postponed: ${result.reason}`);
+  return result;
 }
 
 /** Returns one line per batch, such as `12-17 horizon k2=v17`. */

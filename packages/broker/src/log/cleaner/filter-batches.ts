@@ -39,6 +39,8 @@ export interface FilteredBatches {
   readonly recordsKept: number;
   /** The number of records that were removed and have no key. */
   readonly keylessCount: number;
+  /** Whether the result is identical to the input. */
+  readonly isUnchanged?: boolean;
   /** An error message if a batch is unreadable. The segment must then not be replaced. */
   readonly fault?: string;
 }
@@ -62,7 +64,10 @@ export function filterBatches(input: FilterInput): FilteredBatches {
     recordsKept += filtered.count;
     if (filtered.bytes !== undefined) kept.push(filtered.bytes);
   }
-  return { bytes: joined(kept), recordsRead, recordsKept, ...removed };
+
+  const bytes = joined(kept);
+  const isUnchanged = Buffer.compare(bytes, input.bytes) === 0;
+  return { bytes, isUnchanged, recordsRead, recordsKept, ...removed };
 }
 
 type Filter = FilterInput & {

@@ -5,7 +5,11 @@ import type { Log } from "../log.ts";
 import type { CleanableLog } from "./cleanable.ts";
 import { describeCleaning } from "./cleaning-report.ts";
 import { UncleanableError } from "./clean-log.ts";
+import { isResolved, type Postponement } from "./pass-plan.ts";
 import { Throttle } from "./throttle.ts";
+
+/** Tombstones expire without any change to their log, so the result of a dry run expires too. */
+const POSTPONEMENT_MS_MAX = 3_600_000;
 
 /** The broker's `log.cleaner.*` settings. */
 export interface CleanerConfig {
@@ -38,6 +42,14 @@ interface Candidate extends NamedLog {
   readonly cleanable: CleanableLog;
 }
 
+/** A postponed pass, and the state of its log at that time. */
+interface PostponedPass {
+  readonly postponement: Postponement;
+  readonly cleanable: CleanableLog;
+  readonly firstOffset: number;
+  readonly expiryMs: number;
+}
+
 /** Compacts the logs with `cleanup.policy=compact`, starting with the dirtiest. */
 export class LogCleaner {
   /** The monotonic time of the last search for a log to compact. */
@@ -46,8 +58,9 @@ export class LogCleaner {
   readonly #throttle: Throttle;
   /** Logs with an unreadable batch. They are retried after a broker restart. */
   readonly #uncleanable = new WeakSet<Log>();
-  /** Logs whose last pass ran out of disk space. Only `run` retries them. */
+  /** Logs whose lack of disk space has been logged since their last complete pass. */
   readonly #lacksSpace = new WeakSet<Log>();
+  readonly #postponed = new WeakMap<Log, PostponedPass>();
   readonly #inProgress = new Set<Log>();
   readonly #stop = new AbortController();
   #running: Promise<unknown> = Promise.resolve();
@@ -73,10 +86,11 @@ export class LogCleaner {
 
   /** Like `run`, but only for the logs that must be compacted to keep the disk from filling. */
   runUrgent(): Promise<void> {
-    return this.#enqueue(
-      ({ log, cleanable }) =>
-        this.#isUrgent(cleanable.cleanableBytes) && !this.#lacksSpace.has(log),
-    );
+    return this.#enqueue(({ log, cleanable }) => {
+      // Only `run` retries a failed write, because the space that it needs is unknown.
+      const hasFailed = this.#lacksSpace.has(log) && !this.#postponed.has(log);
+      return this.#isUrgent(cleanable.cleanableBytes) && !hasFailed;
+    });
   }
 
   /** Aborts the running passes, and resolves when they have ended. */
@@ -87,6 +101,28 @@ export class LogCleaner {
 
   #isUrgent(uncompactedBytes: number): boolean {
     return uncompactedBytes >= (this.#options.reserve?.uncompactedBytesMax ?? Infinity);
+  }
+
+  /** Returns whether the log and the free space have changed too little for another dry run. */
+  #isPostponed({ log, cleanable }: Candidate): boolean {
+    const { reserve, clock } = this.#options;
+    const last = this.#postponed.get(log);
+    if (last === undefined || reserve === undefined) return false;
+
+    if (isResolved(last.postponement, reserve) || clock.monotonicMs() >= last.expiryMs)
+      return false;
+    if (log.layout.firstOffset !== last.firstOffset) return false;
+
+    return cleanable.isDue
+      ? last.cleanable.isDue && cleanable.endOffset === last.cleanable.endOffset
+      : !this.#isUrgent(cleanable.cleanableBytes - last.cleanable.cleanableBytes);
+  }
+
+  #compactedBytes(): number {
+    let bytes = 0;
+    for (const { log } of this.#options.logs())
+      if (log.config.cleanupCompact) bytes += log.sizeBytes;
+    return bytes;
   }
 
   async #enqueue(isDue: (candidate: Candidate) => boolean): Promise<void> {
@@ -129,7 +165,7 @@ export class LogCleaner {
 
       const candidate = { name, log, cleanable: log.cleanable(nowMs) };
       const isDirtier = candidate.cleanable.dirtyRatio > (dirtiest?.cleanable.dirtyRatio ?? -1);
-      if (isDirtier && isDue(candidate)) dirtiest = candidate;
+      if (isDirtier && isDue(candidate) && !this.#isPostponed(candidate)) dirtiest = candidate;
     }
     return dirtiest;
   }
@@ -138,6 +174,8 @@ export class LogCleaner {
   async #clean({ name, log, cleanable }: Candidate): Promise<boolean> {
     const { logger } = this.#options;
     const { threads, dedupeBufferBytes, loadFactor, ioBufferBytes } = this.#options.config();
+    this.#postponed.delete(log);
+
     try {
       if (log.recoveryPoint < cleanable.endOffset) await log.syncSegments();
       await this.#options.checkpointRecoveryPoints();
@@ -148,8 +186,14 @@ export class LogCleaner {
         chunkBytes: Math.max(1, Math.floor(ioBufferBytes / Math.max(1, threads) / 2)),
         throttle: this.#throttle,
         signal: this.#stop.signal,
+        compactedBytes: this.#compactedBytes(),
       });
       if (report === undefined) return false;
+      if ("reason" in report) {
+        this.#postpone({ name, log, cleanable }, report);
+        return false;
+      }
+
       await this.#options.checkpointCleanedOffsets();
       this.#lacksSpace.delete(log);
       logger.info(describeCleaning(name, report));
@@ -162,6 +206,15 @@ export class LogCleaner {
     }
   }
 
+  #postpone({ name, log, cleanable }: Candidate, postponement: Postponement): void {
+    if (log.isTruncating) return;
+
+    const { firstOffset } = log.layout;
+    const expiryMs = this.#options.clock.monotonicMs() + POSTPONEMENT_MS_MAX;
+    this.#postponed.set(log, { postponement, cleanable, firstOffset, expiryMs });
+    if (postponement.reason === "does-not-fit") this.#warnOfSpace({ name, log });
+  }
+
   /** Logs a failure that affects only one log, and throws any other. */
   #passFailed({ name, log }: NamedLog, error: unknown): void {
     const { logger } = this.#options;
@@ -172,11 +225,15 @@ export class LogCleaner {
         `${name}: ${error.message} The log remains available, but will not be compacted until the broker restarts.`,
       );
     } else if (!isDiskError(error) || error.code !== "ENOSPC") throw error;
-    else if (!this.#lacksSpace.has(log)) {
-      this.#lacksSpace.add(log);
-      logger.warn(
-        `${name}: compaction is postponed, because the copy of a segment does not fit on the disk. Free space; no restart is needed.`,
-      );
-    }
+    else this.#warnOfSpace({ name, log });
+  }
+
+  #warnOfSpace({ name, log }: NamedLog): void {
+    if (this.#lacksSpace.has(log)) return;
+
+    this.#lacksSpace.add(log);
+    this.#options.logger.warn(
+      `${name}: compaction is postponed, because the copy of a segment does not fit on the disk. Free space; no restart is needed.`,
+    );
   }
 }
