@@ -20,6 +20,7 @@ import {
 } from "./cluster-simulation.ts";
 import { simulateEndurance } from "./endurance/endurance-simulation.ts";
 import { simulateJobQueues } from "./job-queue/job-queue.ts";
+import { simulateDiskUse } from "./retention/disk-use-simulation.ts";
 import { simulateRetention } from "./retention/retention-simulation.ts";
 import { enrichment } from "./streams/enrichment.ts";
 import { lookupOutages } from "./streams/lookup-outages.ts";
@@ -60,11 +61,16 @@ const endMs = performance.now() + Number(values.seconds ?? Infinity) * 1_000;
 const { log } = console;
 const logger = values.verbose ? { error: log, warn: log, info: log, debug: () => {} } : undefined;
 
+async function simulateRetentionAndDiskUse(options: SimulationOptions): Promise<SimulationResult> {
+  const result = await simulateRetention(options);
+  return { ...result, findings: [...result.findings, ...(await simulateDiskUse(options))] };
+}
+
 function simulate(options: SimulationOptions): Promise<SimulationResult> {
   if (values["job-queue"]) return simulateJobQueues(options);
   if (values.endurance)
     return simulateEndurance({ ...options, hasLongIntervals: values["long-intervals"] });
-  if (values.retention) return simulateRetention(options);
+  if (values.retention) return simulateRetentionAndDiskUse(options);
   if (values["lookup-outages"])
     return simulateStreams({ ...options, application: lookupOutages(options.seed) });
   if (values.deployments) return simulateStreams({ ...options, application: evolvingJoins });

@@ -7,6 +7,7 @@ import { Kafka } from "@naru/client";
 import { freePort } from "@naru/harness/ports";
 import { scrape } from "@naru/harness/scrape";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
+import { slow } from "@naru/harness/test-size";
 import { until } from "@naru/harness/waiting";
 import { silentLogger } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
@@ -41,6 +42,32 @@ async function probe(port: number, path: string): Promise<string> {
   });
   return `${response.status} ${(await response.text()).trim()}`;
 }
+
+test("the size limit reports its deletions and the exempt records", slow, async () => {
+  const limitBytes = 33_554_432;
+  await using broker = await startBroker({
+    config: { ...config, "naru.retention.total.bytes": limitBytes },
+  });
+  const client = await TestClient.connect(nodeRuntime().network, broker.bootstrapServers);
+  const batch = batchOf(["x".repeat(1_000_000)], { timestamp: Date.now() });
+  for (const topic of ["orders", "orders-dlt"]) await client.createTopic(topic);
+  await client.produce({ topic: "orders-dlt", partition: 0 }, batch);
+  for (let count = 0; count < 34; count += 1) await client.produce(orders, batch);
+  client.close();
+
+  const deleted = "naru_retention_deleted_segments_total";
+  await until(
+    "a deletion",
+    WAIT_MS,
+    async () => (await scrape(broker.metricsUrl!)).get(deleted) === 1 || undefined,
+  );
+  await assertMetrics(broker, {
+    naru_retention_limit_bytes: limitBytes,
+    naru_retention_counted_bytes: 32 * batch.length,
+    naru_retention_exempt_bytes: batch.length,
+    naru_retention_deleted_bytes_total: 2 * batch.length,
+  });
+});
 
 test("traffic, errors and syncs are counted, and totals outlive a deleted topic", async () => {
   await using broker = await startBroker({ config, dataDir: newDirectory("metrics") });

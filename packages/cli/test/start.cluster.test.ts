@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { after, test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import { spawnCli } from "@naru/harness/cli-process";
 import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
 import { slow } from "@naru/harness/test-size";
@@ -105,6 +106,7 @@ test("a signal during startup stops the broker once startup completes", async ()
     configFromEnv: false,
     metricsPort: undefined,
     metricsHost: undefined,
+    retentionTotal: undefined,
     logFormat: "text",
     logLevel: "warn",
   };
@@ -143,6 +145,22 @@ test("--memory creates no data directory", async () => {
   assert.match(broker.output, /Data is stored in memory and is lost when the broker stops\./);
   assert.equal(await stopped(broker, "SIGINT"), 0);
   assert.ok(!fs.existsSync(path.join(directory, "naru-data")));
+});
+
+test("--retention-total sets the size limit, and rejects a mistake of units", slow, async () => {
+  const words = ["--memory", "--port", "0", "--log-level", "info", "--retention-total"];
+  const broker = await started(...words, "1.5GB");
+  assert.equal(await stopped(broker, "SIGINT"), 0);
+  assert.match(broker.output, /0 bytes count toward naru.retention.total.bytes=1610612736/);
+
+  for (const [size, message] of [
+    ["20", /found 20 bytes, expected at least/],
+    ["20G", /a size such as 500MB or 20GB/],
+  ] as const) {
+    const { code, output } = await finished(["start", ...words, size]);
+    assert.equal(code, 1);
+    assert.match(output, message);
+  }
 });
 
 test("a non-loopback plaintext listener requires --insecure-listen", async () => {

@@ -1,3 +1,5 @@
+import { parseBytes } from "@naru/config";
+
 /** Powers of two, as in Kafka's perf tools, so that the results are comparable. */
 export const MB = 2 ** 20;
 export const GB = 2 ** 30;
@@ -15,13 +17,6 @@ const secondsPer: Readonly<Record<string, number>> = { s: 1, min: 60, h: 3_600, 
 export interface Rate {
   readonly perSecond: number;
   readonly unit: "records" | "bytes";
-}
-
-/** Parses `10GB`, `1.5 MiB` or a plain number. Returns undefined for invalid text and for 0. */
-export function parseBytes(text: string): number | undefined {
-  const [, count, unit = "b"] = /^([\d.]+) ?([a-z]+)?$/.exec(text.toLowerCase()) ?? [];
-  const bytes = Number(count) * Number(byteUnits[unit.replace("ib", "b")]);
-  return bytes > 0 ? bytes : undefined;
 }
 
 /** Parses `100/s`, `6000/min` or `20MB/s`. Returns undefined for invalid text and for 0. */

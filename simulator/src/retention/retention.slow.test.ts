@@ -4,6 +4,7 @@ import { ConsumerGroup } from "../../../packages/broker/src/coordinator/group/co
 import type { LogConfig } from "../../../packages/broker/src/log/log-config.ts";
 import { Log } from "../../../packages/broker/src/log/log.ts";
 import { plant } from "../plant.fixture.ts";
+import { simulateDiskUse } from "./disk-use-simulation.ts";
 import { simulateRetention } from "./retention-simulation.ts";
 
 const SEED_COUNT_MAX = 10;
@@ -17,6 +18,10 @@ test("a cluster keeps and deletes what the model requires, and every rule applie
     [...first.unusedRules].filter((rule) => second.unusedRules.has(rule)),
     [],
   );
+});
+
+test("disk use and the cleaner's writes stay within their bounds", async () => {
+  assert.deepEqual(await simulateDiskUse({ seed: 1 }), []);
 });
 
 async function assertFound(context: TestContext, expected: RegExp): Promise<void> {

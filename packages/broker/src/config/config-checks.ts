@@ -6,6 +6,7 @@ import { isCombinedNode, metadataPathError } from "./combined-node.ts";
 import { boundKeys, boundedGroupKeys } from "./group-config.ts";
 import { parseInitialUsers } from "./initial-users.ts";
 import { isLoopbackHost } from "./listeners.ts";
+import { topicPattern } from "./topic-pattern.ts";
 
 /** A cross-key validation rule. A violation is reported against the first key. */
 interface ConfigCheck {
@@ -18,6 +19,9 @@ interface ConfigCheck {
 const OTHER_VOTERS =
   "For three combined nodes, set process.roles=broker,controller and list all three. For " +
   "dedicated controllers, use 'naru quorum start'. For a broker, set process.roles=broker.";
+
+/** A smaller size limit was probably meant in other units, and would delete almost all records. */
+const RETENTION_TOTAL_BYTES_MIN = 33_554_432;
 
 const noPerIp =
   "max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides";
@@ -142,6 +146,22 @@ const startupChecks: readonly ConfigCheck[] = [
       id === null || /^[\w+/=.-]{1,255}$/.test(id)
         ? undefined
         : `naru.cluster.id: found '${id}', expected an ID such as 'naru kafka-storage random-uuid' prints.`,
+  },
+  {
+    keys: ["naru.retention.total.bytes"],
+    problemOf: ({ naruRetentionTotalBytes: bytes }) =>
+      bytes === -1 || bytes >= RETENTION_TOTAL_BYTES_MIN
+        ? undefined
+        : `naru.retention.total.bytes: found ${bytes} bytes, expected at least ${RETENTION_TOTAL_BYTES_MIN} (32 MiB), ` +
+          "or -1 for no limit. For 20 GiB, set 21474836480 or use --retention-total 20GB.",
+  },
+  {
+    keys: ["naru.retention.total.exclude"],
+    problemOf: ({ naruRetentionTotalExclude: source }) =>
+      // No topic name has a comma or a space, so a list would silently protect nothing.
+      topicPattern(source) === undefined || /[,\s]/.test(source.replaceAll(/\{\d+,\d*\}/g, ""))
+        ? `naru.retention.total.exclude: found '${source}', expected one regular expression, such as orders|audit-.*`
+        : undefined,
   },
   { keys: ["metadata.log.dir"], problemOf: metadataPathError },
   { keys: ["cordoned.log.dirs"], problemOf: cordonedDirsError },

@@ -230,3 +230,11 @@ describe("a combined node with several voters", () => {
     assert.match(problemsOf(controller).join(), /naru quorum start/);
   });
 });
+
+test("the size limit rejects a mistake of units, an invalid pattern and a list of names", () => {
+  for (const text of ["bytes=-1", "bytes=33554432", "exclude=", "exclude=a{1,2}|b"])
+    assert.deepEqual(problemsOf(`naru.retention.total.${text}`), []);
+
+  for (const text of ["bytes=0", "bytes=33554431", "exclude=*-dlt", "exclude=a,b"])
+    assert.match(problemsOf(`naru.retention.total.${text}`).join(), /found .*, expected/);
+});

@@ -76,6 +76,8 @@ export class LogCore {
   cleanedOffset: number | undefined;
   /** Whether compaction must keep tombstones and markers, because another replica may need them. */
   keepsTombstones = false;
+  /** The segment size that the broker's size limit requires. */
+  segmentBytesCap = Infinity;
   onBoundsMoved: (() => void) | undefined;
   /** The fatal error, if any. A failed log accepts no more appends. */
   failure: DiskError | undefined;
@@ -141,10 +143,10 @@ export class LogCore {
     return this.segments.active;
   }
 
-  /** `segment.bytes`, or less for a compacted log while disk space is short. */
+  /** `segment.bytes`, or less under the size limit, or for a compacted log on a small volume. */
   get segmentBytesMax(): number {
     const { segmentBytes, cleanupCompact } = this.config;
-    const limitBytes = cleanupCompact ? this.parts.reserve?.segmentBytesMax : undefined;
+    const limitBytes = cleanupCompact ? this.parts.reserve?.segmentBytesMax : this.segmentBytesCap;
     return Math.min(segmentBytes, limitBytes ?? Infinity);
   }
 

@@ -15,6 +15,7 @@ import type { LogCore } from "./log-core.ts";
 import type { LogOptions } from "./log-options.ts";
 import { LogLayout } from "./log-layout.ts";
 import { readLog, type ReadOptions, type ReadResult } from "./log-reader.ts";
+import { LogTrimmer } from "./log-trimmer.ts";
 import { LogWriter, type AppendOptions, type FollowerAppendOptions } from "./log-writer.ts";
 import { openCore } from "./open-core.ts";
 import { producerView, type ProducerView } from "./producer-view.ts";
@@ -64,6 +65,7 @@ export class Log {
   /** Checks that run before a transactional batch or marker is appended. */
   readonly transactions: TransactionChecks;
   readonly layout: LogLayout;
+  readonly trimmer: LogTrimmer;
   readonly #core: LogCore;
   readonly #writer: LogWriter;
   readonly #options: LogOptions;
@@ -76,6 +78,7 @@ export class Log {
     this.#writer = new LogWriter(core, options.turn);
     this.recovery = recovery;
     this.layout = new LogLayout(core);
+    this.trimmer = new LogTrimmer(core, this.#writer);
     this.transactions = new TransactionChecks(core.parts.producers, options.runtime.clock);
     this.#lastFlushMs = options.runtime.clock.monotonicMs();
   }
@@ -291,9 +294,7 @@ export class Log {
     this.#core.journaled.syncSoon(callback);
   }
 
-  /**
-   * Raises the log start offset, for DeleteRecords. `retain` then deletes the segments below it.
-   */
+  /** Raises the log start offset, for DeleteRecords. `retain` deletes the segments below it. */
   raiseLogStartOffset(offset: number): void {
     this.#core.raiseLogStart(Math.min(offset, this.#core.highWatermark));
   }

@@ -1,6 +1,6 @@
 import { advise } from "@naru/runtime";
 import type { LogCore } from "./log-core.ts";
-import { removeLater } from "./segment-removal.ts";
+import { removeLater, removeNow } from "./segment-removal.ts";
 import type { Segment } from "./segment.ts";
 
 /** The default of `message.timestamp.after.max.ms`. A smaller lead is ordinary clock skew. */
@@ -18,7 +18,7 @@ export async function retain(core: LogCore, nowMs: number, roll: () => boolean):
     const keepsActive = dueCount === core.segments.count && !roll();
     const count = keepsActive ? dueCount - 1 : dueCount;
     if (count === 0) return;
-    await deleteOldest(core, count, reason);
+    await deleteOldest(core, count, { reason });
     deleted += count;
   };
   if (core.config.cleanupDelete) {
@@ -135,7 +135,12 @@ function countWhile(core: LogCore, isDue: (segment: Segment, index: number) => b
   return count;
 }
 
-async function deleteOldest(core: LogCore, count: number, reason: string): Promise<void> {
+/** Deletes closed segments. With `needsSpace`, `file.delete.delay.ms` does not apply. */
+export async function deleteOldest(
+  core: LogCore,
+  count: number,
+  { reason, needsSpace = false }: { reason: string; needsSpace?: boolean },
+): Promise<void> {
   const gone = core.segments.takeFirst(count);
   core.raiseLogStart(core.segments.first.baseOffset);
   core.parts.logger.info(
@@ -152,7 +157,8 @@ async function deleteOldest(core: LogCore, count: number, reason: string): Promi
     const paths = await segment.markDeleted(() => core.syncFolder());
     // Delete the oldest first and sync after each, so that a crash cannot leave a gap.
     await core.syncFolder();
-    removeLater(core, [segment], paths);
+    if (needsSpace) await removeNow(core, [segment], paths);
+    else removeLater(core, [segment], paths);
   }
   await dropSnapshots(core);
 }

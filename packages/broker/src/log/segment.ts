@@ -186,7 +186,10 @@ export class Segment {
    * time.
    */
   get largestTimestampMs(): number {
-    if (this.largest.timestamp >= 0) return this.largest.timestamp;
+    return this.largest.timestamp >= 0 ? this.largest.timestamp : this.modifiedMs;
+  }
+
+  get modifiedMs(): number {
     return this.#context.disk.stat(this.#path)?.modifiedMs ?? this.createdMs;
   }
 

@@ -3,6 +3,7 @@ import type { LogCleaner } from "../log/cleaner/log-cleaner.ts";
 import type { DiskReserve } from "../log/disk-reserve.ts";
 import { diskSpace } from "../log/disk-space.ts";
 import type { Journal } from "../log/journal/journal.ts";
+import type { TotalRetention } from "../partition/total-retention.ts";
 import { Latency, latencyFamilies } from "./latency.ts";
 import { families, type Family } from "./prometheus-text.ts";
 
@@ -14,6 +15,7 @@ export class StorageMetrics {
   journal: Journal | undefined;
   cleaner: LogCleaner | undefined;
   reserve: DiskReserve | undefined;
+  totalRetention: TotalRetention | undefined;
   readonly #clock: Clock;
   readonly #disk: Disk;
   readonly #path: string;
@@ -55,6 +57,8 @@ export class StorageMetrics {
       journal_used_bytes: ["Journal space awaiting a checkpoint.", () => this.journal?.usedBytes],
       journal_max_bytes: ["Maximum size of the journal.", () => this.journal?.bytesMax],
     });
+    if (this.totalRetention !== undefined) yield* retentionFamilies(this.totalRetention);
+
     const { cleaner } = this;
     // A dedicated controller has no partition logs.
     if (cleaner === undefined) return;
@@ -83,4 +87,23 @@ export class StorageMetrics {
       ],
     });
   }
+}
+
+function retentionFamilies(retention: TotalRetention): Family[] {
+  const { countedBytes, exemptBytes, otherBytes } = retention.usage();
+
+  return families("naru_retention_", {
+    limit_bytes: ["The size limit, naru.retention.total.bytes.", () => retention.limitBytes],
+    counted_bytes: ["Size of the records that count toward the size limit.", () => countedBytes],
+    exempt_bytes: ["Size of the records that are exempt from the size limit.", () => exemptBytes],
+    other_bytes: [
+      "Space on the volume that is neither free nor used by records.",
+      () => otherBytes,
+    ],
+    deleted_segments_total: [
+      "Segments deleted by the size limit.",
+      () => retention.deletedSegmentCount,
+    ],
+    deleted_bytes_total: ["Bytes deleted by the size limit.", () => retention.deletedBytes],
+  });
 }

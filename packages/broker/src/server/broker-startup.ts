@@ -421,7 +421,7 @@ export class BrokerStartup {
 
   #startHousekeeping(
     { directory, checkMetadataExists }: OpenedData,
-    { configs, logs, replicas, publisher }: LocalState,
+    { configs, logs, replicas, publisher, totalRetention }: LocalState,
   ): Housekeeping {
     const { runtime, logger } = this.#options;
 
@@ -431,6 +431,7 @@ export class BrokerStartup {
       logs,
       directory,
       publisher,
+      totalRetention,
       config: () => configs.broker,
       checkFilesExist: () => {
         logs.checkFilesExist();

@@ -7,10 +7,11 @@ import type { DataDirectory } from "./data-directory/data-directory.ts";
 import { cleanerConfigOf } from "./log-settings.ts";
 import type { Logs } from "./logs.ts";
 import type { MetadataPublisher } from "./metadata-publisher.ts";
+import type { TotalRetention } from "../partition/total-retention.ts";
 
 /** Maximum interval between checks of `flush.ms`. With Kafka's default, it is never checked. */
 const MAINTAIN_MS_MAX = 1_000;
-/** Interval of retention and compaction while disk space is short. */
+/** Interval of the size limit, and of retention and compaction while disk space is short. */
 const URGENT_MS = 1_000;
 const FILE_CHECK_MS = 1_000;
 const WARNING_INTERVAL_MS = 3_600_000;
@@ -21,6 +22,7 @@ export interface HousekeepingOptions {
   logs: Logs;
   directory: Pick<DataDirectory, "writePostponed">;
   publisher: MetadataPublisher;
+  totalRetention: TotalRetention | undefined;
   config: () => BrokerConfig;
   /** Returns the names of the logs that are not in their ISR. */
   catchingUp(): string[];
@@ -52,6 +54,7 @@ export class Housekeeping {
       checkpointCleanedOffsets: () => logs.checkpoints.write(["cleanedOffset"]),
     });
 
+    if (options.totalRetention !== undefined) logger.info(options.totalRetention.describeUsage());
     this.#scheduleTasks(options);
   }
 
@@ -100,7 +103,7 @@ export class Housekeeping {
     );
     every(
       () => URGENT_MS,
-      () => (logs.reserve?.isNear === true ? logs.retain() : undefined),
+      () => retainUrgently(options),
     );
     every(
       () => URGENT_MS,
@@ -164,4 +167,9 @@ export class Housekeeping {
     });
     this.#timers.add(timer);
   }
+}
+
+async function retainUrgently({ totalRetention, logs }: HousekeepingOptions): Promise<void> {
+  await totalRetention?.enforce();
+  if (logs.reserve?.isNear === true) await logs.retain();
 }

@@ -3,6 +3,7 @@ import { heapLimitBytes } from "@naru/runtime/node";
 import { isCombinedNode } from "../config/combined-node.ts";
 import { hasRemoteController } from "../config/config-checks.ts";
 import type { ParsedBrokerConfig } from "../config/parse-broker-config.ts";
+import { topicPattern } from "../config/topic-pattern.ts";
 import { DiskReserve } from "../log/disk-reserve.ts";
 import { HotTail } from "../log/hot-tail.ts";
 import { ProducerLimit } from "../log/producer-limit.ts";
@@ -19,6 +20,7 @@ import type { OpenedData } from "./opened-data.ts";
 import { applyBrokerChanges, createReplication, type Replication } from "./replication.ts";
 import type { NodeSecurity } from "./security/node-security.ts";
 import { throttleOf } from "./throttles.ts";
+import { TotalRetention } from "../partition/total-retention.ts";
 import type { NodeMetrics } from "../metrics/node-metrics.ts";
 import { logClusterChanges } from "./log-cluster-changes.ts";
 import { warnOnListenerConflicts } from "./listener-conflicts.ts";
@@ -42,6 +44,7 @@ export interface LocalState {
   readonly replicas: Replicas;
   readonly publisher: MetadataPublisher;
   readonly replication: Replication;
+  readonly totalRetention: TotalRetention | undefined;
 }
 
 /** Creates and wires the components, without opening any log. */
@@ -108,7 +111,29 @@ export function createLocalState(options: LocalStateOptions): LocalState {
     logPartitionChanges(delta, metadataLogger, nodeId);
   });
 
-  return { configs, logs, replicas, publisher, replication };
+  const totalRetention = createTotalRetention(options, replicas, publisher);
+  return { configs, logs, replicas, publisher, replication, totalRetention };
+}
+
+/** Returns undefined if `naru.retention.total.bytes` sets no limit. */
+function createTotalRetention(
+  { runtime, logger, settings: { config }, data, metrics }: LocalStateOptions,
+  replicas: Replicas,
+  publisher: MetadataPublisher,
+): TotalRetention | undefined {
+  if (config.naruRetentionTotalBytes === -1) return undefined;
+
+  const retention = new TotalRetention({
+    disk: runtime.disk,
+    logger: componentLogger(logger, "log"),
+    path: data.directory.path,
+    replicas,
+    limitBytes: config.naruRetentionTotalBytes,
+    exclude: topicPattern(config.naruRetentionTotalExclude)!,
+  });
+  publisher.onPublished(() => retention.capSegments());
+  if (metrics !== undefined) metrics.storage.totalRetention = retention;
+  return retention;
 }
 
 function createLogs(

@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { StoppedLogs, type Deletion, type SetAside, type TopicSize } from "@naru/broker/tools";
-import { bytesText, parseBytes } from "@naru/lab/tools";
+import { parseBytes } from "@naru/config";
+import { bytesText } from "@naru/lab/tools";
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { keepingOwner } from "../keeping-owner.ts";

@@ -1,8 +1,8 @@
 // Flag value parsers. Each error names the flag and shows a valid value.
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { parseDuration } from "@naru/config";
-import { jsonOrders, MB, parseBytes, parseRate, type Rate } from "@naru/lab/tools";
+import { parseBytes, parseDuration } from "@naru/config";
+import { jsonOrders, MB, parseRate, type Rate } from "@naru/lab/tools";
 import { lines } from "../produce/lines.ts";
 import type { Services } from "../services.ts";
 

@@ -33,6 +33,7 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     configFromEnv: false,
     metricsPort: undefined,
     metricsHost: undefined,
+    retentionTotal: undefined,
     logFormat: "text",
     logLevel: "warn",
     ...options,

@@ -1,6 +1,6 @@
 import { resolve } from "node:path";
 import { startController, type Controller } from "@naru/broker";
-import type { ConfigEntry } from "@naru/config";
+import { ConfigError, parseBytes, wrongValue, type ConfigEntry } from "@naru/config";
 import { componentLogger } from "@naru/runtime";
 import type { Services } from "../services.ts";
 import { version } from "../version.ts";
@@ -37,9 +37,9 @@ export function printMetricsUrl(
   if (metricsUrl !== undefined) io.out(`Metrics are at ${metricsUrl}.`);
 }
 
-/** Returns the settings of --node-id, --controllers, --metrics-port and --metrics-host. */
+/** Returns the settings of --node-id, --controllers, --retention-total and the metrics flags. */
 export function clusterEntries(options: StartOptions): ConfigEntry[] {
-  const { nodeId, controllers, metricsPort, metricsHost } = options;
+  const { nodeId, controllers, metricsPort, metricsHost, retentionTotal } = options;
   const entries: ConfigEntry[] = [];
   const add = (key: string, value: string, flag: string): void =>
     void entries.push({ key, value, source: `--${flag}` });
@@ -50,7 +50,17 @@ export function clusterEntries(options: StartOptions): ConfigEntry[] {
   }
   if (metricsPort !== undefined) add("naru.metrics.port", String(metricsPort), "metrics-port");
   if (metricsHost !== undefined) add("naru.metrics.host", metricsHost, "metrics-host");
+  if (retentionTotal !== undefined)
+    add("naru.retention.total.bytes", String(retentionBytesOf(retentionTotal)), "retention-total");
   return entries;
+}
+
+function retentionBytesOf(value: string): number {
+  const bytes = value === "-1" ? -1 : parseBytes(value);
+  if (bytes !== undefined) return Math.floor(bytes);
+
+  const rule = "a size such as 500MB or 20GB";
+  throw new ConfigError([wrongValue({ key: "--retention-total", value, rule })]);
 }
 
 /** Runs `start --role controller`: a dedicated controller, until a stop signal arrives. */

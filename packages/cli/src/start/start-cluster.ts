@@ -62,9 +62,14 @@ export async function startCluster(
     controllers.push(begin("controller", first + 1, ["--role", "controller", "--node-id", "100"]));
     if (!(await controllers[0]!.node.hasStarted)) return 1;
   }
-  const at = ["--controllers", options.controllers ?? `localhost:${first + 1}`];
+  const flags = brokerWords(options, first + 1);
   const members = Array.from({ length: brokers }, (_, index) =>
-    begin(`broker-${index + 1}`, first + 2 * index, [...at, "--node-id", String(index + 1)], index),
+    begin(
+      `broker-${index + 1}`,
+      first + 2 * index,
+      [...flags, "--node-id", String(index + 1)],
+      index,
+    ),
   );
   const started = await startedOf(members, services, io);
   const isUp = started.length > 0;
@@ -82,6 +87,15 @@ export async function startCluster(
   await Promise.all(members.map(({ node }) => node.stop()));
   await Promise.all(controllers.map(({ node }) => node.stop()));
   return isUp ? 0 : 1;
+}
+
+/** Returns the arguments that only the brokers get. */
+function brokerWords(
+  { controllers, retentionTotal }: StartOptions,
+  controllerPort: number,
+): string[] {
+  const limit = retentionTotal === undefined ? [] : [`--retention-total=${retentionTotal}`];
+  return ["--controllers", controllers ?? `localhost:${controllerPort}`, ...limit];
 }
 
 async function readSettings(

@@ -19,6 +19,16 @@ export const startDeclaration = {
       doc: "Data directory, created if missing. Default: the log.dirs property, or ./naru-data.",
     },
     {
+      name: "retention-total",
+      kind: "text",
+      value: "SIZE",
+      doc:
+        "Delete a broker's oldest records above this total size, such as 20GB. Counts only " +
+        "partitions with one replica and cleanup.policy=delete. Internal topics, topics with " +
+        "retention.ms=-1, and changelog, retry and dead-letter topics (naru.retention.total.exclude) " +
+        "are neither counted nor deleted. Default: the naru.retention.total.bytes property, or no limit.",
+    },
+    {
       name: "port",
       kind: "integer",
       value: "N",

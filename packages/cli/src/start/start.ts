@@ -48,6 +48,7 @@ const conflictingFlags = [
   ["--brokers", "--node-id"],
   ["--role", "--controllers"],
   ["--role", "--console"],
+  ["--role", "--retention-total"],
   ["--role", "--schema-registry"],
 ] as const;
 
@@ -208,6 +209,7 @@ function checkFlags(options: StartOptions): string | undefined {
     "--brokers": options.brokers !== undefined,
     "--voters": options.voters !== undefined,
     "--role": options.role !== undefined,
+    "--retention-total": options.retentionTotal !== undefined,
     "--node-id": options.nodeId !== undefined,
     "--controllers": options.controllers !== undefined,
   };

@@ -133,6 +133,26 @@ export const naruConfigs = {
       "the cluster metadata. If unset, it is a tenth of the volume, up to 64 MiB, or between 8 and " +
       "256 MiB on a combined node. 0 disables the reserve.",
   },
+  "naru.retention.total.bytes": {
+    type: "long",
+    default: "-1",
+    importance: "high",
+    state: "has-effect",
+    doc:
+      "Maximum total size of the partitions with one replica and cleanup.policy=delete. Above it, " +
+      "their oldest segments are deleted. Internal topics, topics with retention.ms=-1 and topics " +
+      "that match naru.retention.total.exclude are neither counted nor deleted, so the data " +
+      "directory can be larger. Must be at least 33554432 (32 MiB), or -1 for no limit.",
+  },
+  "naru.retention.total.exclude": {
+    type: "string",
+    default: ".*(changelog|repartition|retry|retries|dlt|dlq|dead.?letter).*",
+    importance: "medium",
+    state: "has-effect",
+    doc:
+      "Regular expression for the topics that are exempt from naru.retention.total.bytes. It must " +
+      "match the whole name, and ignores case. A value replaces the default.",
+  },
   "naru.saved.records.max.bytes": {
     type: "long",
     default: "1073741824",

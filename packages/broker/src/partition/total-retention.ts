@@ -1,0 +1,157 @@
+import type { Disk, Logger } from "@naru/runtime";
+import { diskSpace } from "../log/disk-space.ts";
+import type { TrimmableSegment } from "../log/log-trimmer.ts";
+import type { Log } from "../log/log.ts";
+import { isInternalTopic } from "../metadata/internal-topics.ts";
+import type { Partition } from "./partition.ts";
+import type { Replicas } from "./replicas.ts";
+
+/** Only whole segments are deleted, so a segment must be a small part of its log. */
+const SEGMENTS_PER_LOG = 16;
+/** A smaller segment would take little more space than the blocks of its index files. */
+const ROLL_BYTES_MIN = 65_536;
+const REASON = "the broker exceeds naru.retention.total.bytes";
+
+export interface TotalRetentionOptions {
+  readonly disk: Disk;
+  readonly logger: Logger;
+  /** The data directory. */
+  readonly path: string;
+  readonly replicas: Replicas;
+  /** `naru.retention.total.bytes` */
+  readonly limitBytes: number;
+  /** `naru.retention.total.exclude` */
+  readonly exclude: RegExp;
+}
+
+interface LimitedLog {
+  readonly log: Log;
+  /** The segments below the last stable offset, oldest first. */
+  readonly deletable: TrimmableSegment[];
+  readonly countedBytes: number;
+  readonly rollBytes: number;
+}
+
+/** Limits the total size of the partitions that have one replica and `cleanup.policy=delete`. */
+export class TotalRetention {
+  readonly limitBytes: number;
+  deletedSegmentCount = 0;
+  deletedBytes = 0;
+  readonly #options: TotalRetentionOptions;
+
+  constructor(options: TotalRetentionOptions) {
+    this.#options = options;
+    this.limitBytes = options.limitBytes;
+  }
+
+  /** Returns the bytes that count toward the limit, and the rest of the disk's use. */
+  usage(): { countedBytes: number; exemptBytes: number; otherBytes: number | undefined } {
+    const { replicas, disk, path } = this.#options;
+    const countedBytes = countedBytesOf(this.#limitedLogs());
+    const logBytes = sizeOf(Array.from(replicas.all(), ({ log }) => log));
+    const space = diskSpace(disk, path);
+
+    return {
+      countedBytes,
+      exemptBytes: logBytes - countedBytes,
+      otherBytes: space && Math.max(0, space.totalBytes - space.usableBytes - logBytes),
+    };
+  }
+
+  describeUsage(): string {
+    const { countedBytes, exemptBytes, otherBytes } = this.usage();
+    const other = otherBytes === undefined ? "" : `, or ${otherBytes} other bytes on the volume`;
+    return (
+      `${countedBytes} bytes count toward naru.retention.total.bytes=${this.limitBytes}. ` +
+      `The limit does not count ${exemptBytes} bytes of exempt records${other}.`
+    );
+  }
+
+  /** Sets the segment size of each log. Call it after every change of the metadata. */
+  capSegments(): void {
+    for (const partition of this.#options.replicas.all()) {
+      const bytes = this.#appliesTo(partition) ? this.limitBytes / SEGMENTS_PER_LOG : Infinity;
+      partition.log.trimmer.capSegments(bytes);
+    }
+  }
+
+  /** Rolls large active segments, and deletes the oldest segments above the limit. */
+  async enforce(): Promise<void> {
+    const logs = this.#limitedLogs();
+    for (const { log, rollBytes } of logs) if (log.trimmer.activeBytes >= rollBytes) log.roll();
+
+    // No await precedes the deletions, so no partition can have become exempt.
+    const startOffsets = takeOldest(logs, countedBytesOf(logs) - this.limitBytes);
+    const deletions = Array.from(startOffsets, ([log, offset]) =>
+      log.trimmer.deleteBelow(offset, REASON),
+    );
+    const deleted = (await Promise.all(deletions)).flat();
+
+    if (deleted.length > 0 && this.deletedSegmentCount === 0) {
+      this.#options.logger.warn(
+        "The size limit was reached, and the oldest segments were deleted. " +
+          `Each deletion is logged at the info level. ${this.describeUsage()}`,
+      );
+    }
+    this.deletedSegmentCount += deleted.length;
+    this.deletedBytes += sizeOf(deleted);
+  }
+
+  #appliesTo({ topic, replicas, isLeader, log }: Partition): boolean {
+    const { cleanupDelete, cleanupCompact, retentionMs } = log.config;
+    if (!cleanupDelete || cleanupCompact || retentionMs < 0) return false;
+
+    return (
+      isLeader &&
+      replicas.length === 1 &&
+      !isInternalTopic(topic) &&
+      !this.#options.exclude.test(topic)
+    );
+  }
+
+  #limitedLogs(): LimitedLog[] {
+    const partitions = [...this.#options.replicas.all()].filter(
+      (each) => this.#appliesTo(each) && !each.log.isClosed && !each.log.isTruncating,
+    );
+    const shareBytes = this.limitBytes / partitions.length;
+
+    return partitions.map(({ log }) => {
+      const deletable = log.trimmer.segmentsBelow(log.lastStableOffset);
+      const stableBytes = sizeOf(deletable);
+      const rollBytes = Math.max(
+        Math.max(stableBytes, shareBytes) / SEGMENTS_PER_LOG,
+        ROLL_BYTES_MIN,
+      );
+      // A log grows without bound behind an open transaction, which must not empty the other logs.
+      const countedBytes = Math.min(log.sizeBytes, stableBytes + rollBytes);
+      return { log, deletable, countedBytes, rollBytes };
+    });
+  }
+}
+
+/**
+ * Takes the least recently written segments, and returns the new log start offsets. Ordering by
+ * record timestamps would delete a backfill as soon as it is written.
+ */
+function takeOldest(logs: readonly LimitedLog[], bytes: number): Map<Log, number> {
+  const startOffsets = new Map<Log, number>();
+  const oldestMs = ({ deletable }: LimitedLog): number => deletable[0]?.modifiedMs() ?? Infinity;
+
+  for (let takenBytes = 0; takenBytes < bytes;) {
+    const oldest = logs.reduce((a, b) => (oldestMs(b) < oldestMs(a) ? b : a));
+    const segment = oldest.deletable.shift();
+    if (segment === undefined) break;
+
+    startOffsets.set(oldest.log, segment.endOffset);
+    takenBytes += segment.sizeBytes;
+  }
+  return startOffsets;
+}
+
+function countedBytesOf(logs: readonly LimitedLog[]): number {
+  return Math.floor(logs.reduce((sum, { countedBytes }) => sum + countedBytes, 0));
+}
+
+function sizeOf(items: readonly { readonly sizeBytes: number }[]): number {
+  return items.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+}
