@@ -101,3 +101,25 @@ test("acks=0 sends that a full socket has blocked are retried in order", slow, (
     assert.deepEqual(written.slice(-blocked.length), blocked);
   }),
 );
+
+test("single acks=0 messages share a request only while none overtakes another", () =>
+  inWorld(async (world) => {
+    const { producer, send } = await start(world, 2_000);
+    const order = (value: string) =>
+      producer.send({ topic: "orders", acks: 0, messages: [{ value, partition: 0 }] });
+    await Promise.all([send(["fits"]), order("a")]);
+    let requestCount = 0;
+    producer.on(producer.events.REQUEST, () => (requestCount += 1));
+
+    await Promise.all([
+      order("b"),
+      send(["fits"]),
+      order("c"),
+      order("d"),
+      send(["x".repeat(3_000)]),
+    ]);
+    assert.equal(requestCount, 3);
+
+    await world.clock.after(1_000);
+    assert.equal((await world.cluster.values("orders")).join(""), "abcd");
+  }));

@@ -26,6 +26,8 @@ export interface WriteSettings {
   readonly compression: CompressionType;
   /** Used in place of the built-in codec. */
   readonly compress?: ((records: Uint8Array) => Promise<Uint8Array>) | undefined;
+  /** Whether the writes to a leader stay in one request, even above `max.request.size`. */
+  readonly isOneRequest?: boolean;
 }
 
 /** A serialized record that has not been appended to a batch yet. */

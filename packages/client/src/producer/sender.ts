@@ -15,6 +15,7 @@ import type { IdentitySource } from "./producer-identity.ts";
 import type { ProducerCounts } from "./producer-metrics.ts";
 import type { ProducerSettings } from "./producer-options.ts";
 import type { RecordAccumulator } from "./record-accumulator.ts";
+import { hasWriteWithoutAcks, oldestWrites } from "./writes-without-acks.ts";
 
 export interface SenderOptions {
   readonly cluster: Cluster;
@@ -296,12 +297,10 @@ export class Sender {
         : this.#inFlightTo(leaderId) >= maxInFlightRequestsPerConnection;
       if (isAtLimit) break;
 
-      // A rejected acks=0 write closes the connection, so it must not overtake an earlier write.
-      if (isWithoutAcks) ready.sort((one, other) => one.batches[0]!.id - other.batches[0]!.id);
-
+      const next = isWithoutAcks ? oldestWrites(ready) : ready;
       const mayGrow = grownBatchSize > 0 && ready.some(({ batches }) => batches.length > 1);
       const budgetBytes = mayGrow ? this.#budgetOf(connection).forBacklog(nowMs) : 0;
-      void this.#send(leaderId, connection, this.#drain(ready, identity, budgetBytes));
+      void this.#send(leaderId, connection, this.#drain(next, identity, budgetBytes));
 
       ready = ready.filter(
         (queue) =>
@@ -369,8 +368,8 @@ export class Sender {
 
       accumulator.grow(queue, Math.min(budgetBytes, settings.maxRequestSize) - bytes);
       bytes += accumulator.requestBytes(first);
-      // The rest of an acks=0 send would be lost behind a rejected request.
-      if (batches.length > 0 && bytes > settings.maxRequestSize && !first.isWriteWithoutAcks) break;
+      const isFull = batches.length > 0 && bytes > settings.maxRequestSize;
+      if (isFull && first.writeSettings?.isOneRequest !== true) break;
 
       first.closedBy ??= this.#closingReason();
       if (first.attempts === 0 && !first.isSplitBatch) this.#options.onFirstSend(first);
@@ -462,10 +461,6 @@ export class Sender {
     this.#timerAtMs = atMs;
     this.#timer = this.#clock.schedule(atMs - this.#clock.monotonicMs(), () => this.wake());
   }
-}
-
-function hasWriteWithoutAcks({ batches }: PartitionQueue): boolean {
-  return batches[0]!.writeSettings !== undefined && batches.some((each) => each.isWriteWithoutAcks);
 }
 
 function sizeOf(batches: readonly ProducerBatch[]): number {

@@ -59,7 +59,12 @@ export class MessageSender {
   }
 
   send(topics: readonly TopicMessages[], options: ProducerBatch): Promise<RecordMetadata[]> {
-    const writeSettings = this.#writeSettings.of(options);
+    const shared = this.#writeSettings.of(options);
+    // A rejected acks=0 request closes the connection, which would lose the rest of a split send.
+    const isOneRequest =
+      shared.acks === 0 && (topics.length > 1 || topics[0]?.messages.length !== 1);
+    const writeSettings = isOneRequest ? { ...shared, isOneRequest } : shared;
+
     return new Promise((resolve, reject) => {
       const outcome = new SendOutcome((error, results) => {
         if (error === undefined) resolve(writeSettings.acks === 0 ? [] : results);

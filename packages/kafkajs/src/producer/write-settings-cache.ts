@@ -32,9 +32,8 @@ export class WriteSettingsCache {
     check(compression, `Invalid compression ${type}, expected one of CompressionTypes`);
     const compress =
       codec && (async (records: Uint8Array) => codec().compress({ buffer: asBuffer(records) }));
-    const settings = { acks, timeoutMs, compression, codec, compress } as const;
-    // As in KafkaJS, each acks=0 send has its own requests.
-    if (acks !== 0 && this.#kept.unshift(settings) > KEPT_COUNT_MAX) this.#kept.pop();
-    return settings;
+    if (this.#kept.unshift({ acks, timeoutMs, compression, codec, compress }) > KEPT_COUNT_MAX)
+      this.#kept.pop();
+    return this.#kept[0]!;
   }
 }
