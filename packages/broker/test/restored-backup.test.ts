@@ -1,27 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Disk } from "@naru/runtime";
 import { replaceFile, writeOffsetCheckpoint } from "../src/log/checkpoint-file.ts";
-import { parentOf } from "../src/log/file-names.ts";
 import { markerName } from "../src/log/journal/journal-marker.ts";
+import { backUp, extract } from "./backup.fixture.ts";
 import { orders } from "./crash-workload.ts";
 import { afterKill, fillSegments, inWorld, valuesOf } from "./world.ts";
-
-type Backup = { path: string; content: Uint8Array }[];
-
-function backUp(disk: Disk, directory: string): Backup {
-  return disk.list(directory).flatMap(({ name, kind, bytes }) => {
-    const path = `${directory}/${name}`;
-    return kind === "folder" ? backUp(disk, path) : { path, content: disk.readWhole(path, bytes) };
-  });
-}
-
-async function extract(disk: Disk, backup: Backup): Promise<void> {
-  for (const { path, content } of backup) {
-    disk.makeFolder(parentOf(path));
-    await replaceFile(disk, path, content);
-  }
-}
 
 for (const history of ["newer segments", "a recreated topic", "a crashed broker"]) {
   test(`a backup that was extracted over ${history} is rejected`, () =>

@@ -132,6 +132,8 @@ export type DiskErrorCode =
   | "EACCES"
   | "EROFS"
   | "EMFILE"
+  /** A rename would cross file systems, or the layers of overlayfs. */
+  | "EXDEV"
   | "LOCKED"
   | "TOO_LARGE"
   /** The file was closed before this call. */

@@ -1,14 +1,18 @@
-import { isDiskError, renameWhenFree } from "@naru/runtime";
+import { isDiskError } from "@naru/runtime";
 import type { Disk, Runtime, Timer } from "@naru/runtime";
 
 import { deferIfInUse } from "./defer-if-in-use.ts";
 import { deletedDirectoryName, parentOf } from "./file-names.ts";
 import type { LogCore } from "./log-core.ts";
+import { removeLogDirectory, tryRenameDirectory } from "./move-log-directory.ts";
 import type { Segment } from "./segment.ts";
 
 const RANDOM_ID_BYTES = 16;
 
-/** Renames the directory of a log to `*-delete`, and returns the new path. This does not sync. */
+/**
+ * Renames the directory of a log to `*-delete`, and returns the new path. If it cannot be renamed,
+ * its files are removed now, and the new directory is empty. This does not sync the parent.
+ */
 export async function markDirectoryDeleted(
   { disk, random }: Runtime,
   directory: string,
@@ -17,7 +21,10 @@ export async function markDirectoryDeleted(
   const uniqueId = Buffer.from(random.bytes(new Uint8Array(RANDOM_ID_BYTES))).toString("hex");
   const parent = parentOf(directory);
   const renamed = `${parent}/${deletedDirectoryName(topic, partition, uniqueId)}`;
-  await renameWhenFree(disk, directory, renamed);
+  if (await tryRenameDirectory(disk, directory, renamed)) return renamed;
+
+  await removeLogDirectory(disk, directory);
+  disk.makeFolder(renamed);
   return renamed;
 }
 

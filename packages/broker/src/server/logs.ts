@@ -1,4 +1,4 @@
-import { advise, isDiskError, renameWhenFree } from "@naru/runtime";
+import { advise, isDiskError } from "@naru/runtime";
 import type { Logger, Runtime, Timer, Workers } from "@naru/runtime";
 import type { DiskReserve } from "../log/disk-reserve.ts";
 import type { SegmentRest } from "../log/find-intact-batch.ts";
@@ -9,6 +9,7 @@ import { replayJournal } from "../log/journal/replay-journal.ts";
 import type { LogConfig } from "../log/log-config.ts";
 import { CorruptLogError, Log, type LogOptions } from "../log/log.ts";
 import { FileLimits } from "../log/file-limits.ts";
+import { moveLogDirectory } from "../log/move-log-directory.ts";
 import type { ProducerLimit } from "../log/producer-limit.ts";
 import { sharedSync } from "../log/shared-sync.ts";
 import { SyncQueue } from "../log/sync-queue.ts";
@@ -183,7 +184,7 @@ export class Logs {
         logger.info(`${found.path}: ${reason} and no records. The directory was removed.`);
       } else {
         const path = directory.strayPath(found);
-        await renameWhenFree(disk, found.path, path);
+        await moveLogDirectory(disk, found.path, path);
         logger.warn(
           `${found.path}: ${reason}. The directory was renamed to ${path} and will not be loaded.`,
         );

@@ -14,6 +14,7 @@ const codes = new Map<string, DiskErrorCode>([
   ["EROFS", "EROFS"],
   ["EMFILE", "EMFILE"],
   ["ENFILE", "EMFILE"],
+  ["EXDEV", "EXDEV"],
 ]);
 
 const hints = new Map<DiskErrorCode, string>([
