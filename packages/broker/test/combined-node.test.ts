@@ -139,6 +139,18 @@ scenario("nodes with the same ID create no cluster", async (nodes) => {
   assert.match(nodes.warnings.at(-1)!, /2 at n2:9093, 2 at n3:9093, expected distinct IDs/);
 });
 
+scenario("an emptied node removes its clean shutdown marker before it formats", async (nodes) => {
+  const { disk } = nodes.machine(1);
+  disk.makeFolder("/data");
+  disk.open("/data/.kafka_cleanshutdown", { mode: "new" }).close();
+
+  for (const id of [1, 2, 3]) void nodes.start(id);
+  await nodes.wait();
+
+  assert.deepEqual(await nodes.voterIds(1), [1]);
+  assert.equal(disk.stat("/data/.kafka_cleanshutdown"), undefined);
+});
+
 scenario(
   "a formatted directory without metadata waits for its peers, and keeps its cluster ID and features",
   async (nodes) => {

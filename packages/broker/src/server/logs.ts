@@ -147,6 +147,7 @@ export class Logs {
       logger,
       directory: directory.path,
       logs: directory.partitions().filter(({ kind }) => kind === "log"),
+      recoveryPointOf: ({ name }) => this.checkpoints.offsetOf("recoveryPoint", name) ?? 0,
       raiseRecoveryPoints: (endOffsets) => this.checkpoints.raiseRecoveryPoints(endOffsets),
     });
   }

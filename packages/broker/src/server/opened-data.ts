@@ -9,11 +9,10 @@ import { UncleanElections } from "../metadata/elections.ts";
 import { featuresOfNewControllers } from "../metadata/feature-levels.ts";
 import { openControllerListener, type ControllerListener } from "./controller-listener.ts";
 import { readBootstrapRecords } from "./data-directory/bootstrap-checkpoint.ts";
-import { checkMetadataHistory } from "./data-directory/check-metadata-history.ts";
-import { checkSingleHistory } from "./data-directory/check-single-history.ts";
 import { recordSettings } from "./data-directory/controller-settings-file.ts";
 import { DataDirectory } from "./data-directory/data-directory.ts";
 import type { VoterEndpoint } from "./data-directory/format-directory.ts";
+import { reconcileHistory } from "./data-directory/reconcile-history.ts";
 import { logPartitionChanges } from "./log-partition-changes.ts";
 import { MetadataLog } from "./metadata-log/metadata-log.ts";
 import { metadataLogConfigOf } from "./metadata-log/metadata-snapshots.ts";
@@ -161,8 +160,7 @@ function openDirectory(
       if (meta === undefined) return;
       checkClusterId(config, { owner: path, clusterId: meta.clusterId });
       checkOwnsMetadata(runtime.disk, path, { ...meta, isBroker });
-      await checkMetadataHistory(runtime.disk, path);
-      checkSingleHistory(runtime.disk, path);
+      await reconcileHistory({ runtime, logger, path, nodeId: config.nodeId });
     },
   });
 }

@@ -110,13 +110,9 @@ export function sealFrame(frame: Uint8Array, id: { journalId: number; sequence: 
   seal(frame, id);
 }
 
-/** Returns the entries that are not obsolete. The file is a ring, so every block is examined. */
+/** Returns the entries that are not obsolete. */
 export function readEntries(file: Buffer, header: JournalHeader): JournalContent {
-  const frames = new Map<number, Buffer>();
-  for (let at = BLOCK_BYTES; at + HEAD_BYTES <= file.length; at += BLOCK_BYTES) {
-    const frame = frameAt(file.subarray(at), header);
-    if (frame !== undefined) frames.set(int64At(frame, 16), frame);
-  }
+  const frames = readFrames(file, header);
   const entries: Entry[] = [];
   for (let sequence = header.firstSequence; frames.size > 0; sequence += 1) {
     const frame = frames.get(sequence);
@@ -125,6 +121,24 @@ export function readEntries(file: Buffer, header: JournalHeader): JournalContent
   }
   const isCutShort = file.length < BLOCK_BYTES || file.length < file.readInt32BE(HEAD_BYTES);
   return { entries, hasGap: isCutShort };
+}
+
+/** Returns the entries of all intact frames, including obsolete ones, oldest first. */
+export function readAllEntries(file: Buffer, header: JournalHeader): Entry[] {
+  const frames = readFrames(file, { ...header, firstSequence: 0 });
+  const entries: Entry[] = [];
+  for (const [, frame] of [...frames].toSorted(([a], [b]) => a - b)) takeEntries(frame, entries);
+  return entries.filter(({ generation }) => generation !== CANCELLED_GENERATION);
+}
+
+/** Returns the frames by sequence number. The file is a ring, so every block is examined. */
+function readFrames(file: Buffer, header: JournalHeader): Map<number, Buffer> {
+  const frames = new Map<number, Buffer>();
+  for (let at = BLOCK_BYTES; at + HEAD_BYTES <= file.length; at += BLOCK_BYTES) {
+    const frame = frameAt(file.subarray(at), header);
+    if (frame !== undefined) frames.set(int64At(frame, 16), frame);
+  }
+  return frames;
 }
 
 function frameAt(rest: Buffer, { journalId, firstSequence }: JournalHeader): Buffer | undefined {

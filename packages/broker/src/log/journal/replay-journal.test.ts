@@ -39,6 +39,7 @@ async function replay(disk: SimulatedDisk) {
     logger: { ...silentLogger, info: add, warn: add },
     directory: "/data",
     logs: [{ path: LOG }],
+    recoveryPointOf: () => 0,
     raiseRecoveryPoints: async (endOffsets) => void raised.push([...endOffsets.values()]),
   });
   const names = [...disk.list("/data"), ...disk.list(LOG)].map(({ name }) => name);

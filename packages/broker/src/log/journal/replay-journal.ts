@@ -20,12 +20,15 @@ import { CorruptLogError } from "../corrupt-log-error.ts";
 import { LOG_SUFFIX, offsetFileName, parentOf } from "../file-names.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { LogStartMarker } from "../log-start-marker.ts";
+import { segmentsIn } from "../segment-files.ts";
+import { findBatch } from "../segment-scan.ts";
 import { withFile } from "../with-file.ts";
 import {
   JOURNAL_FILE,
   JOURNAL_VERSION,
   decodeHeader,
   encodeHeader,
+  readAllEntries,
   readEntries,
   type Entry,
   type JournalContent,
@@ -37,19 +40,27 @@ import { markerName, parseMarkerName, type JournalMarker } from "./journal-marke
 const LOST_FILE = `${JOURNAL_FILE}.lost`;
 /** Concurrent syncs are faster, because the file system commits them together. */
 const CONCURRENCY = 16;
+const DAMAGED = "some entries could not be replayed, because the journal or a segment is damaged.";
 
-export interface ReplayOptions<Log extends { readonly path: string }> {
+interface JournalPlace<Log = { readonly path: string }> {
   readonly runtime: Pick<Runtime, "clock" | "disk">;
   readonly logger: Logger;
   /** The data directory. */
   readonly directory: string;
   /** The directories of its logs. */
   readonly logs: readonly Log[];
+}
+
+export interface ReplayOptions<Log extends { readonly path: string }> extends JournalPlace<Log> {
+  recoveryPointOf(log: Log): number;
   /** Records that these logs were durable up to these offsets. */
   raiseRecoveryPoints(endOffsets: ReadonlyMap<Log, number>): Promise<void>;
 }
 
-type FoundJournal = JournalContent & { readonly header: JournalHeader | undefined };
+type FoundJournal = JournalContent & {
+  readonly header: JournalHeader | undefined;
+  readonly bytes: Buffer;
+};
 
 export async function replayJournal<Log extends { readonly path: string }>(
   options: ReplayOptions<Log>,
@@ -58,19 +69,27 @@ export async function replayJournal<Log extends { readonly path: string }>(
   const { disk } = runtime;
   const path = `${directory}/${JOURNAL_FILE}`;
   const { header, entries, hasGap } = await readJournal(disk, path);
-  const marked = logs.flatMap((log) => markersIn(disk, log.path).map((each) => ({ log, ...each })));
+  const marked = markersOf(disk, logs);
   const own = marked.filter(({ journalId }) => journalId === header?.journalId);
   // Without a marker, no log relied on the journal. Its creation may have been interrupted.
   const isLost = (hasGap && own.length > 0) || own.length < marked.length;
   if (isLost) await recordLoss(disk, directory);
 
   const byKey = groupBy(entries, ({ key }) => key);
+  const markersByKey = groupBy(own, ({ key }) => key);
+  const staleKeys = new Set(byKey.keys());
   const endOffsets = new Map<Log, number>();
   let restoredBytes = 0;
   let isIncomplete = isLost;
   await forEachConcurrently(own, CONCURRENCY, async ({ log, key, generation }) => {
+    // A copy in several passes leaves the markers of earlier generations.
+    if (markersByKey.get(key)!.some((other) => other.generation > generation)) return;
+
     const current = byKey.get(key)?.filter((entry) => entry.generation === generation) ?? [];
+    if (await wasReplaced(disk, log.path, current, options.recoveryPointOf(log))) return;
+    staleKeys.delete(key);
     if (current.length === 0) return;
+
     endOffsets.set(log, current.at(-1)!.endOffset);
     const result = await replayLog(disk, log.path, current);
     restoredBytes += result.restoredBytes;
@@ -79,17 +98,46 @@ export async function replayJournal<Log extends { readonly path: string }>(
   if (endOffsets.size > 0) await options.raiseRecoveryPoints(endOffsets);
   if (restoredBytes > 0) logger.info(`${path}: restored ${restoredBytes} bytes to the logs.`);
 
-  for (const { key } of own) byKey.delete(key);
-  const isKept = isIncomplete || byKey.size > 0;
+  const isKept = isIncomplete || staleKeys.size > 0;
   if (!isKept && header !== undefined) await empty(disk, path, header);
-  await forEachConcurrently(marked, CONCURRENCY, async ({ log, ...marker }) => {
-    await disk.unlink(`${log.path}/${markerName(marker)}`);
-    await disk.syncFolder(log.path);
-  });
+  await removeMarkers(disk, marked);
   if (disk.stat(path) === undefined) return;
-  if (isKept) await keep(options, { isStale: !isIncomplete, staleCount: byKey.size });
+  if (isIncomplete) await keep(options, "damaged", DAMAGED);
+  else if (isKept) await keep(options, "stale", describeStale(staleKeys.size));
   else await disk.unlink(path);
   await disk.syncFolder(directory);
+}
+
+/** Renames a journal that precedes a clean shutdown, without replaying it. */
+export async function setJournalAside(place: JournalPlace): Promise<void> {
+  const { disk } = place.runtime;
+
+  await removeMarkers(disk, markersOf(disk, place.logs));
+  await keep(
+    place,
+    "stale",
+    "its entries precede the last clean shutdown, as after a copy in several passes.",
+  );
+  await disk.syncFolder(place.directory);
+}
+
+/** Returns the last entry that was written for each key, even if it is obsolete. */
+export async function readLastEntries(
+  disk: Disk,
+  directory: string,
+): Promise<{ journalId: number | undefined; lastEntries: Map<number, Entry> }> {
+  const { header, bytes } = await readJournal(disk, `${directory}/${JOURNAL_FILE}`);
+  const entries = header === undefined ? [] : readAllEntries(bytes, header);
+  return {
+    journalId: header?.journalId,
+    lastEntries: new Map(entries.map((entry) => [entry.key, entry])),
+  };
+}
+
+/** Returns whether a segment has the bytes of an entry. */
+export function hasEntry(file: DiskFile, { bytes, position }: Entry): boolean {
+  const found = Buffer.allocUnsafe(bytes.length);
+  return file.readAt(found, position) === bytes.length && found.equals(bytes);
 }
 
 /** Returns the end offset of a log's last entry in the journal, or 0. Writes nothing. */
@@ -125,8 +173,8 @@ async function readJournal(disk: Disk, path: string): Promise<FoundJournal> {
   const bytes = Buffer.allocUnsafeSlow(disk.stat(path)?.bytes ?? 0);
   if (bytes.length > 0) await withFile(disk, path, (file) => file.readCold(bytes, 0));
   const header = decodeHeader(bytes);
-  if (header === undefined) return { header, entries: [], hasGap: false };
-  if (header.version === JOURNAL_VERSION) return { header, ...readEntries(bytes, header) };
+  if (header === undefined) return { header, bytes, entries: [], hasGap: false };
+  if (header.version === JOURNAL_VERSION) return { header, bytes, ...readEntries(bytes, header) };
   throw new CorruptLogError(
     `${path}: the journal has format version ${header.version}, and this version of Naru reads only version ${JOURNAL_VERSION}.`,
     { path, hint: "Start the newer version of Naru on this directory, and stop it cleanly." },
@@ -135,6 +183,53 @@ async function readJournal(disk: Disk, path: string): Promise<FoundJournal> {
 
 function markersIn(disk: Disk, path: string): JournalMarker[] {
   return disk.list(path).flatMap(({ name }) => parseMarkerName(name) ?? []);
+}
+
+function markersOf<Log extends { readonly path: string }>(
+  disk: Disk,
+  logs: readonly Log[],
+): (JournalMarker & { log: Log })[] {
+  return logs.flatMap((log) => markersIn(disk, log.path).map((each) => ({ log, ...each })));
+}
+
+function removeMarkers(disk: Disk, marked: ReturnType<typeof markersOf>): Promise<void> {
+  return forEachConcurrently(marked, CONCURRENCY, async ({ log, ...marker }) => {
+    await disk.unlink(`${log.path}/${markerName(marker)}`);
+    await disk.syncFolder(log.path);
+  });
+}
+
+/**
+ * Returns whether a log's entries were written for other files. A crash does not change the bytes
+ * below the recovery point. If those differ from an entry, a later copy has replaced the segment
+ * with a compacted one, or with one of a recreated topic.
+ */
+async function wasReplaced(
+  disk: Disk,
+  directory: string,
+  entries: readonly Entry[],
+  recoveryPoint: number,
+): Promise<boolean> {
+  if (entries.length === 0 || recoveryPoint === 0) return false;
+
+  const bySegment = groupBy(entries, ({ baseOffset }) => baseOffset);
+  const segments = segmentsIn(disk, directory);
+  for (const [index, { path, baseOffset }] of segments.entries()) {
+    if (!bySegment.has(baseOffset)) continue;
+
+    const isReplaced = await withFile(disk, path, (file) => {
+      const missing = bySegment.get(baseOffset)!.find((entry) => !hasEntry(file, entry));
+      if (missing === undefined) return false;
+      if (entries.at(-1)!.endOffset <= recoveryPoint && index < segments.length - 1) return true;
+      if (missing.position >= file.bytes) return false;
+
+      const lastSynced = findBatch(file, { from: 0, to: file.bytes }, recoveryPoint - 1);
+      if (lastSynced?.lastOffset !== recoveryPoint - 1) return false;
+      return lastSynced.position + lastSynced.bytes === file.bytes;
+    });
+    if (isReplaced) return true;
+  }
+  return false;
 }
 
 /** Replays one log's entries. Skips an entry if its segment is missing earlier synced bytes. */
@@ -166,9 +261,9 @@ async function replayLog(
  * Writes an entry even if its bytes are readable: after a failed sync, they may be only in the page
  * cache. Returns the size of the entry if the file lacked it, and otherwise 0.
  */
-function restore(file: DiskFile, { bytes, position }: Entry): number {
-  const found = Buffer.allocUnsafe(bytes.length);
-  const wasReadable = file.readAt(found, position) === bytes.length && found.equals(bytes);
+function restore(file: DiskFile, entry: Entry): number {
+  const { bytes, position } = entry;
+  const wasReadable = hasEntry(file, entry);
   if (file.bytes < position + bytes.length) file.truncate(position + bytes.length);
   file.writeAt(bytes, position);
   return wasReadable ? 0 : bytes.length;
@@ -182,15 +277,19 @@ async function empty(disk: Disk, path: string, header: JournalHeader): Promise<v
 }
 
 async function keep(
-  { runtime, logger, directory }: Pick<ReplayOptions<never>, "runtime" | "logger" | "directory">,
-  { isStale, staleCount }: { isStale: boolean; staleCount: number },
+  { runtime, logger, directory }: JournalPlace,
+  suffix: "stale" | "damaged",
+  cause: string,
 ): Promise<void> {
   const path = `${directory}/${JOURNAL_FILE}`;
-  const kept = `${path}.${runtime.clock.nowMs()}.${isStale ? "stale" : "damaged"}`;
+  const kept = `${path}.${runtime.clock.nowMs()}.${suffix}`;
   await renameWhenFree(runtime.disk, path, kept);
-  const cause = isStale
-    ? `the entries for ${staleCount} log(s) are stale, and were not replayed. Apache Kafka or an ` +
-      "older version of Naru has opened these logs since, or their directories were removed."
-    : "some entries could not be replayed, because the journal or a segment is damaged.";
   logger.warn(`${path}: ${cause} The journal was renamed to ${kept}, and can be deleted.`);
+}
+
+function describeStale(logCount: number): string {
+  return (
+    `the entries for ${logCount} log(s) are stale, and were not replayed. Apache Kafka or an older ` +
+    "version of Naru has opened these logs since, or their files were removed or replaced."
+  );
 }

@@ -1,4 +1,4 @@
-import { isDiskError, type DiskLock, type Runtime } from "@naru/runtime";
+import { isDiskError, type DiskLock } from "@naru/runtime";
 import { checkClusterId } from "../check-cluster-id.ts";
 import { lockDirectory } from "../data-directory/data-directory.ts";
 import { bootstrap, checkRebuiltAuthorizer, rejoin } from "./bootstrap.ts";
@@ -34,11 +34,8 @@ export async function prepareController(
 }
 
 /** Locks the data directory and `metadata.log.dir`. */
-export async function lockDirectories({
-  runtime,
-  path,
-  metadataPath,
-}: NodeContext): Promise<DiskLock> {
+export async function lockDirectories(context: NodeContext): Promise<DiskLock> {
+  const { path, metadataPath } = context;
   const locks: DiskLock[] = [];
   const release = (): void => {
     for (const lock of locks) lock.release();
@@ -46,7 +43,7 @@ export async function lockDirectories({
 
   try {
     for (const each of new Set([path, metadataPath]))
-      locks.push(await lockWithRetries(runtime, each));
+      locks.push(await lockWithRetries(context, each));
     return { release };
   } catch (error) {
     release();
@@ -54,10 +51,11 @@ export async function lockDirectories({
   }
 }
 
-async function lockWithRetries({ disk, clock }: Runtime, path: string): Promise<DiskLock> {
+async function lockWithRetries({ runtime, logger }: NodeContext, path: string): Promise<DiskLock> {
+  const { disk, clock } = runtime;
   for (let attempt = 1; ; attempt += 1) {
     try {
-      return await lockDirectory(disk, path);
+      return await lockDirectory(disk, path, logger);
     } catch (error) {
       if (!isDiskError(error) || error.code !== "LOCKED" || attempt === LOCK_ATTEMPTS) throw error;
       await clock.after(LOCK_BACKOFF_MS);

@@ -3,19 +3,18 @@ import { segmentsIn } from "../../log/segment-files.ts";
 import { newSegment, readSegment } from "../metadata-log/metadata-segments.ts";
 import { parseSnapshotName } from "../metadata-log/snapshot-file.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
-import { CLEAN_SHUTDOWN, readCleanShutdown } from "./clean-shutdown.ts";
+import { CLEAN_SHUTDOWN, type CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_SINGLE_NODE } from "./data-folder-error.ts";
 import { METADATA_DIRECTORY, partitionDirectoriesIn } from "./partition-directories.ts";
 
-/** Throws if a node with an embedded controller has lost its metadata log, or the end of it. */
-export async function checkMetadataHistory(disk: Disk, path: string): Promise<void> {
+/** Throws if the metadata log is shorter than the clean shutdown recorded. */
+export async function checkMetadataEnd(
+  disk: Disk,
+  path: string,
+  { metadataEndOffset: expected }: CleanShutdown,
+): Promise<void> {
   const directory = `${path}/${METADATA_DIRECTORY}`;
-  if (disk.stat(directory) === undefined) return;
-
-  checkHasSegments(disk, path);
-
-  const expected = readCleanShutdown(disk, path)?.metadataEndOffset;
-  if (expected === undefined || lastSegmentEnd(disk, directory) >= expected) return;
+  if (expected === undefined) return;
 
   // A snapshot may contain the records that the segments lack.
   const { end } = await readStoredMetadata(disk, directory, silentLogger, { isReadOnly: true });
@@ -24,15 +23,18 @@ export async function checkMetadataHistory(disk: Disk, path: string): Promise<vo
   throw new DataFolderError(
     "DAMAGED",
     `${directory}: the metadata log ends at offset ${end.offset}, but ended at offset ${expected} at the last clean shutdown. ` +
-      `No data was changed. ${RESTORE_SINGLE_NODE} To start without the later changes to topics, configurations, ` +
+      `No data was changed. If you restored a snapshot or a backup here, ${CLEAN_SHUTDOWN} may be left over from the previous data, ` +
+      "because 'rm -rf *' keeps hidden files. In that case, repeat the restore into an empty directory. " +
+      `${RESTORE_SINGLE_NODE} To start without the later changes to topics, configurations, ` +
       `users and ACLs, copy the data directory, and then delete ${path}/${CLEAN_SHUTDOWN}. ` +
       "Earlier retention settings then apply, and can delete records.",
   );
 }
 
 /** Retention never removes the last segment, so even a snapshot does not explain an empty log. */
-function checkHasSegments(disk: Disk, path: string): void {
+export function checkMetadataExists(disk: Disk, path: string): void {
   const directory = `${path}/${METADATA_DIRECTORY}`;
+  if (disk.stat(directory) === undefined) return;
   if (segmentsIn(disk, directory).some(({ baseOffset, bytes }) => baseOffset > 0 || bytes > 0))
     return;
 
@@ -60,7 +62,10 @@ function checkHasSegments(disk: Disk, path: string): void {
 }
 
 /** Returns the end offset of the last segment, without the cost of replaying its records. */
-function lastSegmentEnd(disk: Disk, directory: string): number {
+export function metadataSegmentsEnd(disk: Disk, path: string): number | undefined {
+  const directory = `${path}/${METADATA_DIRECTORY}`;
+  if (disk.stat(directory) === undefined) return undefined;
+
   const segment = segmentsIn(disk, directory).at(-1);
   if (segment === undefined) return 0;
 

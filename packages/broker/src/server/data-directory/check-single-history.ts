@@ -1,50 +1,92 @@
-import type { Disk, DiskEntry } from "@naru/runtime";
-import { readOffsetCheckpoint } from "../../log/checkpoint-file.ts";
-import { LOG_SUFFIX, parseOffsetFileName } from "../../log/file-names.ts";
-import { parseMarkerName } from "../../log/journal/journal-marker.ts";
-import { checkpointFileNames } from "../offset-checkpoints.ts";
-import { CLEAN_SHUTDOWN } from "./clean-shutdown.ts";
+/**
+ * Checks a data directory that was copied over another state of itself.
+ *
+ *   newer over older   two passes of rsync without --delete. The journal is obsolete, and so are
+ *                      segments that were deleted or merged between the passes
+ *   older over newer   a backup over existing data. The journal and the last segments have records
+ *                      that the clean shutdown of the backup does not include
+ *
+ * Segments below the log start offset are harmless, because they are never served.
+ *
+ * Not detected: a leftover segment that overlaps no other, unless a journal reveals the mix.
+ */
+import type { Disk } from "@naru/runtime";
+import { SWAP_SUFFIX } from "../../log/file-names.ts";
+import { JOURNAL_FILE } from "../../log/journal/journal-format.ts";
+import { readSegmentEnd } from "../../log/segment-files.ts";
 import { DataFolderError } from "./data-folder-error.ts";
+import { journalPrecedesShutdown } from "./journal-precedes-shutdown.ts";
+import type { StoredLog } from "./stored-logs.ts";
 
-/** Throws if a cleanly closed log has later files, as after a restore over newer data. */
-export function checkSingleHistory(disk: Disk, path: string): void {
-  if (disk.stat(`${path}/${CLEAN_SHUTDOWN}`) === undefined) return;
+/** Throws if a cleanly closed directory has leftover files that could change its records. */
+export async function checkSingleHistory(
+  disk: Disk,
+  path: string,
+  logs: readonly StoredLog[],
+): Promise<void> {
+  for (const log of logs) checkNoLaterSegment(log);
 
-  const recoveryPoints = readOffsets(disk, `${path}/${checkpointFileNames.recoveryPoint}`);
-  const highWatermarks = readOffsets(disk, `${path}/${checkpointFileNames.highWatermark}`);
+  // A clean shutdown removes the journal markers.
+  if (logs.every(({ markers }) => markers.length === 0)) return;
 
-  for (const [name, recoveryPoint] of recoveryPoints) {
-    const directory = `${path}/${name}`;
-    if (disk.stat(directory)?.kind !== "folder") continue;
-
-    // The recovery point alone is no proof, because an operator may have lowered it.
-    const endOffset = Math.max(recoveryPoint, highWatermarks.get(name) ?? Infinity);
-    const later = disk.list(directory).find((entry) => isAfterShutdown(entry, endOffset));
-    if (later === undefined) continue;
-
-    throw new DataFolderError(
-      "DAMAGED",
-      `${directory}/${later.name} is not part of the log that the last clean shutdown recorded. ` +
-        "This happens when a backup is extracted over newer data. No data was changed. " +
-        "Move the data directory aside, and restore the backup into an empty directory. " +
-        `If you added the file on purpose, delete ${path}/${CLEAN_SHUTDOWN} and start again.`,
+  if (!(await journalPrecedesShutdown(disk, path, logs))) {
+    throw mixedCopies(
+      `${path}/${JOURNAL_FILE} or one of its markers is not part of the logs that the last clean shutdown recorded.`,
     );
+  }
+  for (const log of logs) checkNoReplacedSegment(log);
+}
+
+/** Throws if synced segments overlap, as a compacted segment does with those that it replaced. */
+export async function checkNoOverlap(disk: Disk, log: StoredLog): Promise<void> {
+  const { segments, recoveryPoint = 0 } = log;
+
+  for (const [index, next] of segments.slice(1).entries()) {
+    const segment = segments[index]!;
+    const endOffset = await readSegmentEnd(disk, segment);
+    if (next.baseOffset < endOffset && endOffset <= recoveryPoint) {
+      throw mixedCopies(
+        `${next.path} overlaps ${segment.name}, which ends at offset ${endOffset}.`,
+      );
+    }
   }
 }
 
-function isAfterShutdown({ name, bytes }: DiskEntry, endOffset: number): boolean {
-  // A clean shutdown removes the marker. With it, newer records would be replayed into the log.
-  if (parseMarkerName(name) !== undefined) return true;
-  if (!name.endsWith(LOG_SUFFIX)) return false;
+function checkNoLaterSegment(log: StoredLog): void {
+  const { segments, recoveryPoint = Infinity, highWatermark = Infinity } = log;
+  // The recovery point alone is no proof, because an operator may have lowered it.
+  const endOffset = Math.max(recoveryPoint, highWatermark);
 
-  const baseOffset = parseOffsetFileName(name)?.offset ?? 0;
   // A segment at offset 0 follows no other records.
-  if (baseOffset === 0) return false;
+  const later = segments
+    .filter(({ baseOffset }) => baseOffset > 0)
+    .find(
+      ({ baseOffset, bytes }) => baseOffset > endOffset || (baseOffset === endOffset && bytes > 0),
+    );
+  if (later === undefined) return;
 
-  return baseOffset > endOffset || (baseOffset === endOffset && bytes > 0);
+  throw mixedCopies(`${later.path} is not part of the log that the last clean shutdown recorded.`);
 }
 
-function readOffsets(disk: Disk, path: string): Map<string, number> {
-  const { offsets } = readOffsetCheckpoint(disk, path);
-  return new Map(offsets.map(({ topic, partition, offset }) => [`${topic}-${partition}`, offset]));
+/** The cleaner writes segments in order, so one that it replaced is older than its predecessor. */
+function checkNoReplacedSegment({ path, files, segments, cleanedOffset = 0 }: StoredLog): void {
+  const cleaned = segments.filter(({ baseOffset }) => baseOffset < cleanedOffset);
+  const suspect =
+    cleaned.slice(1).find(({ modifiedMs }, index) => modifiedMs < cleaned[index]!.modifiedMs) ??
+    files.find(({ name }) => name.endsWith(SWAP_SUFFIX));
+  if (suspect === undefined) return;
+
+  throw mixedCopies(
+    `${path}/${suspect.name} may be left over from an earlier copy, and may have records that compaction has deleted since.`,
+  );
+}
+
+function mixedCopies(finding: string): DataFolderError {
+  return new DataFolderError(
+    "DAMAGED",
+    `${finding} This happens when a data directory is copied over existing data. No data was changed. ` +
+      "If you copied it in several passes, repeat the last pass from the stopped original with 'rsync -a --delete'. " +
+      "If you restored a backup, move the data directory aside, and restore the backup into an empty directory. " +
+      'Otherwise see "Mixed copies" in docs/operating/damaged-data.md.',
+  );
 }

@@ -44,3 +44,9 @@ export function readCleanShutdown(disk: Disk, dataPath: string): CleanShutdown |
     return { brokerEpoch: -1 };
   }
 }
+
+/** Removes the file durably, so that a later crash cannot pass for a clean shutdown. */
+export async function removeCleanShutdown(disk: Disk, dataPath: string): Promise<void> {
+  await disk.unlink(`${dataPath}/${CLEAN_SHUTDOWN}`);
+  await disk.syncFolder(dataPath);
+}

@@ -173,10 +173,21 @@ suite("an existing data directory", () => {
     });
   }
 
+  for (const isFormatted of [false, true]) {
+    test(`does not count as cleanly stopped once it is emptied${isFormatted ? " and formatted" : ""}`, async () => {
+      const sim = simulatedRuntime({ seed: 9 });
+      if (isFormatted) (await sim.run(open(sim))).release();
+      write(sim, `${PATH}/.kafka_cleanshutdown`, '{"version":0,"brokerEpoch":42}');
+
+      assert.equal((await sim.run(open(sim))).cleanShutdown, undefined);
+    });
+  }
+
   test("reports a clean shutdown only to the next startup", async () => {
     const sim = simulatedRuntime({ seed: 9 });
     const first = await sim.run(open(sim));
     assert.equal(first.cleanShutdown, undefined);
+    sim.disk.makeFolder(`${PATH}/orders-0`);
     await sim.run(first.markClean({ brokerEpoch: 42 }));
     first.release();
     assert.equal(read(sim, `${PATH}/.kafka_cleanshutdown`), '{"version":0,"brokerEpoch":42}');

@@ -1,11 +1,23 @@
-import { isDiskError, type Disk, type DiskLock, type Logger, type Runtime } from "@naru/runtime";
+import {
+  isDiskError,
+  silentLogger,
+  type Disk,
+  type DiskLock,
+  type Logger,
+  type Runtime,
+} from "@naru/runtime";
 import { randomUuid } from "@naru/protocol";
 import { replaceFile } from "../../log/checkpoint-file.ts";
 import { probeDisk } from "../../log/disk-space.ts";
 import { readTopicId } from "../../log/partition-metadata.ts";
 import { wasNeverWritten } from "../../log/segment-files.ts";
 import { checkLinks } from "./check-links.ts";
-import { CLEAN_SHUTDOWN, formatCleanShutdown, readCleanShutdown } from "./clean-shutdown.ts";
+import {
+  CLEAN_SHUTDOWN,
+  formatCleanShutdown,
+  readCleanShutdown,
+  removeCleanShutdown,
+} from "./clean-shutdown.ts";
 import type { CleanShutdown } from "./clean-shutdown.ts";
 import { DataFolderError, RESTORE_CONTROLLER } from "./data-folder-error.ts";
 import { formatDirectory, stockVoterEndpoint } from "./format-directory.ts";
@@ -63,6 +75,7 @@ export interface FoundPartition extends PartitionDirectory {
 }
 
 const LOCK = ".lock";
+const CHECKPOINT_SUFFIX = "-offset-checkpoint";
 const PROBE = "naru-probe.tmp";
 /** About the largest batch that a topic accepts by default. */
 const PROBE_BYTES = 1_048_576;
@@ -102,7 +115,9 @@ export class DataDirectory {
     this.nodeId = found.meta.nodeId;
     this.directoryId = found.meta.directoryId;
     this.isNew = found.isNew;
-    this.isUnused = found.isNew || (found.cleanShutdown === undefined && !hasLogs(options));
+    this.isUnused =
+      found.isNew ||
+      (found.cleanShutdown === undefined && !hasLogs(options.runtime.disk, options.path));
     this.cleanShutdown = found.cleanShutdown;
   }
 
@@ -114,14 +129,15 @@ export class DataDirectory {
     const { disk } = options.runtime;
     const isMissing = disk.stat(options.path) === undefined;
     if (isMissing) await options.approve?.(undefined);
-    const lock = options.held?.lock ?? (await lockDirectory(disk, options.path));
+    const lock = options.held?.lock ?? (await lockDirectory(disk, options.path, options.logger));
     try {
       const existing = readMeta(options);
       checkLinks(disk, options.path);
       if (!isMissing) await options.approve?.(existing);
       const meta = existing ?? (await format(options));
       const known = await withDirectoryId(options, meta);
-      const cleanShutdown = await takeCleanShutdown(options);
+      const cleanShutdown = readCleanShutdown(disk, options.path);
+      if (cleanShutdown !== undefined) await removeCleanShutdown(disk, options.path);
       return new DataDirectory(options, lock, {
         meta: known,
         isNew: options.held?.isNew ?? existing === undefined,
@@ -192,22 +208,51 @@ export class DataDirectory {
   }
 }
 
-function hasLogs({ runtime: { disk }, path }: DataDirectoryOptions): boolean {
+function hasLogs(disk: Disk, path: string): boolean {
   const metadata = `${path}/${METADATA_DIRECTORY}`;
   if (disk.stat(metadata) !== undefined && !wasNeverWritten(disk, metadata)) return true;
 
   return disk
     .list(path)
-    .some(({ name }) => name !== METADATA_DIRECTORY && parsePartitionDirectory(name) !== undefined);
+    .some(
+      ({ name }) =>
+        name !== METADATA_DIRECTORY &&
+        parsePartitionDirectory(name) !== undefined &&
+        !isSystemDirectory(disk, `${path}/${name}`),
+    );
 }
 
-/** Creates the directory if it is missing, and locks it. */
-export async function lockDirectory(disk: Disk, path: string): Promise<DiskLock> {
+/** Creates the directory if it is missing, locks it, and removes a lone shutdown marker. */
+export async function lockDirectory(
+  disk: Disk,
+  path: string,
+  logger: Logger = silentLogger,
+): Promise<DiskLock> {
   if (disk.stat(path) === undefined) {
     disk.makeFolder(path);
     await disk.syncFolder(parentOf(path));
   }
-  return disk.lock(`${path}/${LOCK}`);
+
+  const lock = disk.lock(`${path}/${LOCK}`);
+  try {
+    await removeLoneMarker(disk, path, logger);
+    return lock;
+  } catch (error) {
+    lock.release();
+    throw error;
+  }
+}
+
+/**
+ * `rm -rf data/*` leaves the hidden marker. It must be gone before the directory is reused, or an
+ * emptied broker would register as cleanly stopped, and could be elected without its records.
+ */
+async function removeLoneMarker(disk: Disk, path: string, logger: Logger): Promise<void> {
+  if (disk.stat(`${path}/${CLEAN_SHUTDOWN}`) === undefined || hasLogs(disk, path)) return;
+  if (disk.list(path).some(({ name }) => name.endsWith(CHECKPOINT_SUFFIX))) return;
+
+  logger.info(`Ignoring ${path}/${CLEAN_SHUTDOWN}, because the directory has no data.`);
+  await removeCleanShutdown(disk, path);
 }
 
 /**
@@ -252,7 +297,7 @@ function checkSafeToFormat({ runtime, path }: DataDirectoryOptions): void {
     .list(path)
     .filter(({ name, kind }) =>
       kind === "file"
-        ? name === CLEAN_SHUTDOWN || name.endsWith("-offset-checkpoint")
+        ? name === CLEAN_SHUTDOWN || name.endsWith(CHECKPOINT_SUFFIX)
         : name !== METADATA_DIRECTORY && !isSystemDirectory(disk, `${path}/${name}`),
     )
     .map(({ name }) => name);
@@ -323,19 +368,6 @@ async function withDirectoryId(
   const text = formatMetaProperties(known);
   await replaceFile(runtime.disk, `${path}/${META_PROPERTIES}`, Buffer.from(text));
   return known;
-}
-
-async function takeCleanShutdown(
-  options: DataDirectoryOptions,
-): Promise<CleanShutdown | undefined> {
-  const { disk } = options.runtime;
-  const cleanShutdown = readCleanShutdown(disk, options.path);
-  if (cleanShutdown === undefined) return undefined;
-
-  await disk.unlink(`${options.path}/${CLEAN_SHUTDOWN}`);
-  // Sync the removal before any other write, so that a crash cannot pass for a clean shutdown.
-  await disk.syncFolder(options.path);
-  return cleanShutdown;
 }
 
 function parentOf(path: string): string {
