@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { naruCommand } from "@naru/harness/brokers/naru";
+import { freePort } from "@naru/harness/ports";
 import { output, run, RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { until } from "@naru/harness/waiting";
@@ -30,7 +31,7 @@ const clients = [
 /** Runs `naru dev` with third-party clients. */
 export const dev: Suite = {
   name: "dev",
-  about: "naru dev: restarted consumers, and a client in another network namespace",
+  about: "naru dev: restarts, and a client in another network namespace",
   targets: ["naru"],
   needs: [],
   limitMs: 600_000,
@@ -59,6 +60,8 @@ export const dev: Suite = {
         );
       });
     }
+
+    await check("a producer and a librdkafka consumer outlive a restart", acrossRestart);
 
     await check(
       "a client in another network namespace works beside one on the host",
@@ -101,6 +104,43 @@ async function consumeAndKill(
 
   await until("a record", WAIT_MS, () => child.stdout.includes('"records"') || undefined);
   return Math.round(performance.now() - startMs);
+}
+
+async function acrossRestart(): Promise<void> {
+  const { need, program, protocol, assignor } = rangeClients.confluent;
+  const missing = await need.missing();
+  if (missing !== undefined) throw new SkipError(missing);
+
+  await using stack = new AsyncDisposableStack();
+  const port = await freePort();
+  const [bootstrap, topic] = [`127.0.0.1:${port}`, "orders"];
+  const words = [naruCommand, "dev", ...FREE_PORTS.with(0, `--port=${port}`), `--topic=${topic}`];
+  const first = await startDev(stack, words);
+
+  const member = { bootstrap, topic, protocol, assignor, group: topic, name: "app", members: 1 };
+  const consumer = spawn(stack, program({ ...member, sessionMs: SESSION_MS, heartbeatMs: 500 }));
+  const committed = (offset: number): Promise<true> =>
+    until(
+      `offset ${offset}`,
+      WAIT_MS,
+      () => consumer.stdout.includes(`"offset": ${offset}}`) || undefined,
+    );
+
+  await using kafka = new Kafka({ bootstrapServers: bootstrap });
+  const running = kafka.producer();
+  await running.send({ topic, value: "before" });
+  await committed(1);
+
+  first.signal("SIGINT");
+  await first.exited;
+  await startDev(stack, words);
+
+  await using restarted = new Kafka({ bootstrapServers: bootstrap });
+  const started = restarted.producer();
+  for (const [offset, producer] of [started, started, running, started].entries()) {
+    assert.equal((await producer.send({ topic, value: "after" })).offset, offset);
+  }
+  await committed(4);
 }
 
 /** The host and the container each get a network namespace, and a link named like Docker's. */

@@ -7,11 +7,23 @@ import type {
   AllocateProducerIdsRequestDraft,
   AllocateProducerIdsResponse,
 } from "@naru/protocol/messages/allocate-producer-ids";
-import { draftRecord } from "../metadata/metadata-record.ts";
+import type { Random } from "@naru/runtime";
+import { draftRecord, type MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 
 /** The same block size as in Kafka. */
 const PRODUCER_IDS_PER_BLOCK = 1000;
+/** Keeps the ids within 32 bits. */
+const SKIPPED_BLOCKS_MAX = 1_000_000;
+
+/**
+ * Returns a record that skips a random number of blocks. A producer that outlives a cluster
+ * keeps its id. If the next cluster issued that id again, it would drop records as duplicates.
+ */
+export function randomFirstBlock(random: Random): MetadataRecordDraft {
+  const nextProducerId = (1 + random.integer(SKIPPED_BLOCKS_MAX)) * PRODUCER_IDS_PER_BLOCK;
+  return draftRecord("ProducerIdsRecord", 0, { brokerId: -1, brokerEpoch: -1, nextProducerId });
+}
 
 /** Allocates the next block of producer ids to a broker. */
 export function allocateProducerIds(

@@ -50,6 +50,7 @@ interface BrokerStartupOptions extends BrokerEnvironment {
   readonly metrics: NodeMetrics | undefined;
   readonly testHooks: TestHooks | undefined;
   readonly controllerLauncher: ControllerLauncher | undefined;
+  readonly hasRandomProducerIds: boolean | undefined;
 }
 
 /** Runs the startup steps, and tracks what they open so that a failed startup can close it. */
@@ -146,6 +147,7 @@ export class BrokerStartup {
       settings,
       security,
       metrics,
+      hasRandomProducerIds: this.#options.hasRandomProducerIds,
       onFailure: (error: unknown) => this.#fail(error),
     };
 

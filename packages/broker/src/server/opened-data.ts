@@ -1,4 +1,5 @@
 import { advise, type Logger, type Runtime } from "@naru/runtime";
+import { randomFirstBlock } from "../controller/allocate-producer-ids.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
 import { EmbeddedController } from "../controller/embedded-controller.ts";
 import type { ElectionIntervals } from "../controller/periodic-elections.ts";
@@ -51,6 +52,7 @@ interface OpenDataOptions {
   readonly settings: ParsedBrokerConfig;
   readonly security: NodeSecurity;
   readonly metrics?: NodeMetrics | undefined;
+  readonly hasRandomProducerIds?: boolean | undefined;
   onFailure(error: unknown): void;
 }
 
@@ -183,6 +185,8 @@ async function startEmbeddedController(
 ): Promise<EmbeddedController> {
   const { runtime, logger } = options;
   const { config, layers } = options.settings;
+  const producerIds =
+    options.hasRandomProducerIds === true ? [randomFirstBlock(runtime.random)] : [];
 
   const controller = await EmbeddedController.start({
     runtime,
@@ -191,7 +195,7 @@ async function startEmbeddedController(
     directoryId: directory.directoryId,
     bootstrapRecords:
       log.image.features.metadataVersion === 0
-        ? readBootstrapRecords(runtime.disk, directory.path)
+        ? [...readBootstrapRecords(runtime.disk, directory.path), ...producerIds]
         : [],
     onFailure: (error) => options.onFailure(error),
     config: {

@@ -178,6 +178,10 @@ export class RunningBroker implements Broker {
     const { metricsEndpoint } = this.#environment;
 
     metricsEndpoint?.metrics.enter("in controlled shutdown");
+    // The only broker has no new leaders to announce, so it stops reading requests first. If
+    // librdkafka saw the next leader epoch, it would ignore a broker that restarts without data.
+    const isOnlyBroker = data.controller.image.brokers.size === 1;
+    const earlyClose = isOnlyBroker ? server.close(CLOSE_GRACE_MS) : undefined;
     await lifecycle.controlledShutdown();
 
     metricsEndpoint?.metrics.enter("shutting down");
@@ -185,7 +189,7 @@ export class RunningBroker implements Broker {
     await publisher.whenPublished(data.controller.image.offset);
     // Responds to members that are waiting for a rebalance, and cancels the group timers.
     closeCoordinators(coordinators);
-    await server.close(CLOSE_GRACE_MS);
+    await (earlyClose ?? server.close(CLOSE_GRACE_MS));
 
     lifecycle.stop();
     await housekeeping.stop();

@@ -43,7 +43,12 @@ export async function startBroker(options: BrokerOptions = {}): Promise<Broker> 
   const parsed = readBrokerOptions(isInMemory ? withMemoryDefaults(secured) : secured);
 
   const logger = new RootLogger(secured.logger ?? silentLogger);
-  const { testHooks, controllerLauncher, ...publicOptions }: HookedBrokerOptions = options;
+  const {
+    testHooks,
+    controllerLauncher,
+    hasRandomProducerIds,
+    ...publicOptions
+  }: HookedBrokerOptions = options;
   reportUnknownSettings(publicOptions, parsed, testHooks);
   logConfigWarnings(parsed, logger);
 
@@ -71,6 +76,7 @@ export async function startBroker(options: BrokerOptions = {}): Promise<Broker> 
       metricsEndpoint,
       testHooks,
       controllerLauncher,
+      hasRandomProducerIds,
     });
 
     return await startup.run();

@@ -14,6 +14,7 @@ import { dataPathOf, openData, type OpenedData } from "./opened-data.ts";
 import { NodeSecurity } from "./security/node-security.ts";
 import { withSuperuser } from "./security/test-security.ts";
 import { openMetricsEndpoint } from "./metrics-endpoint.ts";
+import type { HookedBrokerOptions } from "./test-hooks.ts";
 
 /** Options for starting a controller in this process. The default port is 9093. */
 export interface ControllerOptions extends BrokerOptions {
@@ -49,7 +50,7 @@ const MEMORY_DATA_DIR = "/naru-controller";
 export async function startController(options: ControllerOptions): Promise<Controller> {
   const hostRuntime = options.runtime ?? nodeRuntime();
   const secured = { ...options, security: withSuperuser(options.security, hostRuntime.random) };
-  const { logger = silentLogger } = secured;
+  const { logger = silentLogger, hasRandomProducerIds }: HookedBrokerOptions = secured;
   const isInMemory = usesMemory(secured);
   const withDataDir = isInMemory ? { ...secured, dataDir: MEMORY_DATA_DIR } : secured;
   const own = readControllerOptions(withDataDir);
@@ -75,6 +76,7 @@ export async function startController(options: ControllerOptions): Promise<Contr
       settings,
       security,
       metrics,
+      hasRandomProducerIds,
       onFailure: stopped.reject,
     });
   } catch (error) {

@@ -11,6 +11,8 @@ import type { ControllerLauncher } from "./combined-node/open-combined-node.ts";
 export interface HookedBrokerOptions extends BrokerOptions {
   readonly testHooks?: TestHooks;
   readonly controllerLauncher?: ControllerLauncher | undefined;
+  /** Starts a new cluster at a random block of producer ids, also in `startController`. */
+  readonly hasRandomProducerIds?: boolean;
 }
 
 /** Lets a test observe and alter the requests of one broker. */

@@ -1,5 +1,6 @@
 import { resolve } from "node:path";
-import { startController, type Controller } from "@naru/broker";
+import { startController, type Controller, type ControllerOptions } from "@naru/broker";
+import type { HookedBrokerOptions } from "@naru/broker/tools";
 import { ConfigError, parseBytes, wrongValue, type ConfigEntry } from "@naru/config";
 import { componentLogger } from "@naru/runtime";
 import type { Services } from "../services.ts";
@@ -78,7 +79,7 @@ export async function runController(
   ];
   io.nodeId = nodeIdIn(configEntries);
 
-  const controller = await startController({
+  const controllerOptions: ControllerOptions & HookedBrokerOptions = {
     ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
     ...(options.port === undefined ? {} : { port: options.port }),
     restoreFrom: options.restoreFrom.map((directory) => resolve(directory)),
@@ -86,7 +87,9 @@ export async function runController(
     configEntries,
     insecureListen: options.insecureListen,
     logger: componentLogger(io.logger, "controller"),
-  });
+    hasRandomProducerIds: options.memory,
+  };
+  const controller = await startController(controllerOptions);
 
   const { nodeId, host, port } = controller;
   const listening = host === "127.0.0.1" ? "localhost" : host;

@@ -172,6 +172,7 @@ async function runBroker(
     insecureListen: options.insecureListen,
     logger: componentLogger(io.logger, "broker"),
     controllerLauncher,
+    hasRandomProducerIds: options.memory,
   };
   const broker = await startBroker(brokerOptions);
   services.stop.removeEventListener("abort", onStopDuringStartup);
