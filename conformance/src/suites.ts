@@ -114,7 +114,7 @@ import { diskFull } from "./storage/disk-full.suite.ts";
 import { dumpLog } from "./storage/dump-log.suite.ts";
 import { filledDirectory } from "./storage/filled-directory.suite.ts";
 import { directorySwap } from "./storage/directory-swap.suite.ts";
-import { journalHandover } from "./storage/journal-handover.suite.ts";
+import { directoryProcedures } from "./storage/directory-procedures.suite.ts";
 import { golden } from "./storage/golden.suite.ts";
 import { kill } from "./storage/kill.suite.ts";
 import { retention } from "./storage/retention.suite.ts";
@@ -234,7 +234,7 @@ export const shards: Readonly<Record<string, readonly Suite[]>> = {
     transactionsToolParity,
     dumpLog,
     golden,
-    journalHandover,
+    directoryProcedures,
     groupSwap,
     transactionSwap,
     retention,

@@ -51,7 +51,8 @@ const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   d1197762: fourthRelease,
 };
 
-const history: Need = {
+/** Requires the released commits. */
+export const history: Need = {
   missing: () =>
     output("git", ["rev-list", "--no-walk", ...Object.keys(releases), "--"], {
       cwd: repository,
