@@ -95,3 +95,19 @@ ordersTest("each of many partitions keeps its newest records", limited, async (r
 
   for (const topic of topics) assert.equal(await countOf(rig, topic), 4, topic);
 });
+
+ordersTest("the size limit leaves the records of a stray directory", limited, async (rig) => {
+  const disk = rig.cluster.disk("b1");
+  const stray = `/data/old-0.${"0".repeat(32)}-stray`;
+  await create(rig, "old");
+  await write(rig, "old");
+  await rig.cluster.stop("b1");
+  await disk.rename("/data/old-0", stray);
+  const files = disk.list(stray);
+  await rig.cluster.start("b1");
+
+  await write(rig, "orders", { count: 40 });
+
+  assert.ok([32, 33].includes(await countOf(rig, "orders")));
+  assert.deepEqual(rig.cluster.disk("b1").list(stray), files);
+});
