@@ -349,7 +349,7 @@ export class Log {
    * undefined if the log was closed, truncated or deleted during the pass.
    */
   async clean(options: CleanOptions): Promise<PassResult | undefined> {
-    if (this.#isClosed) return undefined;
+    if (this.#isClosed || this.isTruncating) return undefined;
     const { clock } = this.#options.runtime;
     const cleanable = this.cleanable(clock.nowMs(), this.recoveryPoint);
     return await cleanLog(this.#core, {

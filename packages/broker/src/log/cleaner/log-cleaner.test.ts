@@ -250,3 +250,15 @@ test("a log that is truncated during a pass keeps its new end", async () => {
   await rig.clock.run(running);
   assert.deepEqual((await describeLog(rig)).at(-1), "9-9 k=9");
 });
+
+test("a pass does not start while its log is being restarted", async () => {
+  const rig = await openCompacted();
+  await fill(rig, 20);
+
+  // The log has no segments while they are being saved.
+  const results: unknown[] = [];
+  const save = async () => void results.push(await rig.log.clean({} as never));
+  await rig.clock.run(rig.log.truncateFullyAndStartAt(100, save));
+
+  assert.deepEqual(new Set(results), new Set([undefined]));
+});
