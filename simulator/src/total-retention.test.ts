@@ -102,7 +102,7 @@ ordersTest("the size limit leaves the records of a stray directory", limited, as
   await create(rig, "old");
   await write(rig, "old");
   await rig.cluster.stop("b1");
-  await disk.rename("/data/old-0", stray);
+  disk.rename("/data/old-0", stray);
   const files = disk.list(stray);
   await rig.cluster.start("b1");
 

@@ -124,9 +124,17 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
       "Directly awaited sends are safe, but Naru cannot distinguish them from sends through a shared queue.",
     "Send with [the bound template](../guides/kafka-template.md#transactions).",
   ],
+  NARU_PRODUCER_LIMIT_NEAR: [
+    "The broker is near its limit of producer entries.",
+    "Reuse producers, or change the settings that the message names.",
+  ],
   NARU_RECORDS_REFETCHED: [
-    "A listener's memory cannot hold a batch of every partition, so it discards more than a quarter of what it fetches.",
+    "A listener's memory cannot hold a batch of every partition, so it keeps discarding fetched records.",
     "Set `maxBufferedBytes` to the size in the message, or produce smaller batches.",
+  ],
+  NARU_REDRIVE_OFFSETS_EXPIRE: [
+    "The broker expires the offsets that mark dead letters as handled.",
+    "Keep the topic's retention below `offsets.retention.minutes`.",
   ],
   NARU_RETRY_GROUP_UNCOMMITTED: [
     "Another member of a retry group has not committed a starting offset.",
@@ -148,6 +156,14 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "A share group has a dead-letter topic, but `share.version` is below 2.",
     "Run `naru feature upgrade share.version=2`.",
   ],
+  NARU_SHARE_LIMIT_UNKNOWN: [
+    "A listener has begun to assume the delivery limit of its share group, because it cannot read it.",
+    "Grant DescribeConfigs on the group.",
+  ],
+  NARU_SHARE_START_UNCONFIRMED: [
+    "A listener could not confirm where its share group starts.",
+    "Set `share.auto.offset.reset=earliest` for the group.",
+  ],
   NARU_SKIPPED_RECORDS: [
     "A group started at the latest offset, after the test had sent records.",
     "Call `waitForGroup` before sending.",
@@ -167,6 +183,10 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_STREAMS_TOPIC_NOT_COMPACTED: [
     "A source topic is the changelog of its table, but retention can delete its records.",
     "Set `cleanup.policy=compact`.",
+  ],
+  NARU_UNKNOWN_FIELD: [
+    "`naru produce` dropped a field that the schema does not have.",
+    "Correct the input or the schema, or use `--strict`.",
   ],
   NARU_UNKNOWN_SETTING: [
     "`startBroker` received an unknown option.",

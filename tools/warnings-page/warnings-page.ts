@@ -29,6 +29,7 @@ export function warningsPage(): string {
 function repeatText({ oncePer, intervalMs }: RepeatRule): string {
   if (oncePer === undefined) return "Logged each time.";
 
-  const interval = intervalMs === undefined ? "" : ` in ${intervalMs / 3_600_000} hours`;
+  const interval =
+    intervalMs === undefined ? "" : ` in ${(intervalMs / 1_000).toLocaleString("en")} s`;
   return `Logged once per ${oncePer}${interval}.`;
 }

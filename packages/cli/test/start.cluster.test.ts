@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { after, test } from "node:test";
-import { slow } from "@naru/harness/test-size";
 import { spawnCli } from "@naru/harness/cli-process";
 import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
 import { slow } from "@naru/harness/test-size";
@@ -149,7 +148,7 @@ test("--memory creates no data directory", async () => {
 
 test("--retention-total sets the size limit, and rejects a mistake of units", slow, async () => {
   const words = ["--memory", "--port", "0", "--log-level", "info", "--retention-total"];
-  const broker = await started(...words, "1.5GB");
+  const broker = await started(...words, "1.5Gi");
   assert.equal(await stopped(broker, "SIGINT"), 0);
   assert.match(broker.output, /0 bytes count toward naru.retention.total.bytes=1610612736/);
 

@@ -170,7 +170,10 @@ test("a handler may drain its messages after batch.fail", () =>
     const listeners = new KafkaListeners(kafka);
     const calls: string[] = [];
     listeners.listen("t", { groupId: "g", batch: true, consumer }, (messages, batch) => {
-      if (calls.length === 0) batch.fail(3, new Error("deadlock"));
+      for (const index of calls.length === 0 ? [3, 2] : []) {
+        batch.fail(index, new Error("deadlock"));
+        (messages as string[]).splice(index, 1);
+      }
       calls.push((messages as string[]).splice(0).join(""));
     });
 
@@ -178,5 +181,5 @@ test("a handler may drain its messages after batch.fail", () =>
     await listeners.start();
     await sim.clock.after(5_000);
 
-    assert.deepEqual(calls, ["0123", "3"]);
+    assert.equal(calls.join(""), "0123");
   }));

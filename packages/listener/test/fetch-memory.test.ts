@@ -82,15 +82,22 @@ test("a larger fetchMaxBytes raises a listener's budget", () =>
     assert.ok(downloadRatio() > 1 && downloadRatio() < 1.1, `${downloadRatio()}`);
   }));
 
-test("a live partition with a burst of batches does not wait behind the backlogs", slow, () =>
-  besideBroker(PARTITIONS + 1, async (sim, kafka) => {
-    const { started } = await catchUp(kafka, { concurrency: 4, handlerMs: 400 });
+test("live partitions do not wait behind the backlogs", slow, () =>
+  besideBroker(PARTITIONS + 3, async (sim, kafka) => {
+    const { started } = await catchUp(kafka, { concurrency: 4, handlerMs: 600 });
+    const value = "x".repeat(40_000);
+    const records = [0, 0, 0, 1, 1, 1, 2, 2, 2].map((at) => ({
+      topic: "t",
+      partition: QUIET + at,
+      value,
+    }));
     await sim.clock.after(3_000);
-    const record = { topic: "t", partition: QUIET, value: "x".repeat(70_000) };
-    await kafka.producer().send([record, record, record, record]);
 
-    await sim.clock.after(12_000);
-    assert.equal(started.filter((partition) => partition === QUIET).length, 4);
+    for (const round of [1, 2, 3]) {
+      await kafka.producer().send(records);
+      await sim.clock.after(12_000);
+      assert.equal(started.filter((partition) => partition >= QUIET).length, round * 9);
+    }
   }),
 );
 
@@ -115,4 +122,17 @@ test(
     assert.equal(warnings.length, 1);
     assert.ok(ratios[0]! > 1.5 && ratios[1]! < 1.1, ratios.join());
   },
+);
+
+test(
+  "a partition with few pending records at startup does not wait behind the backlogs",
+  slow,
+  () =>
+    besideBroker(PARTITIONS + 1, async (sim, kafka) => {
+      await kafka.producer().send({ topic: "t", partition: QUIET, value: "x".repeat(70_000) });
+      const { started } = await catchUp(kafka, { concurrency: 4, handlerMs: 400 });
+
+      await sim.clock.after(6_000);
+      assert.ok(started.includes(QUIET));
+    }),
 );

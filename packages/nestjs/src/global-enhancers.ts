@@ -74,7 +74,7 @@ function watched(enhancer: unknown, kind: Kind, owner: WarningOwner): unknown {
 }
 
 /** Warns that a global enhancer, described as in "guard AuthGuard", failed a record. */
-export function warnOfFailedGlobal(owner: WarningOwner, subject: string): void {
+function warnOfFailedGlobal(owner: WarningOwner, subject: string): void {
   advise(
     owner,
     "NARU_NEST_GLOBAL_ENHANCER_FAILED",

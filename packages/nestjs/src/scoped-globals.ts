@@ -5,7 +5,8 @@ import {
   type DiscoveryService,
   type ModuleRef,
 } from "@nestjs/core";
-import { warnOfFailedGlobal, type GlobalEnhancerOptions } from "./global-enhancers.ts";
+import { describeError } from "./describe-error.ts";
+import type { GlobalEnhancerOptions } from "./global-enhancers.ts";
 
 export type Provider = ReturnType<DiscoveryService["getProviders"]>[number];
 
@@ -77,7 +78,13 @@ export class ScopedGlobals {
 
       await this.#moduleRef
         .resolve(enhancer.token as string, contextId, { strict: false })
-        .catch(() => warnOfFailedGlobal(this.#options, `${kind} ${enhancer.metatype?.name}`));
+        .catch((error: unknown) => {
+          const name = `${kind} ${enhancer.metatype?.name}`;
+          const message = `The global ${name} could not be constructed for a Kafka record. Cause: ${describeError(error)}`;
+          advise(this.#options, "NARU_NEST_GLOBAL_ENHANCER_FAILED", message, {
+            subject: `new ${name}`,
+          });
+        });
     }
   }
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startBroker } from "@naru/broker";
 import { Kafka } from "@naru/client";
+import { imitating, withMaxVersions } from "@naru/harness/simulation/imitated-brokers";
 import { sample } from "@naru/harness/test-size";
 import { Kafka as KafkaJS, logLevel } from "@naru/kafkajs";
 import { KafkaListeners } from "@naru/listener";
@@ -40,7 +41,7 @@ const programs: Record<string, Program> = {
 
 for (const [name, program] of sample(Object.entries(programs))) {
   for (const outageMs of sample([50_000, 0, 5_000])) {
-    test(`${name} resumes at another cluster's commit, or else at 0, after ${outageMs} ms`, () => {
+    test(`${name} resumes at another cluster's commit, or else at its start, after ${outageMs} ms`, () => {
       const runtime = simulatedRuntime({ seed: 1, isFast: true });
       const connect = () => new Kafka({ bootstrapServers: ADDRESS, runtime, logger: silentLogger });
       const start = (dataDir: string) => startBroker({ runtime, dataDir, port: 9092, config });
@@ -59,6 +60,7 @@ for (const [name, program] of sample(Object.entries(programs))) {
           "g",
           offsets.map((offset, at) => ({ ...partitions[at]!, offset })),
         );
+        await kafka.admin().deleteRecords([{ ...partitions[1]!, beforeOffset: 1 }]);
         return broker;
       };
 
@@ -75,9 +77,41 @@ for (const [name, program] of sample(Object.entries(programs))) {
         await runtime.clock.after(40_000);
 
         // Like KafkaJS, the drop-in restarts after a long outage, and then follows fromBeginning.
-        const uncommitted = name === "the drop-in" && outageMs === 50_000 ? [] : ["1a", "1b", "1c"];
+        const uncommitted = name === "the drop-in" && outageMs === 50_000 ? [] : ["1b", "1c"];
         assert.deepEqual([...new Set(values)].toSorted(), ["0c", ...uncommitted]);
       });
     });
   }
 }
+
+test("a pending commit of a manual assignment does not reach another cluster by topic name", () => {
+  const runtime = simulatedRuntime({ seed: 1, isFast: true });
+  const connect = () => new Kafka({ bootstrapServers: ADDRESS, runtime, logger: silentLogger });
+  const older = imitating(withMaxVersions({ OffsetCommit: 9 }));
+  const start = (dataDir: string) =>
+    startBroker({ runtime, dataDir, port: 9092, config, ...older });
+
+  return runtime.run(async () => {
+    for (const value of ["/first", "/second"]) {
+      await using _broker = await start(value);
+      await using kafka = connect();
+      await kafka.producer().send({ topic: "t", value });
+    }
+    const first = await start("/first");
+    const consumer = connect().consumer({
+      groupId: "g",
+      autoOffsetReset: "earliest",
+      enableAutoCommit: false,
+    });
+    await consumer.assign([partitions[0]!]);
+    const records = consumer[Symbol.asyncIterator]();
+    await records.next();
+
+    await first.close();
+    const rejected = assert.rejects(consumer.commit(), { code: "UNKNOWN_TOPIC_OR_PARTITION" });
+    await start("/second");
+    await rejected;
+
+    assert.equal(String((await records.next()).value.value), "/second");
+  });
+});

@@ -1,4 +1,4 @@
-import type { Clock, Logger } from "@naru/runtime";
+import { advise, type Clock, type Logger } from "@naru/runtime";
 import type { DataHeader, ProducerVerdict } from "./append-rules/producer-rules.ts";
 
 /** An entry with five batches takes about 350 bytes. */
@@ -29,7 +29,7 @@ export interface ProducerLimitOptions {
  */
 export class ProducerLimit {
   readonly #options: ProducerLimitOptions;
-  readonly #warnedMs = { near: -Infinity, reached: -Infinity };
+  #warnedMs = -Infinity;
   #entriesMax: number | null;
   #entryCount = 0;
   #rejectedMs = -Infinity;
@@ -50,7 +50,11 @@ export class ProducerLimit {
   add(count: number): void {
     this.#entryCount += count;
     if (count <= 0 || this.#entryCount < this.entriesMax * WARNING_RATIO) return;
-    this.#warn("near", `${this.#describe()} At the limit it rejects new producers. ${ADVICE}`);
+
+    const message = `${this.#describe()} At the limit it rejects new producers. ${ADVICE}`;
+    advise(this.#options, "NARU_PRODUCER_LIMIT_NEAR", message, {
+      nowMs: this.#options.clock.monotonicMs(),
+    });
   }
 
   /** Returns the rejection of a batch whose producer has no entry, or undefined to accept it. */
@@ -62,7 +66,7 @@ export class ProducerLimit {
     const mayOvertake = baseSequence !== 0 && nowMs - this.#rejectedMs < PIPELINE_MS;
     if (!isFull && !mayOvertake) return undefined;
     const message = `New producer ${producerId} was rejected. ${this.#describe()} ${ADVICE}`;
-    this.#warn("reached", message);
+    this.#warn(message);
     // Clients retry this error, and know that nothing was written. librdkafka does not retry
     // THROTTLING_QUOTA_EXCEEDED.
     return { kind: "refused", error: "NOT_ENOUGH_REPLICAS", message };
@@ -72,10 +76,10 @@ export class ProducerLimit {
     return `The broker holds ${this.#entryCount} of at most ${this.entriesMax} producer entries.`;
   }
 
-  #warn(kind: "near" | "reached", message: string): void {
+  #warn(message: string): void {
     const nowMs = this.#options.clock.monotonicMs();
-    if (nowMs - this.#warnedMs[kind] < WARNING_INTERVAL_MS) return;
-    this.#warnedMs[kind] = nowMs;
+    if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
+    this.#warnedMs = nowMs;
     this.#options.logger.warn(message);
   }
 }

@@ -1,12 +1,9 @@
 import type { KafkaOptions, Payload, ProducerRecord } from "@naru/client";
-import { messageOf } from "@naru/runtime";
+import { advise, messageOf } from "@naru/runtime";
 import { loadJsonText, RestClient } from "@naru/schema-registry/tools";
 import type { Io } from "../io.ts";
 import { registryConnection } from "../schema-registry/registry-connection.ts";
 import type { ProduceOptions } from "./produce-options.ts";
-
-/** Maximum number of unknown fields that get a warning. */
-const WARNINGS_MAX = 100;
 
 /** Returns a function that serializes a line's JSON with its schema, and skips blank lines. */
 export async function recordEncoder(
@@ -18,14 +15,16 @@ export async function recordEncoder(
     throw new Error("--key-schema requires --key-separator.");
 
   let currentLine = 0;
-  const warned = new Set<string>();
+  const owner = { logger: { warn: (line: string) => io.err(line) } };
   const onUnknownField = (name: string, part: string): void => {
     const problem = `the ${part} schema has no field ${name}`;
     if (strict) throw new TypeError(`${problem} (--strict)`);
-    if (warned.has(problem) || warned.size >= WARNINGS_MAX) return;
-    warned.add(problem);
-    io.err(
+
+    advise(
+      owner,
+      "NARU_UNKNOWN_FIELD",
       `Warning: line ${currentLine}: ${problem}. The field is dropped from every line. Use --strict to reject it.`,
+      { subject: problem },
     );
   };
 

@@ -67,8 +67,8 @@ export class AssignedPartition implements TopicPartition {
   isRecreated = false;
   /** Whether that topic is on another cluster, which may mirror the records and the offsets. */
   hasChangedCluster = false;
-  /** Whether the partition starts at offset 0 if it has no committed offset. */
-  startsAtZero = false;
+  /** Whether the partition starts at the log start offset if it has no committed offset. */
+  startsAtLogStart = false;
   /** Whether "latest" does not apply, because the topic was recreated or the group was reset. */
   startsAtEarliest = false;
   /** Whether the partition was created while the consumer ran, and was not assigned before. */

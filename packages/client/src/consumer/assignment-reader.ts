@@ -96,7 +96,7 @@ export class AssignmentReader implements MetadataFollower {
       loggerOf(this.#options).warn(
         partition.hasChangedCluster
           ? `${partition.name}: the topic was recreated or mirrored on another cluster (${clusterId}). ` +
-              "Consuming from the offset that is committed there, or else from offset 0."
+              "Consuming from the offset that is committed there, or else from the start."
           : `${partition.name}: the topic was deleted and recreated. Consuming from offset 0.`,
       );
       partition.isRecreated = true;

@@ -111,7 +111,7 @@ export class Assignment {
 
       const previous = this.findRevoked(partition);
       partition.isPaused = previous?.isPaused ?? false;
-      if (previous?.hasChangedCluster === true) partition.startsAtZero = true;
+      if (previous?.hasChangedCluster === true) partition.startsAtLogStart = true;
       else if (previous?.isRecreated === true) partition.seek(0);
       partition.changed();
     }

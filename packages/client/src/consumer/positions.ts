@@ -65,11 +65,8 @@ export class Positions {
         this.#resolved(found);
       }
 
-      for (const partition of unknown) {
-        if (!partition.startsAtZero || partition.hasPosition) continue;
-        partition.seek(0);
-        this.#resolved(partition);
-      }
+      const restarted = unknown.filter((each) => each.startsAtLogStart && !each.hasPosition);
+      if (restarted.length > 0) await this.#moveToTime(restarted, EARLIEST);
 
       await this.#reset(
         unknown.filter(({ hasPosition }) => !hasPosition),

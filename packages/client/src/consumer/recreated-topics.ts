@@ -3,6 +3,7 @@ import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumerSettings } from "./consumer-settings.ts";
 import { fetchCommitted } from "./group/committed-offsets.ts";
 import type { OffsetToCommit } from "./group/group-member.ts";
+import { EARLIEST, offsetsFor } from "./list-offsets.ts";
 import { indexByPartition } from "./topic-partition.ts";
 
 /**
@@ -22,7 +23,7 @@ export class RecreatedTopics {
     this.#lastIds.set(topic, topicId);
 
     const partitions = this.#recreated.get(topic);
-    if (partitions === undefined || (partitions.get(partition)?.done ?? 0) > 0) return false;
+    if (partitions === undefined || wasRead(partitions.get(partition))) return false;
     partitions.set(partition, assigned);
     return true;
   }
@@ -37,8 +38,16 @@ export class RecreatedTopics {
   }
 }
 
+function wasRead(assigned: AssignedPartition | undefined): boolean {
+  return (
+    assigned !== undefined &&
+    assigned.logStartOffset >= 0 &&
+    assigned.done > assigned.logStartOffset
+  );
+}
+
 /**
- * Returns offset 0 for each recreated partition that its next owner would start at the end. An
+ * Returns the start of each recreated partition that its next owner would start at the end. An
  * offset that is committed on another cluster is kept, because it may have been mirrored.
  */
 export async function restartOffsets(
@@ -54,7 +63,17 @@ export async function restartOffsets(
   const moved = recreated.filter(({ hasChangedCluster }) => hasChangedCluster);
   const findCommitted = indexByPartition(await fetchCommitted(cluster, settings, moved));
 
-  return recreated
+  // A mirror may have deleted its first records already.
+  const queries = moved
     .filter((each) => findCommitted(each) === undefined)
-    .map(({ topic, partition }) => ({ topic, partition, offset: 0 }));
+    .map(({ topic, partition }) => ({ topic, partition, timestamp: EARLIEST }));
+  const lookup = { isCommittedOnly: false, timeoutMs: settings.defaultApiTimeoutMs };
+  const starts = queries.length === 0 ? [] : await offsetsFor(cluster, queries, lookup);
+
+  return [
+    ...starts.map(({ topic, partition, offset }) => ({ topic, partition, offset })),
+    ...recreated
+      .filter(({ hasChangedCluster }) => !hasChangedCluster)
+      .map(({ topic, partition }) => ({ topic, partition, offset: 0 })),
+  ];
 }

@@ -171,6 +171,10 @@ export class ProducerBatch implements NumberedBatch, Linked<ProducerBatch> {
     return this.writeSettings?.acks === 0;
   }
 
+  get staysInRequest(): boolean {
+    return this.writeSettings?.isOneRequest === true;
+  }
+
   get mayHaveBeenWritten(): boolean {
     return this.possibleAppends > 0;
   }

@@ -368,8 +368,7 @@ export class Sender {
 
       accumulator.grow(queue, Math.min(budgetBytes, settings.maxRequestSize) - bytes);
       bytes += accumulator.requestBytes(first);
-      const isFull = batches.length > 0 && bytes > settings.maxRequestSize;
-      if (isFull && first.writeSettings?.isOneRequest !== true) break;
+      if (batches.length > 0 && bytes > settings.maxRequestSize && !first.staysInRequest) break;
 
       first.closedBy ??= this.#closingReason();
       if (first.attempts === 0 && !first.isSplitBatch) this.#options.onFirstSend(first);

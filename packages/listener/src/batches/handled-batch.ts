@@ -13,6 +13,7 @@ export class HandledBatch implements ListenerBatch {
   /** The handler can modify its arrays, so their original contents are kept. */
   readonly #arrays: readonly Record<"given" | "original", readonly unknown[]>[];
   readonly #recordCount: number;
+  #lowestIndex = Infinity;
   #isModified = false;
   #isOver = false;
 
@@ -44,8 +45,14 @@ export class HandledBatch implements ListenerBatch {
       );
     }
 
+    // A descending loop may have removed the elements that it failed, which moves no earlier one.
+    const removedMax = index < this.#lowestIndex ? this.failures.size : 0;
+    this.#lowestIndex = Math.min(this.#lowestIndex, index);
     this.#isModified ||= this.#arrays.some(
-      ({ given, original }) => given.length !== length || !Object.is(given[index], original[index]),
+      ({ given, original }) =>
+        given.length > length ||
+        given.length < length - removedMax ||
+        !Object.is(given[index], original[index]),
     );
     this.failures.set(index, error);
   }

@@ -1,5 +1,5 @@
 import type { Consumer, Kafka, OffsetToAlter } from "@naru/client";
-import { deferred, isError, toError, type Deferred } from "@naru/runtime";
+import { advise, deferred, isError, toError, type Deferred } from "@naru/runtime";
 import { DeadLettersError } from "./dead-letters-error.ts";
 import { redriveGroupOf, type UnhandledPartition } from "./unhandled-partitions.ts";
 
@@ -86,7 +86,9 @@ export class RedriveClaim {
       const isTooNew = isError(error) && "code" in error && error.code === "UNSUPPORTED_VERSION";
       if (!isTooNew || this.#usesDefaultRetention) throw error;
       this.#usesDefaultRetention = true;
-      this.#kafka.logger.warn(
+      advise(
+        this.#kafka,
+        "NARU_REDRIVE_OFFSETS_EXPIRE",
         `dead letters of ${this.#topic}: the broker does not support a retention time for ` +
           "commits (OffsetCommit 2 to 4). After offsets.retention.minutes, 7 days by default, " +
           "every record still in the topic counts as pending again.",

@@ -1,6 +1,6 @@
 import type { Kafka } from "@naru/client";
 import { OutageLog } from "@naru/client/parts";
-import { messageOf } from "@naru/runtime";
+import { advise, messageOf } from "@naru/runtime";
 import type { Call } from "../delivery/attempts.ts";
 import { Reject } from "../hold-and-reject.ts";
 import { deliveryCountOf } from "../listener-record.ts";
@@ -46,7 +46,9 @@ export class GroupLimits {
       this.#outages.recovered(subject);
     } catch (error) {
       if (!this.#outages.isNew(subject, error)) return;
-      logger.warn(
+      advise(
+        { logger },
+        "NARU_SHARE_LIMIT_UNKNOWN",
         `listener: cannot read ${KEY} of group ${name}, assuming ${this.deliveryCountLimit}. With a lower limit, ` +
           `a record can be archived without a dead letter or an event. ${messageOf(error)}`,
       );

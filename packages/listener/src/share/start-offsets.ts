@@ -1,6 +1,6 @@
 import type { Kafka, ShareConsumerOptions, ShareGroupOffset } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
-import { messageOf } from "@naru/runtime";
+import { advise, messageOf } from "@naru/runtime";
 import { hasCode } from "../delivery/forwarding-producer.ts";
 
 const RETRY_MS = 100;
@@ -56,7 +56,9 @@ export async function awaitStartOffsets(
     wait(topic).catch((error: unknown) => {
       // The consumer warns of a missing topic.
       if (signal.aborted || hasCode(error, "UNKNOWN_TOPIC_OR_PARTITION")) return;
-      kafka.logger.warn(
+      advise(
+        kafka,
+        "NARU_SHARE_START_UNCONFIRMED",
         `share group ${groupId}: cannot confirm a start offset for each partition of ${topic}. ${messageOf(error)} ` +
           "Records sent before a partition's first fetch can be skipped, unless share.auto.offset.reset is earliest.",
       );

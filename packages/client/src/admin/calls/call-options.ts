@@ -50,7 +50,7 @@ export async function withOptions<T>(
     attempt().catch((error: unknown) => {
       cause = error;
       const isRetried = isRetriable(error) && !ended.signal.aborted;
-      if (isRetried && runtime.clock.monotonicMs() >= reportAtMs) adminOutages.failed(error, what);
+      if (isRetried && runtime.clock.monotonicMs() >= reportAtMs) adminOutages.failed(error);
       throw error;
     });
   const timer = scheduleExpiry(runtime.clock, timeoutMs, () => {
@@ -64,7 +64,7 @@ export async function withOptions<T>(
   try {
     const done = cluster.withRetries(what, recorded, { signal: ended.signal, timeoutMs });
     const result = await Promise.race([done, isEnded]);
-    adminOutages.recovered(what);
+    adminOutages.recovered();
     return result;
   } finally {
     timer.cancel();

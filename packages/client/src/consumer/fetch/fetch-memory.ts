@@ -15,9 +15,11 @@ import type { FetchedChunk } from "./fetched-chunk.ts";
 
 /** How long a partition waits for memory while all of a listener's handlers are busy. */
 const STARVED_AFTER_MS = 60_000;
-/** The same limit for a live partition, which had no backlog within `LIVE_MS` before its wait. */
+/** The same limit for a live partition. */
 const LIVE_STARVED_AFTER_MS = 1_000;
-const LIVE_MS = 5_000;
+/** A partition is live if its lag is below this fraction of the largest lag. */
+const LIVE_LAG_FRACTIONS = { recentlyCaughtUp: 0.5, other: 0.1 };
+const RECENT_MS = 5_000;
 /** The part of its fetched bytes that a listener may discard without a warning. */
 const DISCARDED_RATIO_MAX = 0.25;
 /** A partition needs memory for two fetched batches, and for as much in its queue. */
@@ -45,8 +47,10 @@ export class FetchMemory {
   #largestBatchBytes = PARTITION_FETCH_BYTES_MIN;
   /** The time since which each partition has waited for memory. */
   readonly #waitingSinceMs = new WeakMap<AssignedPartition, number>();
-  /** When a response last found each partition without a backlog. */
+  /** When each partition was last caught up. */
   readonly #caughtUpMs = new WeakMap<AssignedPartition, number>();
+  /** A moving average over about one fetch of each backlog. */
+  #meanBatchBytes = 0;
   /** The recently discarded bytes beyond `DISCARDED_RATIO_MAX`. */
   #excessBytes = 0;
 
@@ -100,17 +104,20 @@ export class FetchMemory {
     return Math.max(maxPartitionFetchBytes, this.#grownBytes(partition, nowMs));
   }
 
-  /** Records whether a partition is live. Call it before a response updates its end offsets. */
+  /** Records whether a partition is caught up. Call it before a response updates its offsets. */
   responded(partition: AssignedPartition, nowMs: number): void {
     const isCommittedOnly = this.#settings.isolationLevel === "read_committed";
     const end = isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
-    if (end >= 0 && partition.position >= end) this.#caughtUpMs.set(partition, nowMs);
+    const isCaughtUp = end >= 0 && partition.position >= end;
+    if (isCaughtUp) this.#caughtUpMs.set(partition, nowMs);
   }
 
   /** Records the size of a fetched chunk, which ends the partition's wait. */
   received(partition: AssignedPartition, { sizeBytes, firstBatchBytes }: FetchedChunk): void {
     this.#waitingSinceMs.delete(partition);
     this.#largestBatchBytes = Math.max(this.#largestBatchBytes, firstBatchBytes);
+    this.#meanBatchBytes +=
+      (firstBatchBytes - this.#meanBatchBytes) / Math.max(1, this.#backlogged.size);
     this.#excessBytes = Math.max(0, this.#excessBytes - sizeBytes * DISCARDED_RATIO_MAX);
   }
 
@@ -179,9 +186,13 @@ export class FetchMemory {
       if (!this.#waitingSinceMs.has(partition)) this.#waitingSinceMs.set(partition, nowMs);
 
     if (this.#settings.flowControl?.hasBacklog() !== true) return waiting.length > 0;
+
+    const lagMax = [...this.#backlogged].reduce((max, each) => Math.max(max, lagOf(each)), 0);
     return waiting.some((partition) => {
       const sinceMs = this.#waitingSinceMs.get(partition)!;
-      const isLive = sinceMs - (this.#caughtUpMs.get(partition) ?? -Infinity) < LIVE_MS;
+      const isRecent = sinceMs - (this.#caughtUpMs.get(partition) ?? -Infinity) < RECENT_MS;
+      const isLive =
+        lagOf(partition) < lagMax * LIVE_LAG_FRACTIONS[isRecent ? "recentlyCaughtUp" : "other"];
       return nowMs - sinceMs >= (isLive ? LIVE_STARVED_AFTER_MS : STARVED_AFTER_MS);
     });
   }
@@ -192,8 +203,7 @@ export class FetchMemory {
     partition.discardBuffered();
     if (this.#excessBytes <= this.#budgetBytes) return;
 
-    const fittingBytes =
-      (this.#backlogged.size + 1) * BATCHES_PER_PARTITION * this.#largestBatchBytes;
+    const fittingBytes = (this.#backlogged.size + 1) * BATCHES_PER_PARTITION * this.#meanBatchBytes;
     this.#settings.flowControl?.onRefetching(Math.max(fittingBytes, 2 * this.#budgetBytes));
   }
 
@@ -228,4 +238,8 @@ export class FetchMemory {
     }
     return usage;
   }
+}
+
+function lagOf({ highWatermark, position }: AssignedPartition): number {
+  return highWatermark - position;
 }

@@ -1,3 +1,4 @@
+import { chooseVersion, type BrokerConnection } from "@naru/connection";
 import { apis, errorByCode, ProtocolError, TimeoutError, type ErrorName } from "@naru/protocol";
 import { offsetCommitCall, type OffsetCommitResponse } from "@naru/protocol/messages/offset-commit";
 import { groupBy } from "@naru/runtime";
@@ -9,10 +10,12 @@ import type { TopicPartition } from "../topic-partition.ts";
 import type { GroupCoordinator } from "./group-coordinator.ts";
 import type { GroupMetadata, OffsetToCommit } from "./group-member.ts";
 
-// For topics without an id. From version 10, ids prevent a commit to a recreated topic.
+/** In later versions, ids prevent a commit to a recreated topic. */
+const LAST_VERSION_BY_NAME = 9;
+/** For topics without an id. */
 const commitByNameCall = {
   ...offsetCommitCall,
-  api: { ...apis.OffsetCommit, maxStableVersion: 9 },
+  api: { ...apis.OffsetCommit, maxStableVersion: LAST_VERSION_BY_NAME },
 };
 
 /** The topic ids at the start of a commit, by topic name. */
@@ -37,6 +40,7 @@ export interface CommitOptions {
 /** Commits offsets for a member, and retries while the group is rebalancing. */
 export class CommitCalls {
   readonly #options: CommitCallsOptions;
+  #checkedConnection: BrokerConnection | undefined;
 
   constructor(options: CommitCallsOptions) {
     this.#options = options;
@@ -92,6 +96,7 @@ export class CommitCalls {
       signal,
       timeoutMs,
       rules: errorRules.offsetCommit,
+      check: generationId < 0 ? (connection) => this.#checkTopics(connection, topicIds) : undefined,
       errorsOf: (said) => outcomesOf(said, topicIds).map(({ errorCode }) => errorCode),
     });
     const failed = outcomesOf(response, topicIds).find(({ errorCode }) => errorCode !== 0);
@@ -110,6 +115,30 @@ export class CommitCalls {
     }
     if (options.isTransient(error, member) && options.owns()) return refusal;
     throw refusal;
+  }
+
+  /**
+   * Throws if a new connection leads to other topics of the same names. Nothing fences a commit by
+   * name from outside the group, and on another cluster it would pass for a mirrored offset.
+   */
+  async #checkTopics(connection: BrokerConnection, topicIds: TopicIds): Promise<void> {
+    const topics = [...topicIds.keys()].filter((topic) => topicIds.get(topic) !== undefined);
+    if (topics.length === 0 || connection === this.#checkedConnection) return;
+    if ((chooseVersion(apis.OffsetCommit, connection.versions) ?? 0) > LAST_VERSION_BY_NAME) return;
+
+    const { cluster } = this.#options;
+    await cluster.refresh(topics);
+
+    const topic = topics.find(
+      (each) => (this.#idOf(each) ?? topicIds.get(each)) !== topicIds.get(each),
+    );
+    if (topic !== undefined) {
+      const text = `topic ${topic}: offsets were not committed because the topic was replaced.`;
+      const error = new ProtocolError("UNKNOWN_TOPIC_OR_PARTITION", text, { topic });
+      throw Object.assign(error, { retriable: false });
+    }
+    if (topics.every((each) => this.#idOf(each) !== undefined))
+      this.#checkedConnection = connection;
   }
 
   #idOf(topic: string): string | undefined {

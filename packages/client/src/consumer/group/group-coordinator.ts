@@ -1,4 +1,4 @@
-import type { ApiCall } from "@naru/connection";
+import type { ApiCall, BrokerConnection } from "@naru/connection";
 import { errorByCode, ProtocolError } from "@naru/protocol";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { ErrorReporter } from "../../error-reporter.ts";
@@ -15,6 +15,8 @@ interface AskOptions {
    * Maximum time for which the coordinator may hold the request while it waits for other members.
    */
   readonly waitsMs?: number;
+  /** Called before each attempt, and fails it by throwing. */
+  readonly check?: ((connection: BrokerConnection) => Promise<void>) | undefined;
 }
 
 /** A counter that gives each member its own connections. */
@@ -68,6 +70,8 @@ export class GroupCoordinator {
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
       // The heartbeats and offset fetches that follow a join use the other connection.
       if (waitsMs !== undefined) this.#cluster.preconnect(nodeId, this.#lane);
+      if (options.check !== undefined)
+        await options.check(await this.#cluster.connection(nodeId, how.lane));
 
       const sent = this.#cluster.requestNode(nodeId, call, request, how);
       const response = await (waitsMs === undefined ? sent : this.#warnIfSlow(sent));
