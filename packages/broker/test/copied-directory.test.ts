@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { suite, test } from "node:test";
 import { isDeepStrictEqual } from "node:util";
+import { sample } from "@naru/harness/test-size";
 import { pairs } from "../src/log/cleaner/cleaner.fixture.ts";
 import { backUp, extract, type Backup } from "./backup.fixture.ts";
 import { inWorld, type World } from "./world.ts";
@@ -120,6 +121,22 @@ suite("a copy in two passes", () => {
         assert.deepEqual(only(copy(moved), /\/t-0\/.*log$/), only(second, /\/t-0\/.*log$/));
         assert.match(moved.lines.join(), /renamed to \/data\/naru-journal\.\d+\.stale/);
         assert.doesNotMatch(moved.lines.join(), /damaged|missing/);
+      }));
+  }
+
+  for (const count of sample([3, 0, 1, 2, 4, 5])) {
+    test(`replays nothing into a recreated topic with ${count} records of the same size`, () =>
+      inWorld(async (world) => {
+        await create(world);
+        const first = copy(world);
+        await world.client.deleteTopic("t");
+        await world.client.createTopic("t", { partitions: 2 });
+        await write(world, { count, value: "w" });
+        const records = await recordsOf(world);
+
+        const moved = await startOn(world, first, without(await stop(world), /\/\./));
+        assert.deepEqual(await recordsOf(moved), records);
+        assert.doesNotMatch(moved.lines.join(), /damaged|missing|restored/);
       }));
   }
 
@@ -255,6 +272,15 @@ suite("a leftover clean shutdown marker", () => {
         assert.match(restored.lines.join(), new RegExp(`Ignoring ${MARKER}.* unclean shutdown`));
       }));
   }
+
+  test("is not assumed for an interrupted second pass after only metadata changes", () =>
+    inWorld(async (world) => {
+      await create(world);
+      const running = copy(world);
+
+      const topLevel = only(await stop(world), /^\/data\/[^/]*$/);
+      await assert.rejects(startOn(world, running, topLevel), /but ended at offset/);
+    }));
 
   const mixes: Record<string, (running: Backup, stopped: Backup) => Backup[]> = {
     "a shortened metadata log": (running, stopped) => [stopped, only(running, /__cluster/)],

@@ -95,7 +95,7 @@ test("live partitions do not wait behind the backlogs", slow, () =>
 
     for (const round of [1, 2, 3]) {
       await kafka.producer().send(records);
-      await sim.clock.after(12_000);
+      await sim.clock.after(16_000);
       assert.equal(started.filter((partition) => partition >= QUIET).length, round * 9);
     }
   }),

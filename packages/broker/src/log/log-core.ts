@@ -27,6 +27,7 @@ export interface LogParts {
   readonly logger: Logger;
   /** Topic and partition, for messages. */
   readonly name: string;
+  readonly topicId: string;
   readonly directory: string;
   readonly context: SegmentContext;
   readonly pool: BufferPool;
@@ -112,7 +113,7 @@ export class LogCore {
     this.highWatermark = loaded.logStartOffset;
     const { recoveryPoint } = start;
     this.flusher = new Flusher(this, { syncedEndOffset: loaded.logEndOffset, recoveryPoint });
-    const { journal, runtime, directory } = parts;
+    const { journal, runtime, directory, topicId } = parts;
     const { flusher } = this;
     this.journaled = new JournaledLog({
       log: this,
@@ -120,6 +121,7 @@ export class LogCore {
       journal,
       disk: runtime.disk,
       directory,
+      topicId,
     });
   }
 

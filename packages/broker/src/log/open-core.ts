@@ -43,6 +43,7 @@ export async function openCore(
     runtime,
     logger,
     name,
+    topicId: options.topicId,
     directory,
     context,
     pool: tail.pool,

@@ -57,7 +57,8 @@ export function clusterEntries(options: StartOptions): ConfigEntry[] {
 }
 
 function retentionBytesOf(value: string): number {
-  const bytes = value === "-1" ? -1 : parseBytes(value);
+  // Docker and Kubernetes write sizes as 20G and 20Gi.
+  const bytes = value === "-1" ? -1 : parseBytes(value.replace(/[kmgt]i?$/i, "$&B"));
   if (bytes !== undefined) return Math.floor(bytes);
 
   const rule = "a size such as 500MB or 20GB";

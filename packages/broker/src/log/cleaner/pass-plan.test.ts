@@ -3,13 +3,19 @@ import { test } from "node:test";
 
 import { postponementOf } from "./pass-plan.ts";
 
-const space = { copyBytesMax: 100, reclaimableBytesMin: (share: number) => 20 * share };
+const space = {
+  copyBytesMax: 100,
+  uncompactedBytesMax: 4,
+  reclaimableBytesMin: (share: number) => 20 * share,
+};
 const counts = { recordsBefore: 0, recordsAfter: 0, keylessCount: 0, hasTransactions: false };
 
 for (const [name, sizes, options, expected] of [
   ["frees as much as it writes", "10>5", {}, undefined],
   ["frees much of the free space", "100>80", {}, undefined],
   ["frees little", "100>90", {}, "frees-little"],
+  ["will soon not fit", "105>95", {}, undefined],
+  ["will soon not fit, but frees almost nothing", "96>95", {}, "frees-little"],
   ["frees enough for one of two logs", "100>90", { share: 0.5 }, undefined],
   ["is required", "100>90", { isRequired: true }, undefined],
   ["is required but too large", "200>100", { isRequired: true }, "does-not-fit"],

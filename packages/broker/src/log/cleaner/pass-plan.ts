@@ -20,7 +20,10 @@ export type Postponement =
   | { readonly reason: "frees-little"; readonly reclaimableBytes: number; readonly share: number }
   | { readonly reason: "does-not-fit"; readonly neededBytes: number };
 
-type CleanerSpace = Pick<DiskReserve, "copyBytesMax" | "reclaimableBytesMin">;
+type CleanerSpace = Pick<
+  DiskReserve,
+  "copyBytesMax" | "reclaimableBytesMin" | "uncompactedBytesMax"
+>;
 
 /** Decides from a dry run whether to postpone a pass. A required pass only has to fit. */
 export function postponementOf(
@@ -32,7 +35,7 @@ export function postponementOf(
     reclaimableBytes(part) >= Math.min(sumOf(part, "bytesAfter"), space.reclaimableBytesMin(share));
 
   const copies = groups.filter(({ isChanged }) => isChanged);
-  if (!isRequired && !freesEnough(copies))
+  if (!isRequired && !freesEnough(copies) && !isLastChance(copies, space))
     return { reason: "frees-little", reclaimableBytes: reclaimableBytes(copies), share };
 
   let freedBytes = 0;
@@ -45,6 +48,13 @@ export function postponementOf(
     freedBytes += copy.bytesBefore - copy.bytesAfter;
   }
   return undefined;
+}
+
+/** Returns whether a pass frees much of the new records, and may not fit after more of them. */
+function isLastChance(copies: readonly GroupResult[], space: CleanerSpace): boolean {
+  const { uncompactedBytesMax: stepBytes, copyBytesMax } = space;
+  const barelyFits = copies.some((copy) => copyBytes(copy) > copyBytesMax - 2 * stepBytes);
+  return barelyFits && reclaimableBytes(copies) >= stepBytes / 2;
 }
 
 /** Returns whether the free space has changed so much that the reason no longer holds. */

@@ -149,6 +149,10 @@ describe("the journal's file", () => {
     const { journalId } = syncedJournal(disk);
     const markers = [1, 2].map((key) => ({ journalId, key, generation: 0 }));
     assert.deepEqual([journal.newMarker(), journal.newMarker()], markers);
+    assert.deepEqual(
+      [journal.newMarker(2 ** 30).key, journal.newMarker(2 ** 30).key],
+      [2 ** 30, 3],
+    );
   });
 });
 

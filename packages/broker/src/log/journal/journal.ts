@@ -32,6 +32,7 @@ import type { SyncObserver } from "../sync-observer.ts";
 export const JOURNAL_BYTES_MIN = 65_536;
 /** The journal is used for this many rounds after the syncs of two logs have overlapped. */
 const SHARED_ROUND_COUNT = 32;
+const DERIVED_KEYS_MAX = 1_000_000;
 /**
  * Overwriting a few blocks of the journal syncs faster than growing a segment, so even a single log
  * uses the journal after a run of small writes. Occasional writes would not repay its creation.
@@ -105,6 +106,7 @@ export class Journal {
   #sharedRoundCount = 0;
   #smallRoundCount = 0;
   #keyCount = 0;
+  readonly #derivedKeys = new Set<number>();
   #state: "open" | "draining" | "stopped" = "open";
 
   constructor(options: JournalOptions) {
@@ -132,10 +134,15 @@ export class Journal {
     this.#schedule();
   }
 
-  /** Returns a new marker for a log that joins the journal. */
-  newMarker(): JournalMarker {
-    this.#keyCount += 1;
-    return { journalId: this.#file!.journalId, key: this.#keyCount, generation: 0 };
+  /** Returns a new marker for a log that joins the journal. No key is used twice. */
+  newMarker(derivedKey?: number): JournalMarker {
+    const used = this.#derivedKeys;
+    const isFree =
+      derivedKey !== undefined && !used.has(derivedKey) && used.size < DERIVED_KEYS_MAX;
+    if (isFree) used.add(derivedKey);
+
+    const key = isFree ? derivedKey : (this.#keyCount += 1);
+    return { journalId: this.#file!.journalId, key, generation: 0 };
   }
 
   /** Returns whether a replay would find entries of this log. */

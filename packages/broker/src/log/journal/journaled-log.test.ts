@@ -29,7 +29,14 @@ class Rig {
     const { log } = this;
     const journal = hasJournal ? this.journal : undefined;
     const { flusher, disk } = log;
-    this.journaled = new JournaledLog({ log, flusher, journal, disk, directory: DIRECTORY });
+    this.journaled = new JournaledLog({
+      log,
+      flusher,
+      journal,
+      disk,
+      directory: DIRECTORY,
+      topicId: "id",
+    });
   }
 
   /** Returns a log with a durable marker and one synced batch of 100 bytes. */

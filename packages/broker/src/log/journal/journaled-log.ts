@@ -11,7 +11,7 @@ import { isDiskError, renameWhenFree, type Disk } from "@naru/runtime";
 import type { Flusher, FlushedLog } from "../flusher.ts";
 import type { LogTail } from "../log-tail.ts";
 import type { SegmentRange } from "./frame-builder.ts";
-import { markerName, type JournalMarker } from "./journal-marker.ts";
+import { derivedKey, markerName, type JournalMarker } from "./journal-marker.ts";
 import type { Journal, JournalClient } from "./journal.ts";
 
 /** A larger range is synced in its segment, because writing it twice costs more than one sync. */
@@ -43,6 +43,7 @@ export interface JournaledLogOptions {
   readonly journal: SharedJournal | undefined;
   readonly disk: Disk;
   readonly directory: string;
+  readonly topicId: string;
 }
 
 export class JournaledLog implements JournalClient {
@@ -301,8 +302,8 @@ export class JournaledLog implements JournalClient {
   }
 
   async #createMarker(): Promise<void> {
-    const { journal, disk } = this.#options;
-    const marker = journal!.newMarker();
+    const { journal, disk, topicId, directory } = this.#options;
+    const marker = journal!.newMarker(derivedKey(topicId, directory));
     try {
       disk.open(this.#pathOf(marker), { mode: "any" }).close();
       this.#marker = marker;

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { silentLogger } from "@naru/runtime";
 import { SimulatedClock, SimulatedDisk } from "@naru/runtime/simulated";
+import { pairs } from "../cleaner/cleaner.fixture.ts";
 import { offsetFileName } from "../file-names.ts";
 import { afterPowerLoss, putFile, recordCalls } from "../segment.fixture.ts";
 import { JOURNAL, entryOf, fileOf, header, syncedJournal } from "./journal-format.fixture.ts";
@@ -30,7 +31,7 @@ function diskWith(journal?: Buffer, marker: object | "none" = {}): SimulatedDisk
 }
 
 /** Replays the journal. `left` has the suffixes of the journal's remaining files. */
-async function replay(disk: SimulatedDisk) {
+async function replay(disk: SimulatedDisk, recoveryPoint = 0) {
   const lines: string[] = [];
   const raised: number[][] = [];
   const add = (line: string): void => void lines.push(line);
@@ -39,7 +40,7 @@ async function replay(disk: SimulatedDisk) {
     logger: { ...silentLogger, info: add, warn: add },
     directory: "/data",
     logs: [{ path: LOG }],
-    recoveryPointOf: () => 0,
+    recoveryPointOf: () => recoveryPoint,
     raiseRecoveryPoints: async (endOffsets) => void raised.push([...endOffsets.values()]),
   });
   const names = [...disk.list("/data"), ...disk.list(LOG)].map(({ name }) => name);
@@ -187,4 +188,15 @@ test("journaledEndOffset returns the end offset of the last entry that matches t
   for (const disk of [diskWith(), ...markers.map((marker) => diskWith(journal, marker))]) {
     assert.equal(await journaledEndOffset(disk, LOG), 0);
   }
+});
+
+test("an entry that extends beyond the recovery point is replayed", async () => {
+  const synced = pairs([["key", "synced"]]);
+  const bytes = Buffer.concat([synced, pairs([["key", "only in the journal"]])]);
+  const disk = diskWith(fileOf([entryOf(bytes, { baseOffset: 0, endOffset: 2 })]));
+  await disk.unlink(segmentPath(0));
+  putFile(disk, segmentPath(0), synced);
+
+  assert.deepEqual((await replay(disk, 1)).left, []);
+  assert.deepEqual(Buffer.from(disk.readWhole(segmentPath(0), 1_000)), bytes);
 });

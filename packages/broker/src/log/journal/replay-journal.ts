@@ -20,8 +20,6 @@ import { CorruptLogError } from "../corrupt-log-error.ts";
 import { LOG_SUFFIX, offsetFileName, parentOf } from "../file-names.ts";
 import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { LogStartMarker } from "../log-start-marker.ts";
-import { segmentsIn } from "../segment-files.ts";
-import { findBatch } from "../segment-scan.ts";
 import { withFile } from "../with-file.ts";
 import {
   JOURNAL_FILE,
@@ -35,6 +33,7 @@ import {
   type JournalHeader,
 } from "./journal-format.ts";
 import { markerName, parseMarkerName, type JournalMarker } from "./journal-marker.ts";
+import { hasEntry, isOfAnotherTopic, wasReplaced } from "./stale-entries.ts";
 
 /** An empty file that records the loss of a journal until it is reported to the controller. */
 const LOST_FILE = `${JOURNAL_FILE}.lost`;
@@ -84,6 +83,7 @@ export async function replayJournal<Log extends { readonly path: string }>(
   await forEachConcurrently(own, CONCURRENCY, async ({ log, key, generation }) => {
     // A copy in several passes leaves the markers of earlier generations.
     if (markersByKey.get(key)!.some((other) => other.generation > generation)) return;
+    if (isOfAnotherTopic(disk, log.path, key)) return;
 
     const current = byKey.get(key)?.filter((entry) => entry.generation === generation) ?? [];
     if (await wasReplaced(disk, log.path, current, options.recoveryPointOf(log))) return;
@@ -132,12 +132,6 @@ export async function readLastEntries(
     journalId: header?.journalId,
     lastEntries: new Map(entries.map((entry) => [entry.key, entry])),
   };
-}
-
-/** Returns whether a segment has the bytes of an entry. */
-export function hasEntry(file: DiskFile, { bytes, position }: Entry): boolean {
-  const found = Buffer.allocUnsafe(bytes.length);
-  return file.readAt(found, position) === bytes.length && found.equals(bytes);
 }
 
 /** Returns the end offset of a log's last entry in the journal, or 0. Writes nothing. */
@@ -199,39 +193,6 @@ function removeMarkers(disk: Disk, marked: ReturnType<typeof markersOf>): Promis
   });
 }
 
-/**
- * Returns whether a log's entries were written for other files. A crash does not change the bytes
- * below the recovery point. If those differ from an entry, a later copy has replaced the segment
- * with a compacted one, or with one of a recreated topic.
- */
-async function wasReplaced(
-  disk: Disk,
-  directory: string,
-  entries: readonly Entry[],
-  recoveryPoint: number,
-): Promise<boolean> {
-  if (entries.length === 0 || recoveryPoint === 0) return false;
-
-  const bySegment = groupBy(entries, ({ baseOffset }) => baseOffset);
-  const segments = segmentsIn(disk, directory);
-  for (const [index, { path, baseOffset }] of segments.entries()) {
-    if (!bySegment.has(baseOffset)) continue;
-
-    const isReplaced = await withFile(disk, path, (file) => {
-      const missing = bySegment.get(baseOffset)!.find((entry) => !hasEntry(file, entry));
-      if (missing === undefined) return false;
-      if (entries.at(-1)!.endOffset <= recoveryPoint && index < segments.length - 1) return true;
-      if (missing.position >= file.bytes) return false;
-
-      const lastSynced = findBatch(file, { from: 0, to: file.bytes }, recoveryPoint - 1);
-      if (lastSynced?.lastOffset !== recoveryPoint - 1) return false;
-      return lastSynced.position + lastSynced.bytes === file.bytes;
-    });
-    if (isReplaced) return true;
-  }
-  return false;
-}
-
 /** Replays one log's entries. Skips an entry if its segment is missing earlier synced bytes. */
 async function replayLog(
   disk: Disk,
@@ -284,7 +245,7 @@ async function keep(
   const path = `${directory}/${JOURNAL_FILE}`;
   const kept = `${path}.${runtime.clock.nowMs()}.${suffix}`;
   await renameWhenFree(runtime.disk, path, kept);
-  logger.warn(`${path}: ${cause} The journal was renamed to ${kept}, and can be deleted.`);
+  logger.warn(`${path}: ${cause} The journal was renamed to ${kept}.`);
 }
 
 function describeStale(logCount: number): string {

@@ -46,7 +46,7 @@ export async function checkNoOverlap(disk: Disk, log: StoredLog): Promise<void> 
     const endOffset = await readSegmentEnd(disk, segment);
     if (next.baseOffset < endOffset && endOffset <= recoveryPoint) {
       throw mixedCopies(
-        `${next.path} overlaps ${segment.name}, which ends at offset ${endOffset}.`,
+        `${next.path} overlaps ${segment.name}, which ends at offset ${endOffset} unless its last batch is corrupt.`,
       );
     }
   }
@@ -68,7 +68,10 @@ function checkNoLaterSegment(log: StoredLog): void {
   throw mixedCopies(`${later.path} is not part of the log that the last clean shutdown recorded.`);
 }
 
-/** The cleaner writes segments in order, so one that it replaced is older than its predecessor. */
+/**
+ * The cleaner writes segments in order, so one that it replaced is older than its predecessor. So
+ * is one that it left unchanged, which cannot be distinguished from a leftover.
+ */
 function checkNoReplacedSegment({ path, files, segments, cleanedOffset = 0 }: StoredLog): void {
   const cleaned = segments.filter(({ baseOffset }) => baseOffset < cleanedOffset);
   const suspect =
@@ -85,7 +88,8 @@ function mixedCopies(finding: string): DataFolderError {
   return new DataFolderError(
     "DAMAGED",
     `${finding} This happens when a data directory is copied over existing data. No data was changed. ` +
-      "If you copied it in several passes, repeat the last pass from the stopped original with 'rsync -a --delete'. " +
+      "If you copied it in several passes, and no broker has run on the copy, " +
+      "repeat the last pass from the stopped original with 'rsync -a --delete'. " +
       "If you restored a backup, move the data directory aside, and restore the backup into an empty directory. " +
       'Otherwise see "Mixed copies" in docs/operating/damaged-data.md.',
   );

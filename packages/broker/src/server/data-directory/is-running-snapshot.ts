@@ -54,5 +54,8 @@ async function stateOf(disk: Disk, log: StoredLog): Promise<LogState> {
 
   const isBeingWritten = markers.length > 0 || endOffset > recoveryPoint;
   if (!isBeingWritten || endOffset === active.baseOffset) return "idle";
-  return closedAt < endOffset ? "open" : "inconsistent";
+  if (closedAt === endOffset) return "inconsistent";
+
+  // A journal marker alone may be from the first pass of a copy whose second pass was interrupted.
+  return endOffset > recoveryPoint ? "open" : "idle";
 }

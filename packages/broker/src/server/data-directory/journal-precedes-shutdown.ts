@@ -1,7 +1,8 @@
 import { decodeMetadataRecord } from "@naru/protocol/messages/metadata-records";
 import { silentLogger, type Disk } from "@naru/runtime";
 import { JOURNAL_FILE, type Entry } from "../../log/journal/journal-format.ts";
-import { hasEntry, readLastEntries } from "../../log/journal/replay-journal.ts";
+import { readLastEntries } from "../../log/journal/replay-journal.ts";
+import { hasEntry, isOfAnotherTopic } from "../../log/journal/stale-entries.ts";
 import { readTopicId } from "../../log/partition-metadata.ts";
 import { withFile } from "../../log/with-file.ts";
 import { readStoredMetadata } from "../metadata-log/stored-metadata.ts";
@@ -17,7 +18,10 @@ export async function journalPrecedesShutdown(
 ): Promise<boolean> {
   const { journalId, lastEntries } = await readLastEntries(disk, path);
   const marked = logs.flatMap((log) => log.markers.map((marker) => ({ log, ...marker })));
-  if (marked.some((marker) => marker.journalId !== journalId)) return false;
+  const isForeign = marked.some(
+    (each) => each.journalId !== journalId || isOfAnotherTopic(disk, each.log.path, each.key),
+  );
+  if (isForeign) return false;
 
   const unlisted = marked.flatMap(({ log }) => (log.recoveryPoint === undefined ? log : []));
   if (unlisted.length > 0 && !(await wereDeleted(disk, path, unlisted))) return false;
@@ -29,7 +33,7 @@ export async function journalPrecedesShutdown(
     if (entry.endOffset > log.recoveryPoint) return false;
     if (mayBeRemoved(entry, log)) continue;
 
-    // An entry has no topic ID. Only its bytes distinguish it from one of a recreated topic.
+    // Under a counted key, only the bytes distinguish an entry from one of a recreated topic.
     const segment = log.segments.find(({ baseOffset }) => baseOffset === entry.baseOffset);
     if (!segment || !(await withFile(disk, segment.path, (file) => hasEntry(file, entry))))
       return false;
