@@ -154,7 +154,7 @@ test("--retention-total sets the size limit, and rejects a mistake of units", sl
 
   for (const [size, message] of [
     ["20", /found 20 bytes, expected at least/],
-    ["20G", /a size such as 500MB or 20GB/],
+    ["20 gigs", /a size such as 500MB or 20GB/],
   ] as const) {
     const { code, output } = await finished(["start", ...words, size]);
     assert.equal(code, 1);

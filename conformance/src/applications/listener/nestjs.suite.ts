@@ -130,7 +130,9 @@ async function endsCommitted(directory: string, bootstrapServers: string): Promi
   for (let number = 0; number < EMAILS; number += 1) {
     await producer.send({ topic: "email.send", value: JSON.stringify({ to: String(number) }) });
     if (number === EMAILS / 2) {
-      await until("the first email", LIMIT_MS, () => begun() > 0 || undefined);
+      await until("the first email", LIMIT_MS, () => begun() > 0 || undefined).catch(() =>
+        assert.fail(`No email was processed.\n${application.output}`),
+      );
       application.signal("SIGTERM");
     }
   }

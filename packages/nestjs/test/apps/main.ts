@@ -8,7 +8,8 @@ async function main(bootstrapServers: string): Promise<void> {
   app.enableShutdownHooks();
   const diary = app.get(Diary);
   diary.heard = () => console.log(diary.lines.at(-1));
-  diary.heard();
+  // A listener can process records while the others are still starting.
+  for (const line of diary.lines) console.log(line);
 }
 
 void main(process.argv[2] ?? "");
