@@ -49,7 +49,7 @@ export const postgresOutbox: Suite = {
       const main = nodeArguments("../../../../examples/postgres-outbox/src/main.ts");
       for (const words of [main, [...main, server.url]])
         assert.match(
-          await outputWithoutWarnings(process.execPath, words),
+          await outputWithoutWarnings(process.execPath, words, { expected: /simulated failure/ }),
           /Received tea.*Received tea.*Invoices: tea, book\./s,
         );
     });
