@@ -125,7 +125,11 @@ async function esModule(source) {
     external: (name, importer) =>
       importer !== source && !name.startsWith(".") && !path.isAbsolute(name),
     write: false,
-    output: { format: "esm", paths: (name) => name.replace(/^@naru\/(.*)/, "./$1.mjs") },
+    output: {
+      format: "esm",
+      paths: (name) =>
+        name.replace(/^@naru\/(.*)/, (_, entry) => `./${entry.replace("/", "-")}.mjs`),
+    },
   });
   return output[0].code;
 }

@@ -82,3 +82,4 @@ export { OutageLog } from "./outage-log.ts";
 export { TimeSlice } from "./time-slice.ts";
 export { headerNameAt } from "./records/header-names.ts";
 export { restartOffsets } from "./consumer/recreated-topics.ts";
+export { advise, type Logger, type WarningOwner } from "@naru/runtime";

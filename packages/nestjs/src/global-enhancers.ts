@@ -1,4 +1,4 @@
-import { advise, type Logger, type WarningOwner } from "@naru/runtime";
+import { advise, type Logger, type WarningOwner } from "@naru/client/parts";
 import type { CallHandler } from "@nestjs/common";
 import { observe, tapped } from "./observe.ts";
 

@@ -1,4 +1,4 @@
-import { advise } from "@naru/runtime";
+import { advise } from "@naru/client/parts";
 import "reflect-metadata";
 import type { ExternalContextCreator } from "@nestjs/core";
 import { pipeFailureWarning } from "./dead-letter-pipes.ts";

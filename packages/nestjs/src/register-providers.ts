@@ -1,5 +1,5 @@
 import { isDecorated, type KafkaListeners } from "@naru/listener";
-import { advise, type Logger } from "@naru/runtime";
+import { advise, type Logger } from "@naru/client/parts";
 import {
   ContextIdFactory,
   DiscoveryService,

@@ -1,4 +1,4 @@
-import { advise } from "@naru/runtime";
+import { advise } from "@naru/client/parts";
 import {
   ApplicationConfig,
   type ContextId,

@@ -1,4 +1,4 @@
-import { advise, type WarningOwner } from "@naru/runtime";
+import { advise, type WarningOwner } from "@naru/client/parts";
 import { of } from "rxjs";
 import { describeError } from "./describe-error.ts";
 import { observe, resultOf } from "./observe.ts";
