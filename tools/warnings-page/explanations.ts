@@ -168,6 +168,10 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "A group started at the latest offset, after the test had sent records.",
     "Call `waitForGroup` before sending.",
   ],
+  NARU_START_NOT_COMMITTED: [
+    "A consumer with manual commits and `latest` gave up a partition with unprocessed records before its first commit.",
+    "Use `earliest`, or commit `startingPositions()` in `onPartitionsAssigned`.",
+  ],
   NARU_STATIC_QUORUM: [
     "The quorum has static voters, so a lost disk is not safe to replace.",
     "Upgrade `kraft.version`, as the message describes.",

@@ -44,6 +44,8 @@ export type {
   OffsetToCommit,
   PartitionOwner,
 } from "./consumer/group/group-member.ts";
+export { commitInterrupted, type InterruptedMember } from "./consumer/group/interrupted-member.ts";
+export type { Lease } from "./consumer/group/lease.ts";
 export { memberFor } from "./consumer/group/create-member.ts";
 export { EARLIEST, LATEST, offsetsFor } from "./consumer/list-offsets.ts";
 export { isCommittable } from "./consumer/topic-id.ts";

@@ -27,6 +27,11 @@ export interface ConsumerConfig {
   partitionAssigners?: PartitionAssigner[];
   /** The group removes a member that sends no heartbeat for this long. Default: 30,000. */
   sessionTimeout?: number;
+  /**
+   * Not in KafkaJS. With `groupProtocol: "consumer"`, the broker's session timeout, for a consumer
+   * that may not read the group's configuration. Default: 45,000.
+   */
+  assumedSessionTimeoutMs?: number;
   /** Interval between heartbeats, which continue while a handler runs. Default: 3,000. */
   heartbeatInterval?: number;
   /** Maximum time that a rebalance waits for a running handler. Default: 60,000. */

@@ -23,7 +23,7 @@ export type { ListenerEvents } from "./events.ts";
 export { Hold, Reject } from "./hold-and-reject.ts";
 export { KafkaListeners } from "./kafka-listeners.ts";
 export type { Listener } from "./listener.ts";
-export type { ListenerState, StoppedPartition } from "./listener-state.ts";
+export type { ListenerState, StoppedPartition, StuckPartition } from "./listener-state.ts";
 export type {
   BatchHandler,
   Handler,

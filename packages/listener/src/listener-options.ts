@@ -1,4 +1,4 @@
-import type { ConsumerKeyOptions, Topic } from "@naru/client";
+import type { ConsumerKeyOptions, ConsumerOptions, Topic } from "@naru/client";
 import type { Backoff } from "./backoff.ts";
 import type { Ordering } from "./delivery/partition-worker.ts";
 import type { ListenerBatch } from "./batches/listener-batch.ts";
@@ -92,5 +92,8 @@ export interface ListenerOptions {
   /** Whether to record OpenTelemetry spans and metrics if an SDK is set up. Default: true. */
   readonly observationEnabled?: boolean | undefined;
   /** Additional options for the underlying consumer. */
-  readonly consumer?: Omit<ConsumerKeyOptions, "groupId" | "enableAutoCommit"> | undefined;
+  readonly consumer?:
+    | (Omit<ConsumerKeyOptions, "groupId" | "enableAutoCommit"> &
+        Pick<ConsumerOptions, "pauseWithoutSession" | "assumedSessionTimeoutMs">)
+    | undefined;
 }

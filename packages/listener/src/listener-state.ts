@@ -7,6 +7,15 @@ export interface StoppedPartition extends TopicPartition {
   readonly reason: string;
 }
 
+/** A partition with a record that is unfinished after `stuckAfterMs`. */
+export interface StuckPartition extends TopicPartition {
+  /** Offset of the first such record. */
+  readonly offset: number;
+  readonly attempt: number;
+  /** Time since its first attempt began. */
+  readonly durationMs: number;
+}
+
 /** A snapshot of a listener, including the consumers of its retry and dead-letter topics. */
 export interface ListenerState {
   readonly id: string;
@@ -14,8 +23,15 @@ export interface ListenerState {
   readonly status: "stopped" | "starting" | "running" | "failed";
   /** The error message of a failed listener. */
   readonly error: string | undefined;
+  /**
+   * Whether the listener is running and in contact with Kafka. False while no broker responds, or
+   * no heartbeat has succeeded within the session timeout.
+   */
+  readonly isConnected: boolean;
   readonly assignedPartitions: readonly TopicPartition[];
   /** Assigned partitions that the application has paused. */
   readonly pausedPartitions: readonly TopicPartition[];
   readonly stoppedPartitions: readonly StoppedPartition[];
+  /** Excludes paused and stopped partitions. */
+  readonly stuckPartitions: readonly StuckPartition[];
 }

@@ -1,4 +1,5 @@
 import type { Kafka, Topic, TopicPartition } from "@naru/client";
+import { clusterBehind } from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 import { BatchCall } from "./batches/batch-call.ts";
 import { HandlerCall, type AnyHandler } from "./delivery/handler-call.ts";
@@ -9,6 +10,7 @@ import { withHandlerTimeout } from "./delivery/handler-timeout.ts";
 import { ListenerContainer, type Container } from "./delivery/listener-container.ts";
 import { RetryInPlace } from "./delivery/retry-in-place.ts";
 import type { Call } from "./delivery/attempts.ts";
+import { nameOf } from "./delivery/partition-workers.ts";
 import { Emitter, type ListenerEvents } from "./events.ts";
 import { listenerLogger } from "./listener-logger.ts";
 import type { ListenerState } from "./listener-state.ts";
@@ -125,11 +127,17 @@ export class Listener {
     const workers = containers
       .flatMap((each) => [...each.workers])
       .filter((each) => !each.isClosed);
+    const paused = new Set(workers.filter((each) => each.isPaused).map(nameOf));
+    const status = failure === undefined ? this.#status : "failed";
 
     return {
       id: this.id,
-      status: failure === undefined ? this.#status : "failed",
+      status,
       error: this.#status === "failed" ? this.#startError : failure?.message,
+      isConnected:
+        status === "running" &&
+        clusterBehind(this.#kafka).isReachable &&
+        !containers.some((each) => each.hasLostSession),
       assignedPartitions: workers.map(topicPartitionOf),
       pausedPartitions: workers
         .filter((each) => each.isPaused && !each.stoppedBy)
@@ -142,6 +150,7 @@ export class Listener {
             : { topic, partition, offset: position, reason: fetchError };
         })
         .concat(containers.flatMap((each) => each.blockedPartitions ?? [])),
+      stuckPartitions: this.#monitor.stuckPartitions().filter((each) => !paused.has(nameOf(each))),
     };
   }
 

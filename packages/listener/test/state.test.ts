@@ -27,9 +27,11 @@ test("state() reflects a start, a rejected record, a resume and a stop", () =>
         id: "g",
         status: "running",
         error: undefined,
+        isConnected: true,
         assignedPartitions: [first, second],
         pausedPartitions: [second],
         stoppedPartitions: [{ ...first, offset: 1, reason: "no such order" }],
+        stuckPartitions: [],
       },
     ]);
     isFixed = true;
@@ -63,4 +65,27 @@ test("a listener that is fenced while it runs is reported as failed", () =>
     await sim.clock.after(30_000);
     assert.equal(old.states()[0]?.status, "failed");
     assert.deepEqual(old.states()[0]?.assignedPartitions, []);
+  }));
+
+test("state() lists a partition as stuck after stuckAfterMs, unless it is paused", () =>
+  besideBroker(1, async (sim, kafka) => {
+    let isFixed = false;
+    const listener = new KafkaListeners(kafka).listen("t", { stuckAfterMs: 2_000 }, () => {
+      if (!isFixed) throw new Error("the database is down");
+    });
+    const stuckAfter = async (ms: number) => {
+      await sim.clock.after(ms);
+      return listener.state().stuckPartitions;
+    };
+    await listener.start();
+    await kafka.producer().send({ topic: "t", value: "" });
+
+    assert.deepEqual(await stuckAfter(1_500), []);
+    assert.partialDeepStrictEqual(await stuckAfter(1_000), [{ topic: "t", offset: 0, attempt: 5 }]);
+    listener.pause();
+    assert.deepEqual(await stuckAfter(0), []);
+
+    isFixed = true;
+    listener.resume();
+    assert.deepEqual(await stuckAfter(2_000), []);
   }));

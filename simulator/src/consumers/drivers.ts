@@ -17,10 +17,11 @@ export interface Driver {
 
 interface DriverOptions {
   readonly plan: Plan;
-  readonly cluster: Cluster;
+  readonly cluster: Pick<Cluster, "clientOptions" | "clientSettings">;
   readonly runtime: Runtime;
   readonly logger: Logger;
   readonly handle: (records: readonly Delivery[]) => Promise<void>;
+  readonly onAssigned?: (partitions: readonly TopicPartition[]) => void;
   /** Called without an argument if the API does not report the partitions. */
   readonly onRevoked: (partitions?: readonly TopicPartition[]) => void;
   /** Reports an error after which the application continues. */
@@ -55,9 +56,11 @@ function startConsumer(options: DriverOptions): Driver {
     ...(plan.groupProtocol && { groupId: GROUP_ID }),
     topics: TOPICS,
     fetchMaxBytes: plan.bufferBytes,
+    pauseWithoutSession: plan.pauseWithoutSession,
     onPartitionsLost: release,
     onPartitionsRevoked: plan.groupProtocol === "classic" ? onRevoked : release,
     onPartitionsAssigned: (partitions) => {
+      options.onAssigned?.(partitions);
       const added = partitions.filter((each) => !retained.has(nameOf(each)));
       consumer.pause(...added.filter((each) => paused.has(nameOf(each))));
       retained = new Set(consumer.assignment().map(nameOf));
@@ -118,6 +121,7 @@ function startListener(options: DriverOptions): Driver {
         handle(records.map(deliveryOf)),
       )
     : listeners.listen(TOPICS, settings, (_, record) => handle([deliveryOf(record)]));
+  listener.on("assigned", ({ partitions }) => options.onAssigned?.(partitions));
   listener.on("revoked", ({ partitions }) => onRevoked(partitions));
 
   return {
@@ -139,18 +143,23 @@ function startKafkaJs(options: DriverOptions): Driver {
     groupId: GROUP_ID,
     groupProtocol: plan.groupProtocol!,
     ...(plan.groupProtocol === "classic" && { sessionTimeout: SESSION_TIMEOUT_MS }),
+    rebalanceTimeout: plan.rebalanceTimeoutMs ?? 60_000,
     maxBytes: plan.bufferBytes,
     maxBytesPerPartition: plan.partitionFetchBytes,
     metadataMaxAge: plan.metadataMaxAgeMs,
     // As in KafkaJS, an automatic restart discards pauses and seeks, so the model must observe it.
-    retry: { retries: 5, restartOnFailure: async () => false },
+    retry: { retries: 5, restartOnFailure: async () => plan.restartsItself === true },
   });
 
   let isRunning = false;
   consumer.on(consumer.events.STOP, () => (isRunning = false));
   consumer.on(consumer.events.CRASH, ({ payload }) => onCrash(payload.error));
   consumer.on(consumer.events.REBALANCING, () => onRevoked());
-  consumer.on(consumer.events.GROUP_JOIN, () => onRevoked());
+  consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
+    onRevoked();
+    for (const [topic, partitions] of Object.entries(payload.memberAssignment))
+      options.onAssigned?.(partitions.map((partition) => ({ topic, partition })));
+  });
 
   const handleMessages = ({ topic, partition }: TopicPartition, messages: KafkaMessage[]) =>
     handle(
@@ -195,6 +204,8 @@ function consumerOptionsOf(plan: Plan) {
   return {
     ...(plan.groupProtocol && { groupProtocol: plan.groupProtocol }),
     ...(plan.groupProtocol === "classic" && { sessionTimeoutMs: SESSION_TIMEOUT_MS }),
+    ...(plan.isCooperative && { partitionAssignmentStrategy: "cooperative-sticky" }),
+    maxPollIntervalMs: plan.rebalanceTimeoutMs,
     autoOffsetReset: plan.autoOffsetReset,
     fetchMaxWaitMs: FETCH_MAX_WAIT_MS,
     maxPartitionFetchBytes: plan.partitionFetchBytes,

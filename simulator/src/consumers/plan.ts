@@ -28,6 +28,12 @@ export type Plan = Variant & {
   readonly partitionFetchBytes: number;
   readonly maxPollRecords: number;
   readonly metadataMaxAgeMs: number;
+  readonly rebalanceTimeoutMs?: number;
+  readonly isCooperative?: boolean;
+  /** For a plain consumer. */
+  readonly pauseWithoutSession?: boolean;
+  /** Whether the drop-in restarts after a crash. */
+  readonly restartsItself?: boolean;
 };
 
 /** Seeds rotate through the memberships. Each alternates between records and batches. */

@@ -12,6 +12,12 @@ const NAMES_LISTENER = {
 /** Never list a failure that breaks a correct program. Empty the list after each release. */
 export const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
   {
+    file: "packages/listener/test/state.test.ts",
+    name: "state() reflects a start, a rejected record, a resume and a stop",
+    error: /isConnected/,
+    corrected: "The state showed no outage and no stuck partition. It has two more fields.",
+  },
+  {
     file: "packages/kafkajs/test/acks-zero.test.ts",
     name: "a size probe neither rejects nor duplicates acks=0 sends",
     error: /deep-equal/,

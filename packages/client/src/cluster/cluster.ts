@@ -87,6 +87,8 @@ export class Cluster {
   readonly testHooks: TestHooks;
   /** Shared by all admin calls, so that they log an outage once. */
   readonly adminOutages: ErrorReporter;
+  /** False after a request has failed on every known address, until any broker responds. */
+  isReachable = true;
   #bootstrap: readonly BrokerAddress[];
   readonly #rebootstrap: ClusterOptions["rebootstrap"];
   readonly #usesControllers: boolean;
@@ -161,6 +163,7 @@ export class Cluster {
         const response = await result.connection.request(call, request);
         this.#timedOut.delete(name);
         this.#slow.delete(name);
+        this.isReachable = true;
         return response;
       } catch (error) {
         if (isErrorNamed(error, "TimeoutError")) this.#timedOut.add(name);
@@ -168,6 +171,8 @@ export class Cluster {
         last = error;
       }
     }
+
+    this.isReachable = false;
     if (this.#rebootstrap !== undefined) {
       this.#bootstrap = parseBootstrapServers(await this.#rebootstrap());
     }
@@ -189,8 +194,12 @@ export class Cluster {
     request: RequestDraft,
     options: NodeRequestOptions = {},
   ): Promise<Response> {
-    const send = async (): Promise<Response> =>
-      (await this.connection(nodeId, options.lane)).request(call, request, options);
+    const send = async (): Promise<Response> => {
+      const connection = await this.connection(nodeId, options.lane);
+      const response = await connection.request(call, request, options);
+      this.isReachable = true;
+      return response;
+    };
     return options.lane === undefined ? this.#onSharedLane(send) : send();
   }
 

@@ -73,6 +73,10 @@ export class AssignedPartition implements TopicPartition {
   startsAtEarliest = false;
   /** Whether the partition was created while the consumer ran, and was not assigned before. */
   isAddedToTopic = false;
+  /** Whether `autoOffsetReset` chose the start, and no manual commit has been attempted since. */
+  isStartUncommitted = false;
+  /** Whether records wait for the automatic commit of the starting offset. */
+  awaitsStartCommit = false;
   /** Orders the partitions of an assignment from the least recently read. */
   readOrder = 0;
   /** The fetch request or fetch session that includes the partition. */
@@ -204,7 +208,7 @@ export class AssignedPartition implements TopicPartition {
 
   /** Whether records may be delivered now. */
   get isReadable(): boolean {
-    return this.#isActive && this.position < this.stopOffset;
+    return this.#isActive && !this.awaitsStartCommit && this.position < this.stopOffset;
   }
 
   /** Whether the partition may be included in a fetch request now. */

@@ -12,6 +12,7 @@ import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
 import { FetchMemory } from "./fetch/fetch-memory.ts";
 import { Fetcher, type FetchWatch } from "./fetch/fetcher.ts";
 import { RecordView } from "./fetch/record-view.ts";
+import { Lease } from "./group/lease.ts";
 import { RecreatedTopics } from "./recreated-topics.ts";
 import { topicIdOf } from "./topic-id.ts";
 import type { TopicPartition } from "./topic-partition.ts";
@@ -28,6 +29,7 @@ export interface AssignmentReaderOptions {
   readonly onRecreated?: () => void;
   /** Called when the application waits for records, and has received all errors. */
   readonly onRetry?: () => void;
+  readonly onStartByTime?: PositionsOptions["onStartByTime"];
   readonly watch?: FetchWatch;
   readonly serdesOf: (topic: string) => Topic | undefined;
 }
@@ -39,6 +41,7 @@ export class AssignmentReader implements MetadataFollower {
   readonly addedPartitions = new AddedPartitions();
   /** Shared by the loops that deliver these records. */
   readonly slice: TimeSlice;
+  readonly lease: Lease;
   readonly #options: AssignmentReaderOptions;
   readonly #memory: FetchMemory;
   readonly #fetcher: Fetcher;
@@ -52,14 +55,16 @@ export class AssignmentReader implements MetadataFollower {
   isClosed = false;
 
   constructor(options: AssignmentReaderOptions) {
-    const { cluster, settings, committed, serdesOf, watch } = options;
+    const { cluster, settings, serdesOf, watch } = options;
     this.#options = options;
     this.slice = new TimeSlice(cluster.runtime.clock);
     readerCount += 1;
 
     const onChange = (): void => this.changed();
     const onError = (error: Error): void => this.fail(error);
-    this.#positions = new Positions({ cluster, settings, committed, onChange, onError });
+    this.lease = new Lease(cluster.runtime.clock, settings);
+    this.lease.watch(onChange);
+    this.#positions = new Positions({ ...options, onChange, onError });
     this.#memory = new FetchMemory(settings, this.assignment);
     this.#fetcher = new Fetcher({
       cluster,
@@ -149,6 +154,8 @@ export class AssignmentReader implements MetadataFollower {
   }
 
   next(): RecordView | undefined {
+    if (this.lease.blocksRecords()) return undefined;
+
     const record = this.assignment.next();
     // Refills an empty buffer while the application processes its last records.
     this.#fetcher.wake();
@@ -158,6 +165,7 @@ export class AssignmentReader implements MetadataFollower {
   nextBatch(): PartitionRecords | undefined {
     const { maxPollRecords, flowControl } = this.#options.settings;
     this.#fetcher.wake();
+    if (this.lease.blocksRecords()) return undefined;
     if (flowControl === undefined) return this.assignment.nextBatch(maxPollRecords);
     // Until a batch handler is free, its records stay here and can form a larger batch.
     if (flowControl.batchConcurrency !== undefined && flowControl.hasBacklog()) return undefined;

@@ -35,6 +35,17 @@ export interface ConsumerKeys extends Omit<
    */
   readonly maxDecompressedBatchBytes?: number | undefined;
   /**
+   * Delivers no records while the group may have reassigned their partitions, because no heartbeat
+   * has succeeded within the session timeout. Default: false, as in Java. In a listener, the
+   * default is true unless `ordering` is "none".
+   */
+  readonly pauseWithoutSession?: boolean | undefined;
+  /**
+   * With `groupProtocol: "consumer"`, the broker's session timeout, for a consumer that does not
+   * read it from the group's configuration. Default: 45,000.
+   */
+  readonly assumedSessionTimeoutMs?: number | undefined;
+  /**
    * Assignors for the classic protocol, in order of preference: `range`, `roundrobin`, `sticky`,
    * `cooperative-sticky`, the Java class names, or a custom assignor. The group uses one that all
    * members support.
@@ -64,6 +75,10 @@ export interface ConsumerSettings extends Omit<
   readonly growsFetches?: boolean;
   /** If false, a classic member never heartbeats early to share a timer with other members. */
   readonly alignsHeartbeats?: boolean;
+  readonly pauseWithoutSession?: boolean | undefined;
+  readonly assumedSessionTimeoutMs?: number | undefined;
+  /** The id of an interrupted member, whose session the first join continues. */
+  readonly previousMemberId?: string | undefined;
   readonly flowControl?: FlowControl | undefined;
   /** The logger of the listener that owns the consumer. */
   readonly listenerLogger?: Logger | undefined;
@@ -85,6 +100,8 @@ export function consumerSettings(
     partitionAssignmentStrategy: strategy,
     outOfRange,
     maxDecompressedBatchBytes,
+    pauseWithoutSession,
+    assumedSessionTimeoutMs,
     groupId,
     flowControl,
     listenerLogger,
@@ -110,8 +127,12 @@ export function consumerSettings(
           : [resetCheck, sessionCheck, remoteAssignorCheck, assignorCheck(byName)],
     },
   );
+  checkSessionOptions(options);
+
   return {
     ...values,
+    pauseWithoutSession,
+    assumedSessionTimeoutMs,
     autoOffsetReset: parseOffsetReset(values.autoOffsetReset) ?? "latest",
     outOfRange: checkedOutOfRange(outOfRange ?? "reset"),
     flowControl,
@@ -133,8 +154,24 @@ const resetCheck: ConfigCheck<Values> = {
 function checkedOutOfRange(value: string): ConsumerSettings["outOfRange"] {
   if (value === "reset" || value === "nearest") return value;
 
-  const problem = `outOfRange is ${value}, expected reset or nearest.`;
-  throw new ConfigError([{ key: "outOfRange", source: "consumer options", problem }]);
+  throw optionError("outOfRange", `is ${value}, expected reset or nearest.`);
+}
+
+function checkSessionOptions(options: ConsumerKeys): void {
+  const { pauseWithoutSession: pauses = false, assumedSessionTimeoutMs: timeoutMs } = options;
+  if (typeof pauses !== "boolean")
+    throw optionError("pauseWithoutSession", `is ${JSON.stringify(pauses)}, expected a boolean.`);
+  if (timeoutMs === undefined) return;
+
+  const key = "assumedSessionTimeoutMs";
+  if (!Number.isInteger(timeoutMs) || timeoutMs < 1)
+    throw optionError(key, `is ${JSON.stringify(timeoutMs)}, expected a positive integer.`);
+  if (options.groupProtocol !== "consumer")
+    throw optionError(key, "needs groupProtocol consumer. With classic, set the session timeout.");
+}
+
+function optionError(key: string, problem: string): ConfigError {
+  return new ConfigError([{ key, source: "consumer options", problem: `${key} ${problem}` }]);
 }
 
 const INT32_MAX = 2 ** 31 - 1;
@@ -143,8 +180,7 @@ const INT32_MAX = 2 ** 31 - 1;
 export function checkedBatchLimit(bytes = DECOMPRESSION_BUDGET_BYTES): number {
   if (Number.isInteger(bytes) && bytes >= 1 && bytes <= INT32_MAX) return bytes;
   const key = "maxDecompressedBatchBytes";
-  const problem = `${key} is ${bytes}, expected an integer from 1 to ${INT32_MAX}.`;
-  throw new ConfigError([{ key, source: "consumer options", problem }]);
+  throw optionError(key, `is ${bytes}, expected an integer from 1 to ${INT32_MAX}.`);
 }
 
 const sessionCheck: ConfigCheck<Values> = {

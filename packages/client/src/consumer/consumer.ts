@@ -224,6 +224,8 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     const offset = firstOffsetOf(target);
     const partition = this.#findUnlessMoved(target);
     if (partition !== undefined && isOfTopic(target, partition.topicId)) partition.seek(offset);
+    // An application that chooses its own start may store its offsets outside Kafka.
+    if (partition?.lastDelivered === -1) partition.isStartUncommitted = false;
     this.#reader.changed();
   }
 
@@ -348,6 +350,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
 
   /** Returns the group metadata for a transaction's `sendOffsets`, which fences stale members. */
   groupMetadata(): GroupMetadata {
+    this.#membership.startingOffsets.hasExternalCommits = true;
     return this.#membership.metadata;
   }
 
@@ -355,7 +358,7 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
    * Returns whether this consumer is a group member with a successful heartbeat within
    * `sessionTimeoutMs`. If not, its partitions may have been reassigned even though
    * `onPartitionsLost` has not been called yet. With `groupProtocol: "consumer"`, the broker sets
-   * the timeout, and the client assumes the default of 45 s.
+   * the timeout, and `assumedSessionTimeoutMs` applies unless `pauseWithoutSession` has read it.
    */
   hasSession(): boolean {
     return this.#membership.hasSession;

@@ -1,4 +1,3 @@
-import type { ErrorName } from "@naru/protocol";
 import { toError, type Clock, type Timer } from "@naru/runtime";
 import type { Cluster } from "../cluster/cluster.ts";
 import { diagnostics, type RebalanceMessage } from "../diagnostics.ts";
@@ -18,6 +17,8 @@ import type {
 import { memberFor } from "./group/create-member.ts";
 import { OffsetCommits } from "./offset-commits.ts";
 import { AssignmentReader } from "./assignment-reader.ts";
+import type { Lease } from "./group/lease.ts";
+import { StartingOffsets } from "./starting-offsets.ts";
 
 type Callbacks = Pick<
   ConsumerOptions,
@@ -45,6 +46,8 @@ export interface MembershipOptions {
 export class Membership implements PartitionOwner {
   readonly reader: AssignmentReader;
   readonly commits: OffsetCommits;
+  readonly lease: Lease;
+  readonly startingOffsets: StartingOffsets;
   readonly #options: MembershipOptions;
   readonly #member: GroupMember;
   #isAssigned = false;
@@ -52,8 +55,7 @@ export class Membership implements PartitionOwner {
   #topicNames: readonly string[] = [];
   /** Whether partitions come from a subscription or from a manual assignment. */
   #choice: "subscribe" | "assign" | undefined;
-  /** The send time of the last request by which the coordinator confirmed the membership. */
-  #confirmedMs = Number.NEGATIVE_INFINITY;
+  #hasPolled = false;
   #polledMs = 0;
   #pollTimer: Timer | undefined;
   /** Whether the member is leaving after a poll timeout. It can rejoin once it has left. */
@@ -75,9 +77,14 @@ export class Membership implements PartitionOwner {
       settings,
       serdesOf: options.serdesOf,
       onRecreated: () => void this.#replaceRecreated(),
-      onRetry: () => this.#retryInitialization(),
+      onRetry: () => {
+        this.#retryInitialization();
+        if (this.#hasPolled) this.startingOffsets.commit();
+      },
+      onStartByTime: (partition) => this.startingOffsets.add(partition),
       committed: (partitions) => this.committed(partitions),
     });
+    this.lease = this.reader.lease;
     this.#member = memberFor(cluster, settings, this);
     this.commits = new OffsetCommits({
       cluster,
@@ -85,6 +92,8 @@ export class Membership implements PartitionOwner {
       member: this.#member,
       assignment: this.reader.assignment,
     });
+    const { reader, commits } = this;
+    this.startingOffsets = new StartingOffsets({ cluster, settings, reader, commits });
   }
 
   get metadata(): GroupMetadata {
@@ -106,8 +115,7 @@ export class Membership implements PartitionOwner {
   }
 
   get hasSession(): boolean {
-    const endMs = this.#confirmedMs + this.#options.settings.sessionTimeoutMs;
-    return this.metadata.generationId >= 0 && this.#clock.monotonicMs() < endMs;
+    return this.metadata.generationId >= 0 && !this.lease.hasLapsed();
   }
 
   subscribe(subscription: Subscription): void {
@@ -166,7 +174,10 @@ export class Membership implements PartitionOwner {
   /** Called on each poll. Joins the group on the first poll, and rejoins after leaving. */
   polled(): void {
     if (this.#left !== undefined) return;
+    this.#hasPolled = true;
     this.#polledMs = this.#clock.monotonicMs();
+    this.startingOffsets.commit();
+
     const { updates } = this.#options.cluster;
     // Refresh the metadata, so that a poll after a fatal error shows whether the error persists.
     if (updates.refusal !== undefined) void updates.update();
@@ -296,25 +307,24 @@ export class Membership implements PartitionOwner {
 
     await this.commits.beforeLeaving(revoked);
     await this.commits.restartRecreated();
-    assignment.remove(partitions);
+    this.#giveUp(partitions);
   }
 
   async #lose(partitions: readonly TopicPartition[]): Promise<void> {
-    this.reader.assignment.remove(partitions);
+    this.#giveUp(partitions);
     await this.#call("onPartitionsLost", partitions);
   }
 
-  synced(sentMs: number): void {
-    this.#confirmedMs = Math.max(this.#confirmedMs, sentMs);
-  }
-
-  heartbeatAnswered(error: ErrorName, sentMs: number): void {
-    if (error === "NONE" || error === "REBALANCE_IN_PROGRESS") this.synced(sentMs);
+  #giveUp(partitions: readonly TopicPartition[]): void {
+    const { assignment } = this.reader;
+    this.startingOffsets.warnIfSkipped(partitions.flatMap((each) => assignment.find(each) ?? []));
+    assignment.remove(partitions);
   }
 
   membershipFailed(error: Error): void {
     // The next poll or loop rejoins the group.
     this.#isStarted = false;
+    this.lease.isJoining = false;
     this.reader.fail(error);
   }
 
@@ -349,6 +359,9 @@ export class Membership implements PartitionOwner {
       );
     }
     this.#choice = choice;
+
+    const { groupId, pauseWithoutSession = false } = this.#options.settings;
+    this.lease.isEnforced = pauseWithoutSession && groupId !== null && choice === "subscribe";
   }
 
   get #clock(): Clock {
@@ -382,7 +395,7 @@ export class Membership implements PartitionOwner {
     );
     const partitions = [...this.reader.assignment.partitions];
     this.#isAssigned = false;
-    this.reader.assignment.remove(partitions);
+    this.#giveUp(partitions);
     this.reader.assignment.unprocessed.rewind();
     this.#isStarted = false;
     this.#isLeavingLate = true;

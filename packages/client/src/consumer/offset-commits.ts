@@ -120,7 +120,9 @@ export class OffsetCommits {
 
     for (const each of offsets) {
       const assigned = this.#options.assignment.find(each);
-      if (assigned !== undefined) assigned.commitFloor = each.offset;
+      if (assigned === undefined) continue;
+      assigned.commitFloor = each.offset;
+      assigned.isStartUncommitted = false;
     }
 
     const { metadata } = this.#options.cluster;

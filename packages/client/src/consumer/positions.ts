@@ -26,6 +26,8 @@ export interface PositionsOptions {
   ) => Promise<readonly CommittedOffset[]>;
   /** Called after a position lookup has succeeded or failed. */
   readonly onChange: () => void;
+  /** Called when a partition starts at an offset that depends on the time of the lookup. */
+  readonly onStartByTime?: ((partition: AssignedPartition) => void) | undefined;
   readonly onError: (error: Error) => void;
 }
 
@@ -216,6 +218,7 @@ export class Positions {
         if (assigned.position !== position) continue;
 
         if (found.offset >= 0) {
+          if (queried !== EARLIEST && position < 0) this.#options.onStartByTime?.(assigned);
           assigned.move(found.offset, found.leaderEpoch);
           if (queried === LATEST && position < 0) this.#warnIfAdded(assigned);
           this.#resolved(assigned);

@@ -50,6 +50,7 @@ const consumerOnlyOptions = {
   groupProtocol: "Share groups have only one protocol.",
   partitionAssignmentStrategy: BROKER_ASSIGNS,
   groupRemoteAssignor: BROKER_ASSIGNS,
+  pauseWithoutSession: "Members of a share group do not own partitions.",
   maxPollIntervalMs: "Limit the processing time with maxLockRenewalMs.",
   maxPartitionFetchBytes: "Set fetchMaxBytes or maxPollRecords.",
   onPartitionsAssigned: NO_OWNERSHIP,

@@ -1,4 +1,4 @@
-import type { TimeSlice } from "@naru/client/parts";
+import type { Lease, TimeSlice } from "@naru/client/parts";
 import { advise, deferred, type Logger } from "@naru/runtime";
 import { asyncContext } from "@naru/runtime/node";
 import type {
@@ -17,7 +17,6 @@ import { batchEventOf, batchOf } from "./batch-of.ts";
 import type { Commits } from "./commits.ts";
 import { failureOf } from "./failures.ts";
 import type { HeldPartition } from "./assigned-partition.ts";
-import type { Lease } from "./lease.ts";
 import { MessageReader } from "./message-reader.ts";
 import type { FlowControl } from "./flow-control.ts";
 
@@ -273,6 +272,7 @@ export class BatchCall {
       this.#parts.isRunning() &&
       !assigned.isRevoked &&
       !this.#parts.flowControl.isPaused(assigned) &&
+      !this.#parts.lease.blocksRecords(nowMs) &&
       !this.#isStale(nowMs)
     );
   }

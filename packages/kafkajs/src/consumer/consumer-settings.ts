@@ -8,7 +8,7 @@ import { check } from "../errors/check.ts";
  * KafkaJS treats 0 as "after each message". Here a timer is used, so it needs a minimum interval.
  */
 const HEARTBEAT_MS_MIN = 10;
-/** The broker's default session timeout. The consumer protocol does not report the actual value. */
+/** The broker's default session timeout under the consumer protocol. */
 const BROKER_SESSION_MS = 45_000;
 /** How long a commit or offset lookup is retried: as long as KafkaJS's five retries take. */
 const CALL_MS = 10_000;
@@ -37,11 +37,12 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
   );
   return {
     ...consumerSettings({
+      groupProtocol,
+      assumedSessionTimeoutMs: config.assumedSessionTimeoutMs,
       maxDecompressedBatchBytes: numberOf(config.maxDecompressedBatchBytes, DECOMPRESSED_BYTES_MAX),
     }),
     groupId,
     groupInstanceId,
-    groupProtocol,
     sessionTimeoutMs,
     heartbeatIntervalMs: Math.max(HEARTBEAT_MS_MIN, heartbeatMs),
     maxPollIntervalMs: numberOf(config.rebalanceTimeout, 60_000),

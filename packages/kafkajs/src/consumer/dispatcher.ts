@@ -52,12 +52,12 @@ export class Dispatcher {
       if (held !== undefined) this.#applyFlowControl(held);
     }
 
-    const hasLapsed = lease.hasLapsed();
+    const isBlocked = lease.blocksRecords();
     for (const assigned of reader.assignment.buffered) {
       const held = this.#available(assigned.name);
       if (held === undefined) continue;
       this.#applyFlowControl(held);
-      if (hasLapsed || assigned.firstChunk === undefined || this.#calls.size >= this.#concurrency)
+      if (isBlocked || assigned.firstChunk === undefined || this.#calls.size >= this.#concurrency)
         continue;
       reader.assignment.served(assigned);
       this.#call(held).catch(this.#crash);

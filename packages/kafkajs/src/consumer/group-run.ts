@@ -18,6 +18,8 @@ import {
   type Cluster,
   type ConsumerSettings,
   type GroupMember,
+  type InterruptedMember,
+  type Lease,
   type PartitionOwner,
 } from "@naru/client/parts";
 import type { ErrorName } from "@naru/protocol";
@@ -31,7 +33,6 @@ import { Dispatcher } from "./dispatcher.ts";
 import { nonRetriable, type Failure } from "./failures.ts";
 import { GroupEvents } from "./group-events.ts";
 import { HeldPartition } from "./assigned-partition.ts";
-import { Lease } from "./lease.ts";
 import { nameOf } from "./offset-lists.ts";
 import type { SkippedOffsets } from "./skipped-offsets.ts";
 
@@ -55,23 +56,22 @@ const IDLE_FETCH_MS_MIN = 10;
 export class GroupRun implements PartitionOwner {
   readonly commits: Commits;
   readonly dispatcher: Dispatcher;
+  readonly lease: Lease;
   readonly #options: GroupRunOptions;
   readonly #held = new Map<string, HeldPartition>();
   readonly #member: GroupMember;
   readonly #reader: AssignmentReader;
-  readonly #lease: Lease;
   readonly #events: GroupEvents;
   readonly #started = deferred<void>();
 
   #hasJoined = false;
   #isRunning = true;
+  #isCoordinatorUnreachable = false;
 
   constructor(options: GroupRunOptions) {
     const { link, cluster, settings, config } = options;
     this.#options = options;
     this.#events = new GroupEvents(link);
-    this.#lease = new Lease(link.clock, settings);
-    this.#member = memberFor(cluster, settings, this);
     this.#reader = new AssignmentReader({
       cluster,
       settings,
@@ -80,13 +80,17 @@ export class GroupRun implements PartitionOwner {
       serdesOf: () => undefined,
       committed: (partitions) => this.#fetchCommitted(partitions),
     });
+    this.lease = this.#reader.lease;
+    this.lease.isEnforced = true;
+    this.#member = memberFor(cluster, settings, this);
+
     const { earliestTopics } = settings;
     const partitions = { held: this.#held, assignment: this.#reader.assignment };
     this.commits = new Commits(link, this.#member, partitions, { ...config, earliestTopics });
     this.dispatcher = new Dispatcher({
       ...options,
       commits: this.commits,
-      lease: this.#lease,
+      lease: this.lease,
       reader: this.#reader,
       slice: this.#reader.slice,
       held: this.#held,
@@ -118,8 +122,11 @@ export class GroupRun implements PartitionOwner {
     return this.#started.promise;
   }
 
-  /** Waits for handlers without a timeout, and for brokers up to `LEAVE_MS`. Never rejects. */
-  async stop(): Promise<void> {
+  /**
+   * Waits for handlers without a timeout, and for brokers up to `LEAVE_MS`. Never rejects. Returns
+   * the member if it may still be in the group.
+   */
+  async stop(): Promise<InterruptedMember | undefined> {
     const { clock, context } = this.#options.link;
     const alive = clock.keepAlive();
     this.#isRunning = false;
@@ -127,18 +134,44 @@ export class GroupRun implements PartitionOwner {
     this.#reader.close();
     await this.#options.link.drain(Infinity, this.dispatcher.released());
     this.#events.stop();
-    await this.#member.leave({ timeoutMs: LEAVE_MS, reason: "the consumer is being stopped" });
+    const interrupted = await this.#leave();
+
     this.commits.end();
     this.#drop(this.assignment);
     context.offsetListeners.delete(this.commits.note);
     this.#started.resolve();
     alive.cancel();
+    return interrupted;
+  }
+
+  async #leave(): Promise<InterruptedMember | undefined> {
+    const { metadata } = this.#member;
+    const held = this.commits.isAutomatic && this.#needsCommit ? [...this.#held.values()] : [];
+
+    await this.#member.leave({
+      timeoutMs: LEAVE_MS,
+      reason: "the consumer is being stopped",
+      staysInGroup: this.#isCoordinatorUnreachable && this.lease.hasLapsed(),
+    });
+    if (metadata.memberId === "" || this.#member.mayRemainInGroup !== true) return undefined;
+
+    const offsets = held
+      .filter(({ uncommittedCount }) => uncommittedCount !== 0)
+      .map(({ assigned: { topic, topicId, partition }, resolved: offset }) => {
+        return { topic, topicId, partition, offset };
+      });
+    // Without a generation, the coordinator could not fence the commit.
+    return { metadata, offsets: metadata.generationId < 0 ? [] : offsets };
+  }
+
+  /** Stopping an idle consumer commits nothing, because that would overwrite a `commitOffsets`. */
+  get #needsCommit(): boolean {
+    return this.#isRunning || !this.dispatcher.isIdle || this.commits.hasFailed;
   }
 
   async partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void> {
     if (!this.#isRunning) return;
     const { link, topics } = this.#options;
-    this.#lease.renew(link.clock.monotonicMs(), { isStable: true });
     this.#events.assigned(this.#member.metadata, partitions, topics);
     const subscribed = new Set(topics);
     const added = this.#reader.add(partitions.filter(({ topic }) => subscribed.has(topic)));
@@ -203,9 +236,8 @@ export class GroupRun implements PartitionOwner {
     const { link, cluster, settings } = this.#options;
     const revoked = partitions.flatMap((each) => this.#held.get(nameOf(each)) ?? []);
     for (const { assigned } of revoked) assigned.isRevoked = true;
-    await within(link.clock, this.#lease.rebalanceLeftMs, this.dispatcher.released(revoked));
-    // Stopping an idle consumer commits nothing, because that would overwrite a `commitOffsets`.
-    if (this.#isRunning || !this.dispatcher.isIdle || this.commits.hasFailed) await this.#commit();
+    await within(link.clock, this.lease.rebalanceLeftMs, this.dispatcher.released(revoked));
+    if (this.#needsCommit) await this.#commit();
     await this.commits.settled();
     this.#drop(partitions);
 
@@ -232,7 +264,6 @@ export class GroupRun implements PartitionOwner {
   }
 
   joining(): void {
-    this.#lease.joining();
     if (this.#isRunning) this.#events.rebalancing(this.#member.metadata);
   }
 
@@ -240,11 +271,8 @@ export class GroupRun implements PartitionOwner {
     this.#events.generation = generation;
   }
 
-  heartbeatAnswered(error: ErrorName, sentMs: number): void {
+  heartbeatAnswered(error: ErrorName): void {
     if (error !== "NONE" && error !== "REBALANCE_IN_PROGRESS") return;
-    const hadLapsed = this.#lease.hasLapsed();
-    this.#lease.renew(sentMs, { isStable: error === "NONE" });
-    if (hadLapsed) this.#reader.changed();
     this.dispatcher.warnOfStuckHandlers(this.#options.settings.sessionTimeoutMs);
     if (error !== "NONE") return;
     this.#events.heartbeat(this.#member.metadata);
@@ -256,7 +284,10 @@ export class GroupRun implements PartitionOwner {
    * The client would retry forever, but applications expect CRASH when the cluster is unreachable.
    */
   heartbeatFailed(error: Error): void {
-    if (this.#lease.hasLapsed()) this.membershipFailed(error);
+    if (!this.lease.hasLapsed() || !this.#isRunning) return;
+
+    this.#isCoordinatorUnreachable = true;
+    this.membershipFailed(error);
   }
 
   #commit(): Promise<void> {

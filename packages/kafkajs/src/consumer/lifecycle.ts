@@ -1,4 +1,9 @@
-import type { ConsumerSettings } from "@naru/client/parts";
+import {
+  commitInterrupted,
+  type Cluster,
+  type ConsumerSettings,
+  type InterruptedMember,
+} from "@naru/client/parts";
 import { messageOf } from "@naru/runtime";
 import type { Assigner, ConsumerRunConfig } from "../../types/index.js";
 import { assignorOf } from "../assigners/partition-assigners.ts";
@@ -12,6 +17,7 @@ import { SkippedOffsets } from "./skipped-offsets.ts";
 /** The state of one `run` call or restart. `group` is set once the consumer is connected. */
 export interface Start {
   readonly flowControl: FlowControl;
+  readonly stopping: AbortController;
   group?: GroupRun;
   /** Resolves after the first join, or when the start ends before it. */
   joined?: Promise<void>;
@@ -35,6 +41,8 @@ export class ConsumerLifecycle {
   #announced: { readonly delayMs: number; readonly config: ConsumerRunConfig } | undefined;
   /** Collects the pauses and seeks between a crash and its restart. */
   #nextFlowControl: FlowControl | undefined;
+  /** The member of the previous run, if it could not leave. The next run continues as it. */
+  #interrupted: InterruptedMember | undefined;
   #stopCount = 0;
 
   constructor(link: ClusterLink, settings: ConsumerSettings, assigners: readonly Assigner[]) {
@@ -93,7 +101,7 @@ export class ConsumerLifecycle {
     this.#nextFlowControl = undefined;
     this.#announced = undefined;
 
-    const start: Start = (this.current = { flowControl });
+    const start: Start = (this.current = { flowControl, stopping: new AbortController() });
     let crashed: Promise<void> | undefined;
     const onCrash = (error: Error): void => {
       if (start.stopped === undefined) crashed = this.#crash(error, config, restarts);
@@ -113,10 +121,13 @@ export class ConsumerLifecycle {
   ): Promise<void> {
     const link = this.#link;
     const cluster = await link.open();
+    if (this.#interrupted !== undefined) await this.#commitInterrupted(cluster, start);
     if (start.stopped !== undefined) return;
+
     const topics = [...this.subscriptions.keys()];
     const settings = {
       ...this.#settings,
+      previousMemberId: this.#interrupted?.metadata.memberId,
       assignors: this.#assigners.map((assigner) => assignorOf(assigner, topics)),
       earliestTopics: new Set(topics.filter((topic) => this.subscriptions.get(topic))),
     };
@@ -135,10 +146,28 @@ export class ConsumerLifecycle {
     await joined;
   }
 
+  async #commitInterrupted(cluster: Cluster, { stopping: { signal } }: Start): Promise<void> {
+    const alive = this.#link.clock.keepAlive();
+    try {
+      await commitInterrupted(cluster, this.#settings, this.#interrupted!, signal);
+    } catch (error) {
+      if (signal.aborted) return;
+      this.#link.logger.warn("Offsets were not committed, their messages may come again", {
+        groupId: this.#groupId,
+        error: messageOf(error),
+      });
+    } finally {
+      alive.cancel();
+    }
+  }
+
   async #stopCurrent(): Promise<void> {
     const start = this.current;
     if (start === undefined) return;
-    start.stopped ??= Promise.resolve(start.group?.stop()).then(() => {
+
+    start.stopping.abort();
+    start.stopped ??= Promise.resolve(start.group?.stop()).then((interrupted) => {
+      if (start.group !== undefined) this.#interrupted = interrupted;
       this.current = undefined;
       this.#link.events.emit("STOP");
       this.#link.logger.info("Stopped", { groupId: this.#groupId });

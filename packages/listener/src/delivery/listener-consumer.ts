@@ -11,6 +11,7 @@ import {
   readerBehind,
   warnWhileWaiting,
   type FlowControl,
+  type Lease,
 } from "@naru/client/parts";
 import {
   advise,
@@ -55,6 +56,7 @@ export class ListenerConsumer {
   readonly #outages: OutageLog;
   readonly #clock: Clock;
   readonly #consumer: Consumer;
+  readonly #lease: Lease;
   readonly #queue: WorkQueue;
   readonly #started = deferred<void>();
   /** Aborted on close, to cancel a pending backoff. */
@@ -95,6 +97,9 @@ export class ListenerConsumer {
       },
     });
 
+    this.#lease = readerBehind(this.#consumer).lease;
+    this.#lease.watch(() => this.#queue.resume());
+
     this.workers = new PartitionWorkers({
       clock,
       closeClock: testHooks.closeClock,
@@ -132,6 +137,7 @@ export class ListenerConsumer {
       clock: this.#clock,
       concurrency,
       process,
+      isBlocked: (nowMs) => this.#lease.blocksRecords(nowMs),
       onDone: (worker) => this.#onProgress(worker),
       // Wakes the poll loop, which may now read the next batch.
       onSlotFree: isBatch ? () => readerBehind(this.#consumer).changed() : undefined,
@@ -171,6 +177,11 @@ export class ListenerConsumer {
    */
   get started(): Promise<void> {
     return this.#started.promise;
+  }
+
+  /** Whether no heartbeat has succeeded within the session timeout, apart from during a join. */
+  get hasLostSession(): boolean {
+    return this.#hasGroup && !this.isClosing && this.#lease.hasLapsed() && !this.#lease.isJoining;
   }
 
   get isClosing(): boolean {
@@ -370,6 +381,7 @@ function consumerOptionsOf(options: ContainerOptions): ConsumerOptions {
 
   return {
     outOfRange: "nearest",
+    pauseWithoutSession: options.ordering !== "none",
     // With fetchMinBytes above 1, a long wait would delay records, so keep Kafka's default.
     ...((consumer.fetchMinBytes ?? defaults?.fetchMinBytes ?? 1) > 1
       ? {}

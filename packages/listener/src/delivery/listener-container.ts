@@ -21,6 +21,7 @@ export interface Container extends Pick<
   "start" | "pause" | "resume" | "unprocessed" | "close" | "failure"
 > {
   readonly workers: Iterable<PartitionState>;
+  readonly hasLostSession?: boolean;
   /** In a share group, a record can also block a partition that is not assigned. */
   readonly blockedPartitions?: readonly StoppedPartition[];
 }
@@ -88,6 +89,10 @@ export class ListenerContainer {
   /** The error that closed the consumer, until the container is restarted. */
   get failure(): Error | undefined {
     return this.#consumer?.failure;
+  }
+
+  get hasLostSession(): boolean {
+    return this.#consumer?.hasLostSession ?? false;
   }
 
   get workers(): Iterable<PartitionWorker> {

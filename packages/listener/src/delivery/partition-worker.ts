@@ -31,7 +31,7 @@ export interface StartPosition {
 
 /**
  * Tracks a listener's records of one partition: which can be processed now, and the progress to
- * commit. It has no clock and no callbacks.
+ * commit. It has no clock.
  *
  *   offsets      0 1 2 3 4 5 6 7 8 9      position: 10
  *   unprocessed      2     5 6            progress: offset 2, with metadata for 3-4 and 7-9
@@ -56,6 +56,8 @@ export class PartitionWorker implements TopicPartition {
   isQueued = false;
   /** The group's last commit, as far as this member knows. */
   committed: Pick<Progress, "offset" | "metadata"> | undefined;
+  /** Returns whether another member may own the partition by now. */
+  mayHaveMoved = (): boolean => false;
   readonly #ordering: Ordering;
   readonly #ready = new ReadyDeliveries();
   /** One lane for the partition, or one per key. A key's lane is removed when it is empty. */

@@ -172,6 +172,8 @@ export class PartitionWorkers {
 
   #add(partition: TopicPartition): PartitionWorker {
     const worker = new PartitionWorker(partition, this.#options.ordering);
+    worker.mayHaveMoved = () =>
+      !this.#assigned.has(worker) || this.#options.reader.lease.blocksRecords();
     worker.isPaused = this.#options.isPaused(partition);
     if (this.#isClosing) void worker.close();
 

@@ -31,6 +31,8 @@ export interface WorkQueueOptions {
   /** Maximum deliveries in progress, across all partitions. */
   readonly concurrency: number;
   readonly process: Process;
+  /** Returns whether no delivery may start now. Call `resume` when that may have changed. */
+  readonly isBlocked?: (nowMs: number) => boolean;
   readonly onDone: (worker: PartitionWorker) => void;
   /** Called when a concurrency slot becomes free, before it takes its next delivery. */
   readonly onSlotFree?: (() => void) | undefined;
@@ -62,6 +64,12 @@ export class WorkQueue {
   wake(worker: PartitionWorker): void {
     this.#enqueue(worker);
     this.#fillSlots();
+  }
+
+  /** Starts the deliveries that `isBlocked` held back. */
+  resume(): void {
+    this.#fillSlots();
+    this.#options.onSlotFree?.();
   }
 
   /**
@@ -169,10 +177,13 @@ export class WorkQueue {
     this.#fillSlots();
   }
 
-  /** Returns the next partition that has a ready delivery, unless the time slice is spent. */
+  /** Returns the next partition that has a ready delivery, if one may start now. */
   #dequeue(): PartitionWorker | undefined {
     if (this.#isYielding || this.#readyWorkers.size === 0) return undefined;
-    if (this.#slice.isSpent()) return void this.#yieldToEventLoop();
+
+    const nowMs = this.#options.clock.monotonicMs();
+    if (this.#options.isBlocked?.(nowMs)) return undefined;
+    if (this.#slice.isSpent(nowMs)) return void this.#yieldToEventLoop();
 
     for (
       let worker = this.#readyWorkers.shift();

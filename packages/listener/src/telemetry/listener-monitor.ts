@@ -1,7 +1,9 @@
 import type { Clock, Logger, Timer } from "@naru/runtime";
 import type { Delivery } from "../delivery/delivery.ts";
 import type { Call } from "../delivery/attempts.ts";
+import { nameOf } from "../delivery/partition-workers.ts";
 import type { Emitter, ListenerEvents } from "../events.ts";
+import type { StuckPartition } from "../listener-state.ts";
 
 export interface ListenerMonitorOptions {
   readonly clock: Clock;
@@ -46,6 +48,21 @@ export class ListenerMonitor {
       if (delivery.beganMs < 0) delivery.beganMs = this.#activeMs;
       return call(delivery);
     };
+  }
+
+  /** Returns the first stuck record of each partition that has one. */
+  stuckPartitions(): StuckPartition[] {
+    const { clock, stuckAfterMs, unprocessed } = this.#options;
+    const nowMs = clock.monotonicMs();
+    const stuck = new Map<string, StuckPartition>();
+
+    for (const { record, attempt, beganMs } of unprocessed()) {
+      if (beganMs < 0 || nowMs < beganMs + stuckAfterMs || stuck.has(nameOf(record))) continue;
+      const { topic, partition, offset } = record;
+      const durationMs = Math.round(nowMs - beganMs);
+      stuck.set(nameOf(record), { topic, partition, offset, attempt, durationMs });
+    }
+    return [...stuck.values()];
   }
 
   /** Emits due events and schedules the next check. No later delivery can be due before that. */

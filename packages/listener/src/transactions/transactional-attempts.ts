@@ -79,8 +79,11 @@ export class TransactionalAttempts {
   /** Resolves to the failed records and commits the rest. Rejects if all must be redelivered. */
   async #call(inProgress: InProgress): Promise<readonly FailedRecord[]> {
     const { call, transactions } = this.#options;
-    const { delivery } = inProgress;
+    const { delivery, worker } = inProgress;
     await using transaction = await transactions.begin();
+    // Beginning a transaction can take as long as an outage.
+    if (worker.mayHaveMoved())
+      throw new Error(`${worker.topic}-${worker.partition} may be assigned to another member.`);
 
     delivery.transaction = transaction;
     const failed = await transaction.run(() => failuresOf(call, delivery));

@@ -92,6 +92,15 @@ export class GroupCoordinator {
     });
   }
 
+  /** Sends a request without retrying it or reporting its failure. */
+  async askOnce<Draft, Response>(
+    call: ApiCall<Draft, Response>,
+    request: Draft,
+  ): Promise<Response> {
+    const { nodeId } = await this.#cluster.coordinators.find({ type: "group", id: this.#groupId });
+    return this.#cluster.requestNode(nodeId, call, request, { lane: this.#lane });
+  }
+
   /** Closes the connections. Requests in flight fail. */
   close(): void {
     this.#cluster.closeLane(this.#lane);

@@ -1,5 +1,6 @@
 import type { ErrorName } from "@naru/protocol";
 import type { TopicPartition } from "../topic-partition.ts";
+import type { Lease } from "./lease.ts";
 
 /** The topics that a consumer subscribes to. */
 export type Subscription =
@@ -30,6 +31,8 @@ export interface GroupMetadata {
 
 /** Receives a member's rebalance events. Calls never overlap. */
 export interface PartitionOwner {
+  /** The member renews it whenever the coordinator confirms the membership. */
+  readonly lease?: Lease;
   /** Called with newly assigned partitions. The member continues when the promise resolves. */
   partitionsAssigned(partitions: readonly TopicPartition[]): Promise<void>;
   /**
@@ -48,10 +51,8 @@ export interface PartitionOwner {
   joining?(): void;
   /** Called after a successful JoinGroup. */
   joined?(group: { readonly leader: string; readonly protocolName: string | null }): void;
-  /** Called after a successful SyncGroup. `sentMs` is the monotonic time of the request. */
-  synced?(sentMs: number): void;
-  /** Called for each heartbeat response. `sentMs` is the monotonic time of the request. */
-  heartbeatAnswered?(error: ErrorName, sentMs: number): void;
+  /** Called for each heartbeat response. */
+  heartbeatAnswered?(error: ErrorName): void;
   /** Called when a heartbeat got no response. The member keeps retrying. */
   heartbeatFailed?(error: Error): void;
 }
@@ -66,6 +67,8 @@ export interface LeaveOptions {
    * restart before its session expires.
    */
   readonly isPermanent?: boolean;
+  /** Whether to send no leave request, because a restart will continue the membership. */
+  readonly staysInGroup?: boolean;
 }
 
 /** A group member of either protocol. Heartbeats run on their own timer. */
@@ -84,6 +87,8 @@ export interface GroupMember {
   ): Promise<void>;
   /** The member's current identity, for offset commits. */
   readonly metadata: GroupMetadata;
+  /** Whether the last `leave` ended without a response to a leave request. */
+  readonly mayRemainInGroup?: boolean;
   /** Revokes all partitions and leaves the group. Never rejects. */
   leave(options: LeaveOptions): Promise<void>;
   /** Requests a rebalance. */

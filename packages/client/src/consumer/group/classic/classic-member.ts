@@ -1,4 +1,4 @@
-import { errorByCode } from "@naru/protocol";
+import { errorByCode, type ErrorName } from "@naru/protocol";
 import { heartbeatCall } from "@naru/protocol/messages/heartbeat";
 import { joinGroupCall, type JoinGroupResponse } from "@naru/protocol/messages/join-group";
 import { syncGroupCall } from "@naru/protocol/messages/sync-group";
@@ -34,6 +34,7 @@ export interface ClassicMemberOptions {
 
 /** A member of a classic group, in which the leader assigns partitions through SyncGroup. */
 export class ClassicMember implements GroupMember {
+  mayRemainInGroup = false;
   readonly #options: ClassicMemberOptions;
   readonly #rules: ClassicRules;
   readonly #coordinator: GroupCoordinator;
@@ -58,6 +59,8 @@ export class ClassicMember implements GroupMember {
     this.#rules = new ClassicRules({
       groupId: settings.groupId,
       isCooperative: assignors.every(({ isCooperative }) => isCooperative === true),
+      // A static member resumes its session by its instance id.
+      memberId: settings.groupInstanceId === null ? settings.previousMemberId : undefined,
     });
     this.#coordinator = new GroupCoordinator(cluster, settings.groupId);
     this.#commits = new CommitCalls({ cluster, settings, coordinator: this.#coordinator });
@@ -124,11 +127,12 @@ export class ClassicMember implements GroupMember {
     });
   }
 
-  async leave({ timeoutMs, reason, isPermanent = false }: LeaveOptions): Promise<void> {
+  async leave({ timeoutMs, ...options }: LeaveOptions): Promise<void> {
     if (!this.#loop.isRunning) return;
+    this.mayRemainInGroup = true;
     this.#rules.leave();
     if (this.#owedSync === undefined) this.#coordinator.stopWaiting();
-    await this.#loop.end(() => this.#sendLeave(reason, isPermanent), timeoutMs);
+    await this.#loop.end(() => this.#sendLeave(options), timeoutMs);
     this.#owedSync?.abort();
     this.#watch.stop();
     this.#coordinator.close();
@@ -162,7 +166,7 @@ export class ClassicMember implements GroupMember {
         this.#rules.done(step);
         break;
       case "fail":
-        void this.#sendLeave(`the member failed: ${step.error.message}`, false);
+        void this.#sendLeave({ reason: `the member failed: ${step.error.message}` });
         owner.membershipFailed(step.error);
         break;
       case "wait":
@@ -176,9 +180,10 @@ export class ClassicMember implements GroupMember {
     const { groupId, sessionTimeoutMs, groupInstanceId, maxPollIntervalMs } = settings;
     const { memberId, joinReason, lastAssignment, owned, topics } = this.#rules;
     const leaveCount = this.#leaveCount;
-    this.#heartbeats.stop();
+    if (owned.length === 0) this.#heartbeats.stop();
     if (this.#staleMemberId !== undefined) void this.#leaveAs(this.#staleMemberId, "it rejoins");
     this.#rules.joining();
+    this.#options.owner.lease?.joining();
     this.#options.owner.joining?.();
     const subscription = {
       topics: topics.toSorted(compareText),
@@ -259,7 +264,7 @@ export class ClassicMember implements GroupMember {
       return;
     }
     this.#backoff.synced();
-    this.#options.owner.synced?.(sentMs);
+    this.#renewLease(sentMs, "NONE");
     const assignment = readAssignment(response.assignment);
     const { assignors } = this.#options.settings;
     const assignor = assignors.find(({ name }) => name === joined.protocolName);
@@ -282,12 +287,22 @@ export class ClassicMember implements GroupMember {
       const error = errorByCode(response.errorCode);
       if (error !== "NONE") this.#rules.heartbeatRefused(error, generationId);
       this.#backoff.heartbeatAnswered(error);
-      owner.heartbeatAnswered?.(error, sentMs);
+      this.#renewLease(sentMs, error);
+      owner.heartbeatAnswered?.(error);
     } catch (error) {
       // The coordinator is unreachable. A later response will show whether the member was removed.
       owner.heartbeatFailed?.(toError(error));
     }
     this.#loop.wake();
+  }
+
+  #renewLease(sentMs: number, error: ErrorName): void {
+    const { lease } = this.#options.owner;
+    if (lease === undefined || (error !== "NONE" && error !== "REBALANCE_IN_PROGRESS")) return;
+
+    lease.renew(sentMs, { isStable: error === "NONE" });
+    // The request was retried for too long to prove that the membership is current.
+    if (error === "NONE" && lease.blocksRecords()) this.#heartbeats.beatNow();
   }
 
   #ready(): void {
@@ -303,15 +318,19 @@ export class ClassicMember implements GroupMember {
   }
 
   /** Sends LeaveGroup. A static member skips it unless leaving permanently, as it may restart. */
-  async #sendLeave(reason: string, isPermanent: boolean): Promise<void> {
+  async #sendLeave(options: Omit<LeaveOptions, "timeoutMs">): Promise<void> {
+    const { reason, isPermanent = false, staysInGroup = false } = options;
     const { settings } = this.#options;
     const { memberId } = this.#rules;
     this.#leaveCount += 1;
     this.#backoff.reset();
     this.#heartbeats.stop();
     this.#rules.ended();
-    if (memberId === "" || (settings.groupInstanceId !== null && !isPermanent)) return;
+
+    const isStatic = settings.groupInstanceId !== null;
+    if (memberId === "" || staysInGroup || (isStatic && !isPermanent)) return;
     await this.#leaveAs(memberId, reason.slice(0, REASON_LENGTH_MAX));
+    this.mayRemainInGroup = this.#staleMemberId !== undefined;
   }
 
   async #leaveAs(memberId: string, reason: string): Promise<void> {

@@ -31,6 +31,8 @@ export interface ClassicRulesOptions {
   readonly groupId: string;
   /** KIP-429: the member keeps its partitions while the group rebalances. */
   readonly isCooperative: boolean;
+  /** The id for the first join. Default: none, so the coordinator assigns one. */
+  readonly memberId?: string | undefined;
 }
 
 /** The last assignment that was applied. */
@@ -44,7 +46,7 @@ export class ClassicRules {
   readonly #isCooperative: boolean;
   readonly #owned = new OwnedPartitions();
   #topics: ReadonlySet<string> = new Set();
-  #memberId = "";
+  #memberId: string;
   #generationId = -1;
   #phase: "apart" | "joining" | "joined" | "synced" = "apart";
   /** The reason for a pending join or rejoin. */
@@ -61,7 +63,8 @@ export class ClassicRules {
   #isLeaving = false;
   #error: Error | undefined;
 
-  constructor({ groupId, isCooperative }: ClassicRulesOptions) {
+  constructor({ groupId, isCooperative, memberId = "" }: ClassicRulesOptions) {
+    this.#memberId = memberId;
     this.#groupId = groupId;
     this.#isCooperative = isCooperative;
   }
@@ -95,9 +98,12 @@ export class ClassicRules {
     return this.#joinReason ?? "";
   }
 
-  /** Whether heartbeats are required. A pending JoinGroup keeps the session alive without them. */
+  /**
+   * Whether heartbeats are required. A pending JoinGroup keeps the session alive without them, but
+   * only they show a member that it still owns the partitions that it has kept.
+   */
   get needsHeartbeats(): boolean {
-    return this.#generationId >= 0 && this.#phase !== "joining";
+    return this.#generationId >= 0 && (this.#phase !== "joining" || this.#owned.size > 0);
   }
 
   /** Allows the member to join, once its topics are known. */

@@ -26,6 +26,7 @@ import {
   STATIC_LEAVE_EPOCH,
   type ConsumerProtocolStep,
 } from "./consumer-protocol-rules.ts";
+import { SessionTimeout } from "./session-timeout.ts";
 
 export interface ConsumerProtocolMemberOptions {
   readonly cluster: Cluster;
@@ -35,6 +36,7 @@ export interface ConsumerProtocolMemberOptions {
 
 /** A group member that uses the consumer protocol (KIP-848), where the coordinator assigns. */
 export class ConsumerProtocolMember implements GroupMember {
+  mayRemainInGroup = false;
   readonly #options: ConsumerProtocolMemberOptions;
   readonly #memberId: string;
   readonly #rules: ConsumerProtocolRules;
@@ -44,6 +46,9 @@ export class ConsumerProtocolMember implements GroupMember {
   readonly #watch: TopicWatch;
   readonly #loop: MemberLoop<ConsumerProtocolStep>;
   readonly #errorReporter: ErrorReporter;
+  readonly #sessionTimeout: SessionTimeout | undefined;
+  /** Whether the instance id may belong to the interrupted member that this one continues. */
+  #mayHoldInstanceId: boolean;
   #pattern: string | null = null;
   #slowJoin: Timer | undefined;
 
@@ -56,7 +61,8 @@ export class ConsumerProtocolMember implements GroupMember {
       `consumer: group ${settings.groupId}`,
       clock,
     );
-    this.#memberId = randomUuid(cluster.runtime.random);
+    this.#memberId = settings.previousMemberId ?? randomUuid(cluster.runtime.random);
+    this.#mayHoldInstanceId = settings.previousMemberId !== undefined;
     this.#rules = new ConsumerProtocolRules({
       groupId: settings.groupId,
       memberId: this.#memberId,
@@ -68,6 +74,9 @@ export class ConsumerProtocolMember implements GroupMember {
     });
     this.#coordinator = new GroupCoordinator(cluster, settings.groupId);
     this.#commits = new CommitCalls({ cluster, settings, coordinator: this.#coordinator });
+    this.#sessionTimeout =
+      owner.lease &&
+      new SessionTimeout({ settings, coordinator: this.#coordinator, lease: owner.lease });
     this.#heartbeats = new HeartbeatTimer({
       clock,
       logger: loggerOf({ cluster, settings }),
@@ -132,10 +141,11 @@ export class ConsumerProtocolMember implements GroupMember {
     });
   }
 
-  async leave({ timeoutMs, isPermanent = false }: LeaveOptions): Promise<void> {
+  async leave({ timeoutMs, ...options }: LeaveOptions): Promise<void> {
     if (!this.#loop.isRunning) return;
+    this.mayRemainInGroup = true;
     this.#rules.leave();
-    await this.#loop.end(() => this.#sendLeave(isPermanent), timeoutMs);
+    await this.#loop.end(() => this.#sendLeave(options), timeoutMs);
     this.#watch.stop();
     this.#coordinator.close();
   }
@@ -146,7 +156,7 @@ export class ConsumerProtocolMember implements GroupMember {
   async #take(step: ConsumerProtocolStep): Promise<void> {
     const { owner } = this.#options;
     if (step.kind === "fail") {
-      void this.#sendLeave(false);
+      void this.#sendLeave({});
       owner.membershipFailed(step.error);
       return;
     }
@@ -185,8 +195,9 @@ export class ConsumerProtocolMember implements GroupMember {
       // The member left while the request was in flight.
       if (!this.#rules.needsHeartbeats) return;
       const error = errorByCode(response.errorCode);
-      owner.heartbeatAnswered?.(error, sentMs);
+      owner.heartbeatAnswered?.(error);
       if (error === "NONE") {
+        this.#renewLease(sentMs, response.heartbeatIntervalMs);
         this.#errorReporter.recovered();
         if (request.memberEpoch === 0) this.#watchSlowJoin();
         this.#rules.answered(response, snapshot, cluster.runtime.clock.monotonicMs());
@@ -204,6 +215,15 @@ export class ConsumerProtocolMember implements GroupMember {
       owner.heartbeatFailed?.(toError(error));
     }
     this.#changed();
+  }
+
+  #renewLease(sentMs: number, heartbeatIntervalMs: number): void {
+    const { lease } = this.#options.owner;
+    this.#sessionTimeout?.update(heartbeatIntervalMs, { isJoin: this.#rules.memberEpoch === 0 });
+
+    lease?.renew(sentMs, { isStable: true });
+    // The request took too long to prove that the membership is current.
+    if (lease?.blocksRecords()) this.#heartbeats.beatNow();
   }
 
   #watchSlowJoin(): void {
@@ -227,8 +247,15 @@ export class ConsumerProtocolMember implements GroupMember {
       await clock.after(settings.retryBackoffMs);
       return;
     }
-    // The error clears when the previous instance leaves or its session expires.
+
     this.#rules.unanswered();
+    if (this.#mayHoldInstanceId) {
+      await this.#requestLeave(STATIC_LEAVE_EPOCH);
+      this.#mayHoldInstanceId = false;
+      return;
+    }
+
+    // The error clears when the previous instance leaves or its session expires.
     this.#errorReporter.failed(
       `another member still has groupInstanceId ${settings.groupInstanceId} (${error}).`,
     );
@@ -246,25 +273,30 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#loop.wake();
   }
 
-  async #sendLeave(isPermanent: boolean): Promise<void> {
-    const { groupId, groupInstanceId: instanceId } = this.#options.settings;
+  async #sendLeave({ isPermanent, staysInGroup }: Partial<LeaveOptions>): Promise<void> {
     const { memberEpoch: epoch, needsHeartbeats } = this.#rules;
     // The coordinator may have added the member already, with the response still in flight.
     const isMember = epoch > 0 || (needsHeartbeats && this.#heartbeats.isBeating);
     this.#heartbeats.stop();
     this.#slowJoin?.cancel();
     this.#rules.ended();
-    if (!isMember) return;
-    const staysOn = instanceId !== null && !isPermanent;
-    const memberEpoch = staysOn ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH;
-    const request = { groupId, memberId: this.#memberId, instanceId, memberEpoch };
+    if (!isMember || staysInGroup) return;
+
+    const staysOn = this.#options.settings.groupInstanceId !== null && !isPermanent;
     try {
-      await this.#coordinator.ask(consumerGroupHeartbeatCall, request, {
-        timeoutMs: HEARTBEAT_TIMEOUT_MS,
-      });
+      await this.#requestLeave(staysOn ? STATIC_LEAVE_EPOCH : LEAVE_EPOCH);
+      this.mayRemainInGroup = false;
     } catch {
       // The coordinator removes the member when its session expires.
     }
+  }
+
+  async #requestLeave(memberEpoch: number): Promise<void> {
+    const { groupId, groupInstanceId: instanceId } = this.#options.settings;
+    const request = { groupId, memberId: this.#memberId, instanceId, memberEpoch };
+    await this.#coordinator.ask(consumerGroupHeartbeatCall, request, {
+      timeoutMs: HEARTBEAT_TIMEOUT_MS,
+    });
   }
 }
 

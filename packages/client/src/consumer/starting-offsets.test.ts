@@ -1,0 +1,120 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { deferred, silentLogger } from "@naru/runtime";
+import type { Consumer } from "./consumer.ts";
+
+const config = { "offsets.topic.num.partitions": 1 };
+const partition = { topic: "t", partition: 0 };
+const records = ["a", "b", "c"].map((value) => ({ ...partition, value }));
+const member = { groupId: "g", topics: ["t"], autoCommitIntervalMs: 60_000 };
+
+for (const autoOffsetReset of ["latest", "by_duration:PT1S"]) {
+  test(`with ${autoOffsetReset}, auto-commit stores the start before the first record is delivered`, () => {
+    const commit = deferred<void>();
+    return besideBroker(
+      1,
+      async (sim, kafka) => {
+        await kafka.producer().send(records);
+        await sim.clock.after(2_000);
+        const consumer = kafka.consumer({ ...member, autoOffsetReset });
+        while (consumer.assignment().length === 0) await consumer.poll({ timeoutMs: 200 });
+        await consumer.startingPositions([partition]);
+        await kafka.producer().send(records);
+        assert.deepEqual(await consumer.poll({ timeoutMs: 1_000 }), []);
+
+        commit.resolve();
+        assert.equal((await consumer.poll({ timeoutMs: 500 }))[0]?.offset, 3);
+        assert.equal((await consumer.committed([partition]))[0]?.offset, 3);
+      },
+      {
+        config,
+        imitation: (request) =>
+          request.api === "OffsetCommit"
+            ? commit.promise.then(() => request.handle())
+            : request.handle(),
+      },
+    );
+  });
+}
+
+test("records are delivered although the starting commit is rejected", () =>
+  besideBroker(
+    1,
+    async (_, kafka) => {
+      const consumer = kafka.consumer(member);
+      await consumer.poll();
+      await kafka.producer().send(records);
+      assert.equal((await consumer.poll()).length, 3);
+    },
+    {
+      config,
+      imitation: (request) =>
+        request.api === "OffsetCommit"
+          ? request.fail("GROUP_AUTHORIZATION_FAILED")
+          : request.handle(),
+    },
+  ));
+
+for (const how of ["subscribe", "assign"]) {
+  test(`after ${how}, an application can still choose the start of a new group`, () =>
+    besideBroker(
+      1,
+      async (sim, kafka) => {
+        await kafka.producer().send(records);
+        const chooseStart = async (): Promise<void> => {
+          await consumer.startingPositions([partition]);
+          await sim.clock.after(1_000);
+          if ((await consumer.committed([partition])).length === 0)
+            consumer.seek({ ...partition, offset: 1 });
+        };
+        const consumer: Consumer = kafka.consumer({
+          groupId: "g",
+          onPartitionsAssigned: chooseStart,
+        });
+        if (how === "subscribe") consumer.subscribe(["t"]);
+        else await consumer.assign([partition]).then(chooseStart);
+
+        assert.equal((await consumer.poll())[0]?.offset, 1);
+        assert.equal((await consumer.committed([partition]))[0]?.offset, 1);
+      },
+      { config },
+    ));
+}
+
+const programs: [string, RegExp, (consumer: Consumer) => unknown, boolean?][] = [
+  ["has unprocessed records", /^consumer: group g skips offsets 0 to 2 of t-0,[^\n]*$/, () => {}],
+  ["has processed every record", /^$/, () => {}, true],
+  ["chose its own start", /^$/, (consumer) => consumer.seek({ ...partition, offset: 0 })],
+  ["may commit in transactions", /^$/, (consumer) => consumer.groupMetadata()],
+  [
+    "commits its start",
+    /^$/,
+    async (consumer) => consumer.commit(await consumer.startingPositions([partition])),
+  ],
+];
+for (const [name, warning, onAssigned, isProcessed] of programs) {
+  test(`the warnings of a manually committing consumer that ${name}`, () =>
+    besideBroker(
+      1,
+      async (sim, kafka) => {
+        const warnings: string[] = [];
+        const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
+        const consumer: Consumer = clientOn(sim.node("app"), logger).consumer({
+          ...member,
+          enableAutoCommit: false,
+          onPartitionsAssigned: async () => void (await onAssigned(consumer)),
+        });
+        await consumer.poll();
+        await kafka.producer().send(records);
+        assert.equal((await consumer.poll()).length, 3);
+        if (isProcessed) await consumer.poll({ timeoutMs: 0 });
+        await consumer.close();
+
+        assert.match(warnings.join("\n"), warning);
+        const commits = await kafka.admin().listConsumerGroupOffsets("g");
+        assert.equal(commits.length, name === "commits its start" ? 1 : 0);
+      },
+      { config },
+    ));
+}

@@ -1,0 +1,158 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Kafka } from "@naru/client";
+import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
+import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
+import { sample } from "@naru/harness/test-size";
+import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/listener";
+import { silentLogger } from "@naru/runtime";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+
+const config = {
+  "offsets.topic.num.partitions": 1,
+  "transaction.state.log.num.partitions": 1,
+  "group.consumer.min.session.timeout.ms": 15_000,
+  "group.consumer.session.timeout.ms": 15_000,
+};
+const classic = { sessionTimeoutMs: 15_000 };
+const denyConfigs: Imitation = (request) =>
+  request.api === "DescribeConfigs" ? request.fail("GROUP_AUTHORIZATION_FAILED") : request.handle();
+
+/** Starts a listener that handles one record of a backlog each second. */
+async function start(options: ListenerOptions, imitation?: Imitation) {
+  const sim = simulatedRuntime({ seed: 1, isFast: true });
+  const machine = sim.node(BROKER);
+  const startBroker = () => sim.run(startBrokerOn(machine, config, imitation));
+  const broker = await startBroker();
+  const wait = (seconds: number) => sim.run(sim.clock.after(seconds * 1_000));
+
+  const listen = (host: string) => {
+    const runtime = sim.node(host);
+    const kafka = new Kafka({ bootstrapServers: `${BROKER}:9092`, runtime, logger: silentLogger });
+    const offsets: number[] = [];
+    const settings = { groupId: "g", ...options };
+    const listener = new KafkaListeners(kafka).listen("t", settings, async (_, { offset }) => {
+      offsets.push(offset);
+      if (options.transactional) await new KafkaTemplate(kafka).send("out", "");
+      await sim.clock.after(1_000);
+    });
+    return { listener, offsets, started: listener.start() };
+  };
+
+  const operator = clientOn(sim.node("operator"));
+  await sim.run(operator.admin().createTopic({ name: "t" }));
+  const first = listen("first");
+  await sim.run(first.started);
+  const records = Array.from({ length: 300 }, () => ({ topic: "t", value: "" }));
+  await sim.run(operator.producer().send(records));
+  await wait(6);
+
+  /** Returns the number of records that the first member starts in the next seconds. */
+  const countDuring = async (seconds: number): Promise<number> => {
+    const before = first.offsets.length;
+    await wait(seconds);
+    return first.offsets.length - before;
+  };
+  return { ...first, sim, broker, startBroker, wait, listen, countDuring };
+}
+
+const limits: [ListenerOptions, number, Imitation?][] = [
+  [{ consumer: classic }, 15],
+  [{ consumer: classic, ordering: "key" }, 15],
+  [{ consumer: classic, ordering: "none" }, 60],
+  [{ consumer: { ...classic, pauseWithoutSession: true }, ordering: "none" }, 15],
+  [{ consumer: { ...classic, pauseWithoutSession: false } }, 60],
+  [{ consumer: { maxPollIntervalMs: 20_000 } }, 20],
+  [{ groupId: undefined }, 60],
+  [{ consumer: { groupProtocol: "consumer", assumedSessionTimeoutMs: 30_000 } }, 15],
+  [{ consumer: { groupProtocol: "consumer", assumedSessionTimeoutMs: 30_000 } }, 30, denyConfigs],
+  [{ consumer: { groupProtocol: "consumer" } }, 45, denyConfigs],
+];
+for (const [options, seconds, imitation] of sample(limits)) {
+  test(`an isolated listener continues for ${seconds} s of 60 with ${JSON.stringify(options)}`, async () => {
+    const { sim, countDuring } = await start(options, imitation);
+    sim.links.partition(["first"], [BROKER]);
+
+    const count = await countDuring(60);
+    assert.ok(seconds - 6 <= count && count <= seconds, `${count} records`);
+  });
+}
+
+for (const consumer of sample([classic, { groupProtocol: "consumer" } as const])) {
+  test(`a member that outlasts an outage repeats nothing with ${JSON.stringify(consumer)}`, async () => {
+    const { sim, broker, startBroker, wait, countDuring, offsets } = await start({ consumer });
+    await sim.run(broker.close());
+    await wait(40);
+    await startBroker();
+
+    assert.ok((await countDuring(15)) >= 8);
+    assert.deepEqual(offsets, [...offsets.keys()]);
+  });
+}
+
+test("a short maxPollIntervalMs does not pause a healthy listener", async () => {
+  const { countDuring } = await start({ consumer: { maxPollIntervalMs: 500 } });
+  assert.equal(await countDuring(20), 20);
+});
+
+test("a transaction that begins after a takeover does not call the handler", async () => {
+  const { sim, listen, wait, offsets } = await start({
+    transactional: true,
+    consumer: { sessionTimeoutMs: 90_000 },
+  });
+  sim.links.partition(["first"], [BROKER]);
+  const second = listen("second");
+  await wait(110);
+  const [count, takenOver] = [offsets.length, second.offsets.at(-1)!];
+
+  sim.links.heal();
+  await wait(40);
+  assert.ok(takenOver > 10);
+  assert.deepEqual(
+    offsets.slice(count).filter((offset) => offset <= takenOver),
+    [],
+  );
+});
+
+for (const partitionAssignmentStrategy of sample(["cooperative-sticky", "range"])) {
+  test(`a join that outlasts the session timeout is healthy with ${partitionAssignmentStrategy}`, async () => {
+    const { sim, listen, wait, listener, countDuring } = await start({
+      consumer: { ...classic, partitionAssignmentStrategy },
+    });
+    const options = { groupId: "g", topics: ["other"], sessionTimeoutMs: 90_000 };
+    void clientOn(sim.node("killed")).consumer(options).poll();
+    await wait(10);
+    sim.links.partition(["killed"], [BROKER]);
+    listen("third");
+    await wait(10);
+
+    assert.equal(await countDuring(30), partitionAssignmentStrategy === "range" ? 0 : 30);
+    assert.equal(listener.state().isConnected, true);
+  });
+}
+
+for (const options of sample<ListenerOptions>([
+  {},
+  { groupId: undefined },
+  { groupType: "share" },
+])) {
+  test(`isConnected is false during an outage with ${JSON.stringify(options)}`, async () => {
+    const { sim, broker, startBroker, wait, listener } = await start(options);
+    assert.equal(listener.state().isConnected, true);
+
+    await sim.run(broker.close());
+    await wait(6);
+    assert.partialDeepStrictEqual(listener.state(), { status: "running", isConnected: false });
+
+    await startBroker();
+    await wait(6);
+    assert.equal(listener.state().isConnected, true);
+  });
+}
+
+test("isConnected is false once heartbeats have had no response for the session timeout", async () => {
+  const { sim, wait, listener } = await start({ consumer: classic, ordering: "none" });
+  sim.links.partition(["first"], [BROKER]);
+  await wait(15);
+  assert.equal(listener.state().isConnected, false);
+});
