@@ -44,7 +44,10 @@ export const dev: Suite = {
 
     await check("it creates its topics, and prints how it differs from production", async () => {
       assert.equal((await kafka.admin().describeTopic("orders")).partitions.length, 3);
-      assert.match(broker.stdout, /in memory.*rebalance.delay.ms=0.*schema registry is at/s);
+      assert.match(
+        broker.stdout,
+        /in memory.*registry is at.*console is at.*rebalance.delay.ms=0/s,
+      );
     });
 
     for (const [index, client] of clients.entries()) {
@@ -82,7 +85,7 @@ async function startDev(
   words: readonly string[],
 ): Promise<RunningProcess> {
   const child = spawn(stack, words);
-  for (let index = 0; !(await child.line(index)).includes("The console is at"); index += 1);
+  for (let index = 0; !(await child.line(index)).includes("Try in another"); index += 1);
   return child;
 }
 

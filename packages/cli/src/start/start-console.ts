@@ -1,3 +1,4 @@
+import { on } from "node:events";
 import { Worker } from "node:worker_threads";
 import type { KafkaOptions } from "@naru/client";
 import { jobUrl } from "@naru/runtime";
@@ -47,10 +48,10 @@ export async function startConsole(
   findClients: () => Promise<ConsoleClients>,
   { stop }: Services,
   io: StartOutput,
-): Promise<void> {
-  if (!wantsConsole(options)) return;
+): Promise<Worker | undefined> {
+  if (!wantsConsole(options)) return undefined;
   const clients = await findClients();
-  if (stop.aborted) return;
+  if (stop.aborted) return undefined;
   const workerData: ConsoleThreadData = {
     ...clients,
     port: options.consolePort ?? DEFAULT_PORT,
@@ -67,4 +68,21 @@ export async function startConsole(
     io.err(`The console failed, but the broker is still running: ${error.message}${next}`);
   });
   stop.addEventListener("abort", () => thread.postMessage("stop", []));
+  return thread;
+}
+
+/** Waits until the console has printed its address, has failed, or is stopped. */
+export async function untilConsoleStarted(
+  thread: Worker | undefined,
+  { stop }: Services,
+): Promise<void> {
+  if (thread === undefined) return;
+
+  try {
+    for await (const [line] of on(thread, "message", { signal: stop })) {
+      if ((line as ConsoleLine).to === "out") return;
+    }
+  } catch {
+    // `startConsole` reports a failure.
+  }
 }

@@ -26,6 +26,7 @@ import { MEMBER_VARIABLE, startCluster } from "./start-cluster.ts";
 import {
   printConsoleHint,
   startConsole,
+  untilConsoleStarted,
   wantsConsole,
   type ConsoleClients,
 } from "./start-console.ts";
@@ -56,7 +57,7 @@ const conflictingFlags = [
 export interface StartPreset {
   /** Returns the user's settings combined with those of the preset. */
   apply(entries: readonly ConfigEntry[]): readonly ConfigEntry[];
-  /** Returns further lines for the startup banner. */
+  /** Returns the lines of the startup banner that follow the console's address. */
   describe(entries: readonly ConfigEntry[]): readonly string[];
 }
 
@@ -162,10 +163,8 @@ async function runBroker(
   services.stop.addEventListener("abort", onStopDuringStartup);
   io.nodeId = nodeIdIn(entries);
 
-  const hasStorage = options.memory || hasLogDirs(entries);
-  const dataDir = options.dataDir ?? (hasStorage ? undefined : DEFAULT_DATA_DIR);
   const brokerOptions: HookedBrokerOptions = {
-    ...(dataDir === undefined ? {} : { dataDir: resolve(dataDir) }),
+    ...dataDirOption(options, entries),
     ...portOption(options, entries),
     configEntries: entries,
     firstUser: secure?.firstUser,
@@ -178,7 +177,7 @@ async function runBroker(
   services.stop.removeEventListener("abort", onStopDuringStartup);
 
   if (controllerLauncher !== undefined) io.out(controllerLauncher.description);
-  if (secure === undefined) printBanner(broker, options, entries, services, io);
+  if (secure === undefined) printBanner(broker, options, services, io);
   else {
     secure.printBanner(broker, services, io);
     printMetricsUrl(broker, io);
@@ -192,7 +191,13 @@ async function runBroker(
       ? { client: { bootstrapServers: broker.bootstrapServers } }
       : secure.consoleClients(broker.advertisedListeners);
   const allClients = await withRegistry(options, clients, services, io, secure);
-  await startConsole(options, allClients, services, io);
+  const consoleThread = await startConsole(options, allClients, services, io);
+
+  if (options.preset !== undefined) {
+    await untilConsoleStarted(consoleThread, services);
+    options.preset.describe(entries).forEach((line) => io.out(line));
+    printHints(broker, options, services, io);
+  }
 
   return untilStopped(broker, services, io);
 }
@@ -240,6 +245,14 @@ function checkSecureFlags(options: StartOptions): string | undefined {
   return undefined;
 }
 
+function dataDirOption(
+  { dataDir, memory }: StartOptions,
+  entries: readonly ConfigEntry[],
+): { readonly dataDir?: string } {
+  if (dataDir !== undefined) return { dataDir: resolve(dataDir) };
+  return memory || hasLogDirs(entries) ? {} : { dataDir: resolve(DEFAULT_DATA_DIR) };
+}
+
 function portOption(
   { port }: StartOptions,
   entries: readonly ConfigEntry[],
@@ -251,7 +264,6 @@ function portOption(
 function printBanner(
   broker: Broker,
   options: PresetOptions,
-  entries: readonly ConfigEntry[],
   services: Services,
   io: StartOutput,
 ): void {
@@ -288,8 +300,7 @@ function printBanner(
   }
 
   printMetricsUrl(broker, io);
-  options.preset?.describe(entries).forEach((line) => io.out(line));
-  if (options.logFormat !== "json") printHints(broker, options, services, io);
+  if (options.preset === undefined) printHints(broker, options, services, io);
 }
 
 function printHints(
@@ -298,6 +309,8 @@ function printHints(
   { commandName }: Services,
   io: StartOutput,
 ): void {
+  if (options.logFormat === "json") return;
+
   printConsoleHint(options, io);
 
   const port = broker.endpoints[0]?.port ?? DEFAULT_PORT;
