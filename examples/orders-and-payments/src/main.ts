@@ -10,8 +10,7 @@
  *   npm start -- ship --bootstrap-server HOST:PORT   one more instance, which you can kill
  *
  *   --orders N (default 600)                         --kills N (default 4)
- *   --session-timeout-ms N (default 6000, the minimum that brokers allow by default;
- *                           1000 with the embedded broker)
+ *   --session-timeout-ms N (default 6000, the minimum that brokers allow by default)
  *
  * Runs for about 30 seconds. Prints each kill and the number of dead-lettered orders, and confirms
  * that each paid order was shipped once. Exits with code 1 if a shipment is missing or duplicated.
@@ -29,7 +28,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     "bootstrap-server": { type: "string" },
-    "session-timeout-ms": { type: "string" },
+    "session-timeout-ms": { type: "string", default: "6000" },
     orders: { type: "string", default: "600" },
     kills: { type: "string", default: "4" },
   },
@@ -46,7 +45,7 @@ async function main(): Promise<void> {
   const given = values["bootstrap-server"];
   await using broker =
     given === undefined ? await startBroker({ memory: true, config: shortTimeouts }) : undefined;
-  const sessionTimeoutMs = Number(values["session-timeout-ms"] ?? (broker ? 1_000 : 6_000));
+  const sessionTimeoutMs = Number(values["session-timeout-ms"]);
   const options = { bootstrapServers: given ?? broker!.bootstrapServers, sessionTimeoutMs };
   if (positionals[0] === "ship") await ship(options);
   else await sellAndShip(options);
