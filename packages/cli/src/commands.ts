@@ -2,6 +2,7 @@ import * as broker from "./broker/broker-options.ts";
 import * as acl from "./acl/acl-options.ts";
 import { command, type Command } from "./command.ts";
 import { consumeDeclaration } from "./consume/consume-options.ts";
+import { demoDeclaration } from "./demo/demo-options.ts";
 import * as dlt from "./dlt/dlt-options.ts";
 import * as feature from "./feature/feature-options.ts";
 import { freeSpaceDeclaration } from "./free-space/free-space-options.ts";
@@ -32,6 +33,7 @@ import {
 export const commands: readonly Command[] = [
   command(startDeclaration, async () => (await import("./start/start.ts")).start),
   command(devDeclaration, async () => (await import("./start/dev.ts")).dev),
+  command(demoDeclaration, async () => (await import("./demo/demo.ts")).demo),
   command(healthDeclaration, async () => (await import("./health/health.ts")).health),
   command(freeSpaceDeclaration, async () => (await import("./free-space/free-space.ts")).freeSpace),
   command(createDeclaration, async () => (await import("./topic/create-topics.ts")).createTopics),

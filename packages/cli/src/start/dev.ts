@@ -9,7 +9,7 @@ import { start } from "./start.ts";
 
 const CONTAINERS_PORT = "29092";
 
-const devConfigs = {
+export const devConfigs = {
   "naru.auto.create.topics.wait.ms": "5000",
   "naru.group.remove.disconnected.members": "true",
   ...memoryConfigs,
