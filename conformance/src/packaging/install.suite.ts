@@ -5,9 +5,11 @@ import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import { repository } from "@naru/harness/brokers/naru";
 import { freePort } from "@naru/harness/ports";
+import { run, type RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { toRequire } from "./documented-tests.ts";
 import { nodeVersions, npmProgram, otherProgram } from "./node-versions.ts";
+import { npmInstallFlags } from "./npm-project.ts";
 import { packedProject, testRunners, toolFile } from "./project.ts";
 import { UserProject } from "./user-project.ts";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
@@ -18,6 +20,11 @@ const environments = [
   { nodeMajor: 20, npmMajor: 10 },
   { nodeMajor: 24, npmMajor: 12 },
 ];
+const exampleOutputs: Readonly<Record<string, RegExp>> = {
+  "job-queue": /Dead letter: /,
+  "email-send": /Email 7, whose server does not exist/,
+  flights: /Both topics hold the 200,000 flights/,
+};
 const roundTrip = program("round-trip.mjs");
 
 /** Installs the `naru` package into an empty project and uses it. The git URL installs HEAD. */
@@ -40,12 +47,15 @@ export const install: Suite = {
     await check("the SBOM and the license file list the same bundled packages", () =>
       checkThirdPartyFiles(installed),
     );
+    // The demo mostly waits, so it runs during the other checks.
+    const demo = await startDemo(context, tarball);
+
     const sources = {
       tarball: [tarball],
       "git URL": ["--allow-git=root", `git+${pathToFileURL(repository).href}`],
     };
     if (!context.isLong)
-      context.note("--all adds: the git URL with the oldest npm, and examples/flights");
+      context.note("--all adds: the git URL with the oldest npm, and further examples");
     for (const environment of environments) {
       for (const [source, args] of Object.entries(sources)) {
         if (source === "git URL" && environment === environments[0] && !context.isLong) continue;
@@ -70,10 +80,16 @@ export const install: Suite = {
     await check("naru/* and @naru/* accept each other's objects, errors and types", () =>
       runMixed(packed.directory),
     );
-    if (!context.isLong) return;
-    await check("examples/flights runs against the installed package", () =>
-      runFlights(new UserProject(path.join(directory, "flights"), 24), tarball),
-    );
+    for (const name of context.isLong ? Object.keys(exampleOutputs) : ["job-queue"]) {
+      await check(`a copy of examples/${name} runs`, () =>
+        runCopiedExample(new UserProject(path.join(directory, name), 24), { name, installed }),
+      );
+    }
+    await check("naru demo passes on Node 20, and uses no other broker", async () => {
+      assert.equal((await demo.exited).code, 0, demo.output);
+      assert.match(demo.stdout, /^Console: http:[^]* (\d+) orders: \1 shipped once/);
+      assert.equal(demo.stderr, "");
+    });
   },
 };
 
@@ -201,21 +217,31 @@ async function runMixed(installed: string): Promise<void> {
   await project.run(["node", "mixed.mjs"]);
 }
 
-async function runFlights(project: UserProject, tarball: string): Promise<void> {
-  const example = path.join(repository, "examples/flights");
-  const { devDependencies } = JSON.parse(
-    fs.readFileSync(path.join(example, "package.json"), "utf8"),
-  );
-  const dependencies = { ...devDependencies, naru: `file:${tarball}` };
-  project.write("package.json", JSON.stringify({ type: "module", dependencies }));
-  fs.cpSync(path.join(example, "src"), path.join(project.directory, "src"), { recursive: true });
-  await project.run([
-    "node",
-    npmProgram(12),
-    "install",
-    "--no-audit",
-    "--no-fund",
-    "--prefer-offline",
-  ]);
-  assert.match(await project.run(["node", "src/main.ts"]), /Both topics hold the 200,000 flights/);
+/** Follows the instructions in examples/README.md. */
+async function runCopiedExample(
+  project: UserProject,
+  { name, installed }: { name: string; installed: string },
+): Promise<void> {
+  fs.cpSync(path.join(installed, "examples", name), project.directory, { recursive: true });
+
+  const npm = ["node", npmProgram(12)];
+  await project.run([...npm, "install", ...npmInstallFlags, installed]);
+  assert.match(await project.run([...npm, "start"]), exampleOutputs[name]!);
+}
+
+/** Occupies port 9092 only in a network namespace, because the machine may be using it. */
+async function startDemo(
+  { directory, note }: SuiteContext,
+  tarball: string,
+): Promise<RunningProcess> {
+  const project = new UserProject(path.join(directory, "demo"), 20);
+  await project.run(["node", npmProgram(10), "install", ...npmInstallFlags, tarball]);
+  project.write("demo.mjs", program("demo.mjs"));
+
+  const setup = "ip link set lo up";
+  if ((await run("unshare", ["--net", "sh", "-c", setup])).code === 0)
+    return project.start(["unshare", "--net", "sh", "-c", `${setup}; exec node demo.mjs 9092`]);
+
+  note("cannot create a network namespace, so port 9092 is not occupied during the demo");
+  return project.start(["node", "demo.mjs", "0"]);
 }
