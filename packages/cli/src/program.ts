@@ -23,8 +23,7 @@ export interface Outputs {
 
 const HELP_FOOTER = `
 Run 'naru COMMAND --help' for the options and examples of a command.
-Apache Kafka's tools run as subcommands with the same flags. For example:
-  naru kafka-topics --help`;
+Apache Kafka's tools run with the same flags, as in 'naru kafka-topics --help'.`;
 
 /** Parses the arguments of `naru`. Prints the help, the version and usage errors itself. */
 export function parseArguments(
