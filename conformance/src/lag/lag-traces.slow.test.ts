@@ -8,8 +8,8 @@ import { END_MINUTE, FIX_MINUTE, readTrace } from "./trace.ts";
 
 /** A faulty group has an outage while a record has waited this long. */
 const OUTAGE_MS = 150_000;
-/** To a broker, these look like a finished job, or like a group that stores offsets elsewhere. */
-const SILENT = /^(all-members-stop|never-commits)|hangs\.kafkajs$/;
+/** To a broker, this looks like a group that stores offsets elsewhere. */
+const SILENT = /^never-commits/;
 
 const traces = stagedGroups.map(({ groupId }) => readTrace(groupId));
 const { reports, alerted } = await replay(traces);
@@ -45,7 +45,7 @@ for (const [index, { groupId, truth }] of stagedGroups.entries()) {
   }
 
   const isSilent = SILENT.test(groupId);
-  test(`${groupId}: ${isSilent ? "does not alert in its first hour" : "alerts"}`, () =>
+  test(`${groupId}: ${isSilent ? "does not alert" : "alerts"}`, () =>
     assert.equal(alerted.has(groupId), !isSilent));
 
   test(`${groupId}: is never ok during the outage`, () => {

@@ -12,7 +12,7 @@ groups:
         annotations:
           summary: "Records were deleted before {{ $labels.group }} read them"
       # The monitor runs the timer, so these rules need no `for`. One fires per group at a time.
-      # Keep the monitor's history file across restarts: it records which groups are long-lived.
+      # Keep the monitor's history file across restarts: it records which groups are services.
       - alert: KafkaGroupDown
         expr: naru_group_outage{health="down"} == 1
         annotations:

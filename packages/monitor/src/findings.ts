@@ -95,6 +95,33 @@ export interface GroupSummary extends LagFigures {
   readonly topics: readonly TopicLag[];
 }
 
+/**
+ * Whether a group alerts, or why it does not. See docs/operating/lag-monitoring.md.
+ * Later releases may add members.
+ */
+export type AlertState =
+  | "firing"
+  | "pending"
+  | "service"
+  | "muted"
+  | "catchingUp"
+  | "backfill"
+  | "abandoned"
+  | "neverActive"
+  | "noCommits"
+  | "consoleConsumer"
+  | "job"
+  | "shortRun";
+
+/** A group's alert as of the last poll. */
+export interface AlertStatus {
+  readonly state: AlertState;
+  /** When a `pending` alert fires if nothing changes, in epoch milliseconds. */
+  readonly dueMs?: number;
+  /** False if the monitor has no receiver, so that an alert only sets `naru_group_outage`. */
+  readonly hasReceivers: boolean;
+}
+
 /** A group and its partitions as of the last poll. */
 export interface GroupLag extends GroupSummary {
   readonly members: readonly Member[];

@@ -1,5 +1,7 @@
 export { healths } from "./findings.ts";
 export type {
+  AlertState,
+  AlertStatus,
   Cause,
   GroupLag,
   GroupLimitWarning,

@@ -31,6 +31,11 @@ export interface MonitorOptions {
   readonly alert?: readonly string[] | undefined;
   /** Groups for which alerts are suppressed. `*` is a wildcard. */
   readonly mute?: readonly string[] | undefined;
+  /**
+   * Groups that should always run and keep up, whatever the monitor has seen of them. `*` is a
+   * wildcard. `mute` takes precedence.
+   */
+  readonly alwaysAlert?: readonly string[] | undefined;
   /** Groups to monitor. `*` is a wildcard. Default: all groups. */
   readonly includeGroups?: readonly string[] | undefined;
   /** Groups not to monitor, even if `includeGroups` matches them. `*` is a wildcard. */
@@ -133,6 +138,7 @@ const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
   otlp: url,
   publicUrl: url,
   mute: expecting("a list of names", isTexts),
+  alwaysAlert: expecting("a list of names", isTexts),
   includeGroups: expecting("a list of names", isTexts),
   excludeGroups: expecting("a list of names", isTexts),
   maxGroups: expecting(

@@ -2,8 +2,8 @@ import { OutageLog, type Cluster } from "@naru/client/tools";
 import { isConnectionError } from "@naru/protocol";
 import { advise, deferred, isError, messageOf, type Clock, type Logger } from "@naru/runtime";
 import { Alerting, type Receiver } from "./alerts/alerting.ts";
-import type { GroupLag, LagHistory, MonitorStatus } from "./findings.ts";
-import { groupFilter } from "./group-patterns.ts";
+import type { AlertStatus, GroupLag, LagHistory, MonitorStatus } from "./findings.ts";
+import { groupFilter, matchingAny } from "./group-patterns.ts";
 import { historyRows, type History, type HistoryQuery, type HistoryRow } from "./history.ts";
 import { LagView, type Sight } from "./lag-view.ts";
 import type { Poll } from "./collector/poll.ts";
@@ -104,6 +104,12 @@ export class Monitor implements AsyncDisposable {
     return new LagView(this.#watched, this.#status.updatedMs ?? 0, visibility);
   }
 
+  /** Returns whether a group alerts, or why it does not. Undefined if the group does not exist. */
+  alertStatus(groupId: string): AlertStatus | undefined {
+    const group = this.#watched.groups.get(groupId);
+    return group?.summary && this.#alerting.statusOf(group);
+  }
+
   /** Returns a group's lag history. It has no points if history is disabled. */
   history(groupId: string, query: HistoryQuery): LagHistory {
     return (
@@ -196,11 +202,13 @@ export class Monitor implements AsyncDisposable {
   }
 
   async #evaluate(poll: Poll): Promise<number> {
-    const { context } = poll;
+    const context = { ...poll.context, isFirstPoll: poll.isFirst };
+    const isDeclaredService = matchingAny(this.settings.alwaysAlert ?? []);
     const { nowMs } = context;
     const spanMs = Math.max(0, nowMs - (this.#status.updatedMs ?? nowMs));
     const rows: HistoryRow[] = [];
     for (const group of this.#watched.groups.values()) {
+      group.isDeclaredService = isDeclaredService(group.groupId);
       const progress = evaluateGroup(group, context);
       if (group.summary !== undefined)
         rows.push(

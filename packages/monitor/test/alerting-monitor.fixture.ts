@@ -1,7 +1,7 @@
 import type { Cluster } from "@naru/client/tools";
 import { silentLogger } from "@naru/runtime";
 import type { AlertText } from "../src/alerts/alert-message.ts";
-import { settingsOf } from "../src/monitor-options.ts";
+import { settingsOf, type MonitorOptions } from "../src/monitor-options.ts";
 import { Monitor } from "../src/monitor.ts";
 
 export const INTERVAL_MS = 30_000;
@@ -11,10 +11,11 @@ export async function startAlertingMonitor(
   cluster: Cluster,
   onMessage: (alerts: readonly AlertText[]) => void,
   notes = new Map<string, string>(),
+  options: MonitorOptions = {},
 ): Promise<Monitor> {
   const monitor = new Monitor({
     cluster,
-    settings: settingsOf({ intervalMs: INTERVAL_MS, logger: silentLogger }),
+    settings: settingsOf({ intervalMs: INTERVAL_MS, logger: silentLogger, ...options }),
     receivers: [{ name: "test", send: async ({ alerts }) => onMessage(alerts) }],
     openHistory: () => ({
       notices: [],

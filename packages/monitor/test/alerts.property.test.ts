@@ -39,7 +39,7 @@ class Application implements ScriptedGroup {
     this.coordinatorId = 1 + (cluster.groups.push(this) % 3);
     this.isManual = groupId === "manual" || groupId === "partial";
     this.#cluster = cluster;
-    this.become("working");
+    this.become(groupId === "job" ? "stopped" : "working");
   }
 
   /** Like kafka-go, an application finds new partitions only when it starts. */
@@ -149,6 +149,8 @@ async function runHistory(isLongLived: boolean, events: readonly Event[]) {
         for (const { groupId, isOver } of alerts)
           if (groupId === app.groupId) app.isFiring = !isOver;
         const { health, reason } = monitor.group(app.groupId) ?? {};
+        const isAlerting = monitor.alertStatus(app.groupId)?.state === "firing";
+        assert.ok(!isAlerting || health !== "ok", `${app.groupId} alerts but is ok`);
         app.check(wasFiring, `${app.groupId} at step ${step} is ${health}. ${reason}`);
       }
     }

@@ -87,6 +87,19 @@ test("a group that was long-lived under release 68c72ddd alerts when it is down"
     await monitor.close();
   }));
 
+test("a job that finished under release d1197762 does not alert after an upgrade", () =>
+  withSimulatedFixture(async (fixture, { clock }) => {
+    await fixture.create();
+    await fixture.write(1);
+    await fixture.commit(0);
+    const life = { fromMs: clock.nowMs() - 30 * MINUTE_MS, untilMs: clock.nowMs(), usualGapMs: 0 };
+    const notes = new Map([["lives", JSON.stringify([["orders", life]])]]);
+    const { monitor, messages } = await watchAlerts(fixture.kafka, notes);
+    await clock.after(8 * MINUTE_MS);
+    assert.deepEqual([monitor.group("orders")!.health, messages], ["down", []]);
+    await monitor.close();
+  }));
+
 test(
   "a single poll finds a new partition that no member has picked up, and the metric follows",
   slow,

@@ -13,6 +13,7 @@ export interface ScriptedGroup {
   readonly coordinatorId: number;
   readonly isManual: boolean;
   readonly offsets: Map<number, number>;
+  clientId?: string;
   memberId: string | undefined;
   assigned: readonly number[];
 }
@@ -99,10 +100,11 @@ export class ScriptedCluster {
   }
 }
 
-function describe({ groupId, isManual, memberId, assigned }: ScriptedGroup): object {
+function describe(group: ScriptedGroup): object {
+  const { groupId, isManual, memberId, assigned, clientId = "client" } = group;
   const member = {
     memberId,
-    clientId: "client",
+    clientId,
     clientHost: "/10.0.0.1",
     memberMetadata: subscriptionBytes([TOPIC], []),
     memberAssignment: assignmentBytes([{ topic: TOPIC, partitions: [...assigned] }]),

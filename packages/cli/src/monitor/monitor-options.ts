@@ -91,6 +91,12 @@ const options = [
     doc: "Suppress alerts for groups that match a pattern, such as 'report-*'. May be repeated.",
   },
   {
+    name: "always-alert",
+    kind: "list",
+    value: "PATTERN",
+    doc: "Treat matching groups as services, which alert when they stop, even if the monitor has never seen them run. May be repeated.",
+  },
+  {
     name: "test-alert",
     kind: "switch",
     doc: "Send a test alert to each receiver, print the results and exit.",

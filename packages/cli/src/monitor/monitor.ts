@@ -92,6 +92,7 @@ async function readFlags(
       otlp,
       alert,
       mute,
+      alwaysAlert: values.alwaysAlert,
       publicUrl,
     }),
   };

@@ -1,6 +1,6 @@
 import { murmur2 } from "@naru/protocol";
 import { escapeControls, TextEncoder } from "@naru/runtime";
-import { isTrouble, type GroupSummary } from "../findings.ts";
+import { isTrouble, worstFirst, type GroupSummary } from "../findings.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import {
   countText,
@@ -10,10 +10,12 @@ import {
   reasonText,
   waitingText,
 } from "../messages.ts";
+import { isBrokerSide } from "../rules/cause.ts";
 import type { Alert } from "./alert-rules.ts";
 
 /** Maximum alerts per Slack message. Slack truncates messages at 40,000 characters. */
 const SLACK_ALERTS_MAX = 20;
+const TOPICS_NAMED_MAX = 3;
 /** Go's zero time, which Alertmanager uses as the end time of a firing alert. */
 const NO_END = "0001-01-01T00:00:00Z";
 
@@ -79,12 +81,27 @@ function groupText(
   const adverb = { began: "", worse: "now ", reminder: "still ", over: "" }[change];
   const state = change === "over" ? resolvedState(summary) : firingState(summary);
   const figures = ` Lag: ${countText(Math.max(lag ?? 0, unread ?? 0))}, waiting: ${waitingText(summary)}.`;
-  return {
-    health: change === "over" || isTrouble(health) ? health : "unknown",
-    title: `${groupId} is ${adverb}${state}`,
-    why: health === "unknown" ? reason : reason + figures,
-    firstStep: change === "over" ? "" : (nextStepText(summary) ?? ""),
-  };
+  const title = `${groupId} is ${adverb}${state}`;
+  const why = health === "unknown" ? reason : reason + figures + lateTopicsText(summary);
+
+  if (change === "over") return { health, title, why, firstStep: "" };
+  if (health === "catchingUp" && !isBrokerSide(summary.cause))
+    return { health: "behind", title, why, firstStep: english.firstSteps.rates! };
+
+  const firstStep = nextStepText(summary) ?? "";
+  return { health: isTrouble(health) ? health : "unknown", title, why, firstStep };
+}
+
+function lateTopicsText({ topics }: GroupSummary): string {
+  const late = topics.filter(({ health }) => isTrouble(health) || health === "catchingUp");
+  if (late.length === 0) return "";
+
+  const names = late
+    .sort(worstFirst)
+    .slice(0, TOPICS_NAMED_MAX)
+    .map(({ topic }) => topic);
+  const more = late.length > names.length ? ` and ${late.length - names.length} more` : "";
+  return ` ${late.length === 1 ? "Topic" : "Topics"}: ${names.join(", ")}${more}.`;
 }
 
 function firingState({ health, cause }: GroupSummary): string {
@@ -92,8 +109,8 @@ function firingState({ health, cause }: GroupSummary): string {
     return cause.kind === "recordsLost" ? "losing records" : "close to losing records";
   if (isTrouble(health)) return health;
 
-  const isBrokerSide = ["noLeader", "noAnswer", "fewInSync"].includes(cause.kind);
-  return isBrokerSide ? "affected by an unavailable broker" : "restarting without a commit";
+  if (isBrokerSide(cause)) return "affected by an unavailable broker";
+  return health === "catchingUp" ? "catching up slowly" : "restarting without a commit";
 }
 
 function resolvedState({ health }: GroupSummary): string {

@@ -1,11 +1,12 @@
 import { OutageLog } from "@naru/client/tools";
 import { exponentialBackoffMs, messageOf, type Clock, type Logger } from "@naru/runtime";
-import type { MonitorStatus } from "../findings.ts";
+import type { AlertStatus, MonitorStatus } from "../findings.ts";
 import { groupFilter, matchingAny } from "../group-patterns.ts";
 import type { History } from "../history.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { MINUTE_MS, SECOND_MS } from "../time-units.ts";
 import type { ClusterState } from "../state/cluster-state.ts";
+import type { GroupState } from "../state/group-state.ts";
 import {
   alertText,
   restoredAlertText,
@@ -13,6 +14,7 @@ import {
   type AlertText,
 } from "./alert-message.ts";
 import { AlertRules, type SentAlert } from "./alert-rules.ts";
+import { quietReason } from "./quiet-reason.ts";
 import { StoredGroups } from "./stored-groups.ts";
 
 /** Retries for about an hour, so that a rejected message does not block later ones forever. */
@@ -108,6 +110,18 @@ export class Alerting {
     const firing = [...changed, ...unchanged].filter(({ isOver }) => !isOver);
     this.#firing = new Map(firing.map((alert) => [alert.groupId, alert]));
     this.#send({ clusterName, publicUrl, nowMs, alerts: changed, unchanged });
+  }
+
+  statusOf(group: GroupState): AlertStatus {
+    const { groupId, outage } = group;
+    const hasReceivers = this.#queues.length > 0;
+    if (this.#isMuted(groupId)) return { state: "muted", hasReceivers };
+
+    // An alert that is batched with another one is sent before it is due.
+    const isSent = outage !== undefined && hasReceivers && this.#rules.sent.has(groupId);
+    if (isSent || outage?.alertedAs !== undefined) return { state: "firing", hasReceivers };
+    if (outage?.pending === undefined) return { state: quietReason(group), hasReceivers };
+    return { state: "pending", dueMs: outage.pending.dueMs, hasReceivers };
   }
 
   /** Waits briefly for pending messages. Undelivered alerts are sent again after a restart. */

@@ -71,8 +71,8 @@ function mayHideCoordinator({ topics, logs, brokers }: ClusterState): boolean {
   return !topics.has(OFFSETS_TOPIC) && logs.some(({ view }) => view.replicas.some(isDown));
 }
 
-function lifeOf({ fromMs, untilMs, recoveredMs }: StoredGroup): Life {
-  return { fromMs, untilMs, recoveredMs };
+function lifeOf({ fromMs, untilMs, recoveredMs, kind, hasKeptUp }: StoredGroup): Life {
+  return { fromMs, untilMs, recoveredMs, kind, hasKeptUp };
 }
 
 function restoreGroup(group: GroupState, stored: StoredGroup, nowMs: number): void {

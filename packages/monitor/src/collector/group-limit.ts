@@ -14,7 +14,7 @@ import type { GroupLimitWarning } from "../findings.ts";
 import type { ClusterState, SkippedGroup } from "../state/cluster-state.ts";
 import { groupBytes, monitoredBytes, sizeBytes } from "../state/group-size.ts";
 import { GroupState, hasMembersIn } from "../state/group-state.ts";
-import { isLongLived } from "../state/life.ts";
+import { isService } from "../state/life.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import { countText } from "../messages.ts";
 import { byCoordinator } from "./group-listing.ts";
@@ -68,13 +68,13 @@ export async function selectGroups(
 
 /**
  * Returns a priority, where 0 is the highest. Groups without members are ranked too, because some
- * clients commit without joining, and a long-lived group that has stopped may need an alert.
+ * clients commit without joining, and a service that has stopped may need an alert.
  */
 function priorityOf(group: Candidate, nowMs: number): number {
   if (hasMembersIn(group.state)) return 0;
   if (group.life === undefined) return 3;
   if (nowMs - group.life.untilMs <= RECENT_MS) return 1;
-  return isLongLived(group.life) ? 2 : 3;
+  return isService(group.life) ? 2 : 3;
 }
 
 /** Returns how many candidates fit in `maxBytes`, taken in order. */

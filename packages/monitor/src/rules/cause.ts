@@ -46,6 +46,11 @@ export function causeOf(facts: Case): Cause {
   return { kind: "keepsUp" };
 }
 
+/** Whether the cause is an offline broker, or too few in-sync replicas. */
+export function isBrokerSide({ kind }: Cause): boolean {
+  return kind === "noLeader" || kind === "noAnswer" || kind === "fewInSync";
+}
+
 const recordsLost: Rule = ({ positions }) => {
   const lost = positions.find((each) => each.found.health === "losing" && lostRecordsOf(each) > 0);
   return lost && { kind: "recordsLost", partition: lost.log.name, records: lostRecordsOf(lost) };

@@ -1,13 +1,13 @@
 import type { GroupSummary } from "../findings.ts";
-import { HOUR_MS } from "../time-units.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { judgePosition, measurePosition, lostRecordsOf, graceMs } from "./health.ts";
+import { judgePosition, measurePosition, lostRecordsOf } from "./health.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
 import { correctEventTimes } from "./event-time.ts";
 import { trackMembers } from "./member-progress.ts";
 import { updateOutage } from "./outage-timer.ts";
 import { summarize } from "./summary.ts";
+import { trackKeepingUp, trackLife } from "./track-life.ts";
 
 const RECENT_LAGS = 30;
 
@@ -22,7 +22,7 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
     group.summary = group.outage = undefined;
     return progress;
   }
-  noteLife(group, positions, context);
+  trackLife(group, positions, context);
 
   const isKnown = group.isAnswered && positions.some((each) => isCommittedTo(each, group));
   for (const position of positions) {
@@ -39,6 +39,7 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
   const recentLags =
     summary.lag === null ? before : [...before.slice(1 - RECENT_LAGS), summary.lag];
 
+  trackKeepingUp(group, summary, context);
   updateOutage({ ...context, group, positions, summary });
   group.summary = { ...summary, recentLags, ...alertedOutageOf(group) };
   return progress;
@@ -76,21 +77,6 @@ function countLoss(group: GroupState, position: Position): void {
   if (found.health !== "losing" || log.startOffset <= position.lostBelow) return;
   group.lostRecords += Math.min(lostRecordsOf(position), log.startOffset - position.lostBelow);
   position.lostBelow = log.startOffset;
-}
-
-function noteLife(
-  group: GroupState,
-  positions: readonly Position[],
-  { nowMs, intervalMs }: EvaluationContext,
-): void {
-  if (group.isAnswered && group.hasMembers) group.wasAlive(nowMs, 3 * intervalMs);
-  if (group.rejoinedMs > 0) group.wasAlive(group.rejoinedMs, 0);
-  if (group.startsMs.length > 0) group.wasAlive(group.startsMs.at(-1)!, 0);
-  for (const position of positions) {
-    // The one-hour cap keeps the runs of a nightly job from merging into one active period.
-    if (position.committedMs > 0)
-      group.wasAlive(position.committedMs, Math.min(HOUR_MS, graceMs(position)));
-  }
 }
 
 function addProgress(progress: Progress, { found, offset, log }: Position): void {

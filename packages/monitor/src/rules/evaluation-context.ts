@@ -19,6 +19,7 @@ export interface EvaluationContext {
   readonly nowMs: number;
   readonly intervalMs: number;
   readonly lateAfterMs: number;
+  readonly isFirstPoll?: boolean;
 }
 
 /** Returns the length of a trend step: six polls, which is a minute by default. */

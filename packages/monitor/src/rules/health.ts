@@ -123,7 +123,8 @@ export function judgePosition(
 
   const isBehind = isLate(position, group, rates, context);
   const pace = found.caughtUpInMs === null ? "behind" : "catchingUp";
-  found.health = standstillOf(position, group, context.nowMs) ?? (isBehind ? pace : "ok");
+  const notLate = position.log.hasFewInSync ? "unknown" : "ok";
+  found.health = standstillOf(position, group, context.nowMs) ?? (isBehind ? pace : notLate);
 
   if (lostRecordsOf(position) > 0) found.firstLossInMs = 0;
   else if (isBehind) found.firstLossInMs = lossForecastMs(position, rates, context.nowMs);
@@ -187,7 +188,7 @@ function isAbandoned(position: Position, group: GroupState, nowMs: number): bool
   if (isUnsubscribed(position, group, nowMs))
     return unread === 0 || nowMs - (position.committedMs || firstWaitMs) >= ABANDONED_AFTER_MS;
 
-  if (!isSilent(position, group, nowMs)) return false;
+  if (group.isDeclaredService || !isSilent(position, group, nowMs)) return false;
   if (waitingMs! <= STANDSTILL_AFTER_MS && lostRecordsOf(position) === 0) return false;
   return nowMs - (group.life?.untilMs ?? firstWaitMs) >= ABANDONED_AFTER_MS;
 }

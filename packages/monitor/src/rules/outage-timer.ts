@@ -5,7 +5,6 @@
  */
 import { isTrouble, type GroupSummary, type OutageHealth } from "../findings.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { isLongLived } from "../state/life.ts";
 import { outageRanks, type Outage, type PendingAlert } from "../state/outage.ts";
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
@@ -22,6 +21,8 @@ import {
 
 const LATE_MS_MAX = 10 * MINUTE_MS;
 const STOPPED_MS_MAX = 5 * MINUTE_MS;
+/** The longest forecast that pauses the timer of a group that once kept up. */
+const CATCH_UP_MS_MAX = 30 * MINUTE_MS;
 /** A hung member leaves after `max.poll.interval.ms`, which is 5 minutes by default. */
 const EVICTION_MS_MIN = 4 * MINUTE_MS;
 /** A longer time without a successful poll does not count. */
@@ -36,13 +37,15 @@ interface Polled extends EvaluationContext {
 type Problem = Pick<PendingAlert, "health" | "isStopped" | "hasLostRecords">;
 
 const UNKNOWN_LAG: Problem = { health: "unknown", isStopped: true, hasLostRecords: false };
+const SLOW_CATCH_UP: Problem = { health: "behind", isStopped: false, hasLostRecords: false };
 
 /** Starts, advances or ends the group's outage after a poll. */
 export function updateOutage(polled: Polled): void {
   const { group, summary, nowMs } = polled;
   const isUnreadable = hasUnreadable(group, polled.positions);
   const isLate = isTrouble(summary.health) || summary.health === "catchingUp";
-  if (group.life === undefined || !(isLate || isUnreadable || failsBeforeCommit(polled))) {
+  const canAlert = summary.health !== "ok" && (group.life !== undefined || group.isDeclaredService);
+  if (!canAlert || !(isLate || isUnreadable || failsBeforeCommit(polled))) {
     group.outage = undefined;
     return;
   }
@@ -99,15 +102,19 @@ function keepsRestarting({ improvedMs }: Outage, polled: Polled): boolean {
 function problemsOf(outage: Outage, polled: Polled, isCrashLoop: boolean): Problem[] {
   const { group, positions, nowMs } = polled;
   const shouldRun =
-    isCrashLoop ||
-    isLongLived(group.life!) ||
-    leftWhileStuck(polled) ||
-    outage.alertedAs !== undefined;
+    isCrashLoop || group.isService || leftWhileStuck(polled) || outage.alertedAs !== undefined;
   const problems = positions.flatMap((each) => problemOf(each, polled, shouldRun) ?? []);
+  if (catchesUpSlowly(polled)) problems.push(SLOW_CATCH_UP);
 
   const hasUnknownLag = isBlocked(outage, polled) || failsBeforeCommit(polled);
-  const isAbandoned = nowMs - group.life!.untilMs >= ABANDONED_AFTER_MS;
+  const isAbandoned = !group.isDeclaredService && nowMs - group.life!.untilMs >= ABANDONED_AFTER_MS;
   return hasUnknownLag && !isAbandoned ? [...problems, UNKNOWN_LAG] : problems;
+}
+
+/** Whether a group needs too long to catch up. A new group's backfill may take any time. */
+function catchesUpSlowly({ group, summary }: Polled): boolean {
+  if (!group.life?.hasKeptUp && !group.isDeclaredService) return false;
+  return summary.health === "catchingUp" && summary.caughtUpInMs! > CATCH_UP_MS_MAX;
 }
 
 /** Whether the last member made no progress before it left, unlike a job that has finished. */
@@ -126,7 +133,7 @@ function isBlocked({ unreadableSinceMs }: Outage, { group, positions, nowMs }: P
 
   const needed = positions.filter((each) => !isUnsubscribed(each, group, nowMs));
   const wasRunning = group.hasMembers || wasActiveAt(group, unreadableSinceMs);
-  return hasUnreadable(group, needed) && (wasRunning || isLongLived(group.life!));
+  return hasUnreadable(group, needed) && (wasRunning || group.isService);
 }
 
 function problemOf(
@@ -178,8 +185,8 @@ function pause(outage: Outage, { group, summary, nowMs }: Polled): void {
   if (outage.alertedAs === undefined) outage.sinceMs = nowMs;
 
   // The runs of a frequent job must not add up to an hour, or each pause would then alert.
-  const life = group.life!;
-  if (nowMs - life.untilMs > STOPPED_MS_MAX && !isLongLived(life))
+  const { life } = group;
+  if (life !== undefined && nowMs - life.untilMs > STOPPED_MS_MAX && !group.isService)
     group.life = { ...life, fromMs: life.untilMs };
 }
 

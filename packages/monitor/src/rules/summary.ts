@@ -3,7 +3,7 @@ import { healths, worstFirst, type GroupSummary, type LagFigures } from "../find
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
 import { reasonText } from "../messages.ts";
-import { causeOf } from "./cause.ts";
+import { causeOf, isBrokerSide } from "./cause.ts";
 import { caughtUpInMs } from "./forecast.ts";
 import { suspectsOf } from "./suspects.ts";
 
@@ -21,6 +21,8 @@ export function summarize(
   const cause = causeOf(facts);
   const suspects = suspectsOf(cause, facts);
   const diagnosis = { cause, ...(suspects.length > 0 && { suspects }) };
+  // The partition that blocks a group may have no commit, or belong to `__consumer_offsets`.
+  const health = figures.health === "ok" && isBrokerSide(cause) ? "unknown" : figures.health;
 
   const topics = Array.from(
     groupBy(positions, ({ found }) => found.topic),
@@ -30,9 +32,10 @@ export function summarize(
     groupId: group.groupId,
     ...(group.isShareGroup && { isShareGroup: true }),
     ...figures,
+    health,
     reason: reasonText({ ...figures, ...diagnosis }),
     ...diagnosis,
-    sinceMs: group.summary?.health === figures.health ? group.summary.sinceMs : nowMs,
+    sinceMs: group.summary?.health === health ? group.summary.sinceMs : nowMs,
     state: group.state,
     memberCount: group.members.length,
     lostRecords: group.lostRecords,

@@ -1,7 +1,7 @@
 import type { ClientQuota } from "@naru/client";
 import type { GroupSummary, Member } from "../findings.ts";
 import { MINUTE_MS } from "../time-units.ts";
-import { extendLife, type Life } from "./life.ts";
+import { extendLife, isService, type Life } from "./life.ts";
 import type { Outage } from "./outage.ts";
 import { Position } from "./position.ts";
 import type { PartitionState } from "./topic-state.ts";
@@ -76,6 +76,8 @@ export class GroupState {
   newRebalances = 0;
   /** The latest active period, or undefined if the group was never seen active. */
   life: Life | undefined;
+  /** Whether `alwaysAlert` matches the group. */
+  isDeclaredService = false;
   lostRecords = 0;
   /** The heap that the group was expected to need when it was selected for monitoring. */
   reservedBytes = 0;
@@ -99,6 +101,11 @@ export class GroupState {
 
   get hasMembers(): boolean {
     return hasMembersIn(this.state);
+  }
+
+  /** Whether the group should always run, and so alerts when it stops. */
+  get isService(): boolean {
+    return this.isDeclaredService || isService(this.life);
   }
 
   /** The longest usual commit interval of the group's positions. */

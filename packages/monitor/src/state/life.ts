@@ -3,8 +3,22 @@ import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 
 /** A pause up to this long, such as a deployment, does not end a group's active period. */
 const PAUSE_MS_MAX = 10 * MINUTE_MS;
+/** The same limit in a group's first hour, so that the runs of a frequent job stay separate. */
+const EARLY_PAUSE_MS_MAX = 5 * MINUTE_MS;
 /** The time that a recovered group has to run for an hour again. A job's backfill is one-off. */
 const REQUALIFY_MS = 12 * HOUR_MS;
+
+/** How long each kind of group must run to count as a service. */
+const serviceAfterMs = {
+  /** Had members when the monitor started, and was not seen before. */
+  preexisting: 0,
+  new: 10 * MINUTE_MS,
+  /** Has returned once, within an hour. */
+  returned: 10 * MINUTE_MS,
+  /** Has returned twice, or after a longer pause. */
+  job: HOUR_MS,
+  consoleConsumer: HOUR_MS,
+} as const;
 
 /** A period in which a group had members or committed offsets. */
 export interface Life {
@@ -12,21 +26,47 @@ export interface Life {
   readonly untilMs: number;
   /** When the group first became active again after its last period of an hour or more. */
   readonly recoveredMs?: number | undefined;
+  /** Absent in a history of release d1197762 or earlier. Such a group must run for an hour. */
+  readonly kind?: keyof typeof serviceAfterMs | undefined;
+  /** Whether the group has kept up, so that a later backlog is not its initial backfill. */
+  readonly hasKeptUp?: boolean | undefined;
+}
+
+/** Returns whether a group has run long enough that it should always run. */
+export function isService(life: Life | undefined): boolean {
+  if (life === undefined) return false;
+  return isLongLived(life) || life.untilMs - life.fromMs >= serviceAfterMs[life.kind ?? "job"];
 }
 
 /** Returns whether a group was active for at least an hour, in this period or before an outage. */
-export function isLongLived(life: Life): boolean {
+function isLongLived(life: Life): boolean {
   return lastedAnHour(life) || life.fromMs - (life.recoveredMs ?? -Infinity) < REQUALIFY_MS;
 }
 
 /** Extends an active period, or starts a new one if the pause was too long. */
 export function extendLife(life: Life | undefined, timeMs: number, pauseMs = 0): Life {
-  if (life === undefined) return { fromMs: timeMs, untilMs: timeMs };
+  if (life === undefined) return { fromMs: timeMs, untilMs: timeMs, kind: "new" };
   if (timeMs <= life.untilMs) return life;
-  if (timeMs - life.untilMs <= Math.max(pauseMs, PAUSE_MS_MAX)) return { ...life, untilMs: timeMs };
 
-  const recoveredMs = lastedAnHour(life) ? timeMs : life.recoveredMs;
-  return { fromMs: timeMs, untilMs: timeMs, recoveredMs };
+  const idleMs = timeMs - life.untilMs;
+  if (idleMs <= Math.max(pauseMs, pauseMsMax(life))) return { ...life, untilMs: timeMs };
+
+  return {
+    fromMs: timeMs,
+    untilMs: timeMs,
+    recoveredMs: lastedAnHour(life) ? timeMs : life.recoveredMs,
+    kind: isFirstRun(life) && idleMs < HOUR_MS ? "returned" : "job",
+    hasKeptUp: isLongLived(life) ? life.hasKeptUp : undefined,
+  };
+}
+
+function pauseMsMax(life: Life): number {
+  const isEarly = (isFirstRun(life) || life.kind === "returned") && !isLongLived(life);
+  return isEarly ? EARLY_PAUSE_MS_MAX : PAUSE_MS_MAX;
+}
+
+function isFirstRun({ kind }: Life): boolean {
+  return kind === "preexisting" || kind === "new";
 }
 
 function lastedAnHour({ fromMs, untilMs }: Life): boolean {

@@ -1,0 +1,124 @@
+// Which groups alert while the monitor knows little about them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
+import type { AlertState, MonitorOptions } from "@naru/monitor";
+import { simulatedRuntime } from "@naru/runtime/simulated";
+import type { AlertText } from "../src/alerts/alert-message.ts";
+import { INTERVAL_MS, startAlertingMonitor } from "./alerting-monitor.fixture.ts";
+import { ScriptedCluster, type ScriptedGroup } from "./scripted-cluster.fixture.ts";
+
+/** Records consumed per poll. One record arrives per poll. */
+const speeds: Record<string, number> = { run: Infinity, console: Infinity, slow: 3, fast: 30 };
+
+/**
+ * Plays steps such as "run 10", with a duration in minutes. "restart" stops the monitor for that
+ * time, and "rewind" moves the group back by over 1,000 records.
+ */
+async function play(script: string, options?: MonitorOptions) {
+  const sim = simulatedRuntime({ seed: 1 });
+  const cluster = new ScriptedCluster();
+  const log = (cluster.logs[0] = Array.from({ length: 1_000 }, () => sim.clock.nowMs()));
+  const offsets = new Map([
+    [0, log.length],
+    [1, 0],
+  ]);
+  const group: ScriptedGroup = {
+    groupId: "shop",
+    coordinatorId: 1,
+    isManual: false,
+    offsets,
+    memberId: undefined,
+    assigned: [0, 1],
+  };
+  cluster.groups.push(group);
+
+  const steps = script.split(", ").map((step) => step.split(" ") as [string, string?]);
+  const apply = (action: string) => {
+    if (action === "rewind") offsets.set(0, 0);
+    else if (action === "underMinIsr") cluster.underMinIsr = 0;
+    else if (action === "stop") group.memberId = undefined;
+    else group.memberId = group.clientId = action === "console" ? "console-consumer" : "app";
+  };
+  const [notes, alerts] = [new Map<string, string>(), [] as AlertText[]];
+  const start = () =>
+    startAlertingMonitor(cluster.connect(sim), (sent) => alerts.push(...sent), notes, options);
+
+  return sim.run(async () => {
+    apply(steps[0]![0]);
+    let monitor = await start();
+
+    for (const [action, minutes = 0] of steps) {
+      const durationMs = Number(minutes) * 60_000;
+      if (action === "restart") {
+        await monitor.close();
+        monitor = await sim.clock.after(durationMs).then(start);
+        continue;
+      }
+
+      apply(action);
+      for (let leftMs = durationMs; leftMs > 0; leftMs -= INTERVAL_MS) {
+        if (cluster.isReadable(0)) log.push(sim.clock.nowMs());
+        offsets.set(0, Math.min(log.length, offsets.get(0)! + (speeds[action] ?? 0)));
+        await monitor.nextLook();
+      }
+    }
+
+    await monitor.close();
+    const fired = alerts.filter(({ isOver }) => !isOver);
+    return { fired, state: monitor.alertStatus("shop")!.state, lag: monitor.group("shop")! };
+  });
+}
+
+const DECLARED = { alwaysAlert: ["sh*"] };
+const cases: [script: string, alertCount: number, state: AlertState, options?: MonitorOptions][] = [
+  ["run 1", 0, "service"],
+  ["run 1, stop 4", 0, "pending"],
+  ["run 1, stop 8", 1, "firing"],
+  ["run 1, stop 1, restart, stop 8", 1, "firing"],
+  ["run 1, restart 600, run 1, stop 8", 1, "firing"],
+  ["run 1, stop 4, run 1", 0, "service"],
+  ["run 1, stop 15, run 11, stop 8", 2, "firing"],
+  ["stop 1, run 11, stop 8", 1, "firing"],
+  ["stop 1, run 9, stop 15", 0, "shortRun"],
+  ["stop 1, run 2, restart, run 2, stop 15", 0, "shortRun"],
+  ["stop 15", 0, "neverActive"],
+  ["console 20, stop 15", 0, "consoleConsumer"],
+  ["console 1, run 11, stop 8", 1, "firing"],
+  ["run 1, console 1, stop 8", 1, "firing"],
+  ["stop 62, run 20, restart, run 1, stop 15", 0, "job"],
+  ["run 20, stop 61, run 20, stop 15", 1, "job"],
+  [`run 1, stop 9${", run 1, stop 9".repeat(8)}`, 1, "job"],
+  [`stop 1${", run 15, stop 15".repeat(4)}`, 2, "job"],
+  ["run 6, rewind, slow 15", 1, "firing"],
+  ["run 6, rewind, restart, slow 15", 1, "firing"],
+  ["run 6, rewind, fast 15", 0, "catchingUp"],
+  ["rewind, slow 30", 0, "backfill"],
+  ["stop 1, run 6, stop 15, rewind, slow 20", 0, "backfill"],
+  ["stop 8", 1, "firing", DECLARED],
+  ["stop 8, restart 5000, stop 1", 2, "firing", DECLARED],
+  ["rewind, slow 15", 1, "firing", DECLARED],
+  ["stop 8", 0, "muted", { ...DECLARED, mute: ["shop"] }],
+];
+
+for (const [script, alertCount, state, options] of cases) {
+  const name = `${[script, ...Object.keys(options ?? {})].join(" with ")}: ${state}`;
+  test(name, state === "job" ? slow : {}, async () => {
+    const result = await play(script, options);
+    assert.deepEqual([result.fired.length, result.state], [alertCount, state]);
+  });
+}
+
+test("an alert for a slow catch-up has the forecast and the topic", async () => {
+  const { title, health, why } = (await play("run 6, rewind, slow 15")).fired[0]!;
+  assert.deepEqual([title, health], ["shop is catching up slowly", "behind"]);
+  assert.match(why, /will catch up in \d h.* Topic: orders\.$/);
+});
+
+test("a partition below min.insync.replicas is unknown, and so is its group", async () => {
+  const { lag, state } = await play("run 1, underMinIsr 8");
+  assert.deepEqual(
+    [state, lag.health, ...lag.partitions.map(({ health }) => health)],
+    ["firing", "unknown", "unknown", "ok"],
+  );
+});
