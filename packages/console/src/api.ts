@@ -1,6 +1,7 @@
 // The types of the internal API under `/api`, which may change in any release. The browser code
 // imports this file, so it must not depend on Node.js.
 import type {
+  AlertStatus,
   GroupLag,
   GroupSummary,
   LagHistory,
@@ -21,7 +22,7 @@ export interface Questions {
   /** null for a broker that does not serve metrics. */
   brokerMetrics: [{ name: string }, BrokerMetrics | null];
   groups: [object, GroupRow[]];
-  group: [{ group: string }, GroupLag];
+  group: [{ group: string }, GroupLag & GroupRow];
   history: [{ group: string; topic: string; spanMs: number }, LagHistory];
   resetPlan: [
     { group: string; topic: string; partition: string; to: string; value: number },
@@ -80,7 +81,10 @@ export interface Session {
   } | null;
 }
 
-export type GroupRow = Omit<GroupSummary, "topics">;
+export interface GroupRow extends Omit<GroupSummary, "topics"> {
+  /** Absent if the caller may not see all of the group's topics. */
+  readonly alert?: AlertStatus | undefined;
+}
 
 export interface Overview {
   readonly bootstrapServers: string;
@@ -114,6 +118,8 @@ export interface TopicRow {
   readonly readers: number;
   /** The highest lag of any group that consumes the topic. */
   readonly lag: number | null;
+  /** The most unread records of any group, including partitions without a commit. */
+  readonly unread: number;
 }
 
 export interface TopicDetail {

@@ -11,7 +11,7 @@ export interface HandlerContext {
   /** The monitor's results, restricted to what the caller is authorized to see. */
   readonly view: LagView;
   /** Not restricted to the caller. Check `view` before using it. */
-  readonly monitor: Pick<Monitor, "history" | "status" | "clock" | "forget">;
+  readonly monitor: Pick<Monitor, "history" | "status" | "alertStatus" | "clock" | "forget">;
   /** Decoders and filters, which are loaded when records are first read. */
   readonly filterWorkers: () => Promise<FilterWorkers>;
   /** Uses the console's credentials, not the caller's. */

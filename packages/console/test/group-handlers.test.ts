@@ -2,7 +2,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { LagHistory } from "@naru/monitor/words";
 import type { RecordLocation } from "../src/api.ts";
-import { deleteGroup, group, history, resetOffsets, resetPlan } from "../src/handlers/groups.ts";
+import {
+  deleteGroup,
+  group,
+  groups,
+  history,
+  resetOffsets,
+  resetPlan,
+} from "../src/handlers/groups.ts";
 import { withConsole } from "./handlers.fixture.ts";
 
 const COMMITTED = "orders-0@5 orders-1@1 refunds-0@17";
@@ -118,4 +125,29 @@ test("a group is deleted only after confirmation, and while it has no members", 
     await remove("shop");
     assert.deepEqual((await request()).view.summaries(), []);
     await assert.rejects(remove("shop"), { status: 404 });
+  }));
+
+test("a group that alerts precedes a finished one, and a partial view hides its alert", () =>
+  withConsole(async ({ kafka, admin, request }) => {
+    await admin.alterConsumerGroupOffsets("stuck", [
+      { topic: "refunds", partition: 0, offset: 19 },
+    ]);
+    await using member = kafka.consumer({
+      groupId: "stuck",
+      topics: ["refunds"],
+      enableAutoCommit: false,
+      maxPollIntervalMs: 3_600_000,
+      fetchMaxWaitMs: 25_000,
+    });
+    await member.poll({ timeoutMs: 10_000 });
+    await kafka.runtime.clock.after(8 * 60_000);
+
+    const rows = groups(await request());
+    assert.deepEqual(
+      rows.map(({ groupId, health, alert }) => `${groupId} ${health} ${alert?.state}`),
+      ["stuck stalled firing", "shop down shortRun"],
+    );
+
+    const sight = { groups: new Set(["stuck"]), topics: new Set(["orders"]) };
+    assert.equal(group(await request({ group: "stuck" }, sight)).alert, undefined);
   }));

@@ -84,6 +84,7 @@ test("a topic's row excludes deleted records, and shows the largest lag of its g
       inPerSecond: 0,
       readers: 2,
       lag: 10,
+      unread: 10,
     });
     assert.deepEqual(readers.map(({ groupId }) => groupId).toSorted(), ["mail", "shop"]);
 

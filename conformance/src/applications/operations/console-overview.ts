@@ -30,7 +30,7 @@ export async function scanOverview(visitor: Visitor, evidence: RegExp): Promise<
   const { page } = visitor;
   await visitor.open("");
   await page.setViewportSize(SCREEN);
-  const rows = page.locator("details", { hasText: "late-" });
+  const rows = page.locator(".expandable", { hasText: "late-" });
   await rows.nth(24).getByRole("img").waitFor();
   await rows.getByRole("emphasis").nth(1).waitFor();
 
@@ -39,8 +39,8 @@ export async function scanOverview(visitor: Visitor, evidence: RegExp): Promise<
   assert.equal(await rows.getByRole("emphasis").count(), 2);
 
   const row = rows.filter({ hasText: "late-0" });
-  const details = row.getByText(evidence);
+  const details = page.getByText(evidence);
   assert.equal(await details.isVisible(), false);
-  await row.click();
+  await row.getByRole("button").press("Enter");
   await details.waitFor();
 }

@@ -42,6 +42,44 @@ export const korean = {
   "Write a record": "레코드 보내기",
   "Consume it in a group to see the group's lag here": "그룹으로 읽고 여기서 랙 확인하기",
 
+  Alert: "알림",
+  Cause: "원인",
+  Details: "상세",
+  "Notifications require 'naru console --alert'.":
+    "알림 메시지를 받으려면 'naru console --alert'로 실행하세요.",
+  Firing: "알림 발생",
+  "The alert is firing.": "알림이 발생한 상태입니다.",
+  Pending: "알림 대기",
+  "The alert fires at {0} if nothing changes.": "상태가 그대로면 {0}에 알림이 발생합니다.",
+  Enabled: "감시 중",
+  "This group alerts if it stops, stalls or falls behind.":
+    "이 그룹은 중단되거나 멈추거나 지연되면 알림이 발생합니다.",
+  "No: muted": "없음: 음소거",
+  "--mute suppresses this group's alerts.": "--mute 옵션으로 이 그룹의 알림을 껐습니다.",
+  "No: recovering": "없음: 회복 중",
+  "No alert, because the group should catch up within 30 minutes.":
+    "30분 안에 따라잡을 것으로 보여 알리지 않습니다.",
+  "No: backfill": "없음: 백필",
+  "No alert, because the monitor has not yet seen this group keep up.":
+    "이 그룹이 지연 없이 처리하는 것을 아직 관측하지 못해 알리지 않습니다.",
+  "No: abandoned": "없음: 방치됨",
+  "An abandoned group does not alert.": "방치된 그룹은 알리지 않습니다.",
+  "No: never seen running": "없음: 실행 기록 없음",
+  "The monitor has never seen this group run. If it is a service, add it to --always-alert.":
+    "이 그룹의 실행을 관측한 적이 없습니다. 서비스라면 --always-alert에 추가하세요.",
+  "No: no commits": "없음: 커밋 없음",
+  "A group without commits alerts only for a broker outage or a crash loop.":
+    "커밋이 없는 그룹은 브로커 장애나 반복 재시작만 알립니다.",
+  "No: console consumer": "없음: 콘솔 컨슈머",
+  "A console consumer does not alert when it stops, unless it has run for an hour.":
+    "콘솔 컨슈머는 한 시간 이상 실행된 경우에만 중단을 알립니다.",
+  "No: periodic job": "없음: 주기 작업",
+  "This group has paused between runs, so it does not alert when it stops. If it is a service, add it to --always-alert.":
+    "실행 사이에 쉬는 그룹이므로 중단되어도 알리지 않습니다. 서비스라면 --always-alert에 추가하세요.",
+  "No: short run": "없음: 짧은 실행",
+  "This group has not run long enough to alert when it stops. If it is a service, add it to --always-alert.":
+    "실행 시간이 짧아 중단되어도 알리지 않습니다. 서비스라면 --always-alert에 추가하세요.",
+
   Losing: "유실 위험",
   Down: "중단",
   Stalled: "멈춤",
@@ -77,7 +115,7 @@ export const korean = {
   "Uneven assignment": "고르지 않은 할당",
   "{0} more": "외 {0}개",
   "Data loss in {0}": "{0} 뒤 유실",
-  "Open the group": "그룹 열기",
+
   "Waiting time": "대기 시간",
   "In/s": "유입/초",
   "Out/s": "처리/초",

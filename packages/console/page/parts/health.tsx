@@ -42,11 +42,22 @@ export function Sparkline(group: GroupRow): VNode | null {
   );
 }
 
+/** Returns the lag to display. `lag` alone omits partitions without a commit, such as new ones. */
+export function shownLag({ lag, unread }: Pick<LagFigures, "lag" | "unread">): number | null {
+  return (unread ?? 0) > (lag ?? 0) ? unread : lag;
+}
+
 /** Returns the lag columns shared by the group, topic consumer and partition tables. */
 export function lagColumns<Row extends LagFigures>(): Column<Row>[] {
   return [
     { title: "Health", cell: ({ health }) => <HealthBadge health={health} /> },
-    { title: "Lag", look: "number", sort: "lag", cell: ({ lag }) => count(lag) },
+    {
+      title: "Lag",
+      look: "number",
+      sort: "lag",
+      sortValue: shownLag,
+      cell: (row) => count(shownLag(row)),
+    },
     { title: "Waiting", look: "number minor", sort: "waitingMs", cell: waiting },
     {
       title: "In/s",

@@ -2,6 +2,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { count, t, type Text } from "../language/language.ts";
 import { setQueryParams, queryParam } from "../route.ts";
+import { Icon } from "./icon.tsx";
 
 export const ROWS_AT_FIRST = 100;
 
@@ -12,6 +13,8 @@ export interface Column<Row> {
   readonly look?: string;
   /** The field to sort by, in descending order, when the header is clicked. */
   readonly sort?: keyof Row & string;
+  /** The value to sort by, if it differs from the field. */
+  readonly sortValue?: (row: Row) => number | null;
 }
 
 interface TableProps<Row> {
@@ -24,17 +27,17 @@ interface TableProps<Row> {
   readonly total?: number;
   readonly onMore?: (limit: number) => void;
   readonly rowsAtFirst?: number;
+  /** Content that a click on a row shows below it. */
+  readonly details?: (row: Row) => ComponentChildren;
 }
 
 export function Table<Row>(props: TableProps<Row>): VNode {
-  const { label, columns, rows, keyOf, total = rows.length } = props;
+  const { label, columns, rows, keyOf, details, total = rows.length } = props;
   const [limit, setLimit] = useState(props.rowsAtFirst ?? ROWS_AT_FIRST);
   if (rows.length === 0) return <p class="empty">{t(props.empty ?? "No matches.")}</p>;
-  const sort = columns.find((column) => column.sort === queryParam("sort"))?.sort;
-  const sorted =
-    sort === undefined
-      ? rows
-      : rows.toSorted((a, b) => Number(b[sort] ?? -1) - Number(a[sort] ?? -1));
+  const by = columns.find((column) => column.sort === queryParam("sort"));
+  const valueOf = (row: Row): number => Number(by!.sortValue?.(row) ?? row[by!.sort!] ?? -1);
+  const sorted = by === undefined ? rows : rows.toSorted((a, b) => valueOf(b) - valueOf(a));
   const more = (): void => {
     setLimit(2 * limit);
     props.onMore?.(2 * limit);
@@ -48,15 +51,16 @@ export function Table<Row>(props: TableProps<Row>): VNode {
               {columns.map((column) => (
                 <Title column={column} />
               ))}
+              {details && (
+                <th scope="col" class="minor">
+                  {t("Details")}
+                </th>
+              )}
             </tr>
           </thead>
           <tbody>
             {sorted.slice(0, limit).map((row) => (
-              <tr key={keyOf(row)}>
-                {columns.map(({ cell, look }) => (
-                  <td class={look}>{cell(row)}</td>
-                ))}
-              </tr>
+              <TableRow key={keyOf(row)} row={row} columns={columns} details={details} />
             ))}
           </tbody>
         </table>
@@ -66,6 +70,38 @@ export function Table<Row>(props: TableProps<Row>): VNode {
           {t("{0} of {1}", count(limit), count(total))}
           <button onClick={more}>{t("Show more")}</button>
         </div>
+      )}
+    </>
+  );
+}
+
+function TableRow<Row>({
+  row,
+  columns,
+  details,
+}: {
+  row: Row;
+  columns: readonly Column<Row>[];
+  details: TableProps<Row>["details"];
+}): VNode {
+  const [isOpen, setOpen] = useState(false);
+  const cells = columns.map(({ cell, look }) => <td class={look}>{cell(row)}</td>);
+  if (details === undefined) return <tr>{cells}</tr>;
+
+  return (
+    <>
+      <tr class="expandable" onClick={() => setOpen(!isOpen)}>
+        {cells}
+        <td class="minor">
+          <button class="plain" aria-label={t("Details")} aria-expanded={isOpen}>
+            <Icon name="expand" />
+          </button>
+        </td>
+      </tr>
+      {isOpen && (
+        <tr class="expansion">
+          <td colSpan={columns.length + 1}>{details(row)}</td>
+        </tr>
       )}
     </>
   );

@@ -11,7 +11,7 @@ import type { VNode } from "preact";
 import { count, duration, NONE, t, waiting } from "../language/language.ts";
 import { Chart } from "../parts/chart.tsx";
 import { Action, allOr, Select } from "../parts/forms.tsx";
-import { lagColumns } from "../parts/health.tsx";
+import { lagColumns, shownLag } from "../parts/health.tsx";
 import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { setQueryParams, chosen, link, queryParam } from "../route.ts";
@@ -93,7 +93,7 @@ export function Group({ name }: { name: string }): VNode {
             </div>
             <Figures
               figures={[
-                ["Lag", count(group.lag)],
+                ["Lag", count(shownLag(group))],
                 ["Waiting time", waiting(group)],
                 ["Records in/s", count(group.recordsPerSecond?.in)],
                 ["Committed/s", count(group.recordsPerSecond?.out)],

@@ -1,7 +1,9 @@
 import { nextStepText, reasonText } from "@naru/monitor/words";
 import type { VNode } from "preact";
 import type { GroupRow } from "../../src/api.ts";
-import { lagMessages, t, time } from "../language/language.ts";
+import { count, lagMessages, t, time, type Text } from "../language/language.ts";
+import { AlertExplanation, AlertLabel } from "../parts/alert.tsx";
+import { CauseLabel } from "../parts/cause.tsx";
 import { isSearched, SearchBox } from "../parts/forms.tsx";
 import { HealthBadge, lagColumns, Sparkline } from "../parts/health.tsx";
 import { Heading, Loaded } from "../parts/layout.tsx";
@@ -19,7 +21,7 @@ export function Groups(): VNode {
       <Loaded query={query}>
         {(rows) => (
           <div class="card">
-            <GroupTable rows={rows.filter(({ groupId }) => isSearched(groupId))} hasReasons />
+            <GroupTable rows={rows.filter(({ groupId }) => isSearched(groupId))} />
           </div>
         )}
       </Loaded>
@@ -29,7 +31,7 @@ export function Groups(): VNode {
 
 export function GroupLink({ groupId }: { groupId: string }): VNode {
   return (
-    <a class="name" href={link("groups", groupId)}>
+    <a class="name" href={link("groups", groupId)} title={groupId}>
       {groupId}
     </a>
   );
@@ -39,55 +41,81 @@ function ShareTag({ isShareGroup = false }: GroupRow): VNode | null {
   return isShareGroup ? <span class="tag">{t("Share group")}</span> : null;
 }
 
+const [healthColumn, lagColumn, waitingColumn] = lagColumns<GroupRow>();
+const columns: Column<GroupRow>[] = [
+  {
+    title: "Group",
+    look: "group",
+    cell: (group) => (
+      <>
+        <GroupLink {...group} /> <ShareTag {...group} />
+      </>
+    ),
+  },
+  healthColumn!,
+  { title: "Alert", look: "alert", cell: AlertLabel },
+  { title: "Cause", look: "cause minor", cell: CauseLabel },
+  lagColumn!,
+  waitingColumn!,
+  { title: "Trend", look: "minor", cell: Sparkline },
+];
+
+/** Shows one line for each group. A row expands to show the evidence and the next steps. */
 export function GroupTable({
   rows,
-  hasReasons = false,
+  label = "Groups",
 }: {
   rows: readonly GroupRow[];
-  hasReasons?: boolean;
+  label?: Text;
 }): VNode {
-  const columns: Column<GroupRow>[] = [
-    {
-      title: "Group",
-      look: "main",
-      cell: (group) => (
-        <>
-          <GroupLink {...group} /> <ShareTag {...group} />
-          {hasReasons && group.cause.kind !== "keepsUp" && (
-            <small class="minor">{reasonText(group, lagMessages)}</small>
-          )}
-        </>
-      ),
-    },
-    ...lagColumns<GroupRow>(),
-    {
-      title: "Members",
-      look: "number minor",
-      sort: "memberCount",
-      cell: ({ memberCount }) => memberCount,
-    },
-    {
-      title: "Trend",
-      look: "minor",
-      cell: (group) => <Sparkline {...group} />,
-    },
-  ];
   const empty = queryParam("search") === "" ? "No consumer groups yet." : "No matches.";
   return (
     <Table
-      label="Groups"
+      label={label}
       columns={columns}
       rows={rows}
       keyOf={({ groupId }) => groupId}
       empty={empty}
+      details={GroupDetails}
     />
+  );
+}
+
+function GroupDetails(group: GroupRow): VNode {
+  const { health, memberCount, recordsPerSecond, sinceMs } = group;
+  return (
+    <>
+      <Diagnosis {...group} firstLossInMs={health === "losing" ? group.firstLossInMs : null} />
+      <div class="tools">
+        <small>
+          {t("Members")}: {memberCount}
+        </small>
+        <small>
+          {t("In/s")}: {count(recordsPerSecond?.in)}
+        </small>
+        <small>
+          {t("Out/s")}: {count(recordsPerSecond?.out)}
+        </small>
+        <small>{t("seen since {0}", time(sinceMs))}</small>
+      </div>
+    </>
+  );
+}
+
+function Diagnosis(group: GroupRow): VNode {
+  const firstStep = nextStepText(group, lagMessages);
+  return (
+    <>
+      <p>{reasonText(group, lagMessages)}</p>
+      {firstStep !== undefined && <p class="first-step">{firstStep}</p>}
+      <AlertExplanation {...group} />
+    </>
   );
 }
 
 /** Shows a group's health, when that state began, its cause, and the suggested next step. */
 export function GroupHealth({ group }: { group: GroupRow }): VNode {
   const { health } = group;
-  const firstStep = nextStepText(group, lagMessages);
   return (
     <div class="verdict">
       <div>
@@ -96,8 +124,7 @@ export function GroupHealth({ group }: { group: GroupRow }): VNode {
           <ShareTag {...group} />
           <small>{t("seen since {0}", time(group.sinceMs))}</small>
         </div>
-        <p>{reasonText(group, lagMessages)}</p>
-        {firstStep !== undefined && <p class="first-step">{firstStep}</p>}
+        <Diagnosis {...group} />
       </div>
     </div>
   );

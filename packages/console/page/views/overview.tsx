@@ -9,7 +9,6 @@ import { useQuery } from "../server.ts";
 import { GroupTable } from "./groups.tsx";
 import { CreateTopic } from "./topic-actions.tsx";
 import { topicColumns, TopicName } from "./topics.tsx";
-import { TroubledGroup } from "./troubled-group.tsx";
 
 export function Overview(): VNode {
   const query = useQuery("overview", {});
@@ -29,6 +28,9 @@ export function Overview(): VNode {
 function Cluster(facts: Facts): VNode {
   const troubled = facts.troubledGroups;
   const hiddenCount = facts.troubledGroupCount - troubled.length;
+  const others = facts.worstGroups.filter(
+    ({ groupId }) => !troubled.some((each) => each.groupId === groupId),
+  );
   const columns = topicColumns.filter(({ sort }) => sort !== "bytes");
   return (
     <>
@@ -44,9 +46,7 @@ function Cluster(facts: Facts): VNode {
             hiddenCount > 0 && <a href={link("groups")}>{t("{0} more", count(hiddenCount))}</a>
           }
         >
-          {troubled.map((group) => (
-            <TroubledGroup key={group.groupId} group={group} />
-          ))}
+          {troubled.length > 0 && <GroupTable label="Needs attention" rows={troubled} />}
           {facts.ailingTopics.map((topic) => (
             <div class="verdict">
               <p>
@@ -66,9 +66,11 @@ function Cluster(facts: Facts): VNode {
           ["Brokers", facts.brokers],
         ]}
       />
-      <Card title="Groups" tools={<a href={link("groups")}>{t("All groups")}</a>}>
-        <GroupTable rows={facts.worstGroups} />
-      </Card>
+      {(others.length > 0 || troubled.length === 0) && (
+        <Card title="Groups" tools={<a href={link("groups")}>{t("All groups")}</a>}>
+          <GroupTable rows={others} />
+        </Card>
+      )}
       <Card title="Busiest topics" tools={<a href={link("topics")}>{t("All topics")}</a>}>
         <Table
           label="Busiest topics"

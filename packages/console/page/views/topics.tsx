@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import type { TopicRow } from "../../src/api.ts";
 import { count, size, t } from "../language/language.ts";
 import { SearchBox } from "../parts/forms.tsx";
+import { shownLag } from "../parts/health.tsx";
 import { Heading, Loaded } from "../parts/layout.tsx";
 import { ROWS_AT_FIRST, Table, type Column } from "../parts/table.tsx";
 import { setQueryParams, link, queryParam } from "../route.ts";
@@ -31,7 +32,13 @@ export const topicColumns: readonly Column<TopicRow>[] = [
     sort: "readers",
     cell: ({ readers }) => readers,
   },
-  { title: "Highest lag", look: "number", sort: "lag", cell: ({ lag }) => count(lag) },
+  {
+    title: "Highest lag",
+    look: "number",
+    sort: "lag",
+    sortValue: shownLag,
+    cell: (row) => count(shownLag(row)),
+  },
 ];
 
 export function TopicName({ name, leaderless, underReplicated }: TopicRow): VNode {

@@ -10,12 +10,23 @@ import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError } from "../input.ts";
 
-export function groups({ view }: HandlerContext): GroupRow[] {
-  return view.summaries().map(({ topics: _topics, ...row }) => row);
+/** Lists the groups with a firing alert, then those with a pending one, then the others. */
+export function groups(call: HandlerContext): GroupRow[] {
+  const urgency = ({ alert }: GroupRow): number =>
+    ["pending", "firing"].indexOf(alert?.state ?? "");
+  return call.view
+    .summaries()
+    .map(({ topics: _topics, ...row }) => ({ ...row, alert: alertOf(row.groupId, call) }))
+    .sort((a, b) => urgency(b) - urgency(a));
 }
 
-export function group({ view, input }: HandlerContext): GroupLag {
-  return view.group(input.text("group")) ?? noGroup(input.text("group"));
+export function group(call: HandlerContext): GroupLag & GroupRow {
+  const groupId = call.input.text("group");
+  return { ...(call.view.group(groupId) ?? noGroup(groupId)), alert: alertOf(groupId, call) };
+}
+
+function alertOf(groupId: string, { view, monitor }: HandlerContext): GroupRow["alert"] {
+  return view.viewedGroup(groupId)?.isWhole ? monitor.alertStatus(groupId) : undefined;
 }
 
 export function history({ view, input, monitor }: HandlerContext): LagHistory {

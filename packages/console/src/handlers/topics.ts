@@ -41,8 +41,9 @@ export function overview(call: HandlerContext): Overview {
   };
 }
 
-function needsAttention({ health, cause, outage }: GroupRow): boolean {
+function needsAttention({ health, cause, outage, alert }: GroupRow): boolean {
   if (isTrouble(health) || outage !== undefined || cause.kind === "fewInSync") return true;
+  if (alert?.state === "pending" || alert?.state === "firing") return true;
   return health === "unknown" && cause.kind !== "noCommit";
 }
 
@@ -181,6 +182,7 @@ function rowsOf(call: HandlerContext, found: readonly Topic[]): TopicRow[] {
       inPerSecond: sum(partitions, ({ inPerSecond }) => inPerSecond),
       readers: readers.length,
       lag: lags.length === 0 ? null : Math.max(...lags),
+      unread: readers.reduce((most, { unread }) => Math.max(most, unread ?? 0), 0),
     };
   });
 }
