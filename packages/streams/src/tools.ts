@@ -1,3 +1,4 @@
 /** Internal exports for the command line. They may change in any version. */
 export { repartitionBytes, topicsRead } from "./driver/repartition-bytes.ts";
-export { internalTopicsAmong } from "./topics/internal-topics.ts";
+export { internalTopicNames } from "./topics/internal-topics.ts";
+export { possibleOwners } from "./topics/topic-owners.ts";

@@ -174,3 +174,12 @@ test("repeated produce timeouts fail the instance after taskTimeoutMs", () =>
     },
     { "auto.create.topics.enable": false },
   ));
+
+test("the generated topics of a stopped application with a longer ID are not shifted names", () =>
+  Stage.run(1, async (stage) => {
+    const name = "app-v2-KSTREAM-AGGREGATE-STATE-STORE-0000000007-changelog";
+    await stage.kafka.admin().createTopic({ name });
+    const builder = new StreamsBuilder();
+    builder.stream(input).groupByKey().count();
+    assert.deepEqual((await stage.start(builder)).tasks(), ["0_0"]);
+  }));

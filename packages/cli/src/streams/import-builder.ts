@@ -13,7 +13,7 @@ const SOURCE = "@naru/source";
 export async function importBuilder({
   file,
   export: wanted,
-}: DescribeOptions): Promise<StreamsBuilder> {
+}: Pick<DescribeOptions, "file" | "export">): Promise<StreamsBuilder> {
   const exported = await importModule(file);
   // Detect builders by their methods, because the module may use another copy of the package.
   const names = Object.keys(exported).filter(

@@ -3,7 +3,8 @@ import type { SchemaRegistryClient } from "@naru/schema-registry/tools";
 import type { Io } from "../io.ts";
 import { connect } from "../schema-registry/schema-commands.ts";
 import { withKafka, type Services } from "../services.ts";
-import { internalSubjectsAmong, stoppedApplication } from "./stopped-application.ts";
+import { selectTopics, topologyTopics } from "./select-topics.ts";
+import { stoppedApplication } from "./stopped-application.ts";
 import type { ResetOptions } from "./streams-options.ts";
 
 /** Runs `streams reset`. Fails if the application is still running or does not exist. */
@@ -15,6 +16,9 @@ export async function resetApplication(
   const { application, dryRun, deleteSubjects } = options;
   if (options.schemaRegistry !== undefined && !deleteSubjects)
     throw new Error("--schema-registry requires --delete-subjects.");
+  if (options.export !== undefined && options.topology === undefined)
+    throw new Error("--export requires --topology.");
+  const topology = await topologyTopics(options);
 
   // The subjects are listed first, so that an unreachable registry leaves everything unchanged.
   const registry = deleteSubjects ? await connect(options, services) : undefined;
@@ -22,15 +26,25 @@ export async function resetApplication(
 
   return withKafka(services, options, async (kafka) => {
     const admin = kafka.admin();
-    const stopped = await stoppedApplication(admin, application, options);
-    const { hasGroup, read, internalTopics } = stopped;
-    const subjects = internalSubjectsAmong(allSubjects, application, stopped);
+    const stopped = await stoppedApplication(admin, application, {
+      force: options.force,
+      inputs: topology?.sources,
+    });
+    const { hasGroup, read, topics } = stopped;
+
+    // A subject outlives its topic.
+    const names = [...topics, ...allSubjects.flatMap((subject) => topicOf(subject) ?? [])];
+    const { own, kept } = selectTopics(names, { stopped, topology }, options);
+    const internalTopics = own.filter((topic) => topics.includes(topic));
+    const subjects = allSubjects.filter((subject) => own.includes(topicOf(subject) ?? ""));
     if (!hasGroup && internalTopics.length === 0 && subjects.length === 0) {
       io.err(`Application '${application}' does not exist. Run 'naru group list' to list groups.`);
       return 1;
     }
+
     const inputs = read.filter(({ topic }) => !internalTopics.includes(topic));
     if (!dryRun) {
+      await stopped.removeMembers();
       const { offsets } = await planOffsetReset(clusterBehind(kafka), {
         groupId: application,
         partitions: inputs,
@@ -41,11 +55,18 @@ export async function resetApplication(
     }
     for (const topic of new Set(inputs.map((each) => each.topic)))
       io.out(`${topic} ${dryRun ? "would" : "will"} be read from the beginning.`);
-    for (const topic of internalTopics) io.out(`${topic} ${dryRun ? "would be" : "was"} deleted.`);
+    const verb = dryRun ? "would be" : "was";
+    for (const topic of internalTopics) io.out(`${topic} ${verb} deleted.`);
+    for (const topic of kept) io.out(`${topic} ${verb} kept.`);
 
     if (registry !== undefined) await softDelete(registry, subjects, options, io);
     return 0;
   });
+}
+
+function topicOf(subject: string): string | undefined {
+  // A foreign-key join also has subjects for the parts of its subscriptions.
+  return /^(.+?)(?:(?<=-topic)-(?:pk|fk|vh))?-(?:key|value)$/.exec(subject)?.[1];
 }
 
 async function softDelete(

@@ -1,5 +1,5 @@
 import type { Admin, TopicPartition } from "@naru/client";
-import { internalTopicsAmong } from "@naru/streams/tools";
+import { possibleOwners } from "@naru/streams/tools";
 
 /** The state of a streams application that has no active members. */
 export interface StoppedApplication {
@@ -10,18 +10,20 @@ export interface StoppedApplication {
   readonly topics: readonly string[];
   /** The partitions for which the application has committed offsets. */
   readonly read: readonly TopicPartition[];
-  readonly internalTopics: readonly string[];
+  /** Returns the applications that can own a topic, or none unless this one is among them. */
+  readonly ownersOf: (topic: string) => readonly string[];
+  /** Removes the members that `force` has allowed. */
+  readonly removeMembers: () => Promise<void>;
 }
 
-/** Describes an application for a reset. Throws if it has members, unless `force` removes them. */
+/** Describes an application for a reset. Throws if it has members, unless `force` is set. */
 export async function stoppedApplication(
   admin: Admin,
   applicationId: string,
   {
     force,
-    dryRun,
     inputs = [],
-  }: { readonly force: boolean; readonly dryRun: boolean; readonly inputs?: readonly string[] },
+  }: { readonly force: boolean; readonly inputs: readonly string[] | undefined },
 ): Promise<StoppedApplication> {
   const groupIds = (await admin.listGroups()).map(({ groupId }) => groupId);
   const hasGroup = groupIds.includes(applicationId);
@@ -33,10 +35,11 @@ export async function stoppedApplication(
         "instances and Java instances remain members for 45 s. Use --force to remove them.",
     );
   }
-  if (members.length > 0 && !dryRun)
-    await admin.removeMembersFromConsumerGroup(applicationId, {
-      reason: "the application is reset",
-    });
+  const removeMembers = async (): Promise<void> => {
+    const reason = "the application is reset";
+    if (members.length > 0) await admin.removeMembersFromConsumerGroup(applicationId, { reason });
+  };
+
   const topics = (await admin.listTopics()).map(({ name }) => name).sort();
   const read = (await admin.listConsumerGroupOffsets(applicationId)).filter(({ topic }) =>
     topics.includes(topic),
@@ -45,24 +48,37 @@ export async function stoppedApplication(
   const isInput = (name: string): boolean =>
     inputs.includes(name) ||
     (name.endsWith("-changelog") && read.some(({ topic }) => topic === name));
-  const internalTopics = internalTopicsAmong(topics, applicationId, groupIds).filter(
-    (name) => !isInput(name),
+
+  const owners = new Set(
+    topics
+      .map((topic) => possibleOwners(topic, topics))
+      .filter((ids) => ids.includes(applicationId))
+      .flat(),
   );
-  return { hasGroup, groupIds, topics, read, internalTopics };
+  const offsets = new Map([[applicationId, read]]);
+  // Offsets that cannot be read are no evidence, so the owner stays undecided.
+  for (const id of groupIds.filter((each) => owners.has(each) && each !== applicationId))
+    offsets.set(id, await admin.listConsumerGroupOffsets(id).catch(() => []));
+
+  const ownersOf = (topic: string): readonly string[] => {
+    const ids = narrowByOffsets(topic, possibleOwners(topic, topics), offsets);
+    return ids.includes(applicationId) && !isInput(topic) ? ids : [];
+  };
+  return { hasGroup, groupIds, topics, read, ownersOf, removeMembers };
 }
 
-/** Returns the subjects of the application's internal topics, including deleted topics. */
-export function internalSubjectsAmong(
-  subjects: readonly string[],
-  applicationId: string,
-  { groupIds, topics, internalTopics }: StoppedApplication,
-): string[] {
-  return subjects.filter((subject) => {
-    // A foreign-key join also has subjects for the parts of its subscriptions.
-    const topic = /^(.+?)(?:(?<=-topic)-(?:pk|fk|vh))?-(?:key|value)$/.exec(subject)?.[1];
-    if (topic === undefined) return false;
+/** An application consumes its repartition topics, and names them after their stores. */
+function narrowByOffsets(
+  internalTopic: string,
+  owners: readonly string[],
+  offsets: ReadonlyMap<string, readonly TopicPartition[]>,
+): readonly string[] {
+  const consumed = internalTopic.replace(/-changelog$/, "-repartition");
+  const readers = owners.filter((id) => offsets.get(id)?.some(({ topic }) => topic === consumed));
+  return readers.length > 0 ? readers : owners;
+}
 
-    if (topics.includes(topic)) return internalTopics.includes(topic);
-    return internalTopicsAmong([topic], applicationId, groupIds).length > 0;
-  });
+/** Returns one line for each topic, with its possible owners. */
+export function ownersText(topics: readonly string[], { ownersOf }: StoppedApplication): string {
+  return topics.map((topic) => `  ${topic} (${ownersOf(topic).join(" or ")})`).join("\n");
 }

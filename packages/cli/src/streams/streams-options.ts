@@ -51,7 +51,8 @@ export const resetDeclaration = {
   details:
     "Resets the offsets of all topics that the application has consumed to the earliest " +
     "offset, and deletes its repartition and changelog topics. Output topics are " +
-    "unchanged. Each instance clears its local stores when it next starts.",
+    "unchanged. Each instance clears its local stores when it next starts. If a topic could " +
+    "belong to another application, the command lists it and changes nothing.",
   arguments: [{ name: "application", doc: "The applicationId of the application." }],
   options: [
     { name: "dry-run", kind: "switch", doc: "Print the planned changes without applying them." },
@@ -59,6 +60,30 @@ export const resetDeclaration = {
       name: "force",
       kind: "switch",
       doc: "First remove group members left behind by killed instances.",
+    },
+    {
+      name: "topology",
+      kind: "text",
+      value: "FILE",
+      doc: "Module that exports the application's StreamsBuilder, which identifies its topics. The module's code runs.",
+    },
+    {
+      name: "export",
+      kind: "text",
+      value: "NAME",
+      doc: "Name of the exported builder, if --topology exports more than one.",
+    },
+    {
+      name: "delete-topic",
+      kind: "list",
+      value: "TOPIC",
+      doc: "Internal topic to delete although its name also fits another application ID. May be repeated.",
+    },
+    {
+      name: "keep-topic",
+      kind: "list",
+      value: "TOPIC",
+      doc: "Topic to keep although its name fits this application. May be repeated.",
     },
     {
       name: "delete-subjects",

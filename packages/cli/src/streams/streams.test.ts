@@ -174,3 +174,57 @@ test("a reset keeps an input topic that is named like a changelog", async () => 
     `${name} will be read from the beginning.\n`,
   );
 });
+
+const OWN = "shop-totals-changelog";
+const EU = "shop-eu-totals-changelog";
+const GENERATED = "shop-eu-KSTREAM-AGGREGATE-STATE-STORE-0000000001-changelog";
+const TABLE = "shop-eu-sales-STATE-STORE-0000000000-changelog";
+const TOOL = "kafka-streams-application-reset";
+
+const resets: [flags: string, deleted: string[], prints: RegExp][] = [
+  ["shop", [], /:\n {2}shop-eu-totals-changelog \(shop or shop-eu\)\nPass --topology/],
+  ["shop-eu", [], /Nothing was changed/],
+  ["shop --topology FILE", [OWN], /^shop-eu-totals-changelog was kept/m],
+  ["shop-eu --topology FILE", [EU, GENERATED, TABLE], /was deleted/],
+  [`shop --keep-topic ${EU}`, [OWN], /was kept/],
+  [`shop --delete-topic ${EU}`, [OWN, EU], /was deleted/],
+  [`shop --delete-topic ${GENERATED}`, [], /is not an internal topic of 'shop'/],
+  ["shop --topology FILE --keep-topic typo", [], /typo does not exist/],
+  ["shop --export builder", [], /requires --topology/],
+];
+
+for (const [flags, deleted, prints] of resets) {
+  test(`without groups, streams reset ${flags} deletes ${deleted.length} topics`, async () => {
+    const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+    const topics = ["sales", OWN, EU, GENERATED, TABLE];
+    await rig.line(`topic create ${topics.join(" ")}`);
+
+    const args = flags.split(" ").map((each) => (each === "FILE" ? file : each));
+    const { out, err, code } = await rig.naru(["streams", "reset", ...args]);
+    assert.match(out + err, prints);
+    assert.equal(code, deleted.length === 0 ? 1 : 0);
+
+    const left = (await rig.line("topic list")).out.split(/\s+/);
+    assert.deepEqual(
+      topics.filter((topic) => !left.includes(topic)),
+      deleted,
+    );
+  });
+}
+
+test(
+  "an unrelated group decides nothing, and a rejected reset removes no member",
+  slow,
+  async () => {
+    const rig = await rigWithSales("a\n");
+    await rig.sim.run((await started(rig, "shop")).close({ leaveGroup: false }));
+    await rig.kafkaTool(TOOL, "--application-id shop-eu --input-topics sales");
+    await rig.line(`topic create ${EU}`);
+
+    const reset = (more: string) => rig.kafkaTool(TOOL, `--application-id shop ${more}`);
+    assert.match((await rig.line("streams reset shop --force")).err, /Nothing was changed/);
+    assert.match((await reset("--force")).err, /Nothing was changed[^]*--internal-topics/);
+    assert.match((await rig.line("streams reset shop")).err, /is still active/);
+    assert.match((await reset(`--force --internal-topics ${EU}`)).out, /^Deleting specified/m);
+  },
+);

@@ -1,6 +1,7 @@
-import type { StreamsSettings } from "../options/streams-options.ts";
+import { streamsSettings, type StreamsSettings } from "../options/streams-options.ts";
 import { changelogTopic, type StoreSpec } from "../state/store-spec.ts";
 import { topicsOf, type Plan, type SubTopology } from "../topology/plan.ts";
+import type { Topology } from "../topology/topology.ts";
 
 /** A repartition or changelog topic, which the application creates. */
 export interface InternalTopic {
@@ -43,26 +44,10 @@ export function internalTopics(plan: Plan, settings: StreamsSettings): InternalT
   ]);
 }
 
-/**
- * Returns the application's internal topics among `topics`. A topic belongs to the longest matching
- * group id, so `sales-eu-counts-changelog` does not belong to `sales` if a group `sales-eu` exists.
- */
-export function internalTopicsAmong(
-  topics: readonly string[],
-  applicationId: string,
-  groupIds: readonly string[],
-): string[] {
-  const fits = (topic: string, id: string): boolean =>
-    topic.startsWith(`${id}-`) && INTERNAL_NAME.test(topic.slice(id.length + 1));
-  const longer = groupIds.filter(({ length }) => length > applicationId.length);
-  return topics.filter(
-    (topic) => fits(topic, applicationId) && !longer.some((id) => fits(topic, id)),
-  );
+/** Returns the names of the internal topics that a topology has under an application ID. */
+export function internalTopicNames({ plan }: Topology, applicationId: string): string[] {
+  return internalTopics(plan, streamsSettings({ applicationId })).map(({ name }) => name);
 }
-
-/** The last alternative matches the topics of foreign-key joins. */
-const INTERNAL_NAME =
-  /.-(changelog|repartition)$|-subscription-(registration|response)(-\d+)?-topic$/i;
 
 function changelogConfigs(
   { shape, logging }: StoreSpec,

@@ -7,8 +7,9 @@ import type { TaskHost } from "../task/task-host.ts";
 import { isGenerated } from "../topology/graph.ts";
 import { topicsOf, type SubTopology } from "../topology/plan.ts";
 import { createDeadLetterTopic } from "./dead-letter-topic.ts";
-import { internalTopics, internalTopicsAmong, type InternalTopic } from "./internal-topics.ts";
+import { internalTopics, type InternalTopic } from "./internal-topics.ts";
 import { highestCount, partitionCounts } from "./co-partitioning.ts";
+import { possibleOwners } from "./topic-owners.ts";
 
 /** One task of the application, on any instance. */
 export interface TaskLayout {
@@ -162,14 +163,15 @@ export class TopicLayout {
     const wanted = missing.map(({ name }) => name).filter(isGenerated);
     if (wanted.length === 0) return;
     const all = (await this.#admin.listTopics()).map(({ name }) => name);
-    const unused = internalTopicsAmong(all, applicationId, []).filter(
-      (topic) => isGenerated(topic) && !this.internal.some(({ name }) => name === topic),
-    );
+    const unused = all
+      .filter((topic) => isGenerated(topic) && !this.internal.some(({ name }) => name === topic))
+      .filter((topic) => possibleOwners(topic, all).includes(applicationId));
     if (unused.length === 0) return;
-    const orphans = internalTopicsAmong(
-      unused,
-      applicationId,
-      (await this.#admin.listGroups()).map(({ groupId }) => groupId),
+    const longerIds = (await this.#admin.listGroups())
+      .map(({ groupId }) => groupId)
+      .filter((id) => id.startsWith(`${applicationId}-`));
+    const orphans = unused.filter(
+      (topic) => !possibleOwners(topic, all).some((id) => longerIds.includes(id)),
     );
     if (orphans.length === 0) return;
     throw new StreamsError(

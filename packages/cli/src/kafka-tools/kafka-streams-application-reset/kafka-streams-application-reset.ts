@@ -12,7 +12,11 @@ import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
 import type { GivenFlags } from "../framework/given-flags.ts";
 import { clientConfigFile, orFailure, runTool, withUsage } from "../framework/tool.ts";
 import { withKafka, type Services } from "../../services.ts";
-import { stoppedApplication } from "../../streams/stopped-application.ts";
+import {
+  ownersText,
+  stoppedApplication,
+  type StoppedApplication,
+} from "../../streams/stopped-application.ts";
 import { flags, targets, type Given } from "./flags.ts";
 
 const about =
@@ -62,12 +66,16 @@ async function reset(call: Call): Promise<number> {
   const inputs = listOf(given, "input");
   const intermediates = listOf(given, "intermediate");
   const named = [...inputs, ...intermediates];
-  const { topics, internalTopics } = await stoppedApplication(admin, groupId, {
+  const stopped = await stoppedApplication(admin, groupId, {
     force: given.has("force"),
-    dryRun,
     inputs: named,
   });
+  const { topics, ownersOf } = stopped;
+  const internalTopics = topics.filter((topic) => ownersOf(topic).length > 0);
   const chosen = listOf(given, "internal");
+  if (chosen.length === 0) rejectContested(stopped, groupId);
+  if (!dryRun) await stopped.removeMembers();
+
   const foreign = chosen.find((topic) => !internalTopics.includes(topic));
   if (foreign !== undefined)
     throw new Error(
@@ -87,6 +95,21 @@ async function reset(call: Call): Promise<number> {
   if (!dryRun) await admin.deleteTopics(toDelete);
   io.out("Done.");
   return Number(named.some((topic) => !topics.includes(topic)));
+}
+
+/** Kafka's tool deletes every topic with the prefix, even if another group may own it. */
+function rejectContested(stopped: StoppedApplication, groupId: string): void {
+  const { topics, groupIds, ownersOf } = stopped;
+  const contested = topics.filter((topic) =>
+    ownersOf(topic).some((id) => id.length > groupId.length && groupIds.includes(id)),
+  );
+  if (contested.length === 0) return;
+
+  throw new Error(
+    "Nothing was changed, because these topic names also fit another group:\n" +
+      `${ownersText(contested, stopped)}\n` +
+      "List all topics to delete with --internal-topics, or use 'naru streams reset'.",
+  );
 }
 
 async function moveOffsets(call: Call, existing: readonly string[]): Promise<void> {

@@ -1,0 +1,56 @@
+import { internalTopicNames, topicsRead } from "@naru/streams/tools";
+import { importBuilder } from "./import-builder.ts";
+import { ownersText, type StoppedApplication } from "./stopped-application.ts";
+import type { ResetOptions } from "./streams-options.ts";
+
+interface TopologyTopics {
+  readonly sources: readonly string[];
+  readonly internal: readonly string[];
+}
+
+/** Returns the topics of `--topology` in all optimization modes, as a reset may change the mode. */
+export async function topologyTopics(options: ResetOptions): Promise<TopologyTopics | undefined> {
+  const { topology: file, application } = options;
+  if (file === undefined) return undefined;
+
+  const builder = await importBuilder({ file, export: options.export });
+  const topologies = ["none", "all", "naru"].map((topologyOptimization) =>
+    builder.build({ topologyOptimization }),
+  );
+  return {
+    sources: topicsRead(topologies[0]!).sources,
+    internal: topologies.flatMap((topology) => internalTopicNames(topology, application)),
+  };
+}
+
+/** Decides which of `names` a reset deletes. Throws if the owner of one is unknown. */
+export function selectTopics(
+  names: readonly string[],
+  { stopped, topology }: { stopped: StoppedApplication; topology: TopologyTopics | undefined },
+  { application, deleteTopic, keepTopic }: ResetOptions,
+): { own: string[]; kept: string[] } {
+  const { ownersOf } = stopped;
+  const foreign = deleteTopic.find((topic) => ownersOf(topic).length === 0);
+  if (foreign !== undefined)
+    throw new Error(`--delete-topic: ${foreign} is not an internal topic of '${application}'.`);
+  const missing = keepTopic.find((topic) => !names.includes(topic));
+  if (missing !== undefined) throw new Error(`--keep-topic: ${missing} does not exist.`);
+
+  const isOwn = (topic: string): boolean | undefined => {
+    if (keepTopic.includes(topic)) return false;
+    if (deleteTopic.includes(topic) || ownersOf(topic).length === 1) return true;
+    return topology?.internal.includes(topic);
+  };
+
+  const candidates = [...new Set(names)].filter((topic) => ownersOf(topic).length > 0);
+  const undecided = candidates.filter((topic) => isOwn(topic) === undefined);
+  if (undecided.length > 0) {
+    throw new Error(
+      "Nothing was changed, because these topic names fit more than one application ID:\n" +
+        `${ownersText(undecided, stopped)}\n` +
+        "Pass --topology with the module that exports the application's StreamsBuilder, or " +
+        "name each topic with --delete-topic or --keep-topic.",
+    );
+  }
+  return { own: candidates.filter(isOwn), kept: candidates.filter((topic) => !isOwn(topic)) };
+}

@@ -1,0 +1,23 @@
+const SUFFIX = /-(changelog|repartition|subscription-(registration|response)(-\d+)?-topic)$/i;
+const GENERATED_OPERATOR = /^(.+?)-(?:COGROUP)?K(?:STREAM|TABLE)-[A-Z-]+-\d{10}/;
+const GENERATED_SOURCE_STORE = /-STATE-STORE-\d{10}$/;
+
+/**
+ * Returns every application ID that can have an internal topic of this name. Both parts of
+ * `<applicationId>-<name>-changelog` can contain hyphens, so there may be several.
+ */
+export function possibleOwners(topic: string, allTopics: readonly string[]): string[] {
+  if (!SUFFIX.test(topic)) return [];
+
+  const owner = GENERATED_OPERATOR.exec(topic)?.[1];
+  if (owner !== undefined) return [owner];
+
+  const stem = topic.replace(SUFFIX, "");
+  const named = stem.replace(GENERATED_SOURCE_STORE, "");
+  const owners = Array.from(named.matchAll(/-(?=.)/g), ({ index }) => named.slice(0, index));
+  if (named === stem) return owners;
+
+  // The generated name of a source table's store starts with the name of the source topic.
+  const withSource = owners.filter((id) => allTopics.includes(named.slice(id.length + 1)));
+  return withSource.length > 0 ? withSource : owners;
+}
