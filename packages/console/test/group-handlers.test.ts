@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { slow } from "@naru/harness/test-size";
 import type { LagHistory } from "@naru/monitor/words";
 import type { RecordLocation } from "../src/api.ts";
 import {
@@ -127,7 +128,7 @@ test("a group is deleted only after confirmation, and while it has no members", 
     await assert.rejects(remove("shop"), { status: 404 });
   }));
 
-test("a group that alerts precedes a finished one, and a partial view hides its alert", () =>
+test("a group that alerts precedes a finished one, and a partial view hides its alert", slow, () =>
   withConsole(async ({ kafka, admin, request }) => {
     await admin.alterConsumerGroupOffsets("stuck", [
       { topic: "refunds", partition: 0, offset: 19 },
@@ -150,4 +151,5 @@ test("a group that alerts precedes a finished one, and a partial view hides its 
 
     const sight = { groups: new Set(["stuck"]), topics: new Set(["orders"]) };
     assert.equal(group(await request({ group: "stuck" }, sight)).alert, undefined);
-  }));
+  }),
+);
