@@ -23,6 +23,10 @@ export interface ContainerOptions {
   /** The fraction of the listener's `maxBufferedBytes` that the container has. */
   readonly memoryShare: number;
   readonly process: Process;
+  /** Called when closed workers begin to wait for their deliveries in progress. */
+  readonly onDraining?: (() => void) | undefined;
+  /** Called when an error that a retry cannot fix closes the consumer. */
+  readonly onFailure?: ((error: Error) => void) | undefined;
   /** Set if `process` uses transactions. */
   readonly transactions?: OffsetTransactions | undefined;
   readonly events: Emitter<ListenerEvents>;

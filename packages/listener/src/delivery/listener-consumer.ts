@@ -111,6 +111,7 @@ export class ListenerConsumer {
       ordering,
       revokeTimeoutMs: revokeTimeoutMs(consumerOptions),
       isPaused,
+      onDraining: options.onDraining,
       onFirstCommitFailed: (error) => this.#onFirstCommitFailed(error),
     });
 
@@ -247,6 +248,7 @@ export class ListenerConsumer {
   #fail(error: Error): void {
     this.failure = error;
     this.#started.reject(error);
+    this.#options.onFailure?.(error);
     void this.close(LEAVING_MS_MAX);
   }
 

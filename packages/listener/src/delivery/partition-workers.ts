@@ -25,6 +25,7 @@ export interface PartitionWorkersOptions {
   /** How long a revocation waits for records in progress. The rebalance timeout limits it. */
   readonly revokeTimeoutMs: number;
   readonly isPaused: (partition: TopicPartition) => boolean;
+  readonly onDraining?: (() => void) | undefined;
   /** Called when the first commit of new partitions fails, once per cause. */
   readonly onFirstCommitFailed: (error: Error) => void;
 }
@@ -129,7 +130,9 @@ export class PartitionWorkers {
   /** Waits for records in progress and starts no new ones. Aborts their signals at the deadline. */
   async #drain(workers: readonly PartitionWorker[], timeoutMs: number): Promise<void> {
     const { closeClock, queue, logger } = this.#options;
-    await waitAtMost(closeClock, timeoutMs, Promise.all(workers.map((worker) => worker.close())));
+    const drained = Promise.all(workers.map((worker) => worker.close()));
+    this.#options.onDraining?.();
+    await waitAtMost(closeClock, timeoutMs, drained);
 
     for (const worker of workers) {
       if (worker.inProgress === 0) continue;
