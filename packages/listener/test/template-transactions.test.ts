@@ -122,3 +122,41 @@ test("a complete record can be sent with a timeout", () =>
 
     await assert.rejects(sent, /timed out after 500 ms/);
   }));
+
+test("a bound-only template rejects unbound sends, and ignores the async context", () =>
+  besideBroker(1, async (_sim, kafka) => {
+    const template = new KafkaTemplate(kafka, { boundSendsOnly: true, defaultTopic: "t" });
+    const rejectsUnbound = async (): Promise<void> => {
+      const calls = [
+        template.send("t", "unbound"),
+        template.sendDefault("unbound"),
+        template.sendAndReceive("t", null, "unbound"),
+        template.executeInTransaction(() => {}),
+      ];
+      await Promise.all(calls.map((call) => assert.rejects(call, /has boundSendsOnly/)));
+    };
+
+    await rejectsUnbound();
+    const outer = template.inTransaction(async (transaction) => {
+      await rejectsUnbound();
+      await transaction.send("t", "aborted");
+      await template.inTransaction((inner) => inner.sendDefault("separate"));
+      throw new Error("rollback");
+    });
+
+    await assert.rejects(outer, { message: "rollback" });
+    assert.deepEqual(await committed(kafka), ["separate"]);
+  }));
+
+test("a bound-only template's waiting calls time out only if no transaction ends", () =>
+  besideBroker(1, async (sim, kafka) => {
+    const template = new KafkaTemplate(kafka, { boundSendsOnly: true });
+    const run = (length: number, work: () => Promise<void>): Promise<unknown> =>
+      Promise.all(Array.from({ length }, () => template.inTransaction(work)));
+
+    await run(21, () => sim.clock.after(40_000));
+    await assert.rejects(
+      run(10, () => template.inTransaction(() => {})),
+      /within 60000 ms.*nested/,
+    );
+  }));

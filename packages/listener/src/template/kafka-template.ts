@@ -21,7 +21,8 @@ export type TransactionTemplate = Pick<KafkaTemplate, "send" | "sendDefault">;
 /**
  * Sends records, like Spring's `KafkaTemplate`. It creates its own producer on the first send, and
  * closes with its `Kafka`. A send joins the transaction of its async context, which queues and
- * callback APIs do not preserve. In a transactional handler, use `inTransactionOf`.
+ * callback APIs do not preserve. In a transactional handler, use `inTransactionOf`, and set
+ * `boundSendsOnly` to enforce that.
  *
  * @example
  * ```ts
@@ -42,7 +43,7 @@ export class KafkaTemplate {
   constructor(kafka: Kafka, options: KafkaTemplateOptions = {}) {
     this.#kafka = kafka;
     this.#options = templateOptions(kafka, options);
-    this.#transactions = new TemplateTransactions(kafka, this.#options.transactionIdPrefix);
+    this.#transactions = new TemplateTransactions(kafka, this.#options);
   }
 
   /**
@@ -67,6 +68,7 @@ export class KafkaTemplate {
     options?: SendOptions,
   ): Promise<RecordMetadata>;
   send(first: RecordOrTopic, ...parts: readonly unknown[]): Promise<RecordMetadata> {
+    if (this.#options.boundSendsOnly) return rejectUnbound("send");
     return this.#send(first, parts, this.#transactions.ambient());
   }
 
@@ -79,6 +81,7 @@ export class KafkaTemplate {
     value: ValueFor<string>,
   ): Promise<RecordMetadata>;
   async sendDefault(...parts: readonly unknown[]): Promise<RecordMetadata> {
+    if (this.#options.boundSendsOnly) return rejectUnbound("sendDefault");
     return this.#send(this.#defaultTopic, parts, this.#transactions.ambient());
   }
 
@@ -88,6 +91,7 @@ export class KafkaTemplate {
    * transaction. The sends depend on the async context, so prefer `inTransaction`.
    */
   executeInTransaction<Result>(callback: () => Promise<Result> | Result): Promise<Result> {
+    if (this.#options.boundSendsOnly) return rejectUnbound("executeInTransaction");
     return this.#transactions.run(() => callback(), { isAmbient: true });
   }
 
@@ -145,6 +149,8 @@ export class KafkaTemplate {
     request: unknown,
     options: RequestOptions & { readonly serde?: Serde<never, unknown> } = {},
   ): Promise<unknown> {
+    if (this.#options.boundSendsOnly) return rejectUnbound("sendAndReceive");
+
     this.#requests ??= new Requests(this.#kafka);
     const record = recordOf(topic, [key, request], this.#options);
     const reply = await this.#requests.ask(record, this.#records, options);
@@ -193,4 +199,12 @@ export class KafkaTemplate {
     }
     return this.#producer;
   }
+}
+
+async function rejectUnbound(method: string): Promise<never> {
+  throw new TypeError(
+    `${method} was rejected, because the template has boundSendsOnly. Send with ` +
+      "template.inTransactionOf(record) or the argument of the inTransaction callback. Outside " +
+      "transactions, use a producer or another template.",
+  );
 }

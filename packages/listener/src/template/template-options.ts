@@ -15,6 +15,12 @@ export interface KafkaTemplateOptions {
    * becomes `null`, and a `Map` becomes `{}`. Default: false.
    */
   readonly lossyJson?: boolean | undefined;
+  /**
+   * Rejects every send that is not made through `inTransaction` or `inTransactionOf`. The template
+   * never reads the async context, so each `inTransaction` call is a separate transaction.
+   * Default: false.
+   */
+  readonly boundSendsOnly?: boolean | undefined;
 }
 
 const templateKeys: SpringKeys<KafkaTemplateOptions> = {
@@ -36,5 +42,6 @@ export function templateOptions(kafka: Kafka, given: KafkaTemplateOptions): Kafk
     defaultTopic: given.defaultTopic ?? common.defaultTopic,
     transactionIdPrefix: given.transactionIdPrefix ?? common.transactionIdPrefix,
     lossyJson: given.lossyJson,
+    boundSendsOnly: given.boundSendsOnly,
   };
 }

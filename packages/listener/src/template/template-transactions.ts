@@ -1,10 +1,12 @@
 import type { Kafka } from "@naru/client";
-import { advise, Fifo } from "@naru/runtime";
+import { TimeoutError } from "@naru/protocol";
+import { advise, Fifo, type Timer } from "@naru/runtime";
 import {
   currentTransaction,
   type HandlerTransaction,
 } from "../transactions/handler-transaction.ts";
 import { COMMIT_TIMEOUT_MS, ListenerTransactions } from "../transactions/listener-transactions.ts";
+import type { KafkaTemplateOptions } from "./template-options.ts";
 
 type Work<Result> = (transaction: HandlerTransaction) => Promise<Result> | Result;
 
@@ -17,16 +19,23 @@ const TRANSACTION_TIMEOUT_MS = 60_000;
 export class TemplateTransactions {
   readonly #kafka: Kafka;
   readonly #transactions: ListenerTransactions;
-  readonly #waiting = new Fifo<() => void>();
+  readonly #waiting = new Fifo<{ resolve(): void; reject(error: Error): void }>();
+  readonly #readsContext: boolean;
+  readonly #timeoutMs: number;
+  #deadlockTimer: Timer | undefined;
   #openCount = 0;
   /** The number of running callbacks that depend on the async context. */
   #ambientCount = 0;
 
-  constructor(kafka: Kafka, idPrefix = "kafka-template") {
-    this.#kafka = kafka;
+  constructor(kafka: Kafka, template: KafkaTemplateOptions) {
+    const { transactionIdPrefix: idPrefix = "kafka-template", boundSendsOnly } = template;
     const { transactionTimeoutMs = TRANSACTION_TIMEOUT_MS } = kafka.defaults.producer ?? {};
     const handlerTimeoutMs = transactionTimeoutMs - COMMIT_TIMEOUT_MS;
     const options = { kafka, logger: kafka.logger, idPrefix, handlerTimeoutMs };
+
+    this.#kafka = kafka;
+    this.#readsContext = !boundSendsOnly;
+    this.#timeoutMs = transactionTimeoutMs;
     this.#transactions = new ListenerTransactions(options);
   }
 
@@ -41,13 +50,16 @@ export class TemplateTransactions {
     work: Work<Result>,
     { isAmbient }: { readonly isAmbient: boolean },
   ): Promise<Result> {
-    const outer = currentTransaction(this.#kafka);
+    const outer = this.#readsContext ? currentTransaction(this.#kafka) : undefined;
     if (outer?.isConcurrent === true) this.#warn();
     // A nested call cannot be rolled back separately, so its failure fails the outer transaction.
     if (outer !== undefined) return outer.include(callLater(work, outer));
 
     if (this.#openCount === TRANSACTIONS_MAX) {
-      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+      await new Promise<void>((resolve, reject) => {
+        this.#waiting.push({ resolve, reject });
+        if (this.#waiting.size === 1) this.#restartDeadlockTimer();
+      });
     } else this.#openCount += 1;
     try {
       await using transaction = await this.#transactions.begin();
@@ -63,8 +75,24 @@ export class TemplateTransactions {
     } finally {
       const next = this.#waiting.shift();
       if (next === undefined) this.#openCount -= 1;
-      else next();
+      else next.resolve();
+      this.#restartDeadlockTimer();
     }
+  }
+
+  /** Without the async context, nested calls can wait for the transactions that await them. */
+  #restartDeadlockTimer(): void {
+    this.#deadlockTimer?.cancel();
+    if (this.#readsContext || this.#waiting.size === 0) return;
+
+    this.#deadlockTimer = this.#kafka.runtime.clock.schedule(this.#timeoutMs, () => {
+      const error = new TimeoutError(
+        `inTransaction could not start, because none of the template's ${TRANSACTIONS_MAX} ` +
+          `transactions ended within ${this.#timeoutMs} ms (transactionTimeoutMs). If the call ` +
+          "is nested, use the argument of the outer callback instead.",
+      );
+      while (this.#waiting.size > 0) this.#waiting.shift()!.reject(error);
+    });
   }
 
   #warn(): void {
