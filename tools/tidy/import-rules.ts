@@ -135,6 +135,7 @@ export const nodeDirectories: readonly string[] = [
   "packages/monitor/src/node",
   "packages/schema-registry/src/node",
   "packages/streams/src/node",
+  "packages/listener/src/node",
   "packages/listener/test/usage",
   "packages/streams/test/usage",
   "packages/nestjs/test/apps",

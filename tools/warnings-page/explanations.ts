@@ -107,6 +107,14 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
     "A lazily loaded module has listeners, which are not started.",
     "Import the module at startup.",
   ],
+  NARU_NEST_SCOPED_FACTORY: [
+    "A scoped factory created an object whose listeners are not started.",
+    "Use the object's class as the factory's token.",
+  ],
+  NARU_NEST_UNPARSED_MESSAGE: [
+    "A parameter that needs a parsed message received a string, or a field of a string.",
+    "Set [`json: true`](../guides/nestjs.md#json-messages). In a `@DltHandler`, parse the string.",
+  ],
   NARU_NO_DEAD_LETTER_TOPIC: [
     "A listener in a share group starts without a dead-letter topic.",
     "Set `retryableTopic`.",
@@ -131,6 +139,10 @@ export const explanations: Record<WarningCode, readonly [cause: string, remedy: 
   NARU_RECORDS_REFETCHED: [
     "A listener's memory cannot hold a batch of every partition, so it keeps discarding fetched records.",
     "Set `maxBufferedBytes` to the size in the message, or produce smaller batches.",
+  ],
+  NARU_RECORD_NOT_ACKNOWLEDGED: [
+    "A record of a `RecordStream` stayed open for `stuckAfterMs` or `drainTimeoutMs`.",
+    "Call `done()` for every record, or adjust [the limits](listeners.md#recordstream).",
   ],
   NARU_REDRIVE_OFFSETS_EXPIRE: [
     "The broker expires the offsets that mark dead letters as handled.",

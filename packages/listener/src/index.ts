@@ -33,6 +33,8 @@ export type {
   RetryOptions,
 } from "./listener-options.ts";
 export type { Attempt, ListenerRecord, MessageOf } from "./listener-record.ts";
+export { RecordStream, type OpenRecord } from "./node/record-stream.ts";
+export type { RecordStreamOptions } from "./stream/stream-options.ts";
 export type {
   DeadLetterRoute,
   RetryableTopicOptions,

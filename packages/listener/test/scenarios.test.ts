@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { ConsumerKeyOptions } from "@naru/client";
 import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
+import { ledgerScenarios } from "./ledger-scenarios.ts";
 import { listenerScenarios } from "./scenarios.ts";
 import { Stage } from "./scenario-context.ts";
 import { transactionScenarios } from "./transaction-scenarios.ts";
@@ -13,9 +14,10 @@ const memberships: Readonly<Record<string, ConsumerKeyOptions>> = {
 };
 /** Twice as long as `max.poll.interval.ms`. */
 const LONG_MS = 600_000;
+const scenarios = [...listenerScenarios, ...transactionScenarios, ...ledgerScenarios];
 
 for (const [kind, consumer] of Object.entries(memberships)) {
-  for (const { name, run } of sample([...listenerScenarios, ...transactionScenarios], 4)) {
+  for (const { name, run } of sample(scenarios, 4)) {
     test(`${name}, with ${kind}`, () =>
       besideBroker(1, async (sim) => {
         let processes = 0;

@@ -1,6 +1,7 @@
 import { startBroker } from "@naru/broker";
 import { Kafka, type ConsumerKeyOptions } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
+import { ledgerScenarios } from "../../../../packages/listener/test/ledger-scenarios.ts";
 import { listenerScenarios } from "../../../../packages/listener/test/scenarios.ts";
 import { Stage } from "../../../../packages/listener/test/scenario-context.ts";
 import { transactionScenarios } from "../../../../packages/listener/test/transaction-scenarios.ts";
@@ -17,6 +18,7 @@ const settings = {
   "group.consumer.session.timeout.ms": String(LIMIT_MS),
   "group.consumer.min.heartbeat.interval.ms": String(HEARTBEAT_MS),
   "group.consumer.heartbeat.interval.ms": String(HEARTBEAT_MS),
+  "transaction.abort.timed.out.transaction.cleanup.interval.ms": "1000",
 };
 const memberships: Readonly<Record<string, ConsumerKeyOptions>> = {
   classic: {
@@ -44,7 +46,7 @@ export const listener: Suite = {
   },
 };
 
-const scenarios = [...listenerScenarios, ...transactionScenarios];
+const scenarios = [...listenerScenarios, ...transactionScenarios, ...ledgerScenarios];
 
 /** Runs all scenarios concurrently, because they spend most of their time waiting. */
 async function runAll(bootstrapServers: string, check: Check): Promise<void> {

@@ -1,0 +1,172 @@
+import { Readable } from "node:stream";
+import type { Kafka, Topic } from "@naru/client";
+import { Fifo } from "@naru/runtime";
+import { HandledRecord } from "../delivery/handled-record.ts";
+import { serdeFailure } from "../delivery/handler-call.ts";
+import { CLOSE_TIMEOUT_MS, ListenerContainer } from "../delivery/listener-container.ts";
+import { Emitter } from "../events.ts";
+import { listenerLogger } from "../listener-logger.ts";
+import type { ListenerTopics } from "../listener-options.ts";
+import type { ListenerRecord } from "../listener-record.ts";
+import { OpenRecords, type PendingRecord } from "../stream/open-records.ts";
+import {
+  streamSettings,
+  type RecordStreamOptions,
+  type StreamSettings,
+} from "../stream/stream-options.ts";
+
+/** A record of a `RecordStream`, with the function that acknowledges it. */
+export interface OpenRecord<T extends string | Topic = string> {
+  /** The record. Its `signal` aborts when it can no longer be acknowledged. */
+  readonly record: ListenerRecord<T>;
+  /** Marks the record as processed. A repeated call, or one after the signal aborts, is ignored. */
+  readonly done: () => void;
+}
+
+/**
+ * A `Readable` of a consumer group's records, in offset order within each partition. The committed
+ * offset never passes a record whose `done` was not called. The first read joins the group.
+ *
+ * @example
+ * ```ts
+ * import { Kafka } from "naru/client";
+ * import { RecordStream } from "naru/listener";
+ *
+ * await using kafka = new Kafka({ bootstrapServers: "localhost:9092" });
+ * await using orders = new RecordStream(kafka, "orders", { groupId: "export" });
+ * for await (const { record, done } of orders) {
+ *   console.log(record.offset);
+ *   done();
+ * }
+ * ```
+ */
+export class RecordStream<const T extends string | Topic = string> extends Readable {
+  readonly #settings: StreamSettings;
+  readonly #container: ListenerContainer;
+  readonly #open: OpenRecords;
+  /** Replaces the Readable's buffer, from which a revocation could not remove records. */
+  readonly #unread = new Fifo<PendingRecord>();
+  #deserializing: PendingRecord | undefined;
+  #isRecordRequested = false;
+  #hasStarted = false;
+  #leaving: Promise<void> | undefined;
+
+  /** Throws a ConfigError if an option is invalid. */
+  constructor(kafka: Kafka, topics: ListenerTopics<T>, options: RecordStreamOptions) {
+    // With autoDestroy, iteration would end only after the drain, too late for a sink to flush.
+    super({ objectMode: true, highWaterMark: 0, autoDestroy: false });
+    this.once("end", () => this.destroy());
+
+    const settings = streamSettings(kafka, topics, options);
+    const { id, groupId, drainTimeoutMs, stuckAfterMs } = settings;
+    const { pattern, names } = settings.topics;
+    const { clock } = kafka.runtime;
+    const logger = listenerLogger(kafka.logger, id);
+
+    this.#settings = settings;
+    this.#open = new OpenRecords({ clock, logger, drainTimeoutMs, stuckAfterMs });
+    this.#container = new ListenerContainer({
+      name: id,
+      kafka,
+      logger,
+      consumer: { ...settings.consumer, groupId, topics: pattern ?? names },
+      concurrency: settings.concurrency,
+      ordering: settings.ordering,
+      isBatch: false,
+      commitIntervalMs: settings.commitIntervalMs,
+      maxBufferedBytes: settings.maxBufferedBytes,
+      memoryShare: 1,
+      events: new Emitter(logger),
+      process: (delivery, worker) =>
+        new Promise((settle) => {
+          delivery.beginAttempt();
+          this.#unread.push({ delivery, worker, settle });
+          void this.#pushNext();
+        }),
+      onDraining: () => this.#drain(),
+      onFailure: (error: Error & { readonly code?: unknown }) =>
+        void (error.code === "CLOSED" ? this.close() : this.destroy(error)),
+    });
+  }
+
+  /** Ends the stream, waits for open records as a rebalance does, commits and leaves the group. */
+  close(): Promise<void> {
+    const left = this.#leave();
+    if (!this.destroyed) this.push(null);
+    return left;
+  }
+
+  /** Destroys the stream, and resolves when it has committed and left the group. */
+  override async [Symbol.asyncDispose](): Promise<void> {
+    this.destroy();
+    await this.#leave();
+  }
+
+  /** Iterates over the records. Leaving the loop early destroys the stream. */
+  override [Symbol.asyncIterator](): NodeJS.AsyncIterator<OpenRecord<T>> {
+    return super[Symbol.asyncIterator]();
+  }
+
+  /** Called by Node.js to request a record. */
+  override _read(): void {
+    // `onFailure` reports a failed start.
+    if (!this.#hasStarted) this.#container.start().catch(() => {});
+    this.#hasStarted = true;
+
+    this.#isRecordRequested = true;
+    void this.#pushNext();
+  }
+
+  /** Called by Node.js when the stream has ended or is destroyed. */
+  override _destroy(cause: Error | null, callback: (error: Error | null) => void): void {
+    this.#leave().then(() => callback(cause), callback);
+    if (!this.readableEnded) this.#open.close();
+  }
+
+  #leave(): Promise<void> {
+    const timeoutMs = 2 * this.#settings.drainTimeoutMs + CLOSE_TIMEOUT_MS;
+    this.#leaving ??= this.#container.close({ timeoutMs }).finally(() => this.#open.close());
+    return this.#leaving;
+  }
+
+  /** Releases the unread records of closed partitions, so that only open records are awaited. */
+  #drain(): void {
+    if (this.#deserializing?.worker.isClosed === true) this.#deserializing.settle("stop");
+
+    for (let count = this.#unread.size; count > 0; count -= 1) {
+      const next = this.#unread.shift()!;
+      if (next.worker.isClosed) next.settle("stop");
+      else this.#unread.push(next);
+    }
+
+    this.#open.drain();
+  }
+
+  /** Deserializes one record at a time, because an asynchronous serde could reorder them. */
+  async #pushNext(): Promise<void> {
+    while (this.#isRecordRequested && this.#deserializing === undefined && this.#unread.size > 0) {
+      const next = this.#unread.shift()!;
+      this.#deserializing = next;
+      const record = await this.#deserialize(next);
+      this.#deserializing = undefined;
+      if (record === undefined || next.worker.isClosed) continue;
+
+      this.#isRecordRequested = false;
+      this.push({ record, done: this.#open.add(next) });
+    }
+  }
+
+  /** Destroys the stream and returns undefined if a serde fails. */
+  async #deserialize({ delivery, worker }: PendingRecord): Promise<HandledRecord | undefined> {
+    const { record } = delivery;
+    const topic = this.#settings.topics.serdes.get(record.topic);
+    if (topic === undefined) return new HandledRecord(delivery, record);
+
+    try {
+      return await HandledRecord.of(delivery, record, topic);
+    } catch (error) {
+      if (!worker.isClosed) this.destroy(serdeFailure(record, error));
+      return undefined;
+    }
+  }
+}
