@@ -5,6 +5,7 @@ const assert = require("node:assert/strict");
 const events = require("node:events");
 const { test } = require("node:test");
 const { setTimeout } = require("node:timers/promises");
+const { Scope } = require("@nestjs/common");
 const { APP_GUARD, NestFactory } = require("@nestjs/core");
 const { KafkaListener, KafkaModule, KafkaTemplate } = require("naru/nestjs");
 
@@ -56,6 +57,7 @@ void test("handlers finish before the shutdown hooks, and the last hook can send
   };
   const app = await create({
     imports: [
+      moduleOf({ global: true, providers: [hooks] }),
       KafkaModule.forRoot({ bootstrapServers, inheritAppConfig: false }),
       moduleOf({ imports: [moduleOf({ providers: [hooks] })] }),
     ],
@@ -67,7 +69,15 @@ void test("handlers finish before the shutdown hooks, and the last hook can send
   await started;
   await app.close();
 
-  assert.deepEqual(steps, ["handled", "destroyed", "destroyed", "sent", "sent"]);
+  assert.deepEqual(steps, [
+    "handled",
+    "destroyed",
+    "destroyed",
+    "destroyed",
+    "sent",
+    "sent",
+    "sent",
+  ]);
   await assert.rejects(template.send("shutdown", "late"), /closed/);
 });
 
@@ -80,6 +90,28 @@ void test("a global guard that rejects a record is named", async () => {
 
   await app.get(KafkaTemplate).send("guarded", "book");
   await named;
+  await app.close();
+});
+
+void test("an unparsed message and the listener of a scoped factory are reported", async () => {
+  const warnings = new events.EventEmitter();
+  const warn = (line) => warnings.emit(/NARU_NEST_(\w+)/.exec(line)?.[1]);
+  const reported = ["UNPARSED_MESSAGE", "SCOPED_FACTORY"].map((code) =>
+    events.once(warnings, code),
+  );
+  const [Orders] = guardedListener("unparsed", () => {});
+  Reflect.defineMetadata("design:paramtypes", [Array], Orders.prototype, "save");
+  const [Hidden] = guardedListener("hidden", assert.fail);
+  const factory = { provide: "hidden", useFactory: () => new Hidden(), scope: Scope.REQUEST };
+  const imports = [KafkaModule.forRoot({ bootstrapServers })];
+  const app = await create(
+    { imports, providers: [Orders, factory] },
+    { log() {}, error() {}, warn },
+  );
+
+  await app.get(KafkaTemplate).send("unparsed", [1]);
+  assert.ok((await app.resolve("hidden")) instanceof Hidden);
+  await Promise.all(reported);
   await app.close();
 });
 

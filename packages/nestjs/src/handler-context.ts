@@ -11,6 +11,7 @@ import {
 } from "./global-enhancers.ts";
 import { resultOf } from "./observe.ts";
 import { watchSuppressedErrors, type InterceptorsConsumer } from "./suppressed-errors.ts";
+import { needsParsedMessage, unparsedProblem, type Parameter } from "./unparsed-messages.ts";
 import { restoreMetadata } from "./wrapped-methods.ts";
 
 export type Called = (...words: unknown[]) => unknown;
@@ -28,6 +29,9 @@ const HANDLED_BY_FILTER =
   "An exception filter returned a value, so a failed Kafka record is committed without a retry " +
   "or a dead letter. To retry such records, rethrow the error. This is logged once.";
 
+const SET_JSON = "To parse messages, set json: true in @KafkaListener, or use a serde or a pipe.";
+const PARSE_DEAD_LETTER = "A dead letter may be invalid JSON, so parse it in the @DltHandler.";
+
 /** Without parameter decorators a method gets the message and the record. */
 const MESSAGE_AND_RECORD = {
   [`${PAYLOAD}:0`]: { index: 0, data: undefined, pipes: [] },
@@ -44,6 +48,11 @@ const parameters = {
 /** The members of ExternalContextCreator that are overridden. The two fields are private. */
 interface Creator extends ContextCreators {
   getParamValue(value: unknown, metadata: { type: unknown }, pipes: unknown[]): Promise<unknown>;
+  /** Returns a function that writes the method's arguments to `values`. */
+  createPipesFn(
+    pipes: unknown[],
+    all: Parameter[],
+  ): ((values: unknown[], message: unknown, record: unknown) => unknown) | null;
   transformToResult(result: unknown): Promise<unknown>;
   readonly externalErrorProxy: ErrorProxy;
   readonly interceptorsConsumer: InterceptorsConsumer;
@@ -102,9 +111,10 @@ export class HandlerContext {
     const own: unknown = Reflect.getMetadata(NEST_PARAMETERS, constructor, method);
     Reflect.defineMetadata(PARAMETERS, own ?? MESSAGE_AND_RECORD, constructor, method);
 
+    const name = `${constructor.name}.${method}`;
     const creator = isDltHandler(instance, method)
-      ? this.#deadLetterCreator(`${constructor.name}.${method}`)
-      : this.#creator;
+      ? this.#reportingUnparsed(this.#deadLetterCreator(name), { name, remedy: PARSE_DEAD_LETTER })
+      : this.#reportingUnparsed(this.#creator, { name, remedy: SET_JSON });
     return creator.create(
       instance,
       (instance as Record<string, Called>)[method]!,
@@ -116,6 +126,32 @@ export class HandlerContext {
       { guards: true, interceptors: true, filters: true },
       CONTEXT_TYPE,
     );
+  }
+
+  /** Warns if the pipes leave a message unparsed for a parameter that needs it parsed. */
+  #reportingUnparsed(
+    base: ExternalContextCreator,
+    { name, remedy }: { readonly name: string; readonly remedy: string },
+  ): ExternalContextCreator {
+    const createPipesFn: Creator["createPipesFn"] = (pipes, all) => {
+      const applyPipes = (base as unknown as Creator).createPipesFn(pipes, all);
+      const checked = all.filter((each) => each.type === PAYLOAD && needsParsedMessage(each));
+      if (applyPipes === null || checked.length === 0) return applyPipes;
+
+      return async (values, message, record) => {
+        await applyPipes(values, message, record);
+
+        for (const parameter of checked) {
+          const problem = unparsedProblem(parameter, { message, value: values[parameter.index] });
+          if (problem === undefined) continue;
+
+          const warning = `${name} ${problem} ${remedy}`;
+          advise(this.#options, "NARU_NEST_UNPARSED_MESSAGE", warning, { subject: name });
+        }
+      };
+    };
+
+    return Object.assign(Object.create(base) as ExternalContextCreator, { createPipesFn });
   }
 
   /** Logs a pipe's error and rethrows it unchanged, because exception filters match on it. */

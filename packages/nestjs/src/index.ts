@@ -16,5 +16,9 @@ export type {
   TransactionTemplate,
 } from "@naru/listener";
 export { KafkaModule } from "./kafka-module.ts";
-export type { KafkaModuleExtras } from "./kafka-module.ts";
-export { KafkaListener, TypedKafkaListener } from "./listener-decorator.ts";
+export type { KafkaModuleExtras, KafkaModuleOptions } from "./kafka-module.ts";
+export {
+  KafkaListener,
+  TypedKafkaListener,
+  type NestListenerOptions,
+} from "./listener-decorator.ts";

@@ -7,11 +7,16 @@ import {
   type OnApplicationShutdown,
   Logger as NestLogger,
 } from "@nestjs/common";
-import { closeClient, isClosedLater, listenersModule } from "./listeners-module.ts";
+import { AUTO_STARTUP, isClosedLater, listenersModule } from "./listeners-module.ts";
 import { checkNestVersion } from "./nest-version.ts";
+
+/** The options of `forRoot`, and the result of the factory of `forRootAsync`. */
+export type KafkaModuleOptions = KafkaOptions & Pick<KafkaModuleExtras, "autoStartup">;
 
 /** Options that `forRoot` and `forRootAsync` accept in addition to the `Kafka` options. */
 export interface KafkaModuleExtras {
+  /** If false, listeners do not start until `app.get(KafkaListeners).start()`. Default: true. */
+  readonly autoStartup?: boolean | undefined;
   /** Time in ms to wait for running handlers at shutdown. Default: 30,000. */
   readonly closeTimeoutMs: number;
   /** Time in ms to wait for pending sends after the last shutdown hook. Default: 30,000. */
@@ -25,23 +30,27 @@ export interface KafkaModuleExtras {
   readonly inheritAppConfig?: boolean | undefined;
   /** Whether the `KafkaTemplate` writes values that JSON changes, such as `NaN`. Default: false. */
   readonly lossyJson?: boolean | undefined;
+  /** Whether the `KafkaTemplate` rejects sends not bound to a transaction. Default: false. */
+  readonly boundSendsOnly?: boolean | undefined;
 }
 
 const KAFKA_OPTIONS = Symbol("KafkaOptions");
 
 checkNestVersion();
 
-const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaOptions>({
+const { ConfigurableModuleClass } = new ConfigurableModuleBuilder<KafkaModuleOptions>({
   optionsInjectionToken: KAFKA_OPTIONS,
 })
   .setClassMethodName("forRoot")
   .setExtras<KafkaModuleExtras>(
     {
+      autoStartup: undefined,
       closeTimeoutMs: 30_000,
       clientCloseTimeoutMs: undefined,
       commitOnReturnedError: false,
       inheritAppConfig: undefined,
       lossyJson: false,
+      boundSendsOnly: false,
     },
     withProviders,
   )
@@ -61,26 +70,31 @@ export class KafkaModule extends ConfigurableModuleClass implements OnApplicatio
     this.#kafka = kafka;
   }
 
-  /** Runs after the other modules' hooks, so that they can still send. */
+  /** Closes the client. During a shutdown, that is deferred until every other hook has run. */
   onApplicationShutdown(): Promise<void> {
-    return isClosedLater(this.#kafka) ? Promise.resolve() : closeClient(this.#kafka);
+    return isClosedLater(this.#kafka) ? Promise.resolve() : this.#kafka.close();
   }
 }
 Inject(Kafka)(KafkaModule, undefined, 0);
 
 function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): DynamicModule {
   const inject = [Kafka];
-  const { lossyJson } = extras;
+  const { lossyJson, boundSendsOnly } = extras;
   return {
     ...definition,
     global: true,
     imports: [...(definition.imports ?? []), listenersModule(extras)],
     providers: [
       ...(definition.providers ?? []),
+      {
+        provide: AUTO_STARTUP,
+        useFactory: (options: KafkaModuleOptions) => startsListeners([extras, options]),
+        inject: [KAFKA_OPTIONS],
+      },
       { provide: Kafka, useFactory: kafkaOf, inject: [KAFKA_OPTIONS] },
       {
         provide: KafkaTemplate,
-        useFactory: (kafka: Kafka) => new KafkaTemplate(kafka, { lossyJson }),
+        useFactory: (kafka: Kafka) => new KafkaTemplate(kafka, { lossyJson, boundSendsOnly }),
         inject,
       },
       { provide: KafkaListeners, useFactory: (kafka: Kafka) => new KafkaListeners(kafka), inject },
@@ -89,8 +103,21 @@ function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): Dy
   };
 }
 
-function kafkaOf(options: KafkaOptions): Kafka {
-  return new Kafka({ ...options, logger: options.logger ?? nestLogger() });
+function startsListeners(sources: readonly Pick<KafkaModuleExtras, "autoStartup">[]): boolean {
+  return sources.every(({ autoStartup = true }) => {
+    if (typeof autoStartup === "boolean") return autoStartup;
+
+    // An environment variable's "false" would otherwise start the listeners.
+    throw new TypeError(
+      `KafkaModule: autoStartup is ${JSON.stringify(autoStartup)}, expected a boolean.`,
+    );
+  });
+}
+
+function kafkaOf(options: KafkaModuleOptions): Kafka {
+  const clientOptions = { ...options, logger: options.logger ?? nestLogger() };
+  delete clientOptions.autoStartup;
+  return new Kafka(clientOptions);
 }
 
 /** Returns a logger that writes to the application's Nest logger. */

@@ -11,9 +11,9 @@ import { DiscoveryModule, ModuleRef, ModulesContainer } from "@nestjs/core";
 import type { HandlerOptions } from "./handler-context.ts";
 import { registerProviders, watchLazyModules } from "./register-providers.ts";
 
+export const AUTO_STARTUP = Symbol("autoStartup");
 const OPTIONS = Symbol("ListenersOptions");
 const closedLater = new WeakSet<Kafka>();
-const clientCloseTimeoutsMs = new WeakMap<Kafka, number | undefined>();
 let moduleCount = 0;
 
 interface ListenersOptions extends Omit<HandlerOptions, "logger"> {
@@ -25,7 +25,8 @@ interface ListenersOptions extends Omit<HandlerOptions, "logger"> {
 class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
   readonly #moduleRef: ModuleRef;
   readonly #options: ListenersOptions;
-  #isClosing = false;
+  #starting: Promise<void> | undefined;
+  #shutdownCallCount = 0;
 
   constructor(moduleRef: ModuleRef, modules: ModulesContainer, options: ListenersOptions) {
     this.#moduleRef = moduleRef;
@@ -42,30 +43,33 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
     if (own !== undefined) own.distance = -1;
   }
 
-  async onApplicationBootstrap(): Promise<void> {
+  /** `init()` of a NestJS 11 microservice calls this hook twice. */
+  onApplicationBootstrap(): Promise<void> {
+    return (this.#starting ??= this.#start());
+  }
+
+  async #start(): Promise<void> {
     const { logger } = this.#kafka;
     registerProviders(this.#listeners, this.#moduleRef, { ...this.#options, logger });
     watchLazyModules(this.#moduleRef, logger);
 
-    await this.#listeners.start();
+    if (this.#moduleRef.get(AUTO_STARTUP, { strict: false })) await this.#listeners.start();
   }
 
   async onModuleDestroy(): Promise<void> {
-    if (this.#isClosing) return;
+    if (isClosedLater(this.#kafka)) return;
 
-    this.#isClosing = true;
-    clientCloseTimeoutsMs.set(this.#kafka, this.#options.clientCloseTimeoutMs);
+    closedLater.add(this.#kafka);
     await this.#listeners.close({ timeoutMs: this.#options.closeTimeoutMs });
   }
 
-  /** If this is the first shutdown hook, this module's hooks run last and must close the client. */
-  async onFarthestModuleDestroy(): Promise<void> {
-    if (!this.#isClosing) closedLater.add(this.#kafka);
-    await this.onModuleDestroy();
-  }
-
+  /** Called at both ends of the hook order. The second call closes the client. */
   async onApplicationShutdown(): Promise<void> {
-    if (isClosedLater(this.#kafka)) await closeClient(this.#kafka);
+    this.#shutdownCallCount += 1;
+    if (this.#shutdownCallCount === 1) return;
+
+    const timeoutMs = this.#options.clientCloseTimeoutMs;
+    await this.#kafka.close(timeoutMs === undefined ? {} : { timeoutMs });
   }
 
   get #kafka(): Kafka {
@@ -83,34 +87,33 @@ for (const [index, token] of [ModuleRef, ModulesContainer, OPTIONS].entries()) {
 
 /**
  * NestJS 10 stops modules in startup order, and later versions in reverse. With a module at each
- * end of the order, the listeners close first in both cases.
+ * end of the order, the listeners close first and the client closes last in both cases.
  */
-class FarthestModule implements OnModuleDestroy {
+class FarthestModule implements OnModuleDestroy, OnApplicationShutdown {
   readonly #moduleRef: ModuleRef;
 
   constructor(moduleRef: ModuleRef, modules: ModulesContainer) {
     this.#moduleRef = moduleRef;
     const own = [...modules.values()].find((each) => each.metatype === FarthestModule);
-    if (own !== undefined) own.distance = Number.MAX_VALUE;
+    // Global modules have the distance Number.MAX_VALUE.
+    if (own !== undefined) own.distance = Infinity;
   }
 
   onModuleDestroy(): Promise<void> {
-    return this.#moduleRef.get(ListenersModule, { strict: false }).onFarthestModuleDestroy();
+    return this.#moduleRef.get(ListenersModule, { strict: false }).onModuleDestroy();
+  }
+
+  onApplicationShutdown(): Promise<void> {
+    return this.#moduleRef.get(ListenersModule, { strict: false }).onApplicationShutdown();
   }
 }
 for (const [index, token] of [ModuleRef, ModulesContainer].entries()) {
   Inject(token)(FarthestModule, undefined, index);
 }
 
-/** Returns whether a shutdown hook after `KafkaModule`'s closes the client, as in NestJS 10. */
+/** Returns whether a shutdown hook after `KafkaModule`'s closes the client. */
 export function isClosedLater(kafka: Kafka): boolean {
   return closedLater.has(kafka);
-}
-
-/** Closes the client within the `clientCloseTimeoutMs` of its application. */
-export function closeClient(kafka: Kafka): Promise<void> {
-  const timeoutMs = clientCloseTimeoutsMs.get(kafka);
-  return kafka.close(timeoutMs === undefined ? {} : { timeoutMs });
 }
 
 export function listenersModule({

@@ -10,6 +10,7 @@ import {
 } from "@nestjs/core";
 import { listenerDeclarations } from "./decorated-methods.ts";
 import { HandlerContext, type Called, type HandlerOptions } from "./handler-context.ts";
+import { watchScopedFactories } from "./scoped-factories.ts";
 import { isStatic, ScopedGlobals, type Provider } from "./scoped-globals.ts";
 
 /** Registers each provider and controller whose methods have `@KafkaListener`. */
@@ -20,8 +21,9 @@ export function registerProviders(
 ): void {
   const creator = moduleRef.get(ExternalContextCreator, { strict: false });
   const globals = new ScopedGlobals(moduleRef, options);
+  const providers = listenerProviders(moduleRef);
 
-  for (const [instance, provider] of withoutAliases(listenerProviders(moduleRef))) {
+  for (const [instance, provider] of withoutAliases(providers)) {
     globals.addTo(provider);
     const context = new HandlerContext(creator, options, {
       hasScopedFilters: globals.hasFilters(provider),
@@ -35,6 +37,11 @@ export function registerProviders(
           );
     });
   }
+
+  watchScopedFactories(moduleRef.get(DiscoveryService, { strict: false }).getProviders(), {
+    registered: [...providers.keys()],
+    logger: options.logger,
+  });
 }
 
 /** Warns about the listeners of lazy modules, for which Nest calls no lifecycle hooks. */

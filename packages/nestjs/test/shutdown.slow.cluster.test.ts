@@ -43,3 +43,23 @@ test("the warning about a slow handler does not assume that it awaits close()", 
 
     assert.match(lines.join(), /redelivered\. Check what the handler is waiting for\. If /);
   }));
+
+test("a global module that is imported earlier can send during shutdown", () =>
+  besideBroker(1, async (sim) => {
+    const offsets: number[] = [];
+    class Audit {
+      async onApplicationShutdown(): Promise<void> {
+        offsets.push((await template.send("t", "bye")).offset);
+      }
+    }
+    const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app") };
+    const imports = [{ module: Audit, global: true }, KafkaModule.forRoot(options)];
+    const root = { module: class App extends Audit {}, imports };
+    const app = await NestFactory.createApplicationContext(root, quiet);
+    const template = app.get(KafkaTemplate);
+
+    await app.close();
+
+    assert.deepEqual(offsets, [0, 1]);
+    await assert.rejects(template.send("t", "late"), /closed/);
+  }));

@@ -17,6 +17,7 @@ import { bothTargets, type Suite } from "../../runner/suite.ts";
 
 const source = path.join(import.meta.dirname, "../../../../packages/nestjs/test/apps");
 const programs = path.join(import.meta.dirname, "../../../programs/nestjs");
+const guide = path.join(import.meta.dirname, "../../../../docs/guides/nestjs.md");
 const settings = { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.partitions": "1" };
 const LIMIT_MS = 60_000;
 const EMAILS = 200;
@@ -38,7 +39,8 @@ const projects: readonly Project[] = [
 function commonJsProject(version: string): Project {
   const make = async (): Promise<string> => {
     const { files } = await packedProject();
-    return install(`nestjs-${version}`, [...files, ...nestPackages(version)]);
+    const testing = `@nestjs/testing@${version}`;
+    return install(`nestjs-${version}`, [...files, ...nestPackages(version), testing]);
   };
   return { version, type: "commonjs", make };
 }
@@ -65,6 +67,9 @@ export const nestjs: Suite = {
       });
       if (isBrief && !isLong) continue;
 
+      if (type === "commonjs") {
+        await check(`NestJS ${version}: the guide's test passes`, () => runGuideTest(installed));
+      }
       for (const prefix of ["naru/", "@naru/"]) {
         const directory = path.join(
           installed,
@@ -95,6 +100,21 @@ async function installsBesideOldPeers(): Promise<void> {
   await output(process.execPath, ["old-peers.cjs"], { cwd, limitMs: LIMIT_MS });
 }
 
+/** Runs the guide's Jest test against the classes of the guide's first example. */
+async function runGuideTest(installed: string): Promise<void> {
+  const page = fs.readFileSync(guide, "utf8");
+  const cwd = path.join(installed, "guide");
+  fs.mkdirSync(cwd);
+  fs.writeFileSync(path.join(cwd, "email.consumer.ts"), /^```ts\n(.*?)^@Module/ms.exec(page)![1]!);
+  fs.writeFileSync(
+    path.join(cwd, "guide.test.js"),
+    /^## Testing.*?^```js\n(.*?)^```/ms.exec(page)![1]!,
+  );
+
+  await compile(cwd, "commonjs", "email.consumer.ts");
+  await output(process.execPath, jestCommonJs.words("guide.test.js"), { cwd });
+}
+
 function copyApplication(directory: string, prefix: string): void {
   fs.mkdirSync(directory, { recursive: true });
   for (const name of ["email-app.ts", "main.ts", "email.test.js"]) {
@@ -103,12 +123,12 @@ function copyApplication(directory: string, prefix: string): void {
   }
 }
 
-async function compile(directory: string, type: string): Promise<void> {
+async function compile(directory: string, type: string, file = "main.ts"): Promise<void> {
   fs.writeFileSync(path.join(directory, "package.json"), JSON.stringify({ type }));
   const options =
     "--strict --module node16 --target es2022 --lib es2024,esnext.disposable --types node";
   const decorators = ["--experimentalDecorators", "--emitDecoratorMetadata", "--skipLibCheck"];
-  const words = [toolFile("typescript/bin/tsc"), ...options.split(" "), ...decorators, "main.ts"];
+  const words = [toolFile("typescript/bin/tsc"), ...options.split(" "), ...decorators, file];
   await output(process.execPath, words, { cwd: directory });
 }
 
