@@ -4,13 +4,12 @@ import { Kafka } from "@naru/client";
 import type { Imitation } from "@naru/harness/simulation/imitated-brokers";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
-import { KafkaListeners, KafkaTemplate, type ListenerOptions } from "@naru/listener";
+import { KafkaListeners, RecordStream, type ListenerOptions } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 
 const config = {
   "offsets.topic.num.partitions": 1,
-  "transaction.state.log.num.partitions": 1,
   "group.consumer.min.session.timeout.ms": 15_000,
   "group.consumer.session.timeout.ms": 15_000,
 };
@@ -33,7 +32,6 @@ async function start(options: ListenerOptions, imitation?: Imitation) {
     const settings = { groupId: "g", ...options };
     const listener = new KafkaListeners(kafka).listen("t", settings, async (_, { offset }) => {
       offsets.push(offset);
-      if (options.transactional) await new KafkaTemplate(kafka).send("out", "");
       await sim.clock.after(1_000);
     });
     return { listener, offsets, started: listener.start() };
@@ -95,23 +93,26 @@ test("a short maxPollIntervalMs does not pause a healthy listener", async () => 
   assert.equal(await countDuring(20), 20);
 });
 
-test("a transaction that begins after a takeover does not call the handler", async () => {
-  const { sim, listen, wait, offsets } = await start({
-    transactional: true,
-    consumer: { sessionTimeoutMs: 90_000 },
+test("a RecordStream pauses during an outage, and then repeats nothing", async () => {
+  const { sim, broker, startBroker, wait } = await start({});
+  const consumer = { ...classic, autoOffsetReset: "earliest" };
+  const stream = new RecordStream(clientOn(sim.node("sink")), "t", { groupId: "s", consumer });
+  const offsets: number[] = [];
+  void stream.forEach(async ({ record, done }) => {
+    offsets.push(record.offset);
+    await sim.clock.after(1_000);
+    done();
   });
-  sim.links.partition(["first"], [BROKER]);
-  const second = listen("second");
-  await wait(110);
-  const [count, takenOver] = [offsets.length, second.offsets.at(-1)!];
+  await wait(5);
 
-  sim.links.heal();
-  await wait(40);
-  assert.ok(takenOver > 10);
-  assert.deepEqual(
-    offsets.slice(count).filter((offset) => offset <= takenOver),
-    [],
-  );
+  await sim.run(broker.close());
+  await wait(60);
+  assert.ok(offsets.length <= 22, `${offsets.length} records`);
+
+  await startBroker();
+  await wait(20);
+  assert.ok(offsets.length > 30);
+  assert.deepEqual(offsets, [...offsets.keys()]);
 });
 
 for (const partitionAssignmentStrategy of sample(["cooperative-sticky", "range"])) {

@@ -99,6 +99,7 @@ export class ListenerConsumer {
 
     this.#lease = readerBehind(this.#consumer).lease;
     this.#lease.watch(() => this.#queue.resume());
+    if (options.onLeaseRenewed !== undefined) this.#lease.watch(options.onLeaseRenewed);
 
     this.workers = new PartitionWorkers({
       clock,

@@ -60,6 +60,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
     const settings = streamSettings(kafka, topics, options);
     const { id, groupId, drainTimeoutMs, stuckAfterMs } = settings;
     const { pattern, names } = settings.topics;
+    const { pauseWithoutSession = true } = settings.consumer ?? {};
     const { clock } = kafka.runtime;
     const logger = listenerLogger(kafka.logger, id);
 
@@ -69,7 +70,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
       name: id,
       kafka,
       logger,
-      consumer: { ...settings.consumer, groupId, topics: pattern ?? names },
+      consumer: { ...settings.consumer, pauseWithoutSession, groupId, topics: pattern ?? names },
       concurrency: settings.concurrency,
       ordering: settings.ordering,
       isBatch: false,
@@ -83,6 +84,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
           this.#unread.push({ delivery, worker, settle });
           void this.#pushNext();
         }),
+      onLeaseRenewed: () => void this.#pushNext(),
       onDraining: () => this.#drain(),
       onFailure: (error: Error & { readonly code?: unknown }) =>
         void (error.code === "CLOSED" ? this.close() : this.destroy(error)),
@@ -145,6 +147,9 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
   /** Deserializes one record at a time, because an asynchronous serde could reorder them. */
   async #pushNext(): Promise<void> {
     while (this.#isRecordRequested && this.#deserializing === undefined && this.#unread.size > 0) {
+      const { worker } = this.#unread.peek()!;
+      if (!worker.isClosed && worker.mayHaveMoved()) return;
+
       const next = this.#unread.shift()!;
       this.#deserializing = next;
       const record = await this.#deserialize(next);

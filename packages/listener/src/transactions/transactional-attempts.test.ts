@@ -184,6 +184,13 @@ test("no offset is committed for a record that was abandoned or whose partition 
     }
   }));
 
+test("the handler is not called if the partition may have moved while the transaction began", () =>
+  ListenerScene.run(async (scene) => {
+    const script = new Script(scene);
+    script.worker.mayHaveMoved = () => true;
+    assert.deepEqual(await script.process(), [{ retryAtMs: 1_050 }, "abort"]);
+  }));
+
 test("a handler's offset is sent only after an offsets-only transaction has ended", () =>
   ListenerScene.run(async (scene) => {
     const script = new Script(scene);
