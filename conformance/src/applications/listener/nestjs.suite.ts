@@ -4,6 +4,7 @@ import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { output, RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
+import conformance from "../../../package.json" with { type: "json" };
 import {
   install,
   nestPackages,
@@ -56,6 +57,7 @@ export const nestjs: Suite = {
   checkLimitMs: 600_000,
   async run({ target, check, isLong }) {
     if (isLong) await check("naru installs beside unsupported peers", installsBesideOldPeers);
+    await check("the guide's readiness check reports a stuck record and an outage", runReadiness);
 
     for (const { version, type, make, isBrief = false } of projects) {
       const installed = await make();
@@ -113,6 +115,20 @@ async function runGuideTest(installed: string): Promise<void> {
 
   await compile(cwd, "commonjs", "email.consumer.ts");
   await output(process.execPath, jestCommonJs.words("guide.test.js"), { cwd });
+}
+
+async function runReadiness(): Promise<void> {
+  const cwd = await install("terminus", [
+    ...(await packedProject()).files,
+    ...nestPackages(ownNestVersion),
+    `@nestjs/terminus@${conformance.dependencies["@nestjs/terminus"]}`,
+  ]);
+  const code = /^## Health checks.*?^```ts\n(.*?)^```/ms.exec(fs.readFileSync(guide, "utf8"))![1]!;
+  fs.writeFileSync(path.join(cwd, "health.ts"), code);
+  fs.cpSync(programs, cwd, { recursive: true });
+
+  await compile(cwd, "module", "health.ts");
+  await output(process.execPath, ["readiness.mjs"], { cwd, limitMs: LIMIT_MS });
 }
 
 function copyApplication(directory: string, prefix: string): void {
