@@ -82,8 +82,10 @@ export class Shop implements AsyncDisposable {
     { from, to, status }: Record<"from" | "to" | "status", string>,
   ): void {
     const options = { groupId, batch: true, transactional: true, consumer } as const;
+    const template = new KafkaTemplate(this.kafka, { boundSendsOnly: true });
+
     this.#listeners.listen(from, options, async (_, batch) => {
-      const transaction = this.#template.inTransactionOf(batch);
+      const transaction = template.inTransactionOf(batch);
       await Promise.all(batch.records.map(({ key }) => transaction.send(to, key, { status })));
     });
   }

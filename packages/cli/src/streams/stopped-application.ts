@@ -49,19 +49,19 @@ export async function stoppedApplication(
     inputs.includes(name) ||
     (name.endsWith("-changelog") && read.some(({ topic }) => topic === name));
 
-  const owners = new Set(
-    topics
-      .map((topic) => possibleOwners(topic, topics))
-      .filter((ids) => ids.includes(applicationId))
-      .flat(),
-  );
+  const ownerLists = topics.map((topic) => possibleOwners(topic, topics));
+  const owners = new Set(ownerLists.filter((ids) => ids.includes(applicationId)).flat());
   const offsets = new Map([[applicationId, read]]);
   // Offsets that cannot be read are no evidence, so the owner stays undecided.
   for (const id of groupIds.filter((each) => owners.has(each) && each !== applicationId))
     offsets.set(id, await admin.listConsumerGroupOffsets(id).catch(() => []));
 
+  // Every hyphenated ID has shorter prefixes. One counts only if it has a group or its own topic.
+  const knownIds = new Set([...groupIds, ...ownerLists.filter((ids) => ids.length === 1).flat()]);
+  const mayExist = (id: string): boolean => id.length >= applicationId.length || knownIds.has(id);
+
   const ownersOf = (topic: string): readonly string[] => {
-    const ids = narrowByOffsets(topic, possibleOwners(topic, topics), offsets);
+    const ids = narrowByOffsets(topic, possibleOwners(topic, topics).filter(mayExist), offsets);
     return ids.includes(applicationId) && !isInput(topic) ? ids : [];
   };
   return { hasGroup, groupIds, topics, read, ownersOf, removeMembers };

@@ -212,6 +212,13 @@ for (const [flags, deleted, prints] of resets) {
   });
 }
 
+test("a hyphen in the application ID alone requires no flag", async () => {
+  const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+  await rig.line(`topic create ${EU} shop-us-totals-changelog`);
+
+  assert.equal((await rig.line("streams reset shop-eu")).out, `${EU} was deleted.\n`);
+});
+
 test(
   "an unrelated group decides nothing, and a rejected reset removes no member",
   slow,

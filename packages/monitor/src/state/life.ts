@@ -26,7 +26,7 @@ export interface Life {
   readonly untilMs: number;
   /** When the group first became active again after its last period of an hour or more. */
   readonly recoveredMs?: number | undefined;
-  /** Absent in a history of release d1197762 or earlier. Such a group must run for an hour. */
+  /** Absent in an older history. Such a group must run for an hour. */
   readonly kind?: keyof typeof serviceAfterMs | undefined;
   /** Whether the group has kept up, so that a later backlog is not its initial backfill. */
   readonly hasKeptUp?: boolean | undefined;
