@@ -2,14 +2,20 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { BROKER, clientOn, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
-import { Kafka, logLevel, type ConsumerConfig } from "@naru/kafkajs";
+import {
+  Kafka,
+  logLevel,
+  type ConsumerConfig,
+  type ConsumerRunConfig,
+  type KafkaMessage,
+} from "@naru/kafkajs";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 
 const config = { "offsets.topic.num.partitions": 1 };
 const COUNT = 100;
 
 /** Starts a consumer that is in the middle of a long batch. */
-async function start(options: Partial<ConsumerConfig>) {
+async function start(options: Partial<ConsumerConfig>, handler = "eachMessage") {
   const sim = simulatedRuntime({ seed: 1, isFast: true });
   let machine = sim.node(BROKER);
   const startBroker = () => sim.run(startBrokerOn((machine = machine.kill()), config));
@@ -31,14 +37,18 @@ async function start(options: Partial<ConsumerConfig>) {
   consumer.on(consumer.events.CRASH, () => (seen.crashCount += 1));
   consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => seen.memberIds.add(payload.memberId));
 
+  const handle = ({ offset }: KafkaMessage) => {
+    seen.offsets.push(Number(offset));
+    return sim.clock.after(1_000);
+  };
+  const eachBatch: ConsumerRunConfig["eachBatch"] = async ({ batch, heartbeat }) => {
+    for (const message of batch.messages) await handle(message).then(heartbeat);
+  };
   await sim.run(async () => {
     await consumer.subscribe({ topic: "t", fromBeginning: true });
-    await consumer.run({
-      eachMessage: ({ message }) => (
-        seen.offsets.push(Number(message.offset)),
-        sim.clock.after(1_000)
-      ),
-    });
+    await consumer.run(
+      handler === "eachBatch" ? { eachBatch } : { eachMessage: ({ message }) => handle(message) },
+    );
   });
   await wait(5);
   return { sim, broker, startBroker, wait, fill, admin: operator.admin(), seen };
@@ -63,7 +73,8 @@ for (const options of sample(members)) {
       assert.ok(seen.offsets.length > count);
       assert.deepEqual(seen.offsets, [...seen.offsets.keys()]);
       if (seconds === 70) assert.ok(seen.crashCount > 0);
-      if (options.groupInstanceId === undefined) assert.equal(seen.memberIds.size, 1);
+      if (seconds === 70 && options.groupInstanceId === undefined)
+        assert.equal(seen.memberIds.size, 1);
     });
   }
 
@@ -79,6 +90,29 @@ for (const options of sample(members)) {
     assert.deepEqual(seen.offsets.slice(count), [98, 99]);
   });
 }
+
+test("a crashed member leaves if the broker returns while it stops", async () => {
+  const { sim, broker, startBroker, wait, admin, seen } = await start({
+    retry: { restartOnFailure: async () => false },
+  });
+  await sim.run(broker.close());
+  await wait(34);
+  await startBroker();
+  await wait(8);
+
+  const [group] = await sim.run(admin.describeConsumerGroups(["g"]));
+  assert.deepEqual([seen.crashCount, group?.members.length], [1, 0]);
+});
+
+test("heartbeat() throws once a rebalance may have completed without the member", async () => {
+  const { sim, wait, seen } = await start(
+    { sessionTimeout: 180_000, rebalanceTimeout: 20_000 },
+    "eachBatch",
+  );
+  sim.links.partition(["app"], [BROKER]);
+  await wait(60);
+  assert.ok(seen.offsets.length <= 26, `${seen.offsets.length} records`);
+});
 
 test("progress in a topic that was recreated during the outage is discarded", async () => {
   const { sim, broker, startBroker, wait, fill, admin, seen } = await start({});

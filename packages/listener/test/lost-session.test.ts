@@ -93,26 +93,34 @@ test("a short maxPollIntervalMs does not pause a healthy listener", async () => 
   assert.equal(await countDuring(20), 20);
 });
 
-test("a RecordStream pauses during an outage, and then repeats nothing", async () => {
+test("an outage recalls a RecordStream's queued records, and only the running write repeats", async () => {
   const { sim, broker, startBroker, wait } = await start({});
   const consumer = { ...classic, autoOffsetReset: "earliest" };
   const stream = new RecordStream(clientOn(sim.node("sink")), "t", { groupId: "s", consumer });
   const offsets: number[] = [];
-  void stream.forEach(async ({ record, done }) => {
-    offsets.push(record.offset);
-    await sim.clock.after(1_000);
-    done();
+  let queue = Promise.resolve();
+  stream.on("data", ({ record, done }) => {
+    queue = queue.then(async () => {
+      if (record.signal.aborted) return done();
+      offsets.push(record.offset);
+      await sim.clock.after(1_000);
+      done();
+    });
   });
   await wait(5);
 
   await sim.run(broker.close());
   await wait(60);
-  assert.ok(offsets.length <= 22, `${offsets.length} records`);
+  const count = offsets.length;
+  assert.ok(count <= 22, `${count} records`);
 
   await startBroker();
   await wait(20);
   assert.ok(offsets.length > 30);
-  assert.deepEqual(offsets, [...offsets.keys()]);
+  assert.deepEqual(
+    offsets,
+    offsets.map((_, index) => (index < count ? index : index - 1)),
+  );
 });
 
 for (const partitionAssignmentStrategy of sample(["cooperative-sticky", "range"])) {

@@ -29,7 +29,9 @@ const HANDLED_BY_FILTER =
   "An exception filter returned a value, so a failed Kafka record is committed without a retry " +
   "or a dead letter. To retry such records, rethrow the error. This is logged once.";
 
-const SET_JSON = "To parse messages, set json: true in @KafkaListener, or use a serde or a pipe.";
+const SET_JSON =
+  "To parse messages, set json: true in @KafkaListener, or use a serde or a pipe. " +
+  "If one is set, check whether the producer encodes its JSON twice.";
 const PARSE_DEAD_LETTER = "A dead letter may be invalid JSON, so parse it in the @DltHandler.";
 
 /** Without parameter decorators a method gets the message and the record. */

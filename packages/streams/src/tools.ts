@@ -2,3 +2,4 @@
 export { repartitionBytes, topicsRead } from "./driver/repartition-bytes.ts";
 export { internalTopicNames } from "./topics/internal-topics.ts";
 export { possibleOwners } from "./topics/topic-owners.ts";
+export { isGenerated } from "./topology/graph.ts";

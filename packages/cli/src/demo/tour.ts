@@ -176,7 +176,8 @@ function showNextSteps({ io, commandName }: Tour): void {
   printText(
     io,
     `
-Next, measure what tuning for each goal gains and costs:
+Next, measure what tuning for each goal gains and costs. Each run takes about
+10 minutes (2 with --quick), and up to 10 GB of disk space:
     ${commandName} lab compare throughput
     ${commandName} lab compare latency
     ${commandName} lab compare durability

@@ -1,4 +1,4 @@
-import { internalTopicNames, topicsRead } from "@naru/streams/tools";
+import { internalTopicNames, isGenerated, topicsRead } from "@naru/streams/tools";
 import { importBuilder } from "./import-builder.ts";
 import { ownersText, type StoppedApplication } from "./stopped-application.ts";
 import type { ResetOptions } from "./streams-options.ts";
@@ -38,8 +38,12 @@ export function selectTopics(
 
   const isOwn = (topic: string): boolean | undefined => {
     if (keepTopic.includes(topic)) return false;
-    if (deleteTopic.includes(topic) || ownersOf(topic).length === 1) return true;
-    return topology?.internal.includes(topic);
+    if (deleteTopic.includes(topic)) return true;
+
+    const hasOneOwner = ownersOf(topic).length === 1;
+    if (topology === undefined) return hasOneOwner ? true : undefined;
+    // A generated name can be left from an earlier version of the topology.
+    return topology.internal.includes(topic) || (hasOneOwner && isGenerated(topic));
   };
 
   const candidates = [...new Set(names)].filter((topic) => ownersOf(topic).length > 0);

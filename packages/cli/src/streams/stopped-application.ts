@@ -62,7 +62,11 @@ export async function stoppedApplication(
 
   const ownersOf = (topic: string): readonly string[] => {
     const ids = narrowByOffsets(topic, possibleOwners(topic, topics).filter(mayExist), offsets);
-    return ids.includes(applicationId) && !isInput(topic) ? ids : [];
+    if (!ids.includes(applicationId) || isInput(topic)) return [];
+
+    // Indirect evidence does not rule out an existing group with a longer ID.
+    const longer = possibleOwners(topic, []).filter((id) => id.length > applicationId.length);
+    return [...new Set([...ids, ...longer.filter((id) => groupIds.includes(id))])];
   };
   return { hasGroup, groupIds, topics, read, ownersOf, removeMembers };
 }

@@ -83,7 +83,7 @@ export const resetDeclaration = {
       name: "keep-topic",
       kind: "list",
       value: "TOPIC",
-      doc: "Topic to keep although its name fits this application. May be repeated.",
+      doc: "Existing topic to keep although its name fits this application. May be repeated.",
     },
     {
       name: "delete-subjects",

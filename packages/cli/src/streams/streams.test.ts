@@ -212,6 +212,23 @@ for (const [flags, deleted, prints] of resets) {
   });
 }
 
+test("--topology keeps a named topic that the topology lacks", async () => {
+  const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+  await rig.line(`topic create ${OWN} shop-price-changelog`);
+
+  const { out } = await rig.naru(["streams", "reset", "shop", "--topology", file]);
+  assert.equal(out, `${OWN} was deleted.\nshop-price-changelog was kept.\n`);
+});
+
+test("a source topic's name does not rule out an existing group", async () => {
+  const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
+  await rig.line("topic create eu-sales");
+  await rig.kafkaTool(TOOL, "--application-id shop-eu --input-topics eu-sales");
+  await rig.line(`topic create ${TABLE}`);
+
+  assert.match((await rig.line("streams reset shop")).err, /Nothing was changed/);
+});
+
 test("a hyphen in the application ID alone requires no flag", async () => {
   const rig = await CommandRig.start({ "offsets.topic.num.partitions": 1 });
   await rig.line(`topic create ${EU} shop-us-totals-changelog`);

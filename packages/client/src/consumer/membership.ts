@@ -317,7 +317,8 @@ export class Membership implements PartitionOwner {
 
   #giveUp(partitions: readonly TopicPartition[]): void {
     const { assignment } = this.reader;
-    this.startingOffsets.warnIfSkipped(partitions.flatMap((each) => assignment.find(each) ?? []));
+    const assigned = partitions.flatMap((each) => assignment.find(each) ?? []);
+    this.startingOffsets.warnIfSkipped(assigned, { isClosing: this.#left !== undefined });
     assignment.remove(partitions);
   }
 

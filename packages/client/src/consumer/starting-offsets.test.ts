@@ -83,8 +83,8 @@ for (const how of ["subscribe", "assign"]) {
 }
 
 const programs: [string, RegExp, (consumer: Consumer) => unknown, boolean?][] = [
-  ["has unprocessed records", /^consumer: group g skips offsets 0 to 2 of t-0,[^\n]*$/, () => {}],
-  ["has processed every record", /^$/, () => {}, true],
+  ["has unprocessed records", /^consumer: group g skips offsets 2 to 2 of t-0,[^\n]*$/, () => {}],
+  ["has received every record", /^$/, () => {}, true],
   ["chose its own start", /^$/, (consumer) => consumer.seek({ ...partition, offset: 0 })],
   ["may commit in transactions", /^$/, (consumer) => consumer.groupMetadata()],
   [
@@ -103,11 +103,12 @@ for (const [name, warning, onAssigned, isProcessed] of programs) {
         const consumer: Consumer = clientOn(sim.node("app"), logger).consumer({
           ...member,
           enableAutoCommit: false,
+          maxPollRecords: 2,
           onPartitionsAssigned: async () => void (await onAssigned(consumer)),
         });
         await consumer.poll();
         await kafka.producer().send(records);
-        assert.equal((await consumer.poll()).length, 3);
+        assert.equal((await consumer.poll()).length, 2);
         if (isProcessed) await consumer.poll({ timeoutMs: 0 });
         await consumer.close();
 

@@ -64,16 +64,21 @@ export class StartingOffsets {
   }
 
   /** With manual commits, warns about partitions that are given up with unprocessed records. */
-  warnIfSkipped(partitions: readonly AssignedPartition[]): void {
+  warnIfSkipped(
+    partitions: readonly AssignedPartition[],
+    { isClosing }: { readonly isClosing: boolean },
+  ): void {
     const { cluster, settings } = this.#options;
     if (this.hasExternalCommits || settings.autoOffsetReset !== "latest") return;
 
     const isCommittedOnly = settings.isolationLevel === "read_committed";
     const ranges = partitions.flatMap((partition) => {
-      const { name, done, isStartUncommitted, isRecreated } = partition;
+      const { name, done, lastDelivered, isStartUncommitted, isRecreated } = partition;
+      // An application that closes never requests the record after its last one.
+      const offset = isClosing ? Math.max(done, lastDelivered + 1) : done;
       const endOffset = isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
-      const isSkipped = isStartUncommitted && !isRecreated && done < endOffset;
-      return isSkipped ? `offsets ${done} to ${endOffset - 1} of ${name}` : [];
+      const isSkipped = isStartUncommitted && !isRecreated && offset < endOffset;
+      return isSkipped ? `offsets ${offset} to ${endOffset - 1} of ${name}` : [];
     });
     if (ranges.length === 0) return;
 

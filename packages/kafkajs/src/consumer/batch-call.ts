@@ -282,8 +282,9 @@ export class BatchCall {
     const nowMs = this.#parts.link.clock.monotonicMs();
     if (this.#running !== undefined) this.#running.activeMs = nowMs;
 
-    if (this.#parts.slice.isSpent(nowMs)) await this.#yieldIfDue();
-    const mustEnd = this.held.assigned.isRevoked || this.#parts.lease.hasLapsed();
+    const { slice, lease } = this.#parts;
+    if (slice.isSpent(nowMs) || lease.blocksRecords(nowMs)) await this.#yieldIfDue();
+    const mustEnd = this.held.assigned.isRevoked || lease.blocksRecords();
     if (!mustEnd || this.#hasEnded) return;
 
     this.#hasReportedRebalance = true;

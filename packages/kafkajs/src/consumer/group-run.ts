@@ -51,6 +51,8 @@ export interface GroupRunOptions extends Pick<RunParts, "link" | "config" | "flo
 const POSITIONS_MS = 5_000;
 /** Timeout for the final commit and LeaveGroup, split evenly between them. */
 const LEAVE_MS = 8_000;
+/** The part of that timeout for LeaveGroup, if the coordinator is unreachable. */
+const LEAVE_REQUEST_MS = 500;
 const IDLE_FETCH_MS_MIN = 10;
 
 export class GroupRun implements PartitionOwner {
@@ -148,18 +150,27 @@ export class GroupRun implements PartitionOwner {
     const { metadata } = this.#member;
     const held = this.commits.isAutomatic && this.#needsCommit ? [...this.#held.values()] : [];
 
+    const uncommitted = (): HeldPartition[] => held.filter((each) => each.uncommittedCount !== 0);
+    const isCutOff = (): boolean =>
+      this.#isCoordinatorUnreachable && this.lease.hasLapsed() && uncommitted().length > 0;
+
+    // Leaving before the commit would discard progress that a restart can still commit.
+    const { link } = this.#options;
+    const deadlineMs = link.clock.monotonicMs() + LEAVE_MS;
+    if (isCutOff()) await link.drain(LEAVE_MS - LEAVE_REQUEST_MS, this.#commit());
+
     await this.#member.leave({
-      timeoutMs: LEAVE_MS,
+      timeoutMs: Math.max(LEAVE_REQUEST_MS, deadlineMs - link.clock.monotonicMs()),
       reason: "the consumer is being stopped",
-      staysInGroup: this.#isCoordinatorUnreachable && this.lease.hasLapsed(),
+      staysInGroup: isCutOff(),
     });
     if (metadata.memberId === "" || this.#member.mayRemainInGroup !== true) return undefined;
 
-    const offsets = held
-      .filter(({ uncommittedCount }) => uncommittedCount !== 0)
-      .map(({ assigned: { topic, topicId, partition }, resolved: offset }) => {
+    const offsets = uncommitted().map(
+      ({ assigned: { topic, topicId, partition }, resolved: offset }) => {
         return { topic, topicId, partition, offset };
-      });
+      },
+    );
     // Without a generation, the coordinator could not fence the commit.
     return { metadata, offsets: metadata.generationId < 0 ? [] : offsets };
   }

@@ -30,6 +30,4 @@ export interface ContainerOptions {
   /** Set if `process` uses transactions. */
   readonly transactions?: OffsetTransactions | undefined;
   readonly events: Emitter<ListenerEvents>;
-  /** Called when a heartbeat ends the time in which the partitions may have moved. */
-  readonly onLeaseRenewed?: (() => void) | undefined;
 }

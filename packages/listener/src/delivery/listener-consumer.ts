@@ -49,6 +49,7 @@ export class ListenerConsumer {
   /** The error that closed this consumer. */
   failure: Error | undefined;
   readonly workers: PartitionWorkers;
+  readonly lease: Lease;
   readonly #options: ContainerOptions;
   readonly #name: string;
   readonly #hasGroup: boolean;
@@ -56,7 +57,6 @@ export class ListenerConsumer {
   readonly #outages: OutageLog;
   readonly #clock: Clock;
   readonly #consumer: Consumer;
-  readonly #lease: Lease;
   readonly #queue: WorkQueue;
   readonly #started = deferred<void>();
   /** Aborted on close, to cancel a pending backoff. */
@@ -97,9 +97,8 @@ export class ListenerConsumer {
       },
     });
 
-    this.#lease = readerBehind(this.#consumer).lease;
-    this.#lease.watch(() => this.#queue.resume());
-    if (options.onLeaseRenewed !== undefined) this.#lease.watch(options.onLeaseRenewed);
+    this.lease = readerBehind(this.#consumer).lease;
+    this.lease.watch(() => this.#queue.resume());
 
     this.workers = new PartitionWorkers({
       clock,
@@ -139,7 +138,7 @@ export class ListenerConsumer {
       clock: this.#clock,
       concurrency,
       process,
-      isBlocked: (nowMs) => this.#lease.blocksRecords(nowMs),
+      isBlocked: (nowMs) => this.lease.blocksRecords(nowMs),
       onDone: (worker) => this.#onProgress(worker),
       // Wakes the poll loop, which may now read the next batch.
       onSlotFree: isBatch ? () => readerBehind(this.#consumer).changed() : undefined,
@@ -183,7 +182,7 @@ export class ListenerConsumer {
 
   /** Whether no heartbeat has succeeded within the session timeout, apart from during a join. */
   get hasLostSession(): boolean {
-    return this.#hasGroup && !this.isClosing && this.#lease.hasLapsed() && !this.#lease.isJoining;
+    return this.#hasGroup && !this.isClosing && this.lease.hasLapsed() && !this.lease.isJoining;
   }
 
   get isClosing(): boolean {

@@ -1,4 +1,5 @@
 import type { TopicPartition } from "@naru/client";
+import type { Lease } from "@naru/client/parts";
 import type { StoppedPartition } from "../listener-state.ts";
 import { nameOf } from "./partition-workers.ts";
 import type { ContainerOptions } from "./container-options.ts";
@@ -89,6 +90,10 @@ export class ListenerContainer {
   /** The error that closed the consumer, until the container is restarted. */
   get failure(): Error | undefined {
     return this.#consumer?.failure;
+  }
+
+  get lease(): Lease | undefined {
+    return this.#consumer?.lease;
   }
 
   get hasLostSession(): boolean {

@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import type { Kafka, Topic } from "@naru/client";
-import { Fifo } from "@naru/runtime";
+import { Fifo, type Clock, type Timer } from "@naru/runtime";
 import { HandledRecord } from "../delivery/handled-record.ts";
 import { serdeFailure } from "../delivery/handler-call.ts";
 import { CLOSE_TIMEOUT_MS, ListenerContainer } from "../delivery/listener-container.ts";
@@ -42,11 +42,13 @@ export interface OpenRecord<T extends string | Topic = string> {
  */
 export class RecordStream<const T extends string | Topic = string> extends Readable {
   readonly #settings: StreamSettings;
+  readonly #clock: Clock;
   readonly #container: ListenerContainer;
   readonly #open: OpenRecords;
   /** Replaces the Readable's buffer, from which a revocation could not remove records. */
-  readonly #unread = new Fifo<PendingRecord>();
+  #unread = new Fifo<PendingRecord>();
   #deserializing: PendingRecord | undefined;
+  #leaseTimer: Timer | undefined;
   #isRecordRequested = false;
   #hasStarted = false;
   #leaving: Promise<void> | undefined;
@@ -65,6 +67,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
     const logger = listenerLogger(kafka.logger, id);
 
     this.#settings = settings;
+    this.#clock = clock;
     this.#open = new OpenRecords({ clock, logger, drainTimeoutMs, stuckAfterMs });
     this.#container = new ListenerContainer({
       name: id,
@@ -84,7 +87,6 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
           this.#unread.push({ delivery, worker, settle });
           void this.#pushNext();
         }),
-      onLeaseRenewed: () => void this.#pushNext(),
       onDraining: () => this.#drain(),
       onFailure: (error: Error & { readonly code?: unknown }) =>
         void (error.code === "CLOSED" ? this.close() : this.destroy(error)),
@@ -111,9 +113,7 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
 
   /** Called by Node.js to request a record. */
   override _read(): void {
-    // `onFailure` reports a failed start.
-    if (!this.#hasStarted) this.#container.start().catch(() => {});
-    this.#hasStarted = true;
+    if (!this.#hasStarted) this.#start();
 
     this.#isRecordRequested = true;
     void this.#pushNext();
@@ -125,9 +125,48 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
     if (!this.readableEnded) this.#open.close();
   }
 
+  #start(): void {
+    this.#hasStarted = true;
+    // `onFailure` reports a failed start.
+    this.#container.start().catch(() => {});
+    this.#container.lease!.watch(() => void this.#pushNext());
+  }
+
+  /** When the lease ends, takes back the open records, which may be waiting in a sink's queue. */
+  #watchLease(): void {
+    const lease = this.#container.lease!;
+    if (!lease.isEnforced || this.#leaseTimer !== undefined) return;
+
+    // The lease ends sooner once a shorter session timeout has been read from the broker.
+    const leftMs = Math.ceil(Math.max(0, lease.endMs - this.#clock.monotonicMs()));
+    this.#leaseTimer = this.#clock.schedule(
+      Math.min(leftMs, lease.limits.heartbeatIntervalMs),
+      () => {
+        this.#leaseTimer = undefined;
+        if (lease.blocksRecords()) this.#recallOpenRecords();
+        else this.#watchLease();
+      },
+    );
+  }
+
+  #recallOpenRecords(): void {
+    const interrupted = this.#deserializing === undefined ? [] : [{ ...this.#deserializing }];
+    const records = [...this.#open.recall(), ...interrupted, ...this.#unread];
+
+    this.#deserializing = undefined;
+    this.#unread = new Fifo();
+    for (const record of records) {
+      if (record.worker.isClosed) record.settle("stop");
+      else this.#unread.push(record);
+    }
+  }
+
   #leave(): Promise<void> {
     const timeoutMs = 2 * this.#settings.drainTimeoutMs + CLOSE_TIMEOUT_MS;
-    this.#leaving ??= this.#container.close({ timeoutMs }).finally(() => this.#open.close());
+    this.#leaving ??= this.#container.close({ timeoutMs }).finally(() => {
+      this.#leaseTimer?.cancel();
+      this.#open.close();
+    });
     return this.#leaving;
   }
 
@@ -151,8 +190,12 @@ export class RecordStream<const T extends string | Topic = string> extends Reada
       if (!worker.isClosed && worker.mayHaveMoved()) return;
 
       const next = this.#unread.shift()!;
+      if (!worker.isClosed) this.#watchLease();
       this.#deserializing = next;
       const record = await this.#deserialize(next);
+      // The record was recalled meanwhile.
+      if (this.#deserializing !== next) return;
+
       this.#deserializing = undefined;
       if (record === undefined || next.worker.isClosed) continue;
 

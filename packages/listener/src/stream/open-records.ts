@@ -41,7 +41,22 @@ export class OpenRecords {
     if (this.#oldest === undefined) this.#advanceOldest();
     if (this.#stuckTimer === undefined) this.#checkStuck();
 
-    return () => this.#settle(record, "done");
+    return () => {
+      if (this.#records.has(record)) this.#settle(record, "done");
+    };
+  }
+
+  /** Aborts all records and ignores their `done`. Returns them for another attempt. */
+  recall(): PendingRecord[] {
+    const records = Array.from(this.#records, (each) => ({ ...each }));
+    this.#records.clear();
+    this.#oldest = undefined;
+
+    for (const { delivery } of records) {
+      delivery.abortAttempt(new Error("the partition may be assigned to another member."));
+      delivery.beginAttempt();
+    }
+    return records;
   }
 
   /**

@@ -88,8 +88,8 @@ export class TemplateTransactions {
     this.#deadlockTimer = this.#kafka.runtime.clock.schedule(this.#timeoutMs, () => {
       const error = new TimeoutError(
         `inTransaction could not start, because none of the template's ${TRANSACTIONS_MAX} ` +
-          `transactions ended within ${this.#timeoutMs} ms (transactionTimeoutMs). If the call ` +
-          "is nested, use the argument of the outer callback instead.",
+          `transactions ended within ${this.#timeoutMs} ms (transactionTimeoutMs). ` +
+          "Kafka may be unreachable. If the call is nested, use the argument of the outer callback instead.",
       );
       while (this.#waiting.size > 0) this.#waiting.shift()!.reject(error);
     });

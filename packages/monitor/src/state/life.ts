@@ -15,6 +15,8 @@ const serviceAfterMs = {
   new: 10 * MINUTE_MS,
   /** Has returned once, within an hour. */
   returned: 10 * MINUTE_MS,
+  /** The same, and was a service before its pause. */
+  returnedService: 0,
   /** Has returned twice, or after a longer pause. */
   job: HOUR_MS,
   consoleConsumer: HOUR_MS,
@@ -49,19 +51,23 @@ export function extendLife(life: Life | undefined, timeMs: number, pauseMs = 0):
   if (timeMs <= life.untilMs) return life;
 
   const idleMs = timeMs - life.untilMs;
-  if (idleMs <= Math.max(pauseMs, pauseMsMax(life))) return { ...life, untilMs: timeMs };
+  if (idleMs <= pauseMsMax(life)) return { ...life, untilMs: timeMs };
+  // A long pause that is usual for the group is the rhythm of a job.
+  if (idleMs <= pauseMs) return { ...life, untilMs: timeMs, kind: "job" };
 
+  const returned = isService(life) ? "returnedService" : "returned";
   return {
     fromMs: timeMs,
     untilMs: timeMs,
     recoveredMs: lastedAnHour(life) ? timeMs : life.recoveredMs,
-    kind: isFirstRun(life) && idleMs < HOUR_MS ? "returned" : "job",
+    kind: isFirstRun(life) && idleMs < HOUR_MS ? returned : "job",
     hasKeptUp: isLongLived(life) ? life.hasKeptUp : undefined,
   };
 }
 
 function pauseMsMax(life: Life): number {
-  const isEarly = (isFirstRun(life) || life.kind === "returned") && !isLongLived(life);
+  const hasReturned = life.kind === "returned" || life.kind === "returnedService";
+  const isEarly = (isFirstRun(life) || hasReturned) && !isLongLived(life);
   return isEarly ? EARLY_PAUSE_MS_MAX : PAUSE_MS_MAX;
 }
 

@@ -85,15 +85,18 @@ export class Lease {
    */
   blocksRecords(nowMs?: number): boolean {
     if (!this.isEnforced) return false;
-
-    // A rebalance timeout near the heartbeat interval would block a healthy member.
-    const { maxPollIntervalMs, heartbeatIntervalMs } = this.limits;
-    const rebalanceEndMs = this.#stableMs + Math.max(maxPollIntervalMs, 2 * heartbeatIntervalMs);
-    const atMs = nowMs ?? this.#clock.monotonicMs();
-    if (atMs < rebalanceEndMs && !this.hasLapsed(atMs)) return false;
+    if ((nowMs ?? this.#clock.monotonicMs()) < this.endMs) return false;
 
     this.#isAwaited = true;
     return true;
+  }
+
+  /** The monotonic time from which records are blocked, unless the lease is renewed. */
+  get endMs(): number {
+    const { sessionTimeoutMs, maxPollIntervalMs, heartbeatIntervalMs } = this.limits;
+    // A rebalance timeout near the heartbeat interval would block a healthy member.
+    const rebalanceTimeoutMs = Math.max(maxPollIntervalMs, 2 * heartbeatIntervalMs);
+    return Math.min(this.#knownMs + sessionTimeoutMs, this.#stableMs + rebalanceTimeoutMs);
   }
 
   /** How much longer the current rebalance can wait for a handler. */
