@@ -15,7 +15,7 @@ const serviceAfterMs = {
   new: 10 * MINUTE_MS,
   /** Has returned once, within an hour. */
   returned: 10 * MINUTE_MS,
-  /** The same, and was a service before its pause. */
+  /** The same, after a first run that was long enough for a service. */
   returnedService: 0,
   /** Has returned twice, or after a longer pause. */
   job: HOUR_MS,
@@ -55,7 +55,8 @@ export function extendLife(life: Life | undefined, timeMs: number, pauseMs = 0):
   // A long pause that is usual for the group is the rhythm of a job.
   if (idleMs <= pauseMs) return { ...life, untilMs: timeMs, kind: "job" };
 
-  const returned = isService(life) ? "returnedService" : "returned";
+  const ranMs = life.untilMs - life.fromMs;
+  const returned = ranMs >= serviceAfterMs.new ? "returnedService" : "returned";
   return {
     fromMs: timeMs,
     untilMs: timeMs,
