@@ -5,8 +5,8 @@ import { importOverrides, takeRuntime } from "./tools/lint-imports.ts";
 import { clockPaths, nodeDirectories, realTestSuffixes } from "./tools/tidy/import-rules.ts";
 
 const clockGlobals = ["Date", "performance", "setTimeout", "setInterval", "setImmediate"];
-const chanceGlobals = ["crypto"];
-const worldGlobals = ["process", "fetch", "WebSocket", "Worker"];
+const randomGlobals = ["crypto"];
+const ioGlobals = ["process", "fetch", "WebSocket", "Worker"];
 // These would give indirect access to the globals above.
 const aliasGlobals = ["globalThis", "global"];
 
@@ -33,8 +33,8 @@ function restrict(...names: string[]): Restriction {
   return ["error", { globals: names.map((name) => ({ name, message: takeRuntime })) }];
 }
 
-const clockAndChance = [...clockGlobals, ...chanceGlobals, ...aliasGlobals];
-const inside = (place: string): string => (place.endsWith(".ts") ? place : `${place}/**`);
+const clockAndRandom = [...clockGlobals, ...randomGlobals, ...aliasGlobals];
+const inside = (path: string): string => (path.endsWith(".ts") ? path : `${path}/**`);
 const realTests = realTestSuffixes.map((suffix) => `**/*${suffix}`);
 
 export default defineConfig({
@@ -67,7 +67,7 @@ export default defineConfig({
     "eslint/max-lines-per-function": ["error", { max: 70 }],
     "eslint/max-params": ["error", { max: 6 }],
     "eslint/complexity": ["error", { max: 12 }],
-    "eslint/no-restricted-globals": restrict(...clockAndChance, ...worldGlobals),
+    "eslint/no-restricted-globals": restrict(...clockAndRandom, ...ioGlobals),
     "eslint/no-restricted-properties": ["error", ...runtimeProperties],
 
     // Conflicts with an exhaustive switch that has no default case.
@@ -98,7 +98,7 @@ export default defineConfig({
     {
       files: nodeDirectories.map(inside),
       rules: {
-        "eslint/no-restricted-globals": restrict(...clockAndChance),
+        "eslint/no-restricted-globals": restrict(...clockAndRandom),
         "eslint/no-console": "off",
       },
     },

@@ -10,8 +10,8 @@ const messageGenerator = "packages/protocol/codegen/main.ts";
 const root = path.dirname(import.meta.dirname);
 
 function generateMessages(): void {
-  const words = ["--conditions=@naru/source", messageGenerator];
-  const result = spawnSync(process.execPath, words, { cwd: root, stdio: "inherit" });
+  const args = ["--conditions=@naru/source", messageGenerator];
+  const result = spawnSync(process.execPath, args, { cwd: root, stdio: "inherit" });
   if (result.status !== 0) process.exit(result.status ?? 1);
 }
 

@@ -76,9 +76,9 @@ function age(name: string): void {
 
 function run(
   name: string,
-  ...words: string[]
+  ...args: string[]
 ): { output: Output; stderr: string; status: number | null } {
-  const result = spawnSync(path.join(directory, name), words, {
+  const result = spawnSync(path.join(directory, name), args, {
     encoding: "utf8",
     timeout: 60_000,
     env: { ...process.env, NODE_COMPILE_CACHE: path.join(directory, "cache") },
@@ -88,8 +88,8 @@ function run(
 }
 
 function bundle(): string {
-  const words = [path.join(directory, "tools/bundle.mjs")];
-  const result = spawnSync(process.execPath, words, { encoding: "utf8", timeout: 60_000 });
+  const args = [path.join(directory, "tools/bundle.mjs")];
+  const result = spawnSync(process.execPath, args, { encoding: "utf8", timeout: 60_000 });
   return result.stderr;
 }
 

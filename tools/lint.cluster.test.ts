@@ -54,8 +54,8 @@ before(() => {
     fs.writeFileSync(path.join(directory, name), text);
   }
   const oxlint = path.join(root, "node_modules/oxlint/bin/oxlint");
-  const words = [oxlint, "--config", "oxlint.config.ts", "--format", "json", "packages"];
-  const run = spawnSync(process.execPath, words, {
+  const args = [oxlint, "--config", "oxlint.config.ts", "--format", "json", "packages"];
+  const run = spawnSync(process.execPath, args, {
     cwd: directory,
     encoding: "utf8",
     timeout: 60_000,

@@ -15,8 +15,8 @@ const manifest = JSON.parse(fs.readFileSync(path.join(directory, "package.json")
 
 function run(script, ...args) {
   // Redirects stdout to stderr, because npm prints the tarball's name on stdout.
-  const words = [path.join(root, "tools", script), ...args];
-  const { status } = spawnSync(process.execPath, words, { stdio: ["ignore", 2, 2] });
+  const toolArgs = [path.join(root, "tools", script), ...args];
+  const { status } = spawnSync(process.execPath, toolArgs, { stdio: ["ignore", 2, 2] });
   if (status !== 0) process.exit(status ?? 1);
 }
 

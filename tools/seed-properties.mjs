@@ -2,7 +2,6 @@
 // another seed. A seed that a test sets explicitly takes precedence.
 import fc from "fast-check";
 
-const given = process.env.NARU_PROPERTY_SEED ?? "1";
-if (!/^-?\d+$/.test(given))
-  throw new Error(`NARU_PROPERTY_SEED is '${given}', expected an integer.`);
-fc.configureGlobal({ seed: Number(given) });
+const text = process.env.NARU_PROPERTY_SEED ?? "1";
+if (!/^-?\d+$/.test(text)) throw new Error(`NARU_PROPERTY_SEED is '${text}', expected an integer.`);
+fc.configureGlobal({ seed: Number(text) });

@@ -33,8 +33,8 @@ function isReady() {
 }
 
 /** Runs npm, and exits if it fails. Forwards signals, so that npm does not outlive the setup. */
-async function npm(...words) {
-  const line = ["npm", "--loglevel=error", ...words];
+async function npm(...toolArgs) {
+  const line = ["npm", "--loglevel=error", ...toolArgs];
   const [command, ...args] = isWindows ? [line.join(" ")] : line;
   const child = spawn(command, args, {
     cwd: root,
@@ -47,7 +47,7 @@ async function npm(...words) {
   const [code, signal] = await once(child, "close");
   process.off("SIGINT", pass).off("SIGTERM", pass);
   if (code === 0) return;
-  console.error(`setup: 'npm ${words.join(" ")}' ended with ${code ?? signal}, expected 0.`);
+  console.error(`setup: 'npm ${toolArgs.join(" ")}' ended with ${code ?? signal}, expected 0.`);
   console.error("Fix what it says above, then run the command again.");
   process.exit(1);
 }
@@ -77,16 +77,16 @@ function lockHolder() {
 
 /** Creates the lock file atomically with its content, so that it is never seen empty. */
 function tryLock() {
-  const own = `${lockFile}.${process.pid}`;
-  fs.writeFileSync(own, `${process.pid}`);
+  const temporaryFile = `${lockFile}.${process.pid}`;
+  fs.writeFileSync(temporaryFile, `${process.pid}`);
   try {
-    fs.linkSync(own, lockFile);
+    fs.linkSync(temporaryFile, lockFile);
     return true;
   } catch (error) {
     if (error.code !== "EEXIST") throw error;
     return false;
   } finally {
-    fs.rmSync(own);
+    fs.rmSync(temporaryFile);
   }
 }
 

@@ -79,8 +79,8 @@ test("every TypeScript block of the documentation compiles", () => {
   assert.ok(writeSnippets() > 0, "found no TypeScript blocks, not even in the README.");
   const tsc = path.join(root, "node_modules/typescript/bin/tsc");
   for (const name of ["tsconfig.json", "nestjs.json"]) {
-    const words = [tsc, "-p", path.join(directory, name)];
-    const run = spawnSync(process.execPath, words, { encoding: "utf8" });
+    const args = [tsc, "-p", path.join(directory, name)];
+    const run = spawnSync(process.execPath, args, { encoding: "utf8" });
     assert.equal(run.stdout, "");
     assert.equal(run.status, 0);
   }

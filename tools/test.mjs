@@ -92,8 +92,8 @@ console.log(`Running ${selected.length} test files at size ${size}.`);
 // The longest jobs start first, so that the workers finish together.
 const jobs = ["quick", "slow", "cluster"]
   .flatMap((kind) => {
-    const own = selected.filter((file) => kindOf(file) === kind);
-    return groupByProcess(kind, own).map((files) => ({ kind, files, size }));
+    const kindFiles = selected.filter((file) => kindOf(file) === kind);
+    return groupByProcess(kind, kindFiles).map((files) => ({ kind, files, size }));
   })
   .values();
 const tracksPromises = size === "small" || flags["track-promises"];

@@ -41,7 +41,7 @@ const targets: Readonly<Record<string, Target>> = {
   "apache-kafka": kafkaTarget,
 };
 
-function parsed() {
+function parseCommandLine() {
   return parseArgs({
     options: {
       help: { type: "boolean", short: "h", default: false },
@@ -60,9 +60,9 @@ function parsed() {
 }
 
 async function main(): Promise<number> {
-  let values: ReturnType<typeof parsed>;
+  let values: ReturnType<typeof parseCommandLine>;
   try {
-    values = parsed();
+    values = parseCommandLine();
   } catch (error) {
     console.error(`conformance: ${(error as Error).message}\n\n${USAGE}`);
     return 2;
@@ -129,19 +129,22 @@ function runWithCache(suite: Suite, target: Target, isLong: boolean): Promise<Ta
   return runSuite(suite, target, { isLong });
 }
 
-function selectSuites(target: Target, values: ReturnType<typeof parsed>): Suite[] {
+function selectSuites(target: Target, values: ReturnType<typeof parseCommandLine>): Suite[] {
   const inShards = values.shard.flatMap((shard) => shards[shard]!).map(({ name }) => name);
-  const named = new Set([...values.suite, ...inShards]);
+  const selectedNames = new Set([...values.suite, ...inShards]);
 
   return suites.filter(
     ({ name, targets: known }) =>
-      (named.size === 0 || named.has(name)) &&
+      (selectedNames.size === 0 || selectedNames.has(name)) &&
       !values.except.includes(name) &&
       known.includes(target.name),
   );
 }
 
-async function runSuites(target: Target, values: ReturnType<typeof parsed>): Promise<number> {
+async function runSuites(
+  target: Target,
+  values: ReturnType<typeof parseCommandLine>,
+): Promise<number> {
   const startMs = performance.now();
   const isParallel = values.suite.length === 0;
   const chosen = selectSuites(target, values);
@@ -157,7 +160,7 @@ async function runSuites(target: Target, values: ReturnType<typeof parsed>): Pro
     for (const suite of chosen)
       results.set(suite.name, await runWithCache(suite, target, values.all));
   } else {
-    for (const [name, tally] of await runBeside(chosen, jobCount)) results.set(name, tally);
+    for (const [name, tally] of await runInParallel(chosen, jobCount)) results.set(name, tally);
   }
 
   printDurations(results);
@@ -180,7 +183,10 @@ function printDurations(results: ReadonlyMap<string, Tally>): void {
 }
 
 /** Runs suites in parallel. A failed suite is never retried, because that would hide races. */
-async function runBeside(chosen: readonly Suite[], jobCount: number): Promise<Map<string, Tally>> {
+async function runInParallel(
+  chosen: readonly Suite[],
+  jobCount: number,
+): Promise<Map<string, Tally>> {
   // Two jobs must not download the same thing at the same time.
   await prepare(chosen);
   const program = [import.meta.filename, ...process.argv.slice(2), "--job"] as const;

@@ -13,10 +13,10 @@ const isWindows = process.platform === "win32";
 const SIGNAL_RELAY = 'data:text/javascript,process.on("message", (name) => process.emit(name))';
 
 /** Starts the `naru` command. Windows runs the bundle, which `npm test` updates. */
-export function spawnCli(words: readonly string[], options: RunOptions = {}): RunningProcess {
+export function spawnCli(args: readonly string[], options: RunOptions = {}): RunningProcess {
   return isWindows
-    ? spawnNode([path.join(repository, "packages/cli/bin/naru.mjs"), ...words], options)
-    : new RunningProcess(naruCommand, words, options);
+    ? spawnNode([path.join(repository, "packages/cli/bin/naru.mjs"), ...args], options)
+    : new RunningProcess(naruCommand, args, options);
 }
 
 /** Starts a Node.js process whose signal handlers can be tested on any operating system. */
@@ -26,13 +26,13 @@ export function spawnNode(args: readonly string[], options: RunOptions): Running
 }
 
 /** Runs the `naru` command to completion. */
-export function runCli(words: readonly string[], options: RunOptions = {}): Promise<Finished> {
-  return spawnCli(words, { limitMs: RUN_LIMIT_MS, ...options }).finish(options.input);
+export function runCli(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
+  return spawnCli(args, { limitMs: RUN_LIMIT_MS, ...options }).finish(options.input);
 }
 
 /** Runs the `naru` command, and returns its standard output. Throws if it fails. */
-export async function cliOutput(words: readonly string[], options?: RunOptions): Promise<string> {
-  const finished = await runCli(words, options);
-  if (finished.code !== 0) throw new Error(describeFailure("naru", words, finished));
+export async function cliOutput(args: readonly string[], options?: RunOptions): Promise<string> {
+  const finished = await runCli(args, options);
+  if (finished.code !== 0) throw new Error(describeFailure("naru", args, finished));
   return finished.stdout;
 }

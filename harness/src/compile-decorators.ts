@@ -25,8 +25,8 @@ export async function importCompiled(file: URL, kind: keyof typeof flagsOf): Pro
   try {
     const source = fileURLToPath(file);
     const directories = ["--rootDir", path.dirname(source), "--outDir", directory];
-    const words = [source, ...options.split(" "), ...flagsOf[kind], ...directories];
-    execFileSync(process.execPath, [tsc, ...words], { stdio: "inherit" });
+    const args = [source, ...options.split(" "), ...flagsOf[kind], ...directories];
+    execFileSync(process.execPath, [tsc, ...args], { stdio: "inherit" });
     const compiled = path.join(directory, path.basename(source, ".ts"));
     return await import(pathToFileURL(`${compiled}.js`).href);
   } finally {

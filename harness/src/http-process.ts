@@ -16,11 +16,11 @@ export interface Served extends AsyncDisposable {
  */
 export async function serve(
   command: string,
-  words: readonly string[],
+  args: readonly string[],
   readyPath: string,
 ): Promise<Served> {
   const address = `127.0.0.1:${await freePort()}`;
-  const running = new RunningProcess(command, [...words, address]);
+  const running = new RunningProcess(command, [...args, address]);
   const url = `http://${address}`;
   await until(`${command} is ready`, START_LIMIT_MS, async () => {
     if (!running.isRunning) throw new HopelessError(running.output);

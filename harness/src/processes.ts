@@ -39,8 +39,8 @@ export class RunningProcess {
   readonly #err: Buffer[] = [];
   #exit: Exit | undefined;
 
-  constructor(command: string, words: readonly string[], options: RunOptions = {}) {
-    const child = spawn(command, words, {
+  constructor(command: string, args: readonly string[], options: RunOptions = {}) {
+    const child = spawn(command, args, {
       cwd: options.cwd,
       env: { ...process.env, ...options.env },
       stdio: options.signalsAsMessages ? ["pipe", "pipe", "pipe", "ipc"] : "pipe",
@@ -151,32 +151,32 @@ function readLines(
 /** Runs a command to completion, or kills it at the timeout. Never throws. */
 export async function run(
   command: string,
-  words: readonly string[],
+  args: readonly string[],
   options: RunOptions = {},
 ): Promise<Finished> {
-  const running = new RunningProcess(command, words, { limitMs: RUN_LIMIT_MS, ...options });
+  const running = new RunningProcess(command, args, { limitMs: RUN_LIMIT_MS, ...options });
   return running.finish(options.input);
 }
 
 /** Runs a command and returns its standard output. Throws if the command fails. */
 export async function output(
   command: string,
-  words: readonly string[],
+  args: readonly string[],
   options: RunOptions = {},
 ): Promise<string> {
-  const finished = await run(command, words, options);
-  if (finished.code !== 0) throw new Error(describeFailure(command, words, finished));
+  const finished = await run(command, args, options);
+  if (finished.code !== 0) throw new Error(describeFailure(command, args, finished));
   return finished.stdout;
 }
 
 /** Formats a failed command with its exit status and last lines of output. */
 export function describeFailure(
   command: string,
-  words: readonly string[],
+  args: readonly string[],
   finished: Finished,
 ): string {
-  const how = finished.signal === null ? `exit code ${finished.code}` : finished.signal;
-  return `${command} ${words.join(" ")}: ${how}, expected 0.\n${lastLines(finished.stdout)}${lastLines(finished.stderr)}`;
+  const exitStatus = finished.signal === null ? `exit code ${finished.code}` : finished.signal;
+  return `${command} ${args.join(" ")}: ${exitStatus}, expected 0.\n${lastLines(finished.stdout)}${lastLines(finished.stderr)}`;
 }
 
 const LINES_SHOWN = 25;

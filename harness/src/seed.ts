@@ -1,8 +1,8 @@
 /** Returns NARU_CONFORMANCE_SEED, or 1, so that a run can be repeated. */
 export function seedOfRun(): number {
-  const given = process.env["NARU_CONFORMANCE_SEED"] ?? "1";
-  if (/^\d+$/.test(given)) return Number(given);
-  throw new Error(`NARU_CONFORMANCE_SEED is '${given}', expected a whole number.`);
+  const text = process.env["NARU_CONFORMANCE_SEED"] ?? "1";
+  if (/^\d+$/.test(text)) return Number(text);
+  throw new Error(`NARU_CONFORMANCE_SEED is '${text}', expected a whole number.`);
 }
 
 /** Returns `count` consecutive seeds, starting at `first`. NARU_SEED_COUNT overrides `count`. */

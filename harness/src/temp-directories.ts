@@ -2,12 +2,12 @@ import * as fs from "node:fs";
 import * as os from "node:os";
 import * as path from "node:path";
 
-const made = new Set<string>();
+const created = new Set<string>();
 
 /** Creates a temporary directory, which `removeAllDirectories` deletes. */
 export function newDirectory(name: string): string {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), `naru-conformance-${name}-`));
-  made.add(directory);
+  created.add(directory);
   return directory;
 }
 
@@ -15,10 +15,10 @@ export function newDirectory(name: string): string {
 export function removeFolder(directory: string): void {
   // A process that was just killed may still write into it.
   fs.rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
-  made.delete(directory);
+  created.delete(directory);
 }
 
 /** Deletes all remaining temporary directories. */
 export function removeAllDirectories(): void {
-  for (const directory of made) removeFolder(directory);
+  for (const directory of created) removeFolder(directory);
 }

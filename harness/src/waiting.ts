@@ -4,7 +4,7 @@ import * as timers from "node:timers/promises";
  * Polls `attempt` until it returns a value. Throws at the timeout, with the last error as cause.
  */
 export async function until<T>(
-  what: string,
+  description: string,
   limitMs: number,
   attempt: () => Promise<T | undefined> | T | undefined,
   { intervalMs = 25 } = {},
@@ -20,7 +20,7 @@ export async function until<T>(
       cause = error;
     }
     if (performance.now() > endMs) {
-      throw new Error(`${what}: not seen within ${limitMs} ms.`, { cause });
+      throw new Error(`${description}: not seen within ${limitMs} ms.`, { cause });
     }
     await timers.setTimeout(intervalMs);
   }
@@ -30,10 +30,14 @@ export async function until<T>(
 export class HopelessError extends Error {}
 
 /** Returns the result of `promise`, or throws at the timeout. */
-export async function within<T>(what: string, limitMs: number, promise: Promise<T>): Promise<T> {
+export async function within<T>(
+  description: string,
+  limitMs: number,
+  promise: Promise<T>,
+): Promise<T> {
   const { promise: late, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => {
-    reject(new Error(`${what}: not done within ${limitMs} ms.`));
+    reject(new Error(`${description}: not done within ${limitMs} ms.`));
   }, limitMs);
   try {
     return await Promise.race([promise, late]);
@@ -44,7 +48,7 @@ export async function within<T>(what: string, limitMs: number, promise: Promise<
 
 /** Repeats assertions until they pass. It polls slowly, to leave the CPU to the brokers. */
 export async function untilPasses(
-  what: string,
+  description: string,
   limitMs: number,
   assertions: () => unknown,
 ): Promise<void> {
@@ -52,5 +56,5 @@ export async function untilPasses(
     await assertions();
     return true;
   };
-  await until(what, limitMs, attempt, { intervalMs: 200 });
+  await until(description, limitMs, attempt, { intervalMs: 200 });
 }

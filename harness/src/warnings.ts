@@ -20,11 +20,11 @@ export function assertNoWarnings(output: string, expected?: RegExp): void {
 /** Runs a program and returns its standard output. Throws if it fails or warns unexpectedly. */
 export async function outputWithoutWarnings(
   command: string,
-  words: readonly string[],
+  args: readonly string[],
   options: RunOptions & { readonly expected?: RegExp | undefined } = {},
 ): Promise<string> {
-  const finished = await run(command, words, options);
-  if (finished.code !== 0) throw new Error(describeFailure(command, words, finished));
+  const finished = await run(command, args, options);
+  if (finished.code !== 0) throw new Error(describeFailure(command, args, finished));
 
   assertNoWarnings(`${finished.stdout}\n${finished.stderr}`, options.expected);
   return finished.stdout;

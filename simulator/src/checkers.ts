@@ -25,10 +25,10 @@ export function lostWrites(sent: readonly Sent[], log: readonly Read[]): Finding
   const found = new Map(log.map((read) => [`${read.partition} ${read.offset}`, read.value]));
   return sent.flatMap(({ partition, offset, value }) => {
     if (offset === undefined) return [];
-    const there = found.get(`${partition} ${offset}`);
-    if (there === value) return [];
-    const what = there === undefined ? "nothing" : `'${there}'`;
-    return [`lost write: '${value}' was acknowledged at ${partition}-${offset}, found ${what}.`];
+    const stored = found.get(`${partition} ${offset}`);
+    if (stored === value) return [];
+    const actual = stored === undefined ? "nothing" : `'${stored}'`;
+    return [`lost write: '${value}' was acknowledged at ${partition}-${offset}, found ${actual}.`];
   });
 }
 
@@ -39,8 +39,8 @@ export function duplicates(log: readonly Read[]): Findings {
     const before = seen.get(read.value);
     seen.set(read.value, read);
     if (before === undefined) return [];
-    const places = `${before.partition}-${before.offset} and ${read.partition}-${read.offset}`;
-    return [`duplicate: '${read.value}' is at ${places}.`];
+    const locations = `${before.partition}-${before.offset} and ${read.partition}-${read.offset}`;
+    return [`duplicate: '${read.value}' is at ${locations}.`];
   });
 }
 
@@ -74,8 +74,8 @@ export function inconsistentOffsets(reads: readonly Read[]): Findings {
 }
 
 /** Checks that a group has processed every record in the final log. */
-export function groupSkips(worked: readonly Read[], log: readonly Read[]): Findings {
-  const done = new Set(worked.map(({ value }) => value));
+export function groupSkips(processed: readonly Read[], log: readonly Read[]): Findings {
+  const done = new Set(processed.map(({ value }) => value));
   return log.flatMap(({ partition, offset, value }) =>
     done.has(value)
       ? []

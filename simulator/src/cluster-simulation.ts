@@ -96,7 +96,7 @@ async function runWorkloads(
     hasMoves,
     hasShareGroup,
     hasFailedSends,
-    ...given
+    ...stageOptions
   }: Pick<Stage, "report" | "faults" | "cancelsMoves"> &
     Record<"hasMoves" | "hasShareGroup" | "hasFailedSends", boolean>,
 ): Promise<Findings> {
@@ -104,7 +104,7 @@ async function runWorkloads(
   const calm = new AbortController();
   const over = new AbortController();
   const settled = new AbortController();
-  const stage = { ...given, cluster, calm: calm.signal, over: over.signal };
+  const stage = { ...stageOptions, cluster, calm: calm.signal, over: over.signal };
   await cluster.startAll();
   const numbers = new Numbers(stage);
   const workloads: Workload[] = [

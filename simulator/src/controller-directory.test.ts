@@ -8,13 +8,13 @@ import { readAll } from "./workloads/workload.ts";
 
 const COPY = "/data/__cluster_metadata-0";
 
-/** Copies the /data directory of one disk to `place` on another disk. */
-function copyData(from: Disk, to: Disk, place: string, below = ""): void {
-  to.makeFolder(place + below);
+/** Copies the /data directory of one disk to `destination` on another disk. */
+function copyData(from: Disk, to: Disk, destination: string, below = ""): void {
+  to.makeFolder(destination + below);
   for (const { name, kind } of from.list(`/data${below}`)) {
-    if (kind === "folder") copyData(from, to, place, `${below}/${name}`);
+    if (kind === "folder") copyData(from, to, destination, `${below}/${name}`);
     else
-      to.open(`${place}${below}/${name}`, { mode: "new" }).append([
+      to.open(`${destination}${below}/${name}`, { mode: "new" }).append([
         from.readWhole(`/data${below}/${name}`, Infinity),
       ]);
   }

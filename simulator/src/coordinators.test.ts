@@ -27,7 +27,7 @@ test("groups and transactions continue when their coordinators crash", slow, asy
       autoOffsetReset: "earliest",
     });
     const copier = kafka.producer({ transactionalId: "copier", maxBlockMs: 120_000 });
-    const trouble = (async () => {
+    const faults = (async () => {
       for (const id of BROKERS) {
         await sim.clock.after(2_000);
         cluster.losePower(id);
@@ -44,7 +44,7 @@ test("groups and transactions continue when their coordinators crash", slow, asy
       if (await copier.transaction(batch, (tx) => tx.send(records))) copied += records.length;
       if (copied >= 120) break;
     }
-    await Promise.all([writing, trouble]);
+    await Promise.all([writing, faults]);
     await sim.clock.after(1_000);
     const reader = kafka.consumer({
       topics: ["copies"],

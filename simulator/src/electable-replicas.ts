@@ -56,13 +56,13 @@ export class ElectableReplicas {
     const disk = this.#cluster.disk(`b${brokerId}`);
     const directory = `/data/${this.#topic}-${record.partition}`;
     return (
-      holds(disk.syncedFiles(directory, SEGMENTS), record) ||
-      holds(journaled(disk, directory), record)
+      containsRecord(disk.syncedFiles(directory, SEGMENTS), record) ||
+      containsRecord(journaledBatches(disk, directory), record)
     );
   }
 }
 
-function holds(files: readonly Uint8Array[], { offset, value }: Read): boolean {
+function containsRecord(files: readonly Uint8Array[], { offset, value }: Read): boolean {
   for (const bytes of files.toReversed()) {
     for (const batch of batchesIn(bytes)) {
       if (batch.baseOffset <= offset && offset < batch.nextOffset)
@@ -73,7 +73,7 @@ function holds(files: readonly Uint8Array[], { offset, value }: Read): boolean {
 }
 
 /** Returns the batches that replaying the synced part of the journal would restore to a log. */
-function journaled(disk: SimulatedDisk, directory: string): Uint8Array[] {
+function journaledBatches(disk: SimulatedDisk, directory: string): Uint8Array[] {
   if (disk.stat(directory) === undefined) return [];
   const [marker] = disk.list(directory).flatMap(({ name }) => parseMarkerName(name) ?? []);
   const [bytes = new Uint8Array()] = disk.syncedFiles("/data", JOURNAL);

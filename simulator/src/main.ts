@@ -52,10 +52,10 @@ const { values } = parseArgs({
 if (values["long-intervals"] && !values.endurance)
   throw new Error("--long-intervals requires --endurance.");
 
-const isOne = values.seed !== undefined;
+const isSingleSeed = values.seed !== undefined;
 const first = Number(values.seed ?? values.from ?? Math.floor(Date.now() / 1_000) * 1_000);
 const isBounded = values.seconds !== undefined || values.hours !== undefined;
-const countMax = isOne ? 1 : Number(values.seeds ?? (isBounded ? Infinity : 10));
+const countMax = isSingleSeed ? 1 : Number(values.seeds ?? (isBounded ? Infinity : 10));
 const hoursMax = Number(values.hours ?? Infinity);
 const endMs = performance.now() + Number(values.seconds ?? Infinity) * 1_000;
 const { log } = console;
@@ -80,7 +80,7 @@ function simulate(options: SimulationOptions): Promise<SimulationResult> {
 
 // A single seed has no watchdog, because it may be paused in a debugger. An endurance seed takes
 // longer than the watchdog allows.
-const begin = isOne || values.endurance ? () => {} : startWatchdog();
+const begin = isSingleSeed || values.endurance ? () => {} : startWatchdog();
 
 let command = "";
 process.on("uncaughtExceptionMonitor", () => log(`${command}\n  uncaught exception`));
@@ -99,7 +99,7 @@ for (; count < countMax && hours < hoursMax && performance.now() < endMs; count 
   const { findings, simulatedMs } = await simulate({
     seed,
     skipsHiddenDamage: values["no-hidden-damage"],
-    ...(isOne && { report: log }),
+    ...(isSingleSeed && { report: log }),
     ...(logger && { logger }),
   });
   hours += simulatedMs / 3_600_000;

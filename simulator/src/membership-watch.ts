@@ -44,7 +44,7 @@ export class MembershipWatch {
     if (this.#polledMs < this.mayFenceUntilMs) return;
     for (const id of brokers) {
       if (previous.brokers.get(id)?.fenced === false && image.brokers.get(id)?.fenced === true)
-        this.#found(`needless fencing: broker ${id} could reach the controller`);
+        this.#report(`needless fencing: broker ${id} could reach the controller`);
     }
   }
 
@@ -59,12 +59,12 @@ export class MembershipWatch {
       for (const id of after.isr.filter((each) => ![...before.isr, after.leader].includes(each))) {
         const fetchedMs = this.#cluster.lastFetchMs({ leaderId: before.leader, followerId: id });
         if (fetchedMs < (this.#inSyncMs.get(nameOf(id)) ?? 0))
-          this.#found(`rejoin without a fetch: ${nameOf(id)}`);
+          this.#report(`rejoin without a fetch: ${nameOf(id)}`);
       }
     }
   }
 
-  #found(finding: string): void {
+  #report(finding: string): void {
     this.findings.push(`${finding}, at ${Math.round(this.#polledMs)} ms.`);
   }
 }

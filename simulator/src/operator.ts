@@ -63,7 +63,7 @@ export async function operator(
     await clock.after(random.integer(PAUSE_MS_MAX));
   }
   // A request that timed out may still take effect, so the result is checked after a delay.
-  for (let isHome = false; !isHome;) {
+  for (let isPreferredLeader = false; !isPreferredLeader;) {
     try {
       await throttle(context, NO_THROTTLE);
       await reassign(context, () => shuffledIds(context));
@@ -71,7 +71,7 @@ export async function operator(
       const described = (
         await context.admin.describeTopics(topics.map(({ name }) => name))
       ).flatMap((topic) => topic.partitions);
-      isHome = described.every(({ isr }) => isr.length === 3);
+      isPreferredLeader = described.every(({ isr }) => isr.length === 3);
     } catch (error) {
       report(`operator: ${messageOf(error)}`);
       await clock.after(PAUSE_MS_MAX);

@@ -5,10 +5,10 @@
 import { groupBy } from "@naru/runtime";
 import type { Findings, Read } from "./checkers.ts";
 
-type Place = Pick<Read, "partition" | "offset">;
+type RecordLocation = Pick<Read, "partition" | "offset">;
 
 /** One acquisition of a record by a member. */
-export interface Delivery extends Place {
+export interface Delivery extends RecordLocation {
   readonly memberId: string;
   readonly deliveryCount: number;
   /** Undefined unless the broker led the partition in a single epoch from request to response. */
@@ -26,7 +26,7 @@ export interface Delivery extends Place {
 }
 
 /** An acceptance or a rejection that a member has sent. */
-export interface Completion extends Place {
+export interface Completion extends RecordLocation {
   /** When the broker confirmed it, or Infinity. An unconfirmed one may still have taken effect. */
   confirmedMs: number;
 }
@@ -42,7 +42,7 @@ export interface ShareHistory {
 /** Checks that every record is accepted, rejected, or archived at the delivery limit. */
 export function unfinishedRecords(
   { deliveries, completions, lostFetchTimesMs }: ShareHistory,
-  log: readonly Place[],
+  log: readonly RecordLocation[],
   deliveryCountLimit: number,
 ): Findings {
   const completed = new Set(completions.map(nameOf));
@@ -110,6 +110,6 @@ function overlap(earlier: Delivery, later: Delivery): boolean {
 }
 
 /** Returns `partition-offset`. */
-export function nameOf({ partition, offset }: Place): string {
+export function nameOf({ partition, offset }: RecordLocation): string {
   return `${partition}-${offset}`;
 }

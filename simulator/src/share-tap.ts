@@ -110,7 +110,7 @@ class SessionTap {
       requestedMs: this.#options.clock.monotonicMs(),
       leaderEpochs: this.#options.leaderEpochs(this.#host),
       locks: [...this.#locks.values()],
-      completions: this.#acknowledged(request),
+      completions: this.#completionsOf(request),
     });
   }
 
@@ -126,7 +126,7 @@ class SessionTap {
     const results: readonly PartitionResult[] = response.responses[0]?.partitions ?? [];
     for (const result of results) {
       const isFetch = "acquiredRecords" in result;
-      if (isFetch) this.#acquired(request, result, response.acquisitionLockTimeoutMs);
+      if (isFetch) this.#onAcquired(request, result, response.acquisitionLockTimeoutMs);
       if ((isFetch ? result.acknowledgeErrorCode : result.errorCode) !== 0) continue;
       for (const each of request.completions.filter(
         ({ partition }) => partition === result.partitionIndex,
@@ -143,7 +143,7 @@ class SessionTap {
     }
   }
 
-  #acknowledged({ topics }: Pick<ShareAcknowledgeRequest, "topics">): Completion[] {
+  #completionsOf({ topics }: Pick<ShareAcknowledgeRequest, "topics">): Completion[] {
     const completions: Completion[] = [];
     for (const { partitionIndex: partition, acknowledgementBatches } of topics[0]?.partitions ??
       []) {
@@ -160,7 +160,7 @@ class SessionTap {
     return completions;
   }
 
-  #acquired(
+  #onAcquired(
     { memberId, requestedMs, leaderEpochs }: InFlight,
     result: ShareFetchResponse["responses"][number]["partitions"][number],
     lockMs: number,

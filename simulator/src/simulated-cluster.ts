@@ -143,12 +143,12 @@ export class SimulatedCluster {
 
   /** Cuts a machine's power. Unsynced data is lost, and peers are not notified. */
   losePower(name: string): void {
-    this.#ended(name, this.machine(name).losePower());
+    this.#onEnded(name, this.machine(name).losePower());
   }
 
   /** Kills a process, like `kill -9`. Written data stays in the page cache. */
   kill(name: string): void {
-    this.#ended(name, this.machine(name).kill());
+    this.#onEnded(name, this.machine(name).kill());
   }
 
   /** Fails the next sync of a matching file, which stops the node. A kill cancels this. */
@@ -244,14 +244,14 @@ export class SimulatedCluster {
 
   #startController(): Promise<Controller> {
     return startController({
-      ...this.#placed(CONTROLLER, 9093),
+      ...this.#brokerOptions(CONTROLLER, 9093),
       config: { "node.id": 100, "min.insync.replicas": 2, ...this.#config },
     });
   }
 
   #startBroker(name: string): Promise<Broker> {
     return startBroker({
-      ...this.#placed(name, 9092),
+      ...this.#brokerOptions(name, 9092),
       config: {
         ...BROKER_CONFIG,
         "node.id": Number(name.slice(1)),
@@ -261,12 +261,12 @@ export class SimulatedCluster {
     });
   }
 
-  #ended(name: string, machine: SimulatedNode): void {
+  #onEnded(name: string, machine: SimulatedNode): void {
     this.#machines.set(name, machine);
     this.#running.delete(name);
   }
 
-  #placed(host: string, port: number): Parameters<typeof startBroker>[0] & object {
+  #brokerOptions(host: string, port: number): Parameters<typeof startBroker>[0] & object {
     return {
       runtime: this.#tappedRuntime(host),
       dataDir: "/data",

@@ -43,8 +43,8 @@ export function writeDeclarations({ entryPoints, outDir }) {
   fs.writeFileSync(path.join(typesDir, "package.json"), `{ "type": "commonjs" }\n`);
   for (const { name, source } of entryPoints) {
     const text = `export * from ${specifierOf(copyOf(source), outDir)};\n`;
-    for (const ending of ["d.cts", "d.mts"]) {
-      fs.writeFileSync(path.join(outDir, `${name}.${ending}`), text);
+    for (const extension of ["d.cts", "d.mts"]) {
+      fs.writeFileSync(path.join(outDir, `${name}.${extension}`), text);
     }
   }
 }

@@ -43,12 +43,12 @@ function integer(flag: string, text: string, min: number): number {
 
 /** Returns the files that the paths name and that `accepts` selects. Each path must match one. */
 function expand(paths: readonly string[], kind: string, accepts: (file: string) => boolean) {
-  const files = paths.flatMap((given) => {
+  const files = paths.flatMap((pattern) => {
     const found = fs
-      .globSync([given, `${given}/**/*.ts`], { exclude: ["**/node_modules", "**/dist"] })
+      .globSync([pattern, `${pattern}/**/*.ts`], { exclude: ["**/node_modules", "**/dist"] })
       .map((file) => path.relative(".", file).replaceAll(path.sep, "/"))
       .filter(accepts);
-    if (found.length === 0) throw new Error(`'${given}' matches no ${kind}.`);
+    if (found.length === 0) throw new Error(`'${pattern}' matches no ${kind}.`);
     return found;
   });
   return [...new Set(files)].sort();
@@ -105,9 +105,7 @@ async function main(): Promise<void> {
   const seed = integer("seed", values.seed, 0);
   const skip = integer("skip", values.skip, 0);
   const jobs = integer("jobs", values.jobs, 1);
-  const paths = positionals.flatMap((given) =>
-    Object.hasOwn(areas, given) ? areas[given]! : given,
-  );
+  const paths = positionals.flatMap((arg) => (Object.hasOwn(areas, arg) ? areas[arg]! : arg));
   const sources = expand(paths, "source file", isSource);
   const testFiles = expand(
     values.tests ?? [...new Set(sources.map(packageOf))],

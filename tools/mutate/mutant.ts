@@ -33,6 +33,6 @@ export function shuffle(mutants: readonly Mutant[], seed: number): Mutant[] {
 
 export function describeMutant({ id, file, location, original, replacement }: Mutant): string {
   const oneLine = (code: string): string => code.replaceAll(/\s+/g, " ").slice(0, 140);
-  const place = `${file}:${location.start.line + 1}:${location.start.column + 1}`;
-  return `${id} ${place}\n    - ${oneLine(original)}\n    + ${oneLine(replacement)}`;
+  const position = `${file}:${location.start.line + 1}:${location.start.column + 1}`;
+  return `${id} ${position}\n    - ${oneLine(original)}\n    + ${oneLine(replacement)}`;
 }

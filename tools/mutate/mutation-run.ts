@@ -90,9 +90,11 @@ function limitsOf(tests: readonly TestRun[]): Record<string, number> {
 function likeliestFirst(tests: readonly TestRun[], mutant: Mutant): string[] {
   const ownPrefix = path.resolve(mutant.file.replace(/ts$/, ""));
   return [...Map.groupBy(tests, ({ file }) => file)]
-    .map(([file, own]) => ({
+    .map(([file, fileTests]) => ({
       file,
-      cost: file.startsWith(ownPrefix) ? 0 : own.reduce((sum, { ms }) => sum + ms, 0) / own.length,
+      cost: file.startsWith(ownPrefix)
+        ? 0
+        : fileTests.reduce((sum, { ms }) => sum + ms, 0) / fileTests.length,
     }))
     .sort((left, right) => left.cost - right.cost)
     .map(({ file }) => file);

@@ -88,9 +88,9 @@ export async function findMutants(files: readonly string[]): Promise<Mutant[]> {
 
 export async function instrument(mutants: readonly Mutant[]): Promise<Instrumented> {
   const result = await runStryker(
-    [...Map.groupBy(mutants, ({ file }) => file)].map(([name, own]) => ({
+    [...Map.groupBy(mutants, ({ file }) => file)].map(([name, fileMutants]) => ({
       name,
-      mutate: own.map(({ location }) => location),
+      mutate: fileMutants.map(({ location }) => location),
     })),
   );
   const placed = new Map(

@@ -54,8 +54,8 @@ test("the lock file matches the manifests, and other packages are unchanged", ()
     assert.deepEqual(dependencies, manifest.dependencies);
     assert.deepEqual(devDependencies, manifest.devDependencies);
   }
-  for (const place of Object.keys(packages).filter((each) => each.includes("node_modules/")))
-    assert.deepEqual(packages[place], before[place]);
+  for (const packagePath of Object.keys(packages).filter((each) => each.includes("node_modules/")))
+    assert.deepEqual(packages[packagePath], before[packagePath]);
 });
 
 test("a new version raises the drop-in's minor version, and repeating it changes nothing", () => {

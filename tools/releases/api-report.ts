@@ -44,8 +44,8 @@ function basesOf({ checker }: Api, symbol: TypeScript.Symbol): TypeScript.Symbol
     const isMember = ts.isTypeElement(node) && !ts.isConstructSignatureDeclaration(node);
     if (isMember || ts.isClassElement(node) || ts.isParameter(node)) return;
     if (ts.isHeritageClause(node) && node.token === ts.SyntaxKind.ImplementsKeyword) return;
-    const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
-    if (named !== undefined) found.push(resolved(checker, named));
+    const referenced = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
+    if (referenced !== undefined) found.push(resolved(checker, referenced));
     ts.forEachChild(node, visit);
   };
   for (const node of symbol.declarations ?? []) if (!ts.isSourceFile(node)) visit(node);

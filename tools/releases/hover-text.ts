@@ -7,18 +7,19 @@ import { ts, type Api, type TypeScript } from "./entry-points.ts";
  */
 export function namesWithoutHoverText(api: Api): string[] {
   const { checker } = api;
-  const named = new Map<TypeScript.Symbol, string>();
+  const referenced = new Map<TypeScript.Symbol, string>();
   for (const entry of api.entries.filter(({ isFromPattern }) => !isFromPattern)) {
     for (const { name, symbol } of api.exportsOf(entry)) {
-      named.set(symbol, name);
+      referenced.set(symbol, name);
       if (isDeprecated(checker, symbol)) continue;
-      for (const member of methodsOf(checker, symbol)) named.set(member, `${name}.${member.name}`);
+      for (const member of methodsOf(checker, symbol))
+        referenced.set(member, `${name}.${member.name}`);
     }
   }
-  return [...named]
+  return [...referenced]
     .filter(([symbol]) => isOwn(symbol) && !isDeprecated(checker, symbol))
     .filter(([symbol]) => symbol.getDocumentationComment(checker).length === 0)
-    .map(([symbol, name]) => `${placeOf(symbol.declarations![0]!)} ${name}`);
+    .map(([symbol, name]) => `${locationOf(symbol.declarations![0]!)} ${name}`);
 }
 
 /** Returns the instance and static methods, including inherited ones. */
@@ -45,7 +46,7 @@ function isOwn({ declarations }: TypeScript.Symbol): boolean {
   return declarations?.[0]?.getSourceFile().fileName.includes("/node_modules/") === false;
 }
 
-function placeOf(node: TypeScript.Node): string {
+function locationOf(node: TypeScript.Node): string {
   return path
     .relative(".", node.getSourceFile().fileName)
     .replace(/\/dist\/(.*)\.d\.ts$/, "/src/$1.ts");

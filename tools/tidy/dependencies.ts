@@ -23,11 +23,13 @@ export function checkDependencies(tree: Tree): Finding[] {
   const imports = tree
     .filter((file) => !onDemandTools.some((directory) => isInside(file.path, directory)))
     .filter((file) => isSource(file) || file.path.includes("/generated/"))
-    .flatMap((file) => importsOf(file.text).flatMap((found) => undeclared(file, found, manifests)));
+    .flatMap((file) =>
+      importsOf(file.text).flatMap((found) => undeclaredImports(file, found, manifests)),
+    );
   return [
     ...imports,
-    ...manifests.flatMap((manifest) => misdeclared(manifest, manifests)),
-    ...manifests.flatMap((manifest) => unbundled(manifest, manifests)),
+    ...manifests.flatMap((manifest) => checkWorkspaceDependencies(manifest, manifests)),
+    ...manifests.flatMap((manifest) => checkBundledDependencies(manifest, manifests)),
   ];
 }
 
@@ -57,34 +59,38 @@ function isNodeModule(specifier: string): boolean {
   return specifier.startsWith("node:") || builtinModules.includes(specifier);
 }
 
-function undeclared(file: TreeFile, found: Import, manifests: readonly Manifest[]): Finding[] {
+function undeclaredImports(
+  file: TreeFile,
+  found: Import,
+  manifests: readonly Manifest[],
+): Finding[] {
   const { specifier } = found;
   if (/^[.#]/.test(specifier) || isNodeModule(specifier)) return [];
-  const own = manifestFor(manifests, file.path);
+  const manifest = manifestFor(manifests, file.path);
   const name = packageNameOf(specifier);
-  if (own === undefined || own.name === name) return [];
+  if (manifest === undefined || manifest.name === name) return [];
   const declared = {
-    ...own.dependencies,
-    ...own.peerDependencies,
-    ...own.optionalDependencies,
-    ...(selfContained.includes(own.name) && own.devDependencies),
+    ...manifest.dependencies,
+    ...manifest.peerDependencies,
+    ...manifest.optionalDependencies,
+    ...(selfContained.includes(manifest.name) && manifest.devDependencies),
   };
   if (name in declared) return [];
   const isShipped =
     file.path.startsWith("packages/") && file.path.includes("/src/") && !isTest(file.path);
-  const forDevelopment = { ...own.devDependencies, ...manifests[0]?.devDependencies };
+  const forDevelopment = { ...manifest.devDependencies, ...manifests[0]?.devDependencies };
   if (!isShipped && name in forDevelopment) return [];
   return [
     {
       file: file.path,
       line: found.line,
-      message: `imports ${name}, which the package.json of ${own.name} does not name. Add it to dependencies.`,
+      message: `imports ${name}, which the package.json of ${manifest.name} does not name. Add it to dependencies.`,
     },
   ];
 }
 
 /** Checks that workspace packages share one version, and depend only on allowed layers. */
-function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Finding[] {
+function checkWorkspaceDependencies(manifest: Manifest, manifests: readonly Manifest[]): Finding[] {
   const file = manifest.directory === "" ? "package.json" : `${manifest.directory}/package.json`;
   const version = manifests[0]?.version;
   const findings: Finding[] = [];
@@ -108,7 +114,7 @@ function misdeclared(manifest: Manifest, manifests: readonly Manifest[]): Findin
 }
 
 /** Checks that a CommonJS build declares the npm dependencies of the packages bundled into it. */
-function unbundled(manifest: Manifest, manifests: readonly Manifest[]): Finding[] {
+function checkBundledDependencies(manifest: Manifest, manifests: readonly Manifest[]): Finding[] {
   if (manifest.commonJsEntries.length === 0) return [];
   const file = `${manifest.directory}/package.json`;
   return bundledInto(manifest, manifests).flatMap((part) =>

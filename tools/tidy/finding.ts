@@ -9,6 +9,6 @@ export interface Finding {
 
 /** Formats a finding as `path:line: message`, which terminals and editors turn into a link. */
 export function formatFinding(finding: Finding): string {
-  const place = finding.line === undefined ? finding.file : `${finding.file}:${finding.line}`;
-  return `${place}: ${finding.message}`;
+  const location = finding.line === undefined ? finding.file : `${finding.file}:${finding.line}`;
+  return `${location}: ${finding.message}`;
 }

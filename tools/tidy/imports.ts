@@ -22,6 +22,6 @@ export function importsOf(text: string): Import[] {
 
 /** Returns a specifier's package name, such as `@naru/runtime` for `@naru/runtime/node`. */
 export function packageNameOf(specifier: string): string {
-  const words = specifier.split("/");
-  return words.slice(0, specifier.startsWith("@") ? 2 : 1).join("/");
+  const parts = specifier.split("/");
+  return parts.slice(0, specifier.startsWith("@") ? 2 : 1).join("/");
 }

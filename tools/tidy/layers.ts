@@ -38,9 +38,9 @@ function packageFinding(file: TreeFile, found: Import): Finding[] {
 function escapeFinding(file: TreeFile, found: Import): Finding[] {
   if (!found.specifier.startsWith(".")) return [];
   const target = resolve(file, found);
-  const home = file.path.split("/").slice(0, 2).join("/");
+  const packageRoot = file.path.split("/").slice(0, 2).join("/");
   // The only exception is a test that imports from tools/.
-  if (target.startsWith(`${home}/`) || (isTest(file.path) && target.startsWith("tools/")))
+  if (target.startsWith(`${packageRoot}/`) || (isTest(file.path) && target.startsWith("tools/")))
     return [];
   return [
     {
@@ -83,8 +83,8 @@ function packageOf(name: string): string {
 
 function brokerDirectoryOf(name: string): string | undefined {
   if (!name.startsWith(brokerSource)) return undefined;
-  const words = name.slice(brokerSource.length).split("/");
-  return words.length > 1 ? words[0] : undefined;
+  const parts = name.slice(brokerSource.length).split("/");
+  return parts.length > 1 ? parts[0] : undefined;
 }
 
 function resolve(file: TreeFile, found: Import): string {

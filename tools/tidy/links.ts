@@ -30,8 +30,8 @@ export function checkLinks(tree: Tree): Finding[] {
 /** Returns `page#anchor` for each heading, with the anchor that GitHub generates. */
 function anchorsOf(page: TreeFile): string[] {
   return [...page.text.matchAll(/^#+ (.+)$/gm)].map(([, heading = ""]) => {
-    const words = heading.toLowerCase().replaceAll(/[^\p{L}\d _-]/gu, "");
-    return `${page.path}#${words.replaceAll(" ", "-")}`;
+    const slug = heading.toLowerCase().replaceAll(/[^\p{L}\d _-]/gu, "");
+    return `${page.path}#${slug.replaceAll(" ", "-")}`;
   });
 }
 

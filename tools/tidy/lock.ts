@@ -20,43 +20,43 @@ export function checkLock(tree: Tree): Finding[] {
   const file = tree.find((each) => each.path === lockName);
   if (file === undefined) return [{ file: lockName, message: "is missing. Run npm install." }];
   const lock: { packages: Record<string, LockEntry> } = JSON.parse(file.text);
-  return Object.entries(lock.packages).flatMap(([place, entry]) => [
-    ...addressFinding(place, entry),
-    ...missingFindings(lock.packages, place, entry),
+  return Object.entries(lock.packages).flatMap(([packagePath, entry]) => [
+    ...addressFinding(packagePath, entry),
+    ...missingFindings(lock.packages, packagePath, entry),
   ]);
 }
 
-function addressFinding(place: string, entry: LockEntry): Finding[] {
+function addressFinding(packagePath: string, entry: LockEntry): Finding[] {
   if (entry.resolved === undefined || !/^[a-z+]+:\/\//.test(entry.resolved)) return [];
   return [
     {
       file: lockName,
-      message: `${place} has a download address. .npmrc must say omit-lockfile-registry-resolved=true; write the lock again.`,
+      message: `${packagePath} has a download address. .npmrc must say omit-lockfile-registry-resolved=true; write the lock again.`,
     },
   ];
 }
 
 function missingFindings(
   packages: Readonly<Record<string, LockEntry>>,
-  place: string,
+  packagePath: string,
   entry: LockEntry,
 ): Finding[] {
   const needed = Object.keys({ ...entry.dependencies, ...entry.optionalDependencies });
   return needed
-    .filter((name) => !isLocked(packages, place, name))
+    .filter((name) => !isLocked(packages, packagePath, name))
     .map((name) => ({
       file: lockName,
-      message: `${place || "the root"} needs ${name}, which the lock lacks: npm ci will refuse it. Pin a version whose packages all exist.`,
+      message: `${packagePath || "the root"} needs ${name}, which the lock lacks: npm ci will refuse it. Pin a version whose packages all exist.`,
     }));
 }
 
 /** Follows Node.js module resolution: the package's directory, then each parent directory. */
 function isLocked(
   packages: Readonly<Record<string, LockEntry>>,
-  place: string,
+  packagePath: string,
   name: string,
 ): boolean {
-  for (let directory = place; ; directory = parentOf(directory)) {
+  for (let directory = packagePath; ; directory = parentOf(directory)) {
     if (packages[`${directory === "" ? "" : `${directory}/`}node_modules/${name}`] !== undefined)
       return true;
     if (directory === "") return false;

@@ -34,7 +34,7 @@ export function report(tree: Tree): Report {
         commentShare(sources, `packages/broker/src/${directory}`),
       ]),
     ),
-    untested: untested(tree),
+    untested: untestedFiles(tree),
   };
 }
 
@@ -50,7 +50,7 @@ function commentShare(sources: readonly TreeFile[], directory: string): number {
   return lines.length === 0 ? 0 : Math.round((100 * comments.length) / lines.length);
 }
 
-function untested(tree: Tree): string[] {
+function untestedFiles(tree: Tree): string[] {
   const tests = tree.map((file) => file.path).filter(isTest);
   return tree
     .filter((file) => /^packages\/[^/]+\/src\/.*\.ts$/.test(file.path) && isSource(file))

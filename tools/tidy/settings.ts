@@ -89,7 +89,7 @@ export function checkClientSettings(tree: Tree, tables: ClientSettingTables): Fi
   );
   return clientReaders.flatMap(({ table, places }) => {
     const isRead = readerOf(
-      sources.filter(({ path }) => places.some((place) => isInside(path, place))),
+      sources.filter(({ path }) => places.some((directory) => isInside(path, directory))),
     );
     const file = `packages/client/src/options/${table}-configs.ts`;
     return Object.entries(tables[table]).flatMap(([key, setting]) =>

@@ -16,8 +16,8 @@ const BINARY_PROBE_CHARACTERS = 8000;
 
 /** Reads the working tree, including uncommitted files but not ignored ones. */
 export function readTree(root: string): Tree {
-  const words = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
-  const listed = execFileSync("git", words, { cwd: root, encoding: "utf8" });
+  const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
+  const listed = execFileSync("git", args, { cwd: root, encoding: "utf8" });
   return listed
     .split("\0")
     .filter((name) => name !== "")

@@ -20,12 +20,12 @@ const isRecordPath = (name: string): boolean =>
   !isTest(name);
 
 // Each banned word below contains a tilde, so that the check does not flag this file.
-function whole(text: string): string {
+function removeTildes(text: string): string {
   return text.replaceAll("~", "");
 }
 
 function pattern(text: string, flags = ""): RegExp {
-  return new RegExp(whole(text), flags);
+  return new RegExp(removeTildes(text), flags);
 }
 
 const bannedWords: readonly BannedWord[] = [
@@ -40,7 +40,7 @@ const bannedWords: readonly BannedWord[] = [
   },
   {
     pattern: pattern(String.raw`\bTO~DO\b(?!\s*\(?#\d)`),
-    reason: whole("needs the number of an issue, as in TO~DO(#12)."),
+    reason: removeTildes("needs the number of an issue, as in TO~DO(#12)."),
     applies: isCode,
   },
   {

@@ -10,8 +10,8 @@ const broker = process.env.BROKER;
 const test = globalThis.test ?? require("node:test");
 const three = (make) => Promise.all([make(), make(), make()]);
 
-async function until(isSo) {
-  while (!(await isSo())) await timers.setTimeout(25);
+async function until(condition) {
+  while (!(await condition())) await timers.setTimeout(25);
 }
 
 void test("events, requests and failures, with a rebalance in between", async () => {
@@ -36,7 +36,7 @@ void test("events, requests and failures, with a rebalance in between", async ()
         ),
       ),
     );
-  const askPrices = async () => {
+  const requestPrices = async () => {
     // NestJS loses replies if their partition moves, so wait until each client owns one.
     await until(
       () =>
@@ -54,12 +54,12 @@ void test("events, requests and failures, with a rebalance in between", async ()
     }
   };
 
-  await askPrices();
+  await requestPrices();
   await placeOrders();
   await Promise.all([services[0].close(), shops[0].close()]);
   [services[0], shops[0]] = await Promise.all([startService(), shopClient(broker)]);
   await placeOrders();
-  await askPrices();
+  await requestPrices();
 
   for (let id = 1; id <= orderCount; id += 1) {
     await until(() => lines.has(`order ${id}: billed`));

@@ -36,7 +36,7 @@ export const anyQuorum: Suite = {
           settings: { ...shareQueueSettings, "offsets.topic.replication.factor": 1 },
         });
         await followAdvice(nodes, tools, /finalized streams\.version=1,.*Kafka Streams/is);
-        await serves(nodes, "orders");
+        await assertServes(nodes, "orders");
         const queue = new ShareQueue();
         await queue.create(nodes.kafka);
         await queue.round(nodes.kafka);
@@ -58,7 +58,7 @@ export const anyQuorum: Suite = {
       await write(nodes, "old");
       await followAdvice(nodes, tools, /metadata\.version=7/);
       await nodes.end(1, "SIGTERM");
-      await serves(nodes, "orders");
+      await assertServes(nodes, "orders");
       assert.deepEqual(await valuesOf(nodes, "old"), ["old"]);
     });
     await check(
@@ -91,7 +91,11 @@ async function followAdvice(nodes: MixedNodes, tools: KafkaTools, expected: RegE
   );
 }
 
-async function serves(nodes: MixedNodes, topic: string, flags?: readonly string[]): Promise<void> {
+async function assertServes(
+  nodes: MixedNodes,
+  topic: string,
+  flags?: readonly string[],
+): Promise<void> {
   await nodes.start(1, "naru", flags);
   await write(nodes, topic);
   assert.deepEqual(await valuesOf(nodes, topic), [topic]);
@@ -123,7 +127,7 @@ async function runsUnder(version: string): Promise<void> {
 async function staticVoters(): Promise<void> {
   await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1, isStatic: true });
   const flags = ["--controllers", nodes.address(100), "--set", "controller.quorum.voters="];
-  await serves(nodes, "first", flags);
+  await assertServes(nodes, "first", flags);
   const leader = nodes.process((await nodes.admin.describeMetadataQuorum()).leaderId);
   leader.signal("SIGSTOP");
   await write(nodes, "second");
@@ -131,7 +135,7 @@ async function staticVoters(): Promise<void> {
   await nodes.end(100, "SIGKILL");
   await write(nodes, "third");
   await nodes.end(1, "SIGKILL");
-  await serves(nodes, "fourth", flags);
+  await assertServes(nodes, "fourth", flags);
   assert.match(nodes.process(1).stderr, /broker\.session\.timeout\.ms/);
 }
 
@@ -142,7 +146,7 @@ async function snapshots(): Promise<void> {
     "metadata.max.retention.ms": 1_000,
   };
   await using nodes = await MixedNodes.create({ ...TWO_BROKERS, settings });
-  await serves(nodes, "before");
+  await assertServes(nodes, "before");
   await nodes.end(1, "SIGTERM");
   const offsetsOn = (id: number): number[] =>
     fs
@@ -153,7 +157,7 @@ async function snapshots(): Promise<void> {
   await eventually("a cut log", () =>
     assert.ok(Math.min(...offsetsOn(100)) > Math.max(...offsetsOn(1)) + 20),
   );
-  await serves(nodes, "after");
+  await assertServes(nodes, "after");
   await nodes.end(1, "SIGTERM");
   await nodes.start(1, "java");
   assert.deepEqual(await valuesOf(nodes, "before"), ["before"]);
@@ -166,7 +170,7 @@ async function snapshots(): Promise<void> {
 async function truncatedMetadata(): Promise<void> {
   const settings = { "controller.quorum.fetch.timeout.ms": 6_000 };
   await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1, settings });
-  await serves(nodes, "before");
+  await assertServes(nodes, "before");
   const { leaderId } = await nodes.admin.describeMetadataQuorum();
   const others = nodes.controllerIds.filter((id) => id !== leaderId);
   const hasTopic = (id: number): boolean =>
@@ -179,8 +183,8 @@ async function truncatedMetadata(): Promise<void> {
   const creating = assert.rejects(createTopic(direct, "never-committed"));
   await eventually("the topic in the leader's log", () => assert.ok(hasTopic(leaderId)));
   await eventually("the broker at the leader's end", async () => {
-    const words = ["quorum", "describe", "--controllers", nodes.address(leaderId)];
-    assert.match(await output(naruCommand, words), /^ *1 +observer +- +0 /m);
+    const args = ["quorum", "describe", "--controllers", nodes.address(leaderId)];
+    assert.match(await output(naruCommand, args), /^ *1 +observer +- +0 /m);
   });
   await nodes.end(leaderId, "SIGKILL");
   await creating;

@@ -11,7 +11,7 @@ import { HopelessError, until } from "@naru/harness/waiting";
 export function kafkaHomeVariables(
   version?: string,
 ): Record<"KAFKA_HOME" | "KAFKA_JVM_PERFORMANCE_OPTS", string> {
-  const tuning = javaArgs([], { version }).filter((word) => word.startsWith("-X"));
+  const tuning = javaArgs([], { version }).filter((arg) => arg.startsWith("-X"));
   return {
     KAFKA_HOME: path.dirname(librariesDirectory(version)),
     KAFKA_JVM_PERFORMANCE_OPTS: tuning.join(" "),

@@ -30,8 +30,11 @@ export const clusterIncidents: Suite = {
       settings,
     });
     await Promise.all([1, 2, 3].map((id) => nodes.start(id, kind)));
-    for (const [name, story] of Object.entries({ ...brokerIncidents, ...reassignmentIncidents })) {
-      await check(name, () => story(nodes));
+    for (const [name, incident] of Object.entries({
+      ...brokerIncidents,
+      ...reassignmentIncidents,
+    })) {
+      await check(name, () => incident(nodes));
     }
   },
 };

@@ -120,13 +120,13 @@ async function rejoinsAfterWipe(machines: ThreeMachines, kafka: Kafka): Promise<
 async function growsFromOneNode(): Promise<void> {
   await using machines = await ThreeMachines.create();
   const [first, { port }] = [machines.on(1), machines];
-  const alone = `start --secure --port ${port - 1}`;
-  await interrupt(await first.start(alone));
+  const singleNodeCommand = `start --secure --port ${port - 1}`;
+  await interrupt(await first.start(singleNodeCommand));
   // Change the default ports above 9092, which could collide with other suites.
   const file = machines.file(1, "naru-secure/server.properties");
   const text = fs.readFileSync(file, "utf8").replaceAll(/(INTERNAL:\/\/.*?:)\d+/g, `$1${port + 1}`);
   fs.writeFileSync(file, text.replaceAll(/(CONTROLLER:\/\/.*?:)\d+/g, `$1${port}`));
-  const node = await first.start(alone);
+  const node = await first.start(singleNodeCommand);
   const values = Array.from({ length: 300 }, (_, index) => String(index).padStart(3, "0"));
   await first.run(`user create alice --command-config ${ADMIN}`);
   await fill(machines.client(machines.file(1, ADMIN)), values);
@@ -149,7 +149,7 @@ async function growsFromOneNode(): Promise<void> {
   for (const { entries } of await admin.describeConfigs(topics))
     assert.equal(entries.get("min.insync.replicas")?.value, "2");
   await interrupt(machines.nodes.get(1)!);
-  assert.match(await first.refused(alone), /Start it with --voters/);
+  assert.match(await first.refused(singleNodeCommand), /Start it with --voters/);
   assert.match(await machines.on(2).run(`user list --command-config ${ADMIN}`), /alice/);
   assert.match(await machines.on(2).run(`group list --command-config ${ADMIN}`), /billing/);
   await using consumer = kafka.consumer({ topics: ["orders"], autoOffsetReset: "earliest" });

@@ -23,11 +23,11 @@ export const intoTheQuorum: Suite = {
     const { check, isLong, note } = context;
     await check("quorum start reports that both Java and Kafka are missing", async () => {
       await using naru = new CliSession();
-      const said = await naru.refused("quorum start", {
+      const stdout = await naru.refused("quorum start", {
         KAFKA_HOME: "",
         JAVA_HOME: naru.directory,
       });
-      assert.match(said, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
+      assert.match(stdout, /found no Java, expected Java 17[^]*--kafka-home or KAFKA_HOME/);
       assert.deepEqual(fs.readdirSync(naru.directory), []);
     });
     await check("a single node becomes a cluster, and loses nothing", () => fromOneNode(context));
@@ -50,20 +50,23 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
   const port = await quorumPort();
   const bootstrapServers = [port - 1, port + 1, port + 3].map((each) => `localhost:${each}`).join();
   const at = `--bootstrap-server ${bootstrapServers}`;
-  const alone = `start --port ${port - 1} --set group.initial.rebalance.delay.ms=0`;
+  const singleNodeCommand = `start --port ${port - 1} --set group.initial.rebalance.delay.ms=0`;
   const controllers = `--controllers localhost:${port}`;
   const move = `quorum start --from ./naru-data --port ${port}`;
-  const node = await naru.start(alone);
+  const node = await naru.start(singleNodeCommand);
   await naru.run(`topic create orders --partitions 3 ${at}`);
   using load = new JavaLoad(bootstrapServers, "orders", ["classic"]);
   await load.waitForProgress();
   assert.match(await naru.refused(move), /\.lock: locked by/);
   await interrupt(node);
-  assert.match(await naru.refused(`${alone} ${controllers}`), /naru quorum start --from/);
+  assert.match(
+    await naru.refused(`${singleNodeCommand} ${controllers}`),
+    /naru quorum start --from/,
+  );
   const quorum = await naru.start(move);
   assert.ok(fs.existsSync(path.join(naru.directory, "naru-quorum", METADATA)));
-  assert.match(await naru.refused(alone), /naru start --controllers/);
-  const first = await naru.start(`${alone} ${controllers}`);
+  assert.match(await naru.refused(singleNodeCommand), /naru start --controllers/);
+  const first = await naru.start(`${singleNodeCommand} ${controllers}`);
   await load.waitForProgress();
   note(`longest gap of the move into the quorum: ${load.takeLongestGapMs()} ms`);
   assert.match(await naru.refused(`topic create early ${at}`), /replication factor of 3/);
@@ -87,17 +90,20 @@ async function fromOneNode({ note, isLong }: SuiteContext): Promise<void> {
   note(
     `${await load.finish()} records; longest gap after the end of broker 1: ${load.takeLongestGapMs()} ms`,
   );
-  assert.match(await naru.refused(alone), /naru start --controllers localhost:\d+/);
+  assert.match(await naru.refused(singleNodeCommand), /naru start --controllers localhost:\d+/);
   // The broker's only bootstrap controller may be the one that was killed.
-  await naru.start(`${alone} ${controllers}`);
+  await naru.start(`${singleNodeCommand} ${controllers}`);
 }
 
 async function keepsSettings(): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();
-  const [alone, at] = [`start --port ${port - 1}`, `--bootstrap-server localhost:${port - 1}`];
+  const [singleNodeCommand, at] = [
+    `start --port ${port - 1}`,
+    `--bootstrap-server localhost:${port - 1}`,
+  ];
   const node = await naru.start(
-    `${alone} --set num.partitions=4 --set allow.everyone.if.no.acl.found=true ` +
+    `${singleNodeCommand} --set num.partitions=4 --set allow.everyone.if.no.acl.found=true ` +
       "--set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
   );
   await naru.run(`topic create orders ${at}`);
@@ -106,7 +112,7 @@ async function keepsSettings(): Promise<void> {
   const move = `quorum start --from ./naru-data --host localhost --port ${port}`;
   assert.match(await naru.refused(`${move} --set authorizer.class.name=`), /--allow-no-authorizer/);
   const quorum = await naru.start(move);
-  await naru.start(`${alone} --controllers localhost:${port}`);
+  await naru.start(`${singleNodeCommand} --controllers localhost:${port}`);
   assert.match(await naru.refused(`topic alter orders --config retention.ms=1 ${at}`), /authoriz/i);
   await naru.run(`topic create later --replication-factor 1 ${at}`);
   assert.ok(fs.existsSync(path.join(naru.directory, "naru-data/later-3")));
@@ -129,7 +135,10 @@ async function hasSafeSettings(bootstrapServers: string): Promise<void> {
 async function killedAtEachStep(): Promise<void> {
   await using naru = new CliSession();
   const port = await quorumPort();
-  const [alone, at] = [`start --port ${port - 1}`, `--bootstrap-server localhost:${port - 1}`];
+  const [singleNodeCommand, at] = [
+    `start --port ${port - 1}`,
+    `--bootstrap-server localhost:${port - 1}`,
+  ];
   const move = `quorum start --from ./naru-data --port ${port}`;
   const has = (name: string): boolean => fs.existsSync(path.join(naru.directory, name));
   const plan = (): string =>
@@ -148,11 +157,11 @@ async function killedAtEachStep(): Promise<void> {
   const topics: string[] = [];
   for (const isReached of steps) {
     if (topics.length === 0 || has(`naru-data/${METADATA}`)) {
-      const node = await naru.start(alone);
+      const node = await naru.start(singleNodeCommand);
       topics.push(`topic-${topics.length}`);
       await naru.run(`topic create ${topics.at(-1)} ${at}`);
       await kill(node);
-    } else assert.match(await naru.refused(alone), /--controllers/);
+    } else assert.match(await naru.refused(singleNodeCommand), /--controllers/);
     const child = naru.launch(move);
     while (!isReached()) {
       assert.ok(child.isRunning, child.output);
@@ -162,7 +171,7 @@ async function killedAtEachStep(): Promise<void> {
   }
   const quorum = await naru.start(move);
   assert.deepEqual((await naru.quorum(`localhost:${port}`)).voters, [100, 101, 102]);
-  await naru.start(`${alone} --controllers localhost:${port}`);
+  await naru.start(`${singleNodeCommand} --controllers localhost:${port}`);
   assert.deepEqual((await naru.run(`topic list ${at}`)).match(/topic-\d/g), topics);
   await interrupt(quorum);
 }

@@ -48,8 +48,8 @@ export class JavaLoad implements Disposable {
     });
     if (commandConfig !== undefined) fs.appendFileSync(file, fs.readFileSync(commandConfig));
     const login = commandConfig === undefined ? "" : ` --command-config ${commandConfig}`;
-    const words = `--throughput ${RECORDS_A_SECOND} --repeating-keys 12 --command-config ${file}`;
-    this.#producer = this.#run("VerifiableProducer", words, (event) => this.#sent(event));
+    const argLine = `--throughput ${RECORDS_A_SECOND} --repeating-keys 12 --command-config ${file}`;
+    this.#producer = this.#run("VerifiableProducer", argLine, (event) => this.#onSent(event));
     this.#groups = protocols.map((protocol) => {
       const read = new Set<string>();
       const flags = `--verbose --enable-autocommit --group-id ${topic}-${protocol} --group-protocol ${protocol}${login}`;
@@ -112,7 +112,7 @@ export class JavaLoad implements Disposable {
     }
   }
 
-  #sent(event: Event): void {
+  #onSent(event: Event): void {
     const { name, timestamp, partition, value } = event;
     // The tool may attempt one more send while it closes its producer.
     const isClosing = /has been closed|closed while/.test(JSON.stringify(event));

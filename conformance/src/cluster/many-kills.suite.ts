@@ -12,7 +12,7 @@ import type { Suite } from "../runner/suite.ts";
 
 const PARTITIONS = [0, 1, 2];
 const PAUSE_MS = 50;
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const LIMIT_MS = 1_800_000;
 
 /** Repeatedly kills one, two or all brokers, with no pause, while a producer keeps writing. */
@@ -25,13 +25,13 @@ export const manyKills: Suite = {
   checkLimitMs: LIMIT_MS,
   async run({ check, note, isLong }) {
     const seed = seedOfRun();
-    const dice = new SeededRandom(seed);
+    const random = new SeededRandom(seed);
     note(`seed ${seed}`);
     await using cluster = await RestartableCluster.start();
     await using kafka = new Kafka({ bootstrapServers: cluster.bootstrap, logger: silentLogger });
     await kafka.admin().createTopic({ name: "numbers", numPartitions: PARTITIONS.length });
     const producer = kafka.producer();
-    let [written, kills, isOver] = [0, 0, false];
+    let [written, kills, hasEnded] = [0, 0, false];
     const write = async (): Promise<void> => {
       await producer.send(
         PARTITIONS.map((partition) => ({ topic: "numbers", partition, value: `${written}` })),
@@ -41,33 +41,37 @@ export const manyKills: Suite = {
     const load = async (): Promise<void> => {
       for (;;) {
         await write();
-        if (isOver) return;
+        if (hasEnded) return;
         await timers.setTimeout(PAUSE_MS);
       }
     };
     const kill = async (): Promise<void> => {
       while (kills < (isLong ? 200 : 6)) {
         const before = written;
-        await until("an acknowledgement", PATIENCE_MS, () => written > before || undefined);
-        const victims = BROKERS.filter(() => dice.chance(0.5));
+        await until("an acknowledgement", TIMEOUT_MS, () => written > before || undefined);
+        const victims = BROKERS.filter(() => random.chance(0.5));
         await Promise.all(victims.map((nodeId) => cluster.broker(nodeId).kill()));
         await Promise.all(victims.map((nodeId) => cluster.startBroker(nodeId)));
         kills += victims.length;
       }
-      isOver = true;
+      hasEnded = true;
     };
     await check(
       "kcat reads each acknowledged record once and in order, during and after the kills",
       async () => {
         await write();
-        using meanwhile = new CommittedReader(cluster.bootstrap, "numbers", PARTITIONS.length);
-        await until("the first record", PATIENCE_MS, () => meanwhile.count > 0 || undefined);
+        using concurrentReader = new CommittedReader(
+          cluster.bootstrap,
+          "numbers",
+          PARTITIONS.length,
+        );
+        await until("the first record", TIMEOUT_MS, () => concurrentReader.count > 0 || undefined);
         await Promise.all([load(), kill()]);
         using after = new CommittedReader(cluster.bootstrap, "numbers", PARTITIONS.length);
         const records = written * PARTITIONS.length;
         note(`${kills} kills, ${records} records`);
-        for (const reader of [after, meanwhile]) {
-          await until("all records", PATIENCE_MS, () => reader.count >= records || reader.fault);
+        for (const reader of [after, concurrentReader]) {
+          await until("all records", TIMEOUT_MS, () => reader.count >= records || reader.fault);
           assert.deepEqual([reader.fault, reader.count], [undefined, records]);
         }
       },

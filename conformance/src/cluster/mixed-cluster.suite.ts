@@ -45,10 +45,10 @@ export const mixedCluster: Suite = {
       "process.roles": "broker",
       "controller.quorum.bootstrap.servers": `127.0.0.1:${controller.port}`,
     };
-    const ours = { settings, directory: newDirectory("naru"), port: await freePort() };
+    const naruOptions = { settings, directory: newDirectory("naru"), port: await freePort() };
     const { clusterId } = controller;
-    const theirs = await prepareKafka({ clusterId, settings: { ...settings, "node.id": "2" } });
-    const starts = [() => startNaru(ours), () => startBrokerProcess(theirs)];
+    const kafkaNode = await prepareKafka({ clusterId, settings: { ...settings, "node.id": "2" } });
+    const starts = [() => startNaru(naruOptions), () => startBrokerProcess(kafkaNode)];
     await using running = new AsyncDisposableStack();
     const brokers = await Promise.all(starts.map(async (start) => running.use(await start())));
     await using kafka = new Kafka({

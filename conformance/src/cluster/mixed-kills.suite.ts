@@ -39,8 +39,10 @@ export const mixedKills: Suite = {
     const seed = seedOfRun();
     note(`seed ${seed}`);
     await using nodes = await MixedNodes.create({ controllers: 3, brokers: 4, settings });
-    const ours = target.name === "naru" ? "naru" : "java";
-    await Promise.all(nodes.brokerIds.map((id) => nodes.start(id, id % 2 === 0 ? ours : "java")));
+    const targetKind = target.name === "naru" ? "naru" : "java";
+    await Promise.all(
+      nodes.brokerIds.map((id) => nodes.start(id, id % 2 === 0 ? targetKind : "java")),
+    );
     await makeNumbers(nodes.bootstrap, RECORDS);
     const plan = { seed, records: RECORDS, killsMax: 10, transactionTimeoutMs: 20_000 };
     await check("output equals input, in order", () =>

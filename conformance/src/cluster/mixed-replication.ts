@@ -32,9 +32,12 @@ export async function mixedReplication(
       for (const codec of CODECS) {
         const client = `bootstrap.servers=${nodes.bootstrap} compression.type=${codec} batch.size=2000`;
         const line = `--topic codecs --num-records 500 --record-size 100 --throughput -1 --command-property ${client}`;
-        for (const more of ["", ` --transactional-id ${codec} --transaction-duration-ms 100`]) {
+        for (const extraFlags of [
+          "",
+          ` --transactional-id ${codec} --transaction-duration-ms 100`,
+        ]) {
           assert.match(
-            await tools.output("kafka-producer-perf-test", (line + more).split(" ")),
+            await tools.output("kafka-producer-perf-test", (line + extraFlags).split(" ")),
             /^500 records sent/m,
           );
         }
@@ -63,8 +66,8 @@ export async function mixedReplication(
     await equalReplicas(nodes, ["large"]);
   });
   await check("DeleteRecords completes only after the follower has also deleted", async () => {
-    const asked = [0, 1].map((partition) => ({ topic: "codecs", partition, beforeOffset: 7 }));
-    const deleted = await nodes.admin.deleteRecords(asked);
+    const deletions = [0, 1].map((partition) => ({ topic: "codecs", partition, beforeOffset: 7 }));
+    const deleted = await nodes.admin.deleteRecords(deletions);
     assert.deepEqual(
       deleted.map(({ lowWatermark }) => lowWatermark),
       [7, 7],

@@ -12,7 +12,7 @@ import type { Finished } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
 import { sortLines, withoutNumbers } from "../kafka-tools/output/normalize-output.ts";
 
-export type RunTool = (tool: ToolName, words: readonly string[]) => Promise<Finished>;
+export type RunTool = (tool: ToolName, args: readonly string[]) => Promise<Finished>;
 type Step = readonly [tool: ToolName, line: string, plain?: (text: string) => string];
 
 const TOPIC = "moved";
@@ -72,17 +72,17 @@ const afterwards: readonly Step[] = [
 export async function operatorSession(nodes: MixedNodes, run: RunTool): Promise<string[]> {
   const directory = writePlans(nodes);
   const printed: string[] = [];
-  const ask = async ([tool, line, plain = (text) => text]: Step): Promise<void> => {
-    const words = line
+  const runStep = async ([tool, line, normalize = (text) => text]: Step): Promise<void> => {
+    const args = line
       .split(" ")
-      .map((word) => (word.endsWith(".json") ? path.join(directory, word) : word));
+      .map((arg) => (arg.endsWith(".json") ? path.join(directory, arg) : arg));
     const server = ["--bootstrap-server", nodes.address(1)];
     const { code, stdout, stderr } = await run(
       tool,
-      tool === "kafka-cluster" ? [...words, ...server] : [...server, ...words],
+      tool === "kafka-cluster" ? [...args, ...server] : [...server, ...args],
     );
     const withoutTrace = stdout.replace(/^(Error: .*\n)[^]*/m, "$1");
-    printed.push(`${tool} ${line}: ${code}\n${plain(withoutTrace)}${stderr.split("\n")[0]}`);
+    printed.push(`${tool} ${line}: ${code}\n${normalize(withoutTrace)}${stderr.split("\n")[0]}`);
     if (code === 0 && /--execute|--cancel|--alter/.test(line)) await untilMetadataArrived(nodes);
   };
   await createEverywhere(nodes, TOPIC, [[1]]);
@@ -90,20 +90,20 @@ export async function operatorSession(nodes: MixedNodes, run: RunTool): Promise<
   const producer = nodes.kafka.producer();
   for (let batch = 0; batch < 20; batch += 1)
     await producer.send({ topic: TOPIC, value: "x".repeat(900_000) });
-  for (const step of whileThrottled) await ask(step);
+  for (const step of whileThrottled) await runStep(step);
   await eventually("the end of the move", async () =>
     assert.deepEqual(await nodes.admin.listPartitionReassignments(), []),
   );
   await untilMetadataArrived(nodes);
-  for (const step of afterwards) await ask(step);
+  for (const step of afterwards) await runStep(step);
   await nodes.admin.deleteTopics([TOPIC]);
   await untilMetadataArrived(nodes);
   return printed;
 }
 
 function writePlans(nodes: MixedNodes): string {
-  const to = (replicas: readonly number[], more = {}): object => ({
-    partitions: [{ topic: TOPIC, partition: 0, replicas, ...more }],
+  const to = (replicas: readonly number[], overrides = {}): object => ({
+    partitions: [{ topic: TOPIC, partition: 0, replicas, ...overrides }],
   });
   const files = {
     topics: { topics: [{ topic: TOPIC }] },

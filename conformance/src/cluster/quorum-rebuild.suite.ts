@@ -217,11 +217,11 @@ async function producerIds(cluster: LedgerCluster): Promise<number[]> {
 async function outvotesStray(cluster: LedgerCluster): Promise<void> {
   const { machines } = cluster;
   fs.rmSync(cluster.dataDir(1), { recursive: true });
-  const alone = await machines
+  const singleNode = await machines
     .on(1)
     .start(`start --host ${machines.host(1)} --port ${machines.port - 1}`);
   await machines.on(1).run(`topic create orders --bootstrap-server ${machines.broker(1)}`);
-  await interrupt(alone);
+  await interrupt(singleNode);
   await cluster.start([1]);
   const stray = machines.nodes.get(1)!;
 

@@ -19,7 +19,7 @@ export interface ClusterOptions extends StartOptions {
 }
 
 /** The port, data directory and arguments of a node, which are reused on every restart. */
-interface Place {
+interface NodeSpec {
   readonly port: number;
   readonly directory: string;
   readonly words: readonly string[];
@@ -31,31 +31,31 @@ const replicated: Settings = { "default.replication.factor": "3", "min.insync.re
 export class RestartableCluster implements AsyncDisposable {
   readonly bootstrap: string;
   readonly controller: RunningProcess;
-  readonly #places: readonly Place[];
+  readonly #nodeSpecs: readonly NodeSpec[];
   readonly #running = new Map<number, RunningBroker>();
 
-  private constructor(controller: RunningProcess, places: readonly Place[]) {
+  private constructor(controller: RunningProcess, nodeSpecs: readonly NodeSpec[]) {
     this.controller = controller;
-    this.#places = places;
-    this.bootstrap = places.map(({ port }) => `127.0.0.1:${port}`).join();
+    this.#nodeSpecs = nodeSpecs;
+    this.bootstrap = nodeSpecs.map(({ port }) => `127.0.0.1:${port}`).join();
   }
 
   /** Starts the cluster. `options.port` is the client port of broker 1. */
   static async start(options: ClusterOptions = {}): Promise<RestartableCluster> {
     const { directory = newDirectory("cluster"), links } = options;
-    const place = async (
+    const createSpec = async (
       nodeId: number,
       name: string,
-      own: Settings,
+      overrides: Settings,
       port = 0,
-    ): Promise<Place & { reached: string }> => {
+    ): Promise<NodeSpec & { reached: string }> => {
       const inner = await freePort();
       const reached = `127.0.0.1:${(await links?.proxy(nodeId, inner)) ?? inner}`;
       const forClients = port === 0 ? "" : `PLAINTEXT://127.0.0.1:${port},`;
       const settings = {
         ...replicated,
         ...options.settings,
-        ...own,
+        ...overrides,
         "node.id": String(nodeId),
         "log.dirs": path.join(directory, `node-${nodeId}`),
         listeners: `${forClients}${name}://127.0.0.1:${inner}`,
@@ -63,23 +63,25 @@ export class RestartableCluster implements AsyncDisposable {
         "listener.security.protocol.map":
           "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT",
       };
-      const words = ["start", ...setFlags(settings)];
-      return { port, reached, directory: settings["log.dirs"], words };
+      const args = ["start", ...setFlags(settings)];
+      return { port, reached, directory: settings["log.dirs"], words: args };
     };
-    const controller = await place(CONTROLLER, "CONTROLLER", { "process.roles": "controller" });
-    const ofBrokers = {
+    const controller = await createSpec(CONTROLLER, "CONTROLLER", {
+      "process.roles": "controller",
+    });
+    const brokerSettings = {
       "process.roles": "broker",
       "controller.quorum.bootstrap.servers": controller.reached,
       "inter.broker.listener.name": "BROKERS",
     };
-    const places = [];
+    const nodeSpecs = [];
     for (const nodeId of BROKERS) {
       const port = (nodeId === 1 ? options.port : undefined) ?? (await freePort());
-      places.push(await place(nodeId, "BROKERS", ofBrokers, port));
+      nodeSpecs.push(await createSpec(nodeId, "BROKERS", brokerSettings, port));
     }
     const cluster = new RestartableCluster(
       new RunningProcess(naruCommand, controller.words),
-      places,
+      nodeSpecs,
     );
     await Promise.all(BROKERS.map((nodeId) => cluster.startBroker(nodeId)));
     return cluster;
@@ -94,14 +96,14 @@ export class RestartableCluster implements AsyncDisposable {
   async startBroker(nodeId: number): Promise<void> {
     this.#running.set(
       nodeId,
-      await startBrokerProcess({ command: naruCommand, ...this.#places[nodeId - 1]! }),
+      await startBrokerProcess({ command: naruCommand, ...this.#nodeSpecs[nodeId - 1]! }),
     );
   }
 
   /** Stops or kills the brokers, then the controller. */
-  async end(how: "stop" | "kill"): Promise<void> {
-    await Promise.all([...this.#running.values()].map((broker) => broker[how]()));
-    this.controller.signal(how === "stop" ? "SIGTERM" : "SIGKILL");
+  async end(method: "stop" | "kill"): Promise<void> {
+    await Promise.all([...this.#running.values()].map((broker) => broker[method]()));
+    this.controller.signal(method === "stop" ? "SIGTERM" : "SIGKILL");
     await this.controller.exited;
   }
 

@@ -36,22 +36,22 @@ export const sideBySide: Suite = {
   async run({ check, note, isLong }) {
     using tools = new KafkaTools();
     await using nodes = await MixedNodes.create({ controllers: 1, brokers: 4, settings });
-    const theirs: RunTool = (tool, words) => tools.run(tool, words);
-    const ours: RunTool = (tool, words) =>
+    const runKafkaTool: RunTool = (tool, args) => tools.run(tool, args);
+    const runNaruTool: RunTool = (tool, args) =>
       tool === "kafka-reassign-partitions"
-        ? run(naruCommand, [tool, ...words])
-        : theirs(tool, words);
+        ? run(naruCommand, [tool, ...args])
+        : runKafkaTool(tool, args);
     // Kafka's tools may pick any broker, so only one implementation runs at a time, on the same
     // data directories.
     await Promise.all([1, 3].map((id) => nodes.start(id, "naru")));
-    const throughOurs = await operatorSession(nodes, theirs);
+    const throughNaru = await operatorSession(nodes, runKafkaTool);
     await check("Naru's kafka-reassign-partitions prints the same as Kafka's", async () => {
-      assert.deepEqual(await operatorSession(nodes, ours), throughOurs);
+      assert.deepEqual(await operatorSession(nodes, runNaruTool), throughNaru);
     });
     await Promise.all([1, 3].map((id) => nodes.end(id, "SIGTERM")));
     await Promise.all([1, 3].map((id) => nodes.start(id, "java")));
     await check("Kafka's tools print the same through Naru brokers and Java brokers", async () => {
-      assert.deepEqual(throughOurs, await operatorSession(nodes, theirs));
+      assert.deepEqual(throughNaru, await operatorSession(nodes, runKafkaTool));
     });
     await Promise.all([2, 4].map((id) => nodes.start(id, "naru")));
     await mixedReplication(check, nodes, tools);

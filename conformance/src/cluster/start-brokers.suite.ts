@@ -20,7 +20,7 @@ export const startBrokers: Suite = {
     const port = await freePortsInARow(5);
     const file = path.join(directory, "server.properties");
     fs.writeFileSync(file, "num.partitions=3\n");
-    const words = ["start", "--brokers", "3", ...placeOf(port, directory), "--config", file];
+    const args = ["start", "--brokers", "3", ...locationArgs(port, directory), "--config", file];
     const tool = (name: string, line: string, input = ""): Promise<string> =>
       output(
         path.join(repository, "bin", name),
@@ -34,7 +34,7 @@ export const startBrokers: Suite = {
         async () =>
           expected.exec(await tool("kafka-topics.sh", `--describe ${flags}`)) ?? undefined,
       );
-    const cluster = new RunningProcess(naruCommand, words);
+    const cluster = new RunningProcess(naruCommand, args);
     const pids = await pidsOf(cluster);
     await check(
       "a killed broker leaves partitions under-replicated, and writes continue",
@@ -52,73 +52,73 @@ export const startBrokers: Suite = {
       "the printed command restarts the killed broker, and a preferred election makes it leader",
       async () => {
         const [, line] = await untilOutput(cluster, /To start it again:\n\s+\S+ (.*)\n/);
-        const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
-        await untilOutput(again, /listens on/);
+        const restarted = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
+        await untilOutput(restarted, /listens on/);
         await untilDescribed("--under-replicated-partitions", /^$/);
         await tool("kafka-leader-election.sh", "--election-type preferred --all-topic-partitions");
         await untilDescribed("--topic greetings", /Leader: 3\tReplicas: 3/);
-        await stop(again);
+        await stop(restarted);
       },
     );
     await check("a second cluster on the same directory exits with an error", () =>
-      assertRefused(words),
+      assertRefused(args),
     );
     await check("Ctrl-C stops all nodes", async () => {
       await stop(cluster);
       for (const pid of pids) assert.throws(() => process.kill(pid, 0), { code: "ESRCH" });
     });
     await check("two brokers serve when the third cannot start, and the printed repair works", () =>
-      repairThird(words, directory, () => untilDescribed("--under-replicated-partitions", /^$/)),
+      repairThird(args, directory, () => untilDescribed("--under-replicated-partitions", /^$/)),
     );
     await check(
       "a lost controller is restored from the brokers' metadata, and no record is lost",
       async () => {
         fs.rmSync(`${directory}/controller`, { recursive: true });
         await restoreController(port + 1, directory);
-        const again = new RunningProcess(naruCommand, words);
-        await pidsOf(again);
+        const restarted = new RunningProcess(naruCommand, args);
+        await pidsOf(restarted);
         assert.equal(
           await tool("naru", "consume greetings --from-beginning --max-messages 1"),
           "hello\n",
         );
-        await stop(again);
+        await stop(restarted);
       },
     );
   },
 };
 
-async function assertRefused(words: readonly string[]): Promise<void> {
-  assert.equal((await new RunningProcess(naruCommand, words).exited).code, 1);
+async function assertRefused(args: readonly string[]): Promise<void> {
+  assert.equal((await new RunningProcess(naruCommand, args).exited).code, 1);
 }
 
 async function repairThird(
-  words: readonly string[],
+  args: readonly string[],
   directory: string,
   untilInSync: () => Promise<unknown>,
 ): Promise<void> {
   fs.writeFileSync(`${directory}/broker-3/meta.properties`, "damaged");
-  const rest = new RunningProcess(naruCommand, words);
+  const rest = new RunningProcess(naruCommand, args);
   assert.equal((await pidsOf(rest)).length, 3);
   const [, line] = await untilOutput(
     rest,
     /broker-3 did not start.*\nTo start it again:\n\s+\S+ (.*)\n/,
   );
   fs.renameSync(`${directory}/broker-3`, `${directory}/damaged`);
-  const again = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
-  await untilOutput(again, /listens on/);
+  const restarted = new RunningProcess("sh", ["-c", `exec "$0" ${line}`, naruCommand]);
+  await untilOutput(restarted, /listens on/);
   await untilInSync();
-  await stop(again);
+  await stop(restarted);
   await stop(rest);
 }
 
-function placeOf(port: number, directory: string): string[] {
+function locationArgs(port: number, directory: string): string[] {
   return ["--port", String(port), "--data-dir", directory];
 }
 
 async function restoreController(port: number, directory: string): Promise<void> {
   const from = [1, 2, 3].flatMap((id) => ["--restore-from", `${directory}/broker-${id}`]);
-  const words = ["start", "--role", "controller", ...placeOf(port, `${directory}/controller`)];
-  const restored = new RunningProcess(naruCommand, [...words, ...from]);
+  const args = ["start", "--role", "controller", ...locationArgs(port, `${directory}/controller`)];
+  const restored = new RunningProcess(naruCommand, [...args, ...from]);
   await untilOutput(restored, /listens on/);
   await stop(restored);
 }

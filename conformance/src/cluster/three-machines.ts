@@ -61,8 +61,8 @@ export class ThreeMachines implements AsyncDisposable {
    */
   command(id: number, flags = "--secure"): string {
     const voters = NODE_IDS.map((each) => this.controller(each)).join();
-    const place = `--host ${this.host(id)} --port ${this.port - 1} --data-dir ./naru-data`;
-    return `start ${flags} --voters ${voters} ${place}`;
+    const locationFlags = `--host ${this.host(id)} --port ${this.port - 1} --data-dir ./naru-data`;
+    return `start ${flags} --voters ${voters} ${locationFlags}`;
   }
 
   async start(id: number, line = this.command(id)): Promise<void> {

@@ -30,12 +30,12 @@ export const clientGroups: Suite = {
   checkLimitMs: 150_000,
   async run({ target, check }) {
     await using broker = await target.start({ settings: quickGroups });
-    for (const [name, ours, other] of clientPairs) {
+    for (const [name, naruClient, other] of clientPairs) {
       await check(
-        `${ours.name} and ${other.name} share a group without losing a record`,
+        `${naruClient.name} and ${other.name} share a group without losing a record`,
         async () => {
-          await needClients([ours, other]);
-          await runMixedGroup(broker, { name, ours, other });
+          await needClients([naruClient, other]);
+          await runMixedGroup(broker, { name, ours: naruClient, other });
         },
       );
     }

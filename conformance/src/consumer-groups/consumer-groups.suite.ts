@@ -195,9 +195,9 @@ async function checkPlatformatic({ check, broker }: Setting): Promise<void> {
 
 async function checkKcat({ check, broker }: Setting): Promise<void> {
   const read = async (group: string): Promise<string[]> => {
-    const words = ["-b", broker.bootstrap, "-G", group, "-e", "-q", "-f", "%p-%o\\n"];
+    const args = ["-b", broker.bootstrap, "-G", group, "-e", "-q", "-f", "%p-%o\\n"];
     const from = ["-X", "auto.offset.reset=earliest", TOPIC];
-    const text = await output("kcat", [...words, ...from], { limitMs: 45_000 });
+    const text = await output("kcat", [...args, ...from], { limitMs: 45_000 });
     return text
       .trimEnd()
       .split("\n")
@@ -212,15 +212,15 @@ async function checkKcat({ check, broker }: Setting): Promise<void> {
 async function checkJava({ check, broker }: Setting): Promise<void> {
   using tools = new KafkaTools();
   const server = ["--bootstrap-server", broker.bootstrap];
-  const groups = (...words: string[]): Promise<string> =>
-    tools.output("kafka-consumer-groups", [...server, ...words]);
+  const groups = (...args: string[]): Promise<string> =>
+    tools.output("kafka-consumer-groups", [...server, ...args]);
   await check("kafka-console-consumer reads all records in a classic group", async () => {
-    const words = ["--topic", TOPIC, "--group", "java", "--from-beginning"];
+    const args = ["--topic", TOPIC, "--group", "java", "--from-beginning"];
     const classic = ["--command-property", "group.protocol=classic"];
     const count = ["--max-messages", String(2 * RECORDS), "--timeout-ms", "30000"];
     const text = await tools.output("kafka-console-consumer", [
       ...server,
-      ...words,
+      ...args,
       ...classic,
       ...count,
     ]);
@@ -248,8 +248,8 @@ async function checkJava({ check, broker }: Setting): Promise<void> {
     assert.match(state, /^java +\S+ +\(\d\) +- +Empty +0$/m);
   });
   await check("kafka-consumer-groups reports that a group does not exist", async () => {
-    const told = await groups("--describe", "--group", "nobody");
-    assert.match(told, /GroupIdNotFoundException: Group nobody not found\./);
+    const stdout = await groups("--describe", "--group", "nobody");
+    assert.match(stdout, /GroupIdNotFoundException: Group nobody not found\./);
   });
   await check(
     "kafka-consumer-groups resets offsets, deletes them, and deletes the group",

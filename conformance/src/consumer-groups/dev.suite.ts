@@ -82,9 +82,9 @@ function spawn(stack: AsyncDisposableStack, [command, ...args]: readonly string[
 
 async function startDev(
   stack: AsyncDisposableStack,
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<RunningProcess> {
-  const child = spawn(stack, words);
+  const child = spawn(stack, args);
   for (let index = 0; !(await child.line(index)).includes("Try in another"); index += 1);
   return child;
 }
@@ -117,8 +117,8 @@ async function acrossRestart(): Promise<void> {
   await using stack = new AsyncDisposableStack();
   const port = await freePort();
   const [bootstrap, topic] = [`127.0.0.1:${port}`, "orders"];
-  const words = [naruCommand, "dev", ...FREE_PORTS.with(0, `--port=${port}`), `--topic=${topic}`];
-  const first = await startDev(stack, words);
+  const args = [naruCommand, "dev", ...FREE_PORTS.with(0, `--port=${port}`), `--topic=${topic}`];
+  const first = await startDev(stack, args);
 
   const member = { bootstrap, topic, protocol, assignor, group: topic, name: "app", members: 1 };
   const consumer = spawn(stack, program({ ...member, sessionMs: SESSION_MS, heartbeatMs: 500 }));
@@ -136,7 +136,7 @@ async function acrossRestart(): Promise<void> {
 
   first.signal("SIGINT");
   await first.exited;
-  await startDev(stack, words);
+  await startDev(stack, args);
 
   await using restarted = new Kafka({ bootstrapServers: bootstrap });
   const started = restarted.producer();

@@ -47,18 +47,18 @@ export const groupConfigs: Suite = {
   async run({ target, check }) {
     await using broker = await target.start();
     using tools = new KafkaTools();
-    const configs = async (...words: string[]): Promise<string> => {
+    const configs = async (...args: string[]): Promise<string> => {
       const { stdout, stderr } = await tools.run("kafka-configs", [
         "--bootstrap-server",
         broker.bootstrap,
         "--entity-type",
         "groups",
-        ...words,
+        ...args,
       ]);
       return `${stdout}${stderr}`;
     };
-    const alter = (...words: string[]): Promise<string> =>
-      configs("--alter", "--entity-name", "g", ...words);
+    const alter = (...args: string[]): Promise<string> =>
+      configs("--alter", "--entity-name", "g", ...args);
 
     await check("--describe shows a group config with the broker default as synonym", async () => {
       const done = await alter("--add-config", `${session}=50000,${heartbeat}=6000`);
@@ -93,8 +93,8 @@ export const groupConfigs: Suite = {
     });
     for (const [change, sentence] of refusals) {
       await check(`${change} is rejected with Kafka's message`, async () => {
-        const said = await alter("--add-config", change);
-        assert.ok(said.includes(`InvalidConfigurationException: ${sentence}\n`), said);
+        const stdout = await alter("--add-config", change);
+        assert.ok(stdout.includes(`InvalidConfigurationException: ${sentence}\n`), stdout);
       });
     }
   },
@@ -107,7 +107,7 @@ async function heartbeatIntervalMs(connection: WireConnection, groupId: string):
       keyType: 0,
       coordinatorKeys: [groupId],
     });
-    const heard = await connection.response(groupCalls.heartbeat, 1, {
+    const heartbeatResponse = await connection.response(groupCalls.heartbeat, 1, {
       groupId,
       memberId: "member",
       memberEpoch: 0,
@@ -115,12 +115,12 @@ async function heartbeatIntervalMs(connection: WireConnection, groupId: string):
       subscribedTopicNames: ["orders"],
       topicPartitions: [],
     });
-    return heard.errorCode === 0 ? heard : undefined;
+    return heartbeatResponse.errorCode === 0 ? heartbeatResponse : undefined;
   });
   return response.heartbeatIntervalMs;
 }
 
-async function describesAll(configs: (...words: string[]) => Promise<string>): Promise<void> {
+async function describesAll(configs: (...args: string[]) => Promise<string>): Promise<void> {
   const described = await configs("--describe", "--entity-name", "other", "--all");
   const lines = described.trimEnd().split("\n");
   assert.equal(lines[0], "All configs for group other are:");

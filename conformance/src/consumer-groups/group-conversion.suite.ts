@@ -39,11 +39,11 @@ async function transcriptOf(broker: RunningBroker, script: MixedScript): Promise
 
 /** Moves a mixed-protocol group's data directory between Naru and Kafka, in both directions. */
 async function swap(target: Target): Promise<void> {
-  const [fromKafka, fromOurs] = await Promise.all([
+  const [fromKafka, fromNaru] = await Promise.all([
     transcriptAcrossBrokers(kafkaTarget, target),
     transcriptAcrossBrokers(target, kafkaTarget),
   ]);
-  assert.equal(differences(fromKafka, fromOurs), "");
+  assert.equal(differences(fromKafka, fromNaru), "");
 }
 
 async function transcriptAcrossBrokers(first: Target, second: Target): Promise<string[]> {

@@ -34,10 +34,10 @@ async function runMembershipChanges(
   const options = { name, partitions: PARTITIONS, assignor: client.assignor };
   await using trial = await GroupUnderLoad.open(broker, options);
   trial.join(client, "a", 1);
-  const alone = await trial.stable("one member");
+  const one = await trial.stable("one member");
   const second = trial.join(client, "b", 1);
   const two = await trial.stable("two members");
-  checkStickiness(client, alone, two);
+  checkStickiness(client, one, two);
   const three = trial.join(client, "c", 3);
   const five = await trial.stable("five members");
   checkStickiness(client, two, five);

@@ -63,14 +63,14 @@ async function commitAll(broker: RunningBroker): Promise<void> {
   await createTopic(connection, TOPIC, { partitions: PARTITIONS });
   await Promise.all(
     GROUPS.map(async (groupId) => {
-      using own = await WireConnection.open(broker);
+      using loadConnection = await WireConnection.open(broker);
       await until(`a commit of ${groupId}`, READY_LIMIT_MS, async () => {
         // The first request for a coordinator creates the offsets topic.
-        await own.response(calls.findCoordinator, FIND_VERSION, { key: groupId });
-        return commit(own, groupId, 1);
+        await loadConnection.response(calls.findCoordinator, FIND_VERSION, { key: groupId });
+        return commit(loadConnection, groupId, 1);
       });
       for (let round = 2; round <= ROUNDS; round += 1) {
-        assert.ok(await commit(own, groupId, round), `${groupId} in round ${round}`);
+        assert.ok(await commit(loadConnection, groupId, round), `${groupId} in round ${round}`);
       }
     }),
   );
@@ -100,14 +100,14 @@ async function checkLoads(
   const directory = path.join(data, "__consumer_offsets-0");
   await check("a restart loads the latest offsets", async () => {
     await using broker = await start(false);
-    const { records, ms } = await loaded(broker);
+    const { records, ms } = await untilLoaded(broker);
     note(`${records} records of ${megabytes(directory)} MB were loaded in ${ms} ms.`);
     assert.ok(records >= KEYS * ROUNDS);
     await broker.stop();
   });
   await check("after compaction, closed segments hold one record per key", async () => {
     await using broker = await start(true);
-    await loaded(broker);
+    await untilLoaded(broker);
     await until("the cleaner", CLEANING_LIMIT_MS, () => {
       const file = path.join(data, "cleaner-offset-checkpoint");
       const text = fs.existsSync(file) ? fs.readFileSync(file, "utf8") : "";
@@ -124,7 +124,7 @@ async function checkLoads(
   });
   await check("the compacted log loads in bounded time, with the same offsets", async () => {
     await using broker = await start(true);
-    const { records, ms } = await loaded(broker);
+    const { records, ms } = await untilLoaded(broker);
     note(`${records} records of ${megabytes(directory)} MB were loaded in ${ms} ms.`);
     const active = keysIn(path.join(directory, segmentsIn(directory).at(-1)!)).length;
     assert.ok(records <= KEYS + active, `${records} records, expected ${KEYS} and ${active}`);
@@ -133,7 +133,7 @@ async function checkLoads(
 }
 
 /** Waits until every group has its final offsets, and returns the load statistics from the log. */
-async function loaded(broker: RunningBroker): Promise<{ records: number; ms: number }> {
+async function untilLoaded(broker: RunningBroker): Promise<{ records: number; ms: number }> {
   using connection = await WireConnection.open(broker);
   const partitionIndexes = Array.from({ length: PARTITIONS }, (_, index) => index);
   for (const groupId of GROUPS) {
@@ -148,9 +148,9 @@ async function loaded(broker: RunningBroker): Promise<{ records: number; ms: num
       partitionIndexes.map(() => ROUNDS),
     );
   }
-  const said = /__consumer_offsets-0: loaded (\d+) records in (\d+) ms/.exec(broker.output());
-  assert.ok(said !== null, "the broker says how long it loaded");
-  return { records: Number(said[1]), ms: Number(said[2]) };
+  const match = /__consumer_offsets-0: loaded (\d+) records in (\d+) ms/.exec(broker.output());
+  assert.ok(match !== null, "the broker says how long it loaded");
+  return { records: Number(match[1]), ms: Number(match[2]) };
 }
 
 function segmentsIn(directory: string): string[] {

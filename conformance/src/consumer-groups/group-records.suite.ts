@@ -70,12 +70,12 @@ function summary(record: GroupRecord): string {
   const start = `${type} v${version}`;
   if (record.type === "GroupMetadata" && record.value !== null) {
     const { protocolType, generation, protocol, leader, members } = record.value;
-    const leads = leader === null ? null : leader === members[0]?.memberId ? "leads" : leader;
+    const isLeader = leader === null ? null : leader === members[0]?.memberId ? "leads" : leader;
     const listed = members.map(({ subscription, clientHost }) => {
       const names = Buffer.from(subscription).toString("latin1");
       return `${names.includes(TOPIC) ? TOPIC : "?"}: ${clientHost}`;
     });
-    return `${start} '${protocolType}' generation ${generation} ${protocol} ${leads} [${listed.join()}]`;
+    return `${start} '${protocolType}' generation ${generation} ${protocol} ${isLeader} [${listed.join()}]`;
   }
   if (record.type === "OffsetCommit" && record.value !== null) {
     const { topic, partition } = record.key;

@@ -51,27 +51,27 @@ async function checkAssignors(check: Check, seed: number): Promise<void> {
  */
 async function compareAssignments(name: string, seed: number): Promise<void> {
   const assignor = servedAssignors.get(name)!;
-  const dice = new SeededRandom(seed);
-  const groups = Array.from({ length: GROUP_COUNT }, () => new RandomGroup(dice));
+  const random = new SeededRandom(seed);
+  const groups = Array.from({ length: GROUP_COUNT }, () => new RandomGroup(random));
   const orders = await askKafka(groups.map(({ topicIds }) => ({ kind: "order", ids: topicIds })));
-  const questions: object[] = [];
-  const ours: object[] = [];
+  const requests: object[] = [];
+  const actual: object[] = [];
   for (const [index, group] of groups.entries()) {
     const order = orders[index] as string[];
     for (let turn = 0; turn < TURN_COUNT; turn += 1) {
       const assignment = assignor.assign(group.group(order));
-      questions.push(question(name, group.group()));
-      ours.push(plain(assignment));
+      requests.push(toRequest(name, group.group()));
+      actual.push(normalize(assignment));
       group.advance(assignment);
     }
   }
-  const theirs = await askKafka(questions);
-  for (const [index, response] of theirs.entries()) {
-    assert.deepEqual(ours[index], response, JSON.stringify(questions[index]));
+  const expected = await askKafka(requests);
+  for (const [index, response] of expected.entries()) {
+    assert.deepEqual(actual[index], response, JSON.stringify(requests[index]));
   }
 }
 
-function question(assignor: string, { members, topics, isHomogeneous }: GroupToAssign): object {
+function toRequest(assignor: string, { members, topics, isHomogeneous }: GroupToAssign): object {
   return {
     kind: "assign",
     assignor,
@@ -87,7 +87,7 @@ function question(assignor: string, { members, topics, isHomogeneous }: GroupToA
 }
 
 /** Normalizes an assignment by sorting partitions and omitting members that have none. */
-function plain(assignment: ReadonlyMap<string, PartitionsByTopic>): object {
+function normalize(assignment: ReadonlyMap<string, PartitionsByTopic>): object {
   const entries = Array.from(assignment, ([memberId, target]) => {
     const sorted = Object.entries(lists(target)).filter(([, partitions]) => partitions.length > 0);
     return [
@@ -103,17 +103,17 @@ function lists(target: PartitionsByTopic): Record<string, number[]> {
 }
 
 async function compareHashes(seed: number): Promise<void> {
-  const dice = new SeededRandom(seed);
+  const random = new SeededRandom(seed);
   const cases = Array.from({ length: HASH_COUNT }, () =>
-    Array.from({ length: dice.below(dice.chance(0.1) ? 200 : 6) }, (_, index) => ({
-      id: Buffer.from(Array.from({ length: 16 }, () => dice.below(256))).toString("base64url"),
-      name: `${dice.pick(["a", "Z-", "_orders."])}${"x".repeat(dice.below(30))}${index}`,
-      racks: Array.from({ length: dice.below(dice.chance(0.2) ? 90 : 9) }, () =>
-        dice.some(["r3", "r1", "R2", "eu-west-1a", "\u00fc", "r1"], dice.below(4)),
+    Array.from({ length: random.below(random.chance(0.1) ? 200 : 6) }, (_, index) => ({
+      id: Buffer.from(Array.from({ length: 16 }, () => random.below(256))).toString("base64url"),
+      name: `${random.pick(["a", "Z-", "_orders."])}${"x".repeat(random.below(30))}${index}`,
+      racks: Array.from({ length: random.below(random.chance(0.2) ? 90 : 9) }, () =>
+        random.some(["r3", "r1", "R2", "eu-west-1a", "\u00fc", "r1"], random.below(4)),
       ),
     })),
   );
-  const theirs = await askKafka(cases.map((topics) => ({ kind: "hash", topics })));
+  const expected = await askKafka(cases.map((topics) => ({ kind: "hash", topics })));
   for (const [index, topics] of cases.entries()) {
     const hash = metadataHash(
       topics.map(({ id, name, racks }) => ({
@@ -123,19 +123,19 @@ async function compareHashes(seed: number): Promise<void> {
         racksOf: (partition) => racks[partition]!,
       })),
     );
-    assert.equal(String(hash), theirs[index], JSON.stringify(topics));
+    assert.equal(String(hash), expected[index], JSON.stringify(topics));
   }
 }
 
 async function comparePatterns(): Promise<void> {
-  const theirs = await askKafka(
+  const expected = await askKafka(
     patterns.map((pattern) => ({ kind: "matches", pattern, names: namesToMatch })),
   );
   const differences = patterns.flatMap((pattern, index) => {
     const compiled = compilePattern(pattern);
-    const ours =
+    const actual =
       "problem" in compiled ? compiled : namesToMatch.filter((name) => compiled.matches(name));
-    const [a, b] = [JSON.stringify(ours), JSON.stringify(theirs[index])];
+    const [a, b] = [JSON.stringify(actual), JSON.stringify(expected[index])];
     return a === b ? [] : [`${pattern}: ours ${a}, Kafka's ${b}`];
   });
   assert.deepEqual(differences, []);

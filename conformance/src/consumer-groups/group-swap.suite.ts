@@ -26,12 +26,12 @@ export const groupSwap: Suite = {
   checkLimitMs: 90_000,
   async run({ check, directory }) {
     const data = `${directory}/data`;
-    const lives: readonly (readonly [string, Start])[] = [
+    const starts: readonly (readonly [string, Start])[] = [
       ["Naru", startNaru],
       ["Apache Kafka on its folder", startKafka],
       ["Naru on what that leaves", startNaru],
     ];
-    for (const [index, [name, start]] of lives.entries()) {
+    for (const [index, [name, start]] of starts.entries()) {
       await check(`${name}: reads the new records once, and commits`, async () => {
         await using broker = await start({ directory: data, settings });
         using connection = await WireConnection.open(broker);

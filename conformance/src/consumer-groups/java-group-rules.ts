@@ -8,10 +8,10 @@ const LIMIT_MS = 120_000;
  * Sends each query as a JSON line to a Java program, and returns the results of Kafka's classes.
  */
 export async function askKafka(
-  questions: readonly object[],
+  requests: readonly object[],
   program: string = groupRulesFile,
 ): Promise<unknown[]> {
-  const input = questions.map((question) => `${JSON.stringify(question)}\n`).join("");
+  const input = requests.map((request) => `${JSON.stringify(request)}\n`).join("");
   const responses = await output("java", javaArgs([program], { logLevel: "ERROR" }), {
     input,
     limitMs: LIMIT_MS,

@@ -10,18 +10,18 @@ const CHANGES = ["join", "leave", "subscribe", "grow", "nothing"] as const;
 /** A random consumer group whose members, subscriptions and topics change between assignments. */
 export class RandomGroup {
   readonly isHomogeneous: boolean;
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #topics = new Map<string, number>();
   readonly #members = new Map<string, MemberToAssign>();
   #joined = 0;
 
-  constructor(dice: SeededRandom) {
-    this.#dice = dice;
-    this.isHomogeneous = dice.chance(0.5);
-    for (let count = dice.between(1, 5); count > 0; count -= 1) {
-      this.#topics.set(this.uuid(), dice.between(1, dice.chance(0.2) ? 60 : 9));
+  constructor(random: SeededRandom) {
+    this.#random = random;
+    this.isHomogeneous = random.chance(0.5);
+    for (let count = random.between(1, 5); count > 0; count -= 1) {
+      this.#topics.set(this.uuid(), random.between(1, random.chance(0.2) ? 60 : 9));
     }
-    for (let count = dice.between(1, 8); count > 0; count -= 1) this.#join();
+    for (let count = random.between(1, 8); count > 0; count -= 1) this.#join();
   }
 
   get topicIds(): string[] {
@@ -47,17 +47,17 @@ export class RandomGroup {
     for (const [memberId, member] of this.#members) {
       this.#members.set(memberId, { ...member, target: assignment.get(memberId) ?? new Map() });
     }
-    for (let count = this.#dice.between(1, 3); count > 0; count -= 1) this.#change();
+    for (let count = this.#random.between(1, 3); count > 0; count -= 1) this.#change();
   }
 
   uuid(): string {
-    const bytes = Buffer.from(Array.from({ length: 16 }, () => this.#dice.below(256)));
+    const bytes = Buffer.from(Array.from({ length: 16 }, () => this.#random.below(256)));
     return bytes.toString("base64url");
   }
 
   #change(): void {
-    const [firstId] = this.#dice.some([...this.#members.keys()], 1);
-    switch (this.#dice.pick(CHANGES)) {
+    const [firstId] = this.#random.some([...this.#members.keys()], 1);
+    switch (this.#random.pick(CHANGES)) {
       case "join":
         return this.#join();
       case "leave":
@@ -66,8 +66,8 @@ export class RandomGroup {
       case "subscribe":
         return this.#subscribe(firstId!);
       case "grow": {
-        const id = this.#dice.pick(this.topicIds);
-        this.#topics.set(id, this.#topics.get(id)! + this.#dice.between(1, 4));
+        const id = this.#random.pick(this.topicIds);
+        this.#topics.set(id, this.#topics.get(id)! + this.#random.between(1, 4));
         return;
       }
       case "nothing":
@@ -76,7 +76,7 @@ export class RandomGroup {
 
   #join(): void {
     this.#joined += 1;
-    const isStatic = this.#dice.chance(0.3);
+    const isStatic = this.#random.chance(0.3);
     this.#members.set(this.uuid(), {
       instanceId: isStatic ? `instance-${(this.#joined * 7) % 10}-${this.#joined}` : null,
       rackId: null,
@@ -86,7 +86,7 @@ export class RandomGroup {
   }
 
   #subscribe(memberId: string): void {
-    const topicIds = new Set(this.#dice.some(this.topicIds, this.#dice.between(1, 5)));
+    const topicIds = new Set(this.#random.some(this.topicIds, this.#random.between(1, 5)));
     for (const [each, member] of this.#members) {
       if (this.isHomogeneous || each === memberId) {
         this.#members.set(each, { ...member, topicIds });
@@ -95,9 +95,9 @@ export class RandomGroup {
   }
 
   #subscription(): Set<string> {
-    const [anyone] = this.#members.values();
-    if (this.isHomogeneous) return new Set(anyone?.topicIds ?? this.topicIds);
-    return new Set(this.#dice.some(this.topicIds, this.#dice.between(0, this.#topics.size)));
+    const [firstMember] = this.#members.values();
+    if (this.isHomogeneous) return new Set(firstMember?.topicIds ?? this.topicIds);
+    return new Set(this.#random.some(this.topicIds, this.#random.between(0, this.#topics.size)));
   }
 }
 

@@ -31,8 +31,8 @@ export const rollingUpgrade: Suite = {
     const group = GROUP;
     using members = new Members(broker, group);
     const sent: string[] = [];
-    const send = async (what: string): Promise<void> => {
-      sent.push(...(await sendAll(connection, what)));
+    const send = async (description: string): Promise<void> => {
+      sent.push(...(await sendAll(connection, description)));
       await until("all is read", WAIT_MS, () =>
         sent.every((value) => members.seen.has(value)) ? true : undefined,
       );
@@ -114,13 +114,13 @@ const others: Readonly<Record<string, StartOther>> = {
   },
 };
 
-async function checkOther(what: {
+async function checkOther(options: {
   readonly broker: RunningBroker;
   readonly connection: WireConnection;
   readonly group: string;
   readonly start: StartOther;
 }): Promise<void> {
-  const { broker, connection, group, start } = what;
+  const { broker, connection, group, start } = options;
   using members = new Members(broker, group);
   members.start("java", "consumer");
   await until("it has all", WAIT_MS, () => isShared(connection, { group, types: [1] }));
@@ -145,10 +145,10 @@ class Members implements Disposable {
   }
 
   start(name: string, protocol: "classic" | "consumer"): void {
-    const words =
+    const argLine =
       `--bootstrap-server ${this.#broker.bootstrap} --topic ${TOPIC} --group ${this.#group} ` +
       `--from-beginning --command-property group.protocol=${protocol}`;
-    const main = ["org.apache.kafka.tools.consumer.ConsoleConsumer", ...words.split(" ")];
+    const main = ["org.apache.kafka.tools.consumer.ConsoleConsumer", ...argLine.split(" ")];
     const process = new RunningProcess("java", javaArgs(main, { logLevel: "ERROR" }));
     this.#processes.set(name, process);
   }
@@ -170,10 +170,10 @@ class Members implements Disposable {
   }
 }
 
-async function sendAll(connection: WireConnection, what: string): Promise<string[]> {
+async function sendAll(connection: WireConnection, description: string): Promise<string[]> {
   const values: string[] = [];
   for (let partition = 0; partition < PARTITIONS; partition += 1) {
-    const value = `${what} ${partition}`;
+    const value = `${description} ${partition}`;
     await produce(connection, { topic: TOPIC, partition }, batchOf([textRecord("k", value)]));
     values.push(value);
   }

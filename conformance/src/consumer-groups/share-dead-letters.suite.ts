@@ -54,12 +54,12 @@ export const shareDeadLetters: Suite = {
     });
     await using naru = await startNaru({ settings });
     const upgrade = { name: "share.version", level: 2, type: "upgrade" } as const;
-    await play(naru, "", (queue) => queue.kafka.admin().updateFeatures([upgrade]));
+    await runScenario(naru, "", (queue) => queue.kafka.admin().updateFeatures([upgrade]));
 
     const compare = (title: string, name: string, scenario: ShareScenario): Promise<void[]> =>
       Promise.all([
-        check(`Naru: ${title}`, () => play(naru, name, scenario)),
-        check(`Kafka: ${title}`, () => play(kafka, name, scenario)),
+        check(`Naru: ${title}`, () => runScenario(naru, name, scenario)),
+        check(`Kafka: ${title}`, () => runScenario(kafka, name, scenario)),
       ]);
     // The first scenario runs alone, so that no lock is held while internal topics are created.
     const [first, ...rest] = Object.entries(deadLetterScenarios);
@@ -71,16 +71,16 @@ export const shareDeadLetters: Suite = {
     await using _joined = await startNaru({ settings: { ...settings, ...quorum, ...role } });
     await Promise.all([
       check("Naru writes to a partition that Kafka leads", () =>
-        play(kafka, "from-naru", (queue) => crossesBrokers(queue, [NARU_ID, KAFKA_ID])),
+        runScenario(kafka, "from-naru", (queue) => crossesBrokers(queue, [NARU_ID, KAFKA_ID])),
       ),
       check("Kafka writes to a partition that Naru leads", () =>
-        play(kafka, "from-kafka", (queue) => crossesBrokers(queue, [KAFKA_ID, NARU_ID])),
+        runScenario(kafka, "from-kafka", (queue) => crossesBrokers(queue, [KAFKA_ID, NARU_ID])),
       ),
     ]);
   },
 };
 
-async function play(broker: { bootstrap: string }, name: string, scenario: ShareScenario) {
+async function runScenario(broker: { bootstrap: string }, name: string, scenario: ShareScenario) {
   const kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
   await using queue = new ShareQueue(name, kafka);
   await scenario(queue);

@@ -14,7 +14,7 @@ import { checkConfigs } from "./parity/configs-tool.ts";
 const script = path.join(repository, "bin", "kafka-topics.sh");
 
 /** Named command lines that run in order with Naru's script and with Kafka's tool. */
-const questions: readonly (readonly [string, string])[] = [
+const cases: readonly (readonly [string, string])[] = [
   ["all topics", "--list"],
   ["a topic", "--describe --topic first"],
   ["all of them", "--describe"],
@@ -41,10 +41,10 @@ export const adminToolParity: Suite = {
     await using broker = await target.start();
     using tools = new KafkaTools();
     const server = ["--bootstrap-server", broker.bootstrap];
-    const ours = (words: string): ReturnType<typeof run> =>
-      run(script, [...server, ...words.split(" ")], { limitMs: 20_000 });
+    const runNaruTool = (argLine: string): ReturnType<typeof run> =>
+      run(script, [...server, ...argLine.split(" ")], { limitMs: 20_000 });
     await check("kafka-topics creates, describes and alters a topic", async () => {
-      const created = await ours(
+      const created = await runNaruTool(
         "--create --topic first --partitions 3 --config retention.ms=60000",
       );
       assert.deepEqual(
@@ -52,22 +52,22 @@ export const adminToolParity: Suite = {
         [0, "Created topic first.\n"],
         created.stderr,
       );
-      const described = await ours("--describe --topic first");
+      const described = await runNaruTool("--describe --topic first");
       assert.match(described.stdout, /PartitionCount: 3/);
-      const altered = await ours("--alter --topic first --partitions 5");
+      const altered = await runNaruTool("--alter --topic first --partitions 5");
       assert.equal(altered.code, 0, altered.stderr);
     });
-    for (const [name, words] of questions) {
-      await check(`${name}: ${words}`, async () => {
-        const theirs = await tools.run("kafka-topics", [...server, ...words.split(" ")]);
-        const mine = await ours(words);
+    for (const [name, argLine] of cases) {
+      await check(`${name}: ${argLine}`, async () => {
+        const expected = await tools.run("kafka-topics", [...server, ...argLine.split(" ")]);
+        const actual = await runNaruTool(argLine);
         assert.deepEqual(
-          { code: mine.code, stdout: mine.stdout },
-          { code: theirs.code, stdout: theirs.stdout },
+          { code: actual.code, stdout: actual.stdout },
+          { code: expected.code, stdout: expected.stdout },
         );
       });
     }
-    await ours("--create --topic second");
+    await runNaruTool("--create --topic second");
     await checkConfigs(server, { tools, check });
     await check("every error is printed with Kafka's exception class", checkExceptionClasses);
   },

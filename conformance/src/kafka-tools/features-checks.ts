@@ -111,9 +111,9 @@ export async function checkFeatures(
   { tools, check }: { readonly tools: KafkaTools; readonly check: Check },
 ): Promise<void> {
   const server = ["--bootstrap-server", broker.bootstrap];
-  for (const [words, [code, stdout]] of commands) {
-    await check(`kafka-features ${words}`, async () => {
-      const finished = await tools.run("kafka-features", [...server, ...words.split(" ")]);
+  for (const [argLine, [code, stdout]] of commands) {
+    await check(`kafka-features ${argLine}`, async () => {
+      const finished = await tools.run("kafka-features", [...server, ...argLine.split(" ")]);
       assert.deepEqual({ code: finished.code, stdout: finished.stdout }, { code, stdout });
     });
   }
@@ -122,9 +122,9 @@ export async function checkFeatures(
     await checkLevels(broker, tools, raised);
     await broker.stop();
     for (const start of [startKafka, startNaru]) {
-      await using again = await start({ directory: broker.directory });
-      await checkLevels(again, tools, raised);
-      await again.stop();
+      await using restarted = await start({ directory: broker.directory });
+      await checkLevels(restarted, tools, raised);
+      await restarted.stop();
     }
   });
 }
@@ -134,8 +134,8 @@ async function checkLevels(
   tools: KafkaTools,
   levels: Readonly<Record<string, string>>,
 ): Promise<void> {
-  const words = ["--bootstrap-server", broker.bootstrap, "describe"];
-  const described = await tools.output("kafka-features", words);
+  const args = ["--bootstrap-server", broker.bootstrap, "describe"];
+  const described = await tools.output("kafka-features", args);
   for (const [feature, level] of Object.entries(levels)) {
     const [line = ""] = described.split("\n").filter((each) => each.includes(`: ${feature}`));
     assert.match(line, new RegExp(`FinalizedVersionLevel: ${level.replaceAll(".", "\\.")}\\s`));

@@ -41,11 +41,11 @@ export const kafkaAdminTools: Suite = {
 
 async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise<void> {
   const topic = ["--entity-type", "topics", "--entity-name", "orders"];
-  const configs = (...words: string[]): Promise<string> =>
-    tools.output("kafka-configs", [...server, ...topic, ...words]);
+  const configs = (...args: string[]): Promise<string> =>
+    tools.output("kafka-configs", [...server, ...topic, ...args]);
   await check("kafka-configs alters and describes a topic", async () => {
-    const told = await configs("--alter", "--add-config", "retention.ms=1000000");
-    assert.equal(told, "Completed updating config for topic orders.\n");
+    const stdout = await configs("--alter", "--add-config", "retention.ms=1000000");
+    assert.equal(stdout, "Completed updating config for topic orders.\n");
     const described = await configs("--describe");
     assert.equal(
       described,
@@ -75,8 +75,8 @@ async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise
   await check("kafka-configs deletes a setting and reports an unknown one", async () => {
     await configs("--alter", "--delete-config", "retention.ms");
     assert.equal(await configs("--describe"), "Dynamic configs for topic orders are:\n");
-    const words = ["--alter", "--add-config", "nonsense.key=1"];
-    const refused = await tools.run("kafka-configs", [...server, ...topic, ...words]);
+    const args = ["--alter", "--add-config", "nonsense.key=1"];
+    const refused = await tools.run("kafka-configs", [...server, ...topic, ...args]);
     assert.equal(refused.code, 1);
     assert.match(
       refused.stderr,
@@ -108,8 +108,8 @@ async function checkTopicConfigs({ check, tools, server }: ToolContext): Promise
 }
 
 async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promise<void> {
-  const configs = (...words: string[]): Promise<string> =>
-    tools.output("kafka-configs", [...server, "--entity-type", "brokers", ...words]);
+  const configs = (...args: string[]): Promise<string> =>
+    tools.output("kafka-configs", [...server, "--entity-type", "brokers", ...args]);
   await check("kafka-configs alters and describes the cluster default", async () => {
     const add = ["--entity-default", "--alter", "--add-config", "log.retention.ms=86400000"];
     assert.equal(
@@ -133,9 +133,9 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
     assert.match(all, /\n  node\.id=1 sensitive=false/);
     assert.ok(all.split("\n").length > 200, `${all.split("\n").length} lines`);
     const topic = ["--entity-type", "topics", "--entity-name", "orders", "--describe", "--all"];
-    const ofTopic = await tools.output("kafka-configs", [...server, ...topic]);
+    const topicConfigs = await tools.output("kafka-configs", [...server, ...topic]);
     assert.match(
-      ofTopic,
+      topicConfigs,
       /  retention\.ms=86400000 .*DYNAMIC_DEFAULT_BROKER_CONFIG:log\.retention\.ms=86400000/,
     );
   });
@@ -152,7 +152,7 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
     assert.doesNotMatch(await configs(...broker, "--describe"), /message\.max\.bytes/);
   });
   await check("kafka-configs rejects a change of a read-only setting", async () => {
-    const words = [
+    const args = [
       "--entity-type",
       "brokers",
       "--entity-name",
@@ -161,7 +161,7 @@ async function checkBrokerConfigs({ check, tools, server }: ToolContext): Promis
       "--add-config",
       "log.dirs=/elsewhere",
     ];
-    const refused = await tools.run("kafka-configs", [...server, ...words]);
+    const refused = await tools.run("kafka-configs", [...server, ...args]);
     assert.equal(refused.code, 1);
     assert.match(refused.stderr, /Cannot update these configs dynamically: (Set\(|\[)log\.dirs/);
   });
@@ -179,7 +179,7 @@ async function checkCluster(
       "orders",
     ]);
     const [json] = text.split("\n").filter((line) => line.startsWith("{"));
-    const told = JSON.parse(json!) as {
+    const report = JSON.parse(json!) as {
       brokers: {
         broker: number;
         logDirs: {
@@ -189,7 +189,7 @@ async function checkCluster(
         }[];
       }[];
     };
-    const [dir] = told.brokers[0]!.logDirs;
+    const [dir] = report.brokers[0]!.logDirs;
     assert.equal(dir!.logDir, directory);
     const sizes = new Map(dir!.partitions.map(({ partition, size }) => [partition, size]));
     assert.deepEqual([...sizes.keys()].toSorted(), ["orders-0", "orders-1"]);
@@ -243,8 +243,8 @@ async function checkApiVersions({ check, tools, server }: ToolContext): Promise<
       assert.match(text, /\(id: 1 rack: null isFenced: false\) -> \(\n/);
       assert.match(text, /\tProduce\(0\): 0 to 13 \[usable: 13\]/);
       assert.match(text, /\tApiVersions\(18\): 0 to 5 \[usable: 4\]/);
-      const ours = await output(naruCommand, ["kafka-broker-api-versions", ...server]);
-      assert.equal(withoutNewerApis(ours), withoutNewerApis(text));
+      const actual = await output(naruCommand, ["kafka-broker-api-versions", ...server]);
+      assert.equal(withoutNewerApis(actual), withoutNewerApis(text));
     },
   );
 }

@@ -38,8 +38,8 @@ export const kafkaTools: Suite = {
 };
 
 async function checkTopics({ check, tools, server }: ToolContext): Promise<void> {
-  const topics = (...words: string[]): Promise<string> =>
-    tools.output("kafka-topics", [...server, ...words]);
+  const topics = (...args: string[]): Promise<string> =>
+    tools.output("kafka-topics", [...server, ...args]);
   await check("kafka-topics creates, lists and describes", async () => {
     const created = await topics(
       "--create",
@@ -90,13 +90,13 @@ async function checkTopics({ check, tools, server }: ToolContext): Promise<void>
 }
 
 async function checkRefusals({ check, tools, server }: ToolContext): Promise<void> {
-  const topics = (...words: string[]): Promise<string> =>
-    tools.output("kafka-topics", [...server, ...words]);
+  const topics = (...args: string[]): Promise<string> =>
+    tools.output("kafka-topics", [...server, ...args]);
   await check(
     "kafka-topics reports an existing topic, an invalid name and an invalid setting",
     async () => {
-      const create = async (...words: string[]): Promise<string> => {
-        const finished = await tools.run("kafka-topics", [...server, "--create", ...words]);
+      const create = async (...args: string[]): Promise<string> => {
+        const finished = await tools.run("kafka-topics", [...server, "--create", ...args]);
         assert.equal(finished.code, 1);
         return finished.stdout;
       };
@@ -113,8 +113,8 @@ async function checkRefusals({ check, tools, server }: ToolContext): Promise<voi
         await create("--topic", "wide", "--replication-factor", "2"),
         /Unable to replicate the partition 2 time\(s\)/,
       );
-      const again = await topics("--create", "--if-not-exists", "--topic", "orders");
-      assert.equal(again, "");
+      const repeated = await topics("--create", "--if-not-exists", "--topic", "orders");
+      assert.equal(repeated, "");
     },
   );
   await check("kafka-topics deletes a topic", async () => {
@@ -131,9 +131,9 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
   await createTopic(connection, "headed");
   await check("the console producer and consumer keep keys, headers and nulls", async () => {
     const properties = ["parse.key=true", "parse.headers=true", "null.marker=NULL"];
-    const words = properties.flatMap((property) => ["--reader-property", property]);
+    const args = properties.flatMap((property) => ["--reader-property", property]);
     const input = "who:me,why:test\tk1\tfirst\nwho:you\tk2\tNULL\nNULL\tNULL\tthird\n";
-    await tools.output("kafka-console-producer", [...server, "--topic", "headed", ...words], input);
+    await tools.output("kafka-console-producer", [...server, "--topic", "headed", ...args], input);
     const shown = [
       "print.key=true",
       "print.headers=true",
@@ -155,10 +155,10 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
         await createTopic(connection, topic, { partitions: 2 });
         const config = path.join(directory, "producer.properties");
         fs.writeFileSync(config, `compression.type=${codec}\nlinger.ms=5\n`);
-        const words = ["--topic", topic, "--max-messages", "500", "--command-config", config];
-        const told = await tools.runAlone("kafka-verifiable-producer", [...server, ...words]);
-        assert.equal(told.code, 0, told.stderr);
-        const acknowledged = told.stdout
+        const args = ["--topic", topic, "--max-messages", "500", "--command-config", config];
+        const stdout = await tools.runAlone("kafka-verifiable-producer", [...server, ...args]);
+        assert.equal(stdout.code, 0, stdout.stderr);
+        const acknowledged = stdout.stdout
           .split("\n")
           .filter((line) => line.includes('"producer_send_success"'))
           .map((line) => JSON.parse(line) as { partition: number; value: string; offset: number });
@@ -178,7 +178,7 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
   await check("kafka-console-consumer starts at an offset and at the end", async () => {
     const third = await consume(toolContext, ["headed", "0", "2", "1"], ["print.offset=true"]);
     assert.deepEqual(third, ["Offset:2\tthird"]);
-    const words = [
+    const args = [
       "--topic",
       "headed",
       "--partition",
@@ -188,7 +188,7 @@ async function checkRecords(toolContext: ToolContext, broker: RunningBroker): Pr
       "--timeout-ms",
       "1500",
     ];
-    const none = await tools.run("kafka-console-consumer", [...server, ...words]);
+    const none = await tools.run("kafka-console-consumer", [...server, ...args]);
     assert.equal(none.stdout, "");
     assert.match(none.stderr, /Processed a total of 0 messages/);
   });
@@ -204,9 +204,9 @@ async function consume(
 ): Promise<string[]> {
   const format = shown.flatMap((property) => ["--formatter-property", property]);
   const at = ["--topic", topic!, "--partition", partition!, "--offset", offset!];
-  const words = [...at, "--max-messages", count!, "--timeout-ms", "10000", ...format];
-  const told = await tools.output("kafka-console-consumer", [...server, ...words]);
-  return told.trimEnd().split("\n");
+  const args = [...at, "--max-messages", count!, "--timeout-ms", "10000", ...format];
+  const stdout = await tools.output("kafka-console-consumer", [...server, ...args]);
+  return stdout.trimEnd().split("\n");
 }
 
 async function checkProducers({ check, tools, server }: ToolContext): Promise<void> {
@@ -220,7 +220,7 @@ async function checkProducers({ check, tools, server }: ToolContext): Promise<vo
       "2",
     ]);
     const [, address] = server;
-    const words = [
+    const args = [
       "--topic",
       "perf",
       "--num-records",
@@ -236,8 +236,8 @@ async function checkProducers({ check, tools, server }: ToolContext): Promise<vo
       "acks=all",
       "compression.type=lz4",
     ];
-    const told = await tools.output("kafka-producer-perf-test", [...words, ...config]);
-    assert.match(told, /20000 records sent, [\d.,]+ records\/sec/);
+    const stdout = await tools.output("kafka-producer-perf-test", [...args, ...config]);
+    assert.match(stdout, /20000 records sent, [\d.,]+ records\/sec/);
     const offsets = await tools.output("kafka-get-offsets", [...server, "--topic", "perf"]);
     const ends = [...offsets.matchAll(/^perf:\d:(\d+)$/gm)].map(([, end]) => Number(end));
     assert.equal(
@@ -246,8 +246,8 @@ async function checkProducers({ check, tools, server }: ToolContext): Promise<vo
     );
   });
   await check("kafka-transactions describe-producers shows the idempotent producer", async () => {
-    const words = ["describe-producers", "--topic", "perf", "--partition", "0"];
-    const [head, row] = (await tools.output("kafka-transactions", [...server, ...words])).split(
+    const args = ["describe-producers", "--topic", "perf", "--partition", "0"];
+    const [head, row] = (await tools.output("kafka-transactions", [...server, ...args])).split(
       "\n",
     );
     assert.match(
@@ -261,8 +261,8 @@ async function checkProducers({ check, tools, server }: ToolContext): Promise<vo
 }
 
 async function checkOffsets({ check, tools, server }: ToolContext): Promise<void> {
-  const offsets = (...words: string[]): Promise<string> =>
-    tools.output("kafka-get-offsets", [...server, ...words]);
+  const offsets = (...args: string[]): Promise<string> =>
+    tools.output("kafka-get-offsets", [...server, ...args]);
   await check("kafka-get-offsets selects by time and by partition range", async () => {
     await tools.output("kafka-topics", [...server, "--create", "--topic", "timed"]);
     await tools.output(
@@ -289,12 +289,12 @@ async function checkDeleting({ check, tools, server, directory }: ToolContext): 
     const file = path.join(directory, "offsets.json");
     const partitions = [{ topic: "timed", partition: 0, offset: 2 }];
     fs.writeFileSync(file, JSON.stringify({ partitions, version: 1 }));
-    const told = await tools.output("kafka-delete-records", [
+    const stdout = await tools.output("kafka-delete-records", [
       ...server,
       "--offset-json-file",
       file,
     ]);
-    assert.match(told, /partition: timed-0\s+low_watermark: 2/);
+    assert.match(stdout, /partition: timed-0\s+low_watermark: 2/);
     const at = ["--topic-partitions", "timed:0", "--time", "earliest"];
     assert.equal(await tools.output("kafka-get-offsets", [...server, ...at]), "timed:0:2\n");
   });

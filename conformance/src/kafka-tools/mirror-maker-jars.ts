@@ -14,9 +14,9 @@ const names = ["connect-mirror", "connect-mirror-client"] as const;
 const COPY_LIMIT_MS = 120_000;
 
 /** The two jars that MirrorMaker needs in addition to those of Kafka's tools. */
-export const mirrorMaker: Need = { missing };
+export const mirrorMaker: Need = { missing: missingReason };
 
-async function missing(): Promise<string | undefined> {
+async function missingReason(): Promise<string | undefined> {
   const reason = await apacheKafkaMissing();
   if (reason !== undefined) return reason;
   for (const name of names) {

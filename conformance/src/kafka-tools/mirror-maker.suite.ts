@@ -53,7 +53,7 @@ export const mirrorMakerSuite: Suite = {
     });
     await check("the group resumes at its mirrored offset", async () => {
       await until("its offset", COPY_LIMIT_MS, async () =>
-        (await committed(copy)) === RECORDS ? true : undefined,
+        (await mirroredOffset(copy)) === RECORDS ? true : undefined,
       );
     });
     await check("MirrorMaker logs no error", async () => {
@@ -117,7 +117,7 @@ async function commit(connection: WireConnection, committedOffset: number): Prom
   });
 }
 
-async function committed(connection: WireConnection): Promise<number | undefined> {
+async function mirroredOffset(connection: WireConnection): Promise<number | undefined> {
   const topics = [{ name: "from.orders", partitionIndexes: [0] }];
   const groups = [{ groupId: GROUP, topics }];
   const response = await connection.response(calls.offsetFetch, 8, { groups, requireStable: true });

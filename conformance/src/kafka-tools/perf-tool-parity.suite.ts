@@ -12,7 +12,7 @@ const settings = {
 };
 
 /** Masks each number with its count of decimal places, except the counts of sent records. */
-function plain(stdout: string): string {
+function maskNumbers(stdout: string): string {
   return stdout
     .replace(/^0\t.*$/m, "0\tN")
     .replaceAll(
@@ -35,7 +35,7 @@ export const perfToolParity: Suite = {
     const payloads = path.join(directory, "payloads.txt");
     fs.writeFileSync(payloads, "one\ntwo\nthree\n");
     const send = "--topic load --num-records 50 --throughput -1 --reporting-interval 900000";
-    const questions = {
+    const cases = {
       "kafka-producer-perf-test": [
         `${send} --record-size 100 --producer-props acks=1 linger.ms=1 --warmup-records 10`,
         `${send} --payload-file ${payloads} --producer-props acks=1`,
@@ -51,20 +51,24 @@ export const perfToolParity: Suite = {
       ],
     } as const;
     for (const tool of ["kafka-producer-perf-test", "kafka-consumer-perf-test"] as const) {
-      for (const line of questions[tool]) {
+      for (const line of cases[tool]) {
         await check(`${tool} ${line.replace(directory, ".")}`, () =>
-          both.same(tool, line.split(" "), { plain }),
+          both.same(tool, line.split(" "), { plain: maskNumbers }),
         );
       }
     }
     await check("kafka-e2e-latency prints the same report as Kafka's tool", async () => {
-      const words = (topic: string) =>
+      const argsFor = (topic: string) =>
         `--topic ${topic} --num-records 20 --producer-acks all --record-size 10 --num-headers 1`.split(
           " ",
         );
-      const theirs = await both.theirs("kafka-e2e-latency", words("ping-1"));
-      const ours = await both.ours("kafka-e2e-latency", words("ping-2"));
-      assert.deepEqual([ours.code, plain(ours.stdout)], [0, plain(theirs.stdout)], ours.stderr);
+      const expected = await both.theirs("kafka-e2e-latency", argsFor("ping-1"));
+      const actual = await both.ours("kafka-e2e-latency", argsFor("ping-2"));
+      assert.deepEqual(
+        [actual.code, maskNumbers(actual.stdout)],
+        [0, maskNumbers(expected.stdout)],
+        actual.stderr,
+      );
     });
   },
 };

@@ -34,14 +34,14 @@ const settings = {
   "transaction.state.log.num.partitions": "1",
 };
 
-const groupTool = (words: string): Question => [
+const groupTool = (argLine: string): Question => [
   "kafka-consumer-groups",
-  words,
+  argLine,
   { plain: sortLines },
 ];
 
 /** The order matters, because later commands depend on the changes of earlier ones. */
-const questions: readonly Question[] = [
+const cases: readonly Question[] = [
   ...topicQuestions,
   ...recordQuestions,
   ...transactionQuestionsOfBoth,
@@ -67,13 +67,13 @@ export const sameOutput: Suite = {
     await using kafka = await kafkaTarget.start({ settings });
     using open = new DisposableStack();
     await check("both brokers have the same topics, groups and transactions", async () => {
-      for (const made of await Promise.all([naru, kafka].map(fill))) open.use(made);
+      for (const resource of await Promise.all([naru, kafka].map(fill))) open.use(resource);
       writeFiles(directory);
     });
-    using ways = new OutputComparison(naru, kafka);
-    for (const [tool, words, options] of questions) {
-      await check(`${tool} ${words}`, () =>
-        ways.ask(tool, split(words.replace("FOLDER", directory)), options),
+    using comparison = new OutputComparison(naru, kafka);
+    for (const [tool, argLine, options] of cases) {
+      await check(`${tool} ${argLine}`, () =>
+        comparison.ask(tool, split(argLine.replace("FOLDER", directory)), options),
       );
     }
     await checkDumps({ naru, kafka }, check);
@@ -93,11 +93,11 @@ function writeFiles(directory: string): void {
   for (const tool of ["k", "n"]) {
     const lines = [0, 1, 2].map((partition) => `${tool}-simple.orders,${partition},5\n`);
     fs.writeFileSync(path.join(directory, `${tool}-plan.csv`), lines.join(""));
-    const ofGroup = lines.map((line) => `${tool}-simple,${line}`);
-    fs.writeFileSync(path.join(directory, `${tool}-plans.csv`), ofGroup.join(""));
+    const groupLines = lines.map((line) => `${tool}-simple,${line}`);
+    fs.writeFileSync(path.join(directory, `${tool}-plans.csv`), groupLines.join(""));
   }
 }
 
-function split(words: string): string[] {
-  return words === "" ? [] : words.split(" ");
+function split(argLine: string): string[] {
+  return argLine === "" ? [] : argLine.split(" ");
 }

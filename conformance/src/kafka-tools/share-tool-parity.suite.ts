@@ -66,21 +66,21 @@ export const shareToolParity: Suite = {
     for (const query of queries)
       await check(query, () => tools.same("kafka-share-groups", query.split(" ")));
     await check("a group with members is not reset", async () => {
-      const words = "--reset-offsets --group busy --topic jobs --to-latest --execute".split(" ");
-      const theirs = await tools.theirsAlone("kafka-share-groups", words);
-      for (const { code, stderr } of [theirs, await tools.ours("kafka-share-groups", words)]) {
+      const args = "--reset-offsets --group busy --topic jobs --to-latest --execute".split(" ");
+      const expected = await tools.theirsAlone("kafka-share-groups", args);
+      for (const { code, stderr } of [expected, await tools.ours("kafka-share-groups", args)]) {
         assert.equal(code, 1);
         assert.match(stderr, /Share group 'busy' is not empty/);
       }
     });
     for (const [tool, line, expected] of lifecycle) {
       await check(`${tool} ${line}`, async () => {
-        const theirs = await tools.theirs(tool, `--group java ${line}`.split(" "));
-        const ours = await tools.ours(tool, `--group naru ${line}`.split(" "));
-        assert.match(theirs.stdout, expected);
+        const kafkaResult = await tools.theirs(tool, `--group java ${line}`.split(" "));
+        const actual = await tools.ours(tool, `--group naru ${line}`.split(" "));
+        assert.match(kafkaResult.stdout, expected);
         assert.deepEqual(
-          [ours.code, ours.stdout.replaceAll("naru", "java")],
-          [theirs.code, theirs.stdout],
+          [actual.code, actual.stdout.replaceAll("naru", "java")],
+          [kafkaResult.code, kafkaResult.stdout],
         );
       });
     }

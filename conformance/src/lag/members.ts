@@ -38,13 +38,13 @@ const programs = path.join(import.meta.dirname, "../../programs/lag-members");
 
 /** Starts a client's process, and resolves when it accepts commands. */
 export async function startClient(client: Client): Promise<RunningProcess> {
-  const [command, ...words] = {
+  const [command, ...args] = {
     java: ["java", ...javaArgs([path.join(programs, "LagMembers.java")], { logLevel: "ERROR" })],
     librdkafka: [pythonCommand, path.join(programs, "lag_members.py")],
     kafkajs: [process.execPath, path.join(import.meta.dirname, "kafkajs-members.ts")],
   }[client];
 
-  const running = new RunningProcess(command!, words);
+  const running = new RunningProcess(command!, args);
   await running.line(0);
   return running;
 }

@@ -29,8 +29,8 @@ export class Recorder {
     await this.#readGroups();
     await this.#readPartitions();
 
-    const place = { topic: "__consumer_offsets", partition: 0, offset: this.#commitLogOffset };
-    for (const batch of (await this.#fetch([place]))[0]!.batches) {
+    const position = { topic: "__consumer_offsets", partition: 0, offset: this.#commitLogOffset };
+    for (const batch of (await this.#fetch([position]))[0]!.batches) {
       this.#readGroupRecords(batch);
       this.#commitLogOffset = batch.nextOffset;
     }
@@ -54,16 +54,22 @@ export class Recorder {
 
   async #readPartitions(): Promise<void> {
     const all = [...this.traces.values()].flatMap(({ partitions }) => partitions);
-    const places = all.map((each) => ({ ...each, offset: this.#fetchOffsets.get(each) ?? 0 }));
+    const positions = all.map((each) => ({ ...each, offset: this.#fetchOffsets.get(each) ?? 0 }));
 
-    for (const fetched of await this.#fetch(places)) {
+    for (const fetched of await this.#fetch(positions)) {
       if (fetched.error !== "NONE") continue;
       const { lastStableOffset, highWatermark } = fetched;
-      const own = find(all, fetched);
-      this.#update(own.unstableOffset, lastStableOffset < highWatermark ? lastStableOffset : null);
+      const partitionTrace = find(all, fetched);
+      this.#update(
+        partitionTrace.unstableOffset,
+        lastStableOffset < highWatermark ? lastStableOffset : null,
+      );
       for (const batch of fetched.batches) {
-        own.batches.push([batch.maxTimestamp - this.#startMs, batch.isControl ? 0 : batch.count]);
-        this.#fetchOffsets.set(own, batch.nextOffset);
+        partitionTrace.batches.push([
+          batch.maxTimestamp - this.#startMs,
+          batch.isControl ? 0 : batch.count,
+        ]);
+        this.#fetchOffsets.set(partitionTrace, batch.nextOffset);
       }
     }
 
@@ -91,8 +97,8 @@ export class Recorder {
     }
   }
 
-  #fetch(places: readonly (Place & { offset: number })[]): Promise<FetchedBatches[]> {
-    const request = { places, maxBytes: FETCH_BYTES, partitionMaxBytes: FETCH_BYTES };
+  #fetch(positions: readonly (TopicPartition & { offset: number })[]): Promise<FetchedBatches[]> {
+    const request = { places: positions, maxBytes: FETCH_BYTES, partitionMaxBytes: FETCH_BYTES };
     return clusterBehind(this.#kafka).requestNode(1, fetchBatchesCall, request);
   }
 
@@ -101,9 +107,12 @@ export class Recorder {
   }
 }
 
-type Place = Pick<PartitionTrace, "topic" | "partition">;
+type TopicPartition = Pick<PartitionTrace, "topic" | "partition">;
 
-function find(all: readonly PartitionTrace[], { topic, partition }: Place): PartitionTrace {
+function find(
+  all: readonly PartitionTrace[],
+  { topic, partition }: TopicPartition,
+): PartitionTrace {
   return all.find((each) => each.topic === topic && each.partition === partition)!;
 }
 

@@ -4,7 +4,7 @@ import { EARLIEST, type Situation, type Situations } from "./situation.ts";
 
 const KIP_848 = { config: { "group.protocol": "consumer" } };
 
-function even(length: number, rate: number): number[] {
+function evenRates(length: number, rate: number): number[] {
   return Array.from({ length }, () => rate);
 }
 
@@ -13,10 +13,10 @@ function overload(clients: Client[], partitions: number, behaviour: Behaviour): 
     truth: "slow",
     clients,
     async run(stage) {
-      await stage.traffic(even(partitions, 0.1));
+      await stage.traffic(evenRates(partitions, 0.1));
       stage.start(2, { handlerMs: 250, ...behaviour });
       await stage.fault();
-      await stage.traffic(even(partitions, 13 / partitions));
+      await stage.traffic(evenRates(partitions, 13 / partitions));
       await stage.fix();
       stage.start(partitions - 2, { handlerMs: 250, ...behaviour });
     },
@@ -28,7 +28,7 @@ function failing(clients: Client[], bad: number[], behaviour: Behaviour, rate = 
     truth: behaviour.onBad === "crash" ? "crashLoop" : "badRecord",
     clients,
     async run(stage) {
-      await stage.traffic(even(bad.length, rate));
+      await stage.traffic(evenRates(bad.length, rate));
       stage.start(2, behaviour);
       await stage.at(4.3);
       await stage.send(bad, { value: "bad" });
@@ -52,10 +52,10 @@ export const variantSituations: Situations = {
     clients: ["java"],
     async run(stage) {
       const config = { "max.poll.interval.ms": "20000" };
-      await stage.traffic(even(4, 0.5));
+      await stage.traffic(evenRates(4, 0.5));
       stage.start(2, { handlerMs: 100, config });
       await stage.fault();
-      await stage.send(even(4, 900));
+      await stage.send(evenRates(4, 900));
       await stage.fix();
       stage.redeploy(2, { handlerMs: 100, config: { ...config, "max.poll.records": "50" } });
     },
@@ -79,7 +79,7 @@ export const variantSituations: Situations = {
     clients: ["java"],
     async run(stage) {
       await stage.traffic([3]);
-      await stage.traffic(even(4, 0.05), stage.secondTopic);
+      await stage.traffic(evenRates(4, 0.05), stage.secondTopic);
       stage.start(2, { topic: stage.secondTopic, ...KIP_848 });
       stage.start(1, KIP_848);
       await stage.at(6);
@@ -110,7 +110,7 @@ export const variantSituations: Situations = {
       await stage.traffic([0.4, 0.4, 0.4, 0.4, 14, 0.4]);
       stage.start(3, { handlerMs: 100 });
       await stage.fix();
-      await stage.traffic(even(6, 16 / 6));
+      await stage.traffic(evenRates(6, 16 / 6));
     },
   },
 
@@ -118,7 +118,7 @@ export const variantSituations: Situations = {
     truth: "slowMember",
     clients: ["librdkafka", "kafkajs"],
     async run(stage) {
-      await stage.traffic(even(6, 2));
+      await stage.traffic(evenRates(6, 2));
       stage.start(3);
       await stage.at(3);
       stage.stop(1);
@@ -131,9 +131,9 @@ export const variantSituations: Situations = {
   "new-group-reads-history": {
     truth: "healthy",
     async run(stage) {
-      await stage.traffic(even(4, 0));
-      await stage.send(even(4, 1_500), { ageMs: 7_200_000 });
-      await stage.traffic(even(4, 0.2));
+      await stage.traffic(evenRates(4, 0));
+      await stage.send(evenRates(4, 1_500), { ageMs: 7_200_000 });
+      await stage.traffic(evenRates(4, 0.2));
       await stage.at(2);
       stage.start(1, { ...EARLIEST, handlerMs: 120 });
     },

@@ -27,8 +27,8 @@ export async function compareCidrDecisions(): Promise<number> {
   const steps = [...decisionSteps()];
   const input = steps.map(({ words }) => `${words.join("\t")}\n`).join("");
   const java = javaArgs([program], { logLevel: "ERROR", version: newerKafkaVersion });
-  const theirs = (await output("java", java, { input, limitMs: 120_000 })).split("\n");
-  const different = steps.filter(({ ours }, index) => ours !== theirs[index]);
+  const expected = (await output("java", java, { input, limitMs: 120_000 })).split("\n");
+  const different = steps.filter(({ ours }, index) => ours !== expected[index]);
   assert.deepEqual(different.slice(0, 5), []);
   return steps.filter(({ ours }) => ours !== "").length;
 }
@@ -51,8 +51,8 @@ function* decisionSteps(): Generator<{ host: string; words: readonly unknown[]; 
     yield { host, words: ["add", 1, ...Object.values(namedAcl(acl))], ours: "" };
     for (const address of addresses) {
       const access = authorizer.accessOf(principal, { clientHost: address });
-      const ours = verdict(access.allows("WRITE", "TOPIC", "orders"));
-      yield { host, words: ["ask", principal, address, "WRITE", "TOPIC", "orders"], ours };
+      const actual = verdict(access.allows("WRITE", "TOPIC", "orders"));
+      yield { host, words: ["ask", principal, address, "WRITE", "TOPIC", "orders"], ours: actual };
       yield {
         host,
         words: ["any", principal, address],

@@ -52,7 +52,7 @@ async function atMetadataVersion({ kafka, wire, lines }: Session, level: number)
 }
 
 async function apiVersions({ kafka, wire, lines }: Session): Promise<void> {
-  const { clusterId: own } = await kafka.admin().describeCluster();
+  const { clusterId: ownClusterId } = await kafka.admin().describeCluster();
   const software = { clientSoftwareName: "naru", clientSoftwareVersion: "1" };
   const { apiKeys } = await wire.response(calls.apiVersions, 5, software);
   for (const { key, name } of newerApis) {
@@ -60,7 +60,7 @@ async function apiVersions({ kafka, wire, lines }: Session): Promise<void> {
     lines.push(`${name}: ${range?.minVersion}-${range?.maxVersion}`);
   }
   for (const [label, clusterId] of [
-    ["own", own],
+    ["own", ownClusterId],
     ["other", "other"],
     ["no", null],
   ] as const) {

@@ -44,9 +44,9 @@ export const newerKafka: Suite = {
     await check("CreateAcls and the new API versions respond as Kafka does", async () => {
       await using kafka = await startKafka({ version, settings: withAcls });
       await using naru = await startNaru({ settings: withAcls });
-      const [ours, theirs] = await Promise.all([newResponses(naru), newResponses(kafka)]);
-      assert.deepEqual(ours, theirs);
-      note(`${ours.length} results compared`);
+      const [actual, expected] = await Promise.all([newResponses(naru), newResponses(kafka)]);
+      assert.deepEqual(actual, expected);
+      note(`${actual.length} results compared`);
     });
     await check("CIDR hosts match the same addresses as in Kafka", async () => {
       note(`${await compareCidrDecisions()} decisions compared`);

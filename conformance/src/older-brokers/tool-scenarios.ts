@@ -22,18 +22,18 @@ async function naru(context: ScenarioContext, line: string, input = ""): Promise
   let [stdout, stderr] = ["", ""];
   const out = (text: string): void => void (stdout += `${text}\n`);
   const err = (text: string): void => void (stderr += `${text}\n`);
-  const words = [...line.split(" "), "--bootstrap-server", context.bootstrapServers];
-  const parsed = parseArguments(words, commands, { out, err });
+  const args = [...line.split(" "), "--bootstrap-server", context.bootstrapServers];
+  const parsed = parseArguments(args, commands, { out, err });
   assert.ok(typeof parsed !== "number", stderr);
 
   // Imported on first use, because the module installs signal handlers.
   const { processServices } = await import("../../../packages/cli/src/process-services.ts");
-  const own = await processServices();
+  const baseServices = await processServices();
   const { logger } = context;
-  const services: typeof own = {
-    ...own,
-    connect: (servers, options) => own.connect(servers, { logger, ...options }),
-    kafka: (servers, options) => own.kafka(servers, { logger, ...options }),
+  const services: typeof baseServices = {
+    ...baseServices,
+    connect: (servers, options) => baseServices.connect(servers, { logger, ...options }),
+    kafka: (servers, options) => baseServices.kafka(servers, { logger, ...options }),
   };
 
   const run = await parsed.command.load();

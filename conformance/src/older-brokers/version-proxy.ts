@@ -100,7 +100,7 @@ function imitate(response: Buffer, { api, version }: Request, options: ProxyOpti
     const topics = metadata.topics.map((topic) => ({ ...topic, topicId: ZERO_UUID }));
     encodeMetadataResponse(writer, { ...metadata, topics }, version);
   } else if (version <= max) {
-    const versions = capped(decodeApiVersionsResponse(reader, version), options);
+    const versions = capVersions(decodeApiVersionsResponse(reader, version), options);
     encodeApiVersionsResponse(writer, versions, version);
   } else {
     // The error has listed the supported ApiVersions versions since version 3 (KIP-511).
@@ -110,7 +110,7 @@ function imitate(response: Buffer, { api, version }: Request, options: ProxyOpti
   return Buffer.concat([response.subarray(0, headerBytes), ...writer.finish()]);
 }
 
-function capped(response: ApiVersionsResponse, options: ProxyOptions): ApiVersionsResponse {
+function capVersions(response: ApiVersionsResponse, options: ProxyOptions): ApiVersionsResponse {
   const apiKeys = response.apiKeys.map((range) => ({
     ...range,
     maxVersion: Math.min(range.maxVersion, maxVersion(options.release, apiByKey(range.apiKey)!)),

@@ -110,10 +110,10 @@ class LoopbackContainers implements AsyncDisposable {
 
   start(...indexes: readonly number[]): void {
     for (const index of indexes) {
-      const own = Object.entries(this.#containers[index]!.env);
+      const containerEnv = Object.entries(this.#containers[index]!.env);
       const env = {
         ...Object.fromEntries(
-          own.map(([name, value]) => [name, this.#moved(String(value), index)]),
+          containerEnv.map(([name, value]) => [name, this.#rewriteHosts(String(value), index)]),
         ),
         KAFKA_JVM_PERFORMANCE_OPTS: kafkaHomeVariables().KAFKA_JVM_PERFORMANCE_OPTS,
         KAFKA_LOG_DIRS: newDirectory("volume"),
@@ -149,16 +149,16 @@ class LoopbackContainers implements AsyncDisposable {
     await Promise.all(this.#running.map(({ child }) => child.exited));
   }
 
-  #moved(value: string, index: number): string {
-    const own = this.#host(index + 1);
+  #rewriteHosts(value: string, index: number): string {
+    const containerHost = this.#host(index + 1);
     return this.#containers
       .reduce(
         (text, { name }, other) => text.replaceAll(`${name}:`, `${this.#host(other + 1)}:`),
         value,
       )
-      .replaceAll("://:", `://${own}:`)
-      .replaceAll(/localhost:\d+/g, `${own}:9092`)
-      .replace("0.0.0.0", own)
+      .replaceAll("://:", `://${containerHost}:`)
+      .replaceAll(/localhost:\d+/g, `${containerHost}:9092`)
+      .replace("0.0.0.0", containerHost)
       .replaceAll(/\b\d{4,5}\b/g, (port) => String(this.#ports[port] ?? port));
   }
 }

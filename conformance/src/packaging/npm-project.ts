@@ -27,8 +27,8 @@ export function npmProject(directory: string, manifest: string): Need {
     fs.rmSync(directory, { recursive: true, force: true });
     fs.mkdirSync(directory, { recursive: true });
     fs.writeFileSync(path.join(directory, "package.json"), manifest);
-    const fault = await step("npm", ["install", ...npmInstallFlags], directory);
-    if (fault === undefined) fs.writeFileSync(complete, manifest);
-    return fault;
+    const problem = await step("npm", ["install", ...npmInstallFlags], directory);
+    if (problem === undefined) fs.writeFileSync(complete, manifest);
+    return problem;
   });
 }

@@ -162,7 +162,7 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
     "--config",
     JSON.stringify({ transform: {}, testRegex: "nestjs-trial", testTimeout: LIMIT_MS }),
   ];
-  for (const [title, project, words] of [
+  for (const [title, project, args] of [
     ["11 in Jest", older, jest],
     ["12", newer, ["nestjs-trial.cjs"]],
   ] as const) {
@@ -175,7 +175,7 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
           });
         await node(project, [...tsc7, "-p", "."]);
         await using broker = await target.start({ settings });
-        await node(project, words, { BROKER: broker.bootstrap });
+        await node(project, args, { BROKER: broker.bootstrap });
       },
     );
   }
@@ -200,8 +200,8 @@ async function checkNest({ check, target }: SuiteContext): Promise<void> {
 
 function node(
   cwd: string,
-  words: readonly string[],
+  args: readonly string[],
   env: Record<string, string> = {},
 ): Promise<string> {
-  return output(process.execPath, words, { cwd, env, limitMs: LIMIT_MS });
+  return output(process.execPath, args, { cwd, env, limitMs: LIMIT_MS });
 }

@@ -70,15 +70,15 @@ export const packedPackages: Suite = {
     }
     await check("the ESM and CommonJS types compile without skipLibCheck", async () => {
       const consumers = Object.entries(consumerTexts).flatMap(([stem, text]) =>
-        [".mts", ".cts"].map((ending) => {
-          fs.writeFileSync(path.join(directory, stem + ending), text);
-          return stem + ending;
+        [".mts", ".cts"].map((extension) => {
+          fs.writeFileSync(path.join(directory, stem + extension), text);
+          return stem + extension;
         }),
       );
       const options =
         "--noEmit --strict --module node16 --target es2022 --lib es2024,esnext.disposable";
-      const words = [toolFile("typescript/bin/tsc"), ...options.split(" "), "--types", "node"];
-      await output(process.execPath, [...words, ...consumers], { cwd: directory });
+      const args = [toolFile("typescript/bin/tsc"), ...options.split(" "), "--types", "node"];
+      await output(process.execPath, [...args, ...consumers], { cwd: directory });
     });
   },
 };

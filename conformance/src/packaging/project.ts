@@ -51,18 +51,18 @@ export function nestPackages(version: string): string[] {
   return [...nest, `rxjs@${rxjs}`, `reflect-metadata@${metadata}`];
 }
 
-let made: Promise<PackedProject> | undefined;
+let cachedProject: Promise<PackedProject> | undefined;
 
 /** Returns the shared project. The packages are packed and installed only on the first call. */
 export function packedProject(): Promise<PackedProject> {
-  made ??= make();
-  return made;
+  cachedProject ??= make();
+  return cachedProject;
 }
 
 /** Packs the named packages, or all of them by default, and returns the tarball paths. */
 async function pack(directory: string, names: readonly string[] = []): Promise<string[]> {
-  const words = [path.join(root, "tools/pack.mjs"), "--to", directory, ...names];
-  const files = await output(process.execPath, words, { cwd: root, limitMs: PACK_LIMIT_MS });
+  const args = [path.join(root, "tools/pack.mjs"), "--to", directory, ...names];
+  const files = await output(process.execPath, args, { cwd: root, limitMs: PACK_LIMIT_MS });
   return files.trim().split("\n");
 }
 
@@ -75,7 +75,7 @@ const packedAlone = new Map<string, Promise<string[]>>();
 export async function packedTarball(
   name: "naru" | "@naru/client" | "@naru/kafkajs",
 ): Promise<string> {
-  if (made !== undefined) return (await made).tarballOf(name);
+  if (cachedProject !== undefined) return (await cachedProject).tarballOf(name);
 
   if (!packedAlone.has(name)) packedAlone.set(name, pack(newDirectory("tarball"), [name]));
   return findTarball(await packedAlone.get(name)!, name);
@@ -94,8 +94,8 @@ export async function install(name: string, packages: readonly string[]): Promis
   fs.rmSync(directory, { recursive: true, force: true });
   fs.mkdirSync(directory, { recursive: true });
   fs.writeFileSync(path.join(directory, "package.json"), `{ "private": true }\n`);
-  const words = ["install", ...npmInstallFlags, ...packages];
-  await output("npm", words, { cwd: directory, limitMs: PACK_LIMIT_MS });
+  const args = ["install", ...npmInstallFlags, ...packages];
+  await output("npm", args, { cwd: directory, limitMs: PACK_LIMIT_MS });
   return directory;
 }
 

@@ -35,16 +35,16 @@ export class ScriptedImage {
   }
 
   /** Runs the entry point, like `docker run`. */
-  start(env: Record<string, string>, words = this.#commands.get("CMD")!): RunningProcess {
-    return this.#spawn([...this.#commands.get("ENTRYPOINT")!, ...words], env);
+  start(env: Record<string, string>, args = this.#commands.get("CMD")!): RunningProcess {
+    return this.#spawn([...this.#commands.get("ENTRYPOINT")!, ...args], env);
   }
 
   async isHealthy(env: Record<string, string>): Promise<boolean> {
     return (await this.#spawn(this.#commands.get("HEALTHCHECK")!, env).exited).code === 0;
   }
 
-  #spawn([command = "", ...words]: string[], env: Record<string, string>): RunningProcess {
-    return new RunningProcess(command, words, { cwd: this.#cwd, env: { ...this.#env, ...env } });
+  #spawn([command = "", ...args]: string[], env: Record<string, string>): RunningProcess {
+    return new RunningProcess(command, args, { cwd: this.#cwd, env: { ...this.#env, ...env } });
   }
 
   async #run(instruction: string, rest: string): Promise<void> {

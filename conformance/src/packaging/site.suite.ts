@@ -52,7 +52,7 @@ export const site: Suite = {
       await search(page, "startTestBroker", "api/naru/testing/functions/startTestBroker.html");
     });
     await check("a question finds its answer among the first three results", () =>
-      checkQuestions(page),
+      checkSearchQueries(page),
     );
     await check("no page hides text at a width of 1,360 px", () => checkLayout(page));
     await check("every diagram is drawn", () => checkDiagrams(page));
@@ -97,8 +97,8 @@ async function search(page: Page, query: string, expectedPage: string): Promise<
   await page.waitForURL(`${SITE_URL}${expectedPage}*`);
 }
 
-async function checkQuestions(page: Page): Promise<void> {
-  const answers = {
+async function checkSearchQueries(page: Page): Promise<void> {
+  const expectedLinks = {
     "send a message": /guides\/produce.html#send-a-message/,
     "message headers": /guides\/produce.html#message-headers/,
     "how do I retry a failed message": /guides\/(listeners.html#retries|retry-topics)/,
@@ -108,14 +108,14 @@ async function checkQuestions(page: Page): Promise<void> {
   const results = page.locator("a.result");
   await openSearch(page);
 
-  for (const [question, answer] of Object.entries(answers)) {
+  for (const [query, expectedLink] of Object.entries(expectedLinks)) {
     await input.clear();
     await results.first().waitFor({ state: "detached" });
-    await input.fill(question);
+    await input.fill(query);
     const links = await Promise.all(
       [0, 1, 2].map((index) => results.nth(index).getAttribute("href")),
     );
-    assert.match(links.join(" "), answer);
+    assert.match(links.join(" "), expectedLink);
   }
 }
 

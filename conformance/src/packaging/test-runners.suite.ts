@@ -33,10 +33,10 @@ export const testRunners: Suite = {
     writeServices(directory);
     const runTest = async ({ name, text, runner }: TestFile): Promise<void> => {
       fs.writeFileSync(path.join(directory, name), text);
-      const words = runner.words(name);
+      const args = runner.words(name);
       // The cluster tests stop brokers on purpose.
       const expected = name.startsWith("cluster") ? REPORTS : undefined;
-      await outputWithoutWarnings(process.execPath, words, {
+      await outputWithoutWarnings(process.execPath, args, {
         cwd: directory,
         expected,
         env,

@@ -14,7 +14,7 @@ const QUICK_CONNECTIONS = 2_000;
 /** Below the listen backlog (socket.listen.backlog.size is 50). */
 const AT_ONCE = 20;
 /** Maximum response time for a well-behaved client while other connections misbehave. */
-const ANSWER_MS_MAX = 2_000;
+const RESPONSE_MS_MAX = 2_000;
 const GROWTH_BYTES_MAX = 64 * 1024 * 1024;
 const CLOSE_MS_MAX = 5_000;
 /** Enough requests for responses of 18 MB each to exceed the growth limit several times. */
@@ -113,22 +113,22 @@ async function checkNoise(
 
 /** Opens `AT_ONCE` connections. A response on the last one shows that all have been accepted. */
 async function openSome(broker: RunningBroker): Promise<WireConnection[]> {
-  const some: WireConnection[] = [];
-  for (let i = 0; i < AT_ONCE; i += 1) some.push(await WireConnection.open(broker));
-  await some.at(-1)!.response(calls.metadata, 8, { topics: [] });
-  return some;
+  const batch: WireConnection[] = [];
+  for (let i = 0; i < AT_ONCE; i += 1) batch.push(await WireConnection.open(broker));
+  await batch.at(-1)!.response(calls.metadata, 8, { topics: [] });
+  return batch;
 }
 
-function announcing(bytes: number): Uint8Array {
+function framePrefix(bytes: number): Uint8Array {
   const start = Buffer.alloc(64);
   start.writeInt32BE(bytes, 0);
   return start;
 }
 
 const wrongBytes: readonly (readonly [string, Uint8Array])[] = [
-  ["a frame of 2 GiB announced", announcing(0x7fff_ffff)],
-  ["a frame of negative size", announcing(-1)],
-  ["an empty frame", announcing(0).subarray(0, 4)],
+  ["a frame of 2 GiB announced", framePrefix(0x7fff_ffff)],
+  ["a frame of negative size", framePrefix(-1)],
+  ["an empty frame", framePrefix(0).subarray(0, 4)],
   ["an HTTP request", Buffer.from("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n")],
   ["a TLS greeting", Buffer.from("16030100c8010000c40303", "hex")],
   ["an unknown API", frameOf("03e7000000000001ffff")],
@@ -152,10 +152,10 @@ async function checkServed(broker: RunningBroker, writer: NumberWriter): Promise
   using connection = await WireConnection.open(broker);
   await within(
     "the response to another client",
-    ANSWER_MS_MAX,
+    RESPONSE_MS_MAX,
     connection.response(calls.metadata, 8, { topics: [{ name: "numbers" }] }),
   );
-  await until("more load", ANSWER_MS_MAX, () => (writer.count > before ? true : undefined));
+  await until("more load", RESPONSE_MS_MAX, () => (writer.count > before ? true : undefined));
 }
 
 async function checkNeverReading(
@@ -183,7 +183,11 @@ async function checkNeverReading(
     topics: [{ topic: "large", partitions }],
   };
   for (let i = 0; i < 200; i += 1) greedy.send(requestFrame(calls.fetch, 11, draft, i));
-  await until("the first response", ANSWER_MS_MAX, () => greedy.socket.readableLength || undefined);
+  await until(
+    "the first response",
+    RESPONSE_MS_MAX,
+    () => greedy.socket.readableLength || undefined,
+  );
   // A broker without backpressure would handle a fetch at least as often as it serves others.
   for (let i = 0; i < SERVED_COUNT; i += 1) await checkServed(broker, writer);
   const grownBytes = (await residentBytes(broker.pid)) - beforeBytes;

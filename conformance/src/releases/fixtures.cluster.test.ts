@@ -235,13 +235,13 @@ async function appendsAfterOldRecords({ kafka }: Opened) {
 }
 
 async function abortsOpenTransaction({ kafka }: Opened) {
-  const place = { topic: "orders", partition: 0 };
+  const topicPartition = { topic: "orders", partition: 0 };
   await kafka.producer({ transactionalId: "open" }).transaction(async (transaction) => {
-    await transaction.send({ ...place, value: "new" });
+    await transaction.send({ ...topicPartition, value: "new" });
   });
   await using consumer = kafka.consumer({ isolationLevel: "read_committed" });
-  await consumer.assign([place]);
-  consumer.seek({ ...place, offset: 20 });
+  await consumer.assign([topicPartition]);
+  consumer.seek({ ...topicPartition, offset: 20 });
   const [first] = await consumer.poll({ timeoutMs: 60_000 });
   assert.equal(String(first?.value), "new");
 }
@@ -333,8 +333,12 @@ async function resumesShareGroup({ kafka }: Opened) {
 
 async function readsTaggedState({ kafka, directory }: Opened) {
   // The second directory is empty, so its state is restored from the changelog.
-  for (const [restoredCount, place] of [directory, newDirectory("restored")].entries()) {
-    const application = taggedState({ serdes, topic, KafkaStreams, StreamsBuilder }, kafka, place);
+  for (const [restoredCount, stateDirectory] of [directory, newDirectory("restored")].entries()) {
+    const application = taggedState(
+      { serdes, topic, KafkaStreams, StreamsBuilder },
+      kafka,
+      stateDirectory,
+    );
     await using streams = application.streams;
     await streams.start();
     assert.equal(streams.metrics()["restore-total"], restoredCount);
@@ -377,13 +381,13 @@ async function keepsDetachedSegment({ kafka, directory }: Opened) {
 /** An item's update reaches a purchase only through the subscription that the release stored. */
 async function resumesForeignKeyJoin({ kafka, directory }: Opened) {
   const packages = { serdes, topic, KafkaStreams, StreamsBuilder };
-  const places = { "from files": directory, "from changelogs": newDirectory("restored") };
+  const stateDirectories = { "from files": directory, "from changelogs": newDirectory("restored") };
 
-  for (const [value, place] of Object.entries(places)) {
-    const { streams, titles } = foreignKeyJoin(packages, kafka, place);
+  for (const [value, stateDirectory] of Object.entries(stateDirectories)) {
+    const { streams, titles } = foreignKeyJoin(packages, kafka, stateDirectory);
     await using _running = streams;
     await streams.start();
-    assert.equal(streams.metrics()["restore-total"] === 0, place === directory);
+    assert.equal(streams.metrics()["restore-total"] === 0, stateDirectory === directory);
 
     await kafka.producer().send(["tea", "book"].map((key) => ({ topic: "items", key, value })));
     await until("both results", 60_000, () => titles["matched"] && titles["unmatched"]);

@@ -10,7 +10,7 @@ import { nodeRuntime } from "@naru/runtime/node";
 const MINUTE_MS = 60_000;
 const GROUP_ID = "workers";
 
-interface Place {
+interface Environment {
   readonly directory: string;
   readonly bootstrapServers: string;
 }
@@ -30,14 +30,14 @@ interface StoredGroup {
 export async function recordOutage(
   release: typeof current,
   kafka: Kafka,
-  place: Place,
+  field: Environment,
 ): Promise<void> {
   await kafka.admin().createTopic({ name: "jobs" });
   const offsets = [{ topic: "jobs", partition: 0, offset: 0 }];
   await kafka.admin().alterConsumerGroupOffsets(GROUP_ID, offsets);
 
   let nowMs = Date.now();
-  await using monitor = await startMonitor(release, place, () => nowMs);
+  await using monitor = await startMonitor(release, field, () => nowMs);
   const advance = async (minutes: number): Promise<void> => {
     for (let minute = 0; minute < minutes; minute += 1) {
       nowMs += MINUTE_MS;
@@ -60,14 +60,14 @@ export async function recordOutage(
 
   const report: Report = { nowMs, outage: monitor.group(GROUP_ID)?.outage };
   assert.equal(report.outage?.health, "down");
-  fs.writeFileSync(path.join(place.directory, "outage.json"), JSON.stringify(report));
+  fs.writeFileSync(path.join(field.directory, "outage.json"), JSON.stringify(report));
 }
 
 /** Checks that the current monitor continues the outage, and keeps the group's other fields. */
-export async function resumesOutage(place: Place): Promise<void> {
-  const file = path.join(place.directory, "outage.json");
+export async function resumesOutage(field: Environment): Promise<void> {
+  const file = path.join(field.directory, "outage.json");
   const { nowMs, outage } = JSON.parse(fs.readFileSync(file, "utf8")) as Report;
-  const { recoveredMs, facts } = storedGroup(place);
+  const { recoveredMs, facts } = storedGroup(field);
   assert.equal(typeof recoveredMs, "number");
   assert.deepEqual(facts.startsMs, [recoveredMs]);
   assert.partialDeepStrictEqual(facts, {
@@ -78,18 +78,18 @@ export async function resumesOutage(place: Place): Promise<void> {
   });
 
   const updatedMs = nowMs + MINUTE_MS;
-  await using monitor = await startMonitor(current, place, () => updatedMs);
+  await using monitor = await startMonitor(current, field, () => updatedMs);
   await monitor.refresh();
   assert.deepEqual(monitor.group(GROUP_ID)?.outage, outage);
 
   await monitor.close();
   const expected = { recoveredMs, facts: { ...facts, outage: { updatedMs } } };
-  assert.partialDeepStrictEqual(storedGroup(place), expected);
+  assert.partialDeepStrictEqual(storedGroup(field), expected);
 }
 
 function startMonitor(
   version: typeof current,
-  { directory, bootstrapServers }: Place,
+  { directory, bootstrapServers }: Environment,
   nowMs: () => number,
 ): Promise<current.Monitor> {
   const runtime = nodeRuntime();
@@ -98,7 +98,7 @@ function startMonitor(
   return version.startMonitor({ bootstrapServers, runtime }, { history });
 }
 
-function storedGroup({ directory }: Place): StoredGroup {
+function storedGroup({ directory }: Environment): StoredGroup {
   using history = new DatabaseSync(path.join(directory, "history.sqlite"));
   const row = history.prepare("SELECT text FROM notes WHERE name = 'lives'").get()!;
   return new Map(JSON.parse(row["text"] as string) as [string, StoredGroup][]).get(GROUP_ID)!;

@@ -135,6 +135,6 @@ async function runWithNaruAsKafkajs(cwd: string, { target }: SuiteContext): Prom
   const tsc = path.join(repository, "node_modules/typescript/bin/tsc");
   await output(process.execPath, [tsc, "-p", ".", "--noCheck"], { cwd });
   const alias = new URL("./kafkajs-alias.ts", import.meta.url);
-  const words = ["--conditions=@naru/source", `--import=${alias.href}`, "dist/main.js"];
-  return await output(process.execPath, [...words, broker.bootstrap], { cwd, limitMs: LIMIT_MS });
+  const args = ["--conditions=@naru/source", `--import=${alias.href}`, "dist/main.js"];
+  return await output(process.execPath, [...args, broker.bootstrap], { cwd, limitMs: LIMIT_MS });
 }

@@ -28,7 +28,8 @@ const layouts: Record<string, (controllerPort: number) => Layout> = {
     const lines = [
       `--role controller --port ${port} --set default.replication.factor=3 --set min.insync.replicas=2`,
       ...ports.map(
-        (own, index) => `--controllers localhost:${port} --node-id ${index + 1} --port ${own}`,
+        (nodePort, index) =>
+          `--controllers localhost:${port} --node-id ${index + 1} --port ${nodePort}`,
       ),
     ];
     return { lines, bootstrapServers: ports.map((each) => `localhost:${each}`).join() };

@@ -39,7 +39,7 @@ const settings = [
 ];
 /** Number of consecutive ports to reserve for three brokers and a controller. */
 const PORT_COUNT = 5;
-const LIFE_MS_MAX = 110_000;
+const LIFETIME_MS_MAX = 110_000;
 
 /** Starts a fixture's broker or cluster, and resolves when it is ready. */
 export async function startNaru({
@@ -70,15 +70,15 @@ export function cliOf(sources: string): string[] {
 /** Runs `naru start` of a checkout, and resolves when it is ready. */
 export async function runNaru(
   sources: string,
-  words: readonly string[],
+  args: readonly string[],
   env: StartOptions["env"] = {},
 ): Promise<RunningNaru> {
-  const options = { env, limitMs: LIFE_MS_MAX };
+  const options = { env, limitMs: LIFETIME_MS_MAX };
   // The bundle starts faster than the sources, but only the working tree has one.
   const running =
     sources === repository
-      ? spawnCli(["start", ...words], options)
-      : spawnNode([...cliOf(sources), "start", ...words], options);
+      ? spawnCli(["start", ...args], options)
+      : spawnNode([...cliOf(sources), "start", ...args], options);
   await running.line(0);
 
   const end = async (signal: NodeJS.Signals): Promise<void> => {

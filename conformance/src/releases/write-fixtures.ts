@@ -68,7 +68,7 @@ process.on("exit", () => {
 
 type Fill = (
   kafka: Client.Kafka,
-  place: { directory: string; bootstrapServers: string },
+  environment: { directory: string; bootstrapServers: string },
 ) => Promise<void>;
 
 interface FixtureOptions extends Omit<StartOptions, "sources" | "directory"> {
@@ -157,9 +157,13 @@ function loseUnsyncedBytes(directory: string): void {
 
 /** Gives one of three brokers a record that the others lack, so that it must truncate its log. */
 async function divergeOneBroker(directory: string): Promise<void> {
-  const run = async (place: string, work: (kafka: Client.Kafka) => Promise<unknown>) => {
-    await using naru = await startNaru({ sources, directory: place, words: ["--brokers=3"] });
-    await using kafka = clientOf(place, naru.bootstrapServers);
+  const run = async (dataDirectory: string, work: (kafka: Client.Kafka) => Promise<unknown>) => {
+    await using naru = await startNaru({
+      sources,
+      directory: dataDirectory,
+      words: ["--brokers=3"],
+    });
+    await using kafka = clientOf(dataDirectory, naru.bootstrapServers);
     await work(kafka);
   };
   await run(directory, fillBroker);
@@ -248,8 +252,8 @@ const fillForeignKeyJoin: Fill = async (kafka, { directory, bootstrapServers }) 
 
 /** Removes the second of three segments after a crash, before any checkpoint covers it. */
 async function loseMiddleSegment(directory: string): Promise<void> {
-  const words = ["--set=replica.high.watermark.checkpoint.interval.ms=3600000"];
-  await using naru = await startNaru({ sources, directory, words });
+  const args = ["--set=replica.high.watermark.checkpoint.interval.ms=3600000"];
+  await using naru = await startNaru({ sources, directory, words: args });
   await using kafka = clientOf(directory, naru.bootstrapServers);
   await kafka.admin().createTopic({ name: "large", configs: { "segment.bytes": "1048576" } });
 
@@ -262,9 +266,9 @@ async function loseMiddleSegment(directory: string): Promise<void> {
 }
 
 /** Requires full-checkpoint-disk.ts. */
-const deleteRecordsOnFullDisk: Fill = async (kafka, place) => {
-  await fillJournal(kafka, place);
-  fs.writeFileSync(path.join(place.directory, "disk-full"), "");
+const deleteRecordsOnFullDisk: Fill = async (kafka, environment) => {
+  await fillJournal(kafka, environment);
+  fs.writeFileSync(path.join(environment.directory, "disk-full"), "");
   await kafka.admin().deleteRecords([{ topic: "orders", partition: 1, beforeOffset: 7 }]);
 };
 
@@ -273,18 +277,18 @@ async function raiseMetadataLevel(kafka: Client.Kafka, level: number): Promise<v
 }
 
 function fillAtLevel(level: number): Fill {
-  return async (kafka, place) => {
+  return async (kafka, environment) => {
     await raiseMetadataLevel(kafka, level);
-    await fillJournal(kafka, place);
+    await fillJournal(kafka, environment);
     if (level >= 32) await kafka.admin().createAcls(cidrAcls);
   };
 }
 
 /** Leaves a cluster whose `num.partitions` is stored only in the controller settings files. */
 async function loseController(directory: string): Promise<void> {
-  const words = ["--brokers=2", `--set=num.partitions=${INHERITED_PARTITION_COUNT}`];
+  const args = ["--brokers=2", `--set=num.partitions=${INHERITED_PARTITION_COUNT}`];
   {
-    await using _first = await startNaru({ sources, directory, words });
+    await using _first = await startNaru({ sources, directory, words: args });
   }
   await restoreController({ sources, directory });
 }
@@ -420,7 +424,9 @@ if (has("broker/src/server/quorum-rebuild")) {
 }
 if (has("monitor/src/alerts/stored-groups.ts")) {
   const monitor = await load<typeof Monitor>("monitor/src");
-  await writeFixture("monitor-outage", (kafka, place) => recordOutage(monitor, kafka, place));
+  await writeFixture("monitor-outage", (kafka, environment) =>
+    recordOutage(monitor, kafka, environment),
+  );
 }
 
 // The remaining fixtures need Java.

@@ -90,9 +90,12 @@ export class ArrangedBrokers implements AsyncDisposable {
 
   /** Starts a broker, and resolves when it responds to requests. */
   async startBroker(nodeId: number): Promise<void> {
-    const [command, ...words] = this.#commandOf(nodeId);
-    const place = { port: this.#ports.get(`NODES ${nodeId}`)!, directory: this.#dataDir(nodeId) };
-    this.#running.set(nodeId, await startBrokerProcess({ command, words, ...place }));
+    const [command, ...args] = this.#commandOf(nodeId);
+    const location = {
+      port: this.#ports.get(`NODES ${nodeId}`)!,
+      directory: this.#dataDir(nodeId),
+    };
+    this.#running.set(nodeId, await startBrokerProcess({ command, words: args, ...location }));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -123,8 +126,8 @@ export class ArrangedBrokers implements AsyncDisposable {
       await formatStorage(file, { clusterId, flags: [voters] });
     }
     if (nodeIds.length > 1) {
-      const [command, ...words] = this.#commandOf(CONTROLLER_ID);
-      this.#controller = new RunningProcess(command, words);
+      const [command, ...args] = this.#commandOf(CONTROLLER_ID);
+      this.#controller = new RunningProcess(command, args);
     }
     for (const id of nodeIds) await this.startBroker(id);
   }
@@ -186,25 +189,27 @@ export class ArrangedBrokers implements AsyncDisposable {
     }
     const all = Object.entries<Listener>({ NODES: {}, ...listeners });
     const portOf = (name: string): number => this.#ports.get(`${name} ${nodeId}`)!;
-    const own = all.map(([name]) => `${name}://127.0.0.1:${portOf(name)}`);
-    const isAlone = nodeIds.length === 1;
+    const nodeListeners = all.map(([name]) => `${name}://127.0.0.1:${portOf(name)}`);
+    const isSingleNode = nodeIds.length === 1;
     return {
-      "process.roles": isAlone ? "broker,controller" : "broker",
-      listeners: [...own, ...(isAlone ? [`CONTROLLER://${controller}`] : [])].join(),
+      "process.roles": isSingleNode ? "broker,controller" : "broker",
+      listeners: [...nodeListeners, ...(isSingleNode ? [`CONTROLLER://${controller}`] : [])].join(),
       "advertised.listeners": all
         .map(
           ([name, each]) => `${name}://localhost:${each.advertisedPort?.(nodeId) ?? portOf(name)}`,
         )
         .join(),
       "inter.broker.listener.name": "NODES",
-      ...(!isAlone && { "broker.rack": nodeId }),
+      ...(!isSingleNode && { "broker.rack": nodeId }),
     };
   }
 
   #securitySettings(): Settings {
     const { listeners, users = {}, hasAcls = false } = this.#arrangement;
     const names = Object.keys(listeners);
-    const plain = Object.entries(users.PLAIN ?? {}).map(([user, word]) => `user_${user}="${word}"`);
+    const plain = Object.entries(users.PLAIN ?? {}).map(
+      ([user, password]) => `user_${user}="${password}"`,
+    );
     const logins = names
       .filter((name) => name.startsWith("SASL"))
       .flatMap((name) =>

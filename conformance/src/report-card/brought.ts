@@ -20,7 +20,7 @@ export interface Brought extends Need {
 export function brought(
   name: string,
   tool: string,
-  bring: (directory: string) => Promise<void>,
+  download: (directory: string) => Promise<void>,
 ): Brought {
   const directory = path.join(cacheDirectory, "report-card", name);
   const complete = path.join(directory, "complete");
@@ -31,7 +31,7 @@ export function brought(
     fs.rmSync(directory, { recursive: true, force: true });
     fs.mkdirSync(directory, { recursive: true });
     try {
-      await bring(directory);
+      await download(directory);
     } catch (error) {
       return `${name} could not be brought: ${(error as Error).message}`;
     }
@@ -44,10 +44,10 @@ export function brought(
 /** Runs a step of a download or build, which must succeed. Returns its standard output. */
 export function build(
   command: string,
-  words: readonly string[],
+  args: readonly string[],
   options: RunOptions = {},
 ): Promise<string> {
-  return output(command, words, { limitMs: BUILD_LIMIT_MS, ...options });
+  return output(command, args, { limitMs: BUILD_LIMIT_MS, ...options });
 }
 
 /** Creates a Python virtual environment with these packages, and returns its interpreter. */

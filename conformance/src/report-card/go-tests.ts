@@ -26,12 +26,12 @@ const outcomes: Readonly<Record<string, Outcome>> = {
 /** The tests of a Go module. They are compiled once, and each runs in its own process. */
 export class GoTests implements Need {
   readonly #options: GoTestsOptions;
-  readonly #brought: Brought;
+  readonly #download: Brought;
 
   constructor(options: GoTestsOptions) {
     const { module, version, packages, tags = "" } = options;
     this.#options = options;
-    this.#brought = brought(`${path.basename(module)}-${version}`, "go", async (directory) => {
+    this.#download = brought(`${path.basename(module)}-${version}`, "go", async (directory) => {
       const download = ["mod", "download", "-json", `${module}@v${version}`];
       const { Dir: cwd } = JSON.parse(await build("go", download, { cwd: directory })) as {
         Dir: string;
@@ -43,14 +43,14 @@ export class GoTests implements Need {
       }
       const compile = ["test", "-c", "-vet=off", "-mod=mod", `-modfile=${directory}/go.mod`];
       for (const name of packages) {
-        const words = [...compile, `-tags=${tags}`, "-o", this.#programOf(name), `./${name}`];
-        await build("go", words, { cwd });
+        const args = [...compile, `-tags=${tags}`, "-o", this.#programOf(name), `./${name}`];
+        await build("go", args, { cwd });
       }
     });
   }
 
   missing(): Promise<string | undefined> {
-    return this.#brought.missing();
+    return this.#download.missing();
   }
 
   list(): string[] {
@@ -67,13 +67,13 @@ export class GoTests implements Need {
   }
 
   async run(test: string, env: Readonly<Record<string, string>>): Promise<TestRun> {
-    const [own, name = this.#options.packages[0]] = test.split(":").toReversed();
-    const words = ["-test.v", `-test.run=^${own}$`, `-test.timeout=${TEST_LIMIT_MS}ms`];
-    if (this.#options.skip !== undefined) words.push(`-test.skip=${this.#options.skip}`);
+    const [testName, name = this.#options.packages[0]] = test.split(":").toReversed();
+    const args = ["-test.v", `-test.run=^${testName}$`, `-test.timeout=${TEST_LIMIT_MS}ms`];
+    if (this.#options.skip !== undefined) args.push(`-test.skip=${this.#options.skip}`);
     const options = { env, cwd: this.#sourcesOf(name), limitMs: 2 * TEST_LIMIT_MS };
-    const { stdout, stderr, code } = await run(this.#programOf(name), words, options);
-    const prefix = test.slice(0, -own!.length);
-    const cases = Object.entries(goCases(own!, stdout, { hasFailed: code !== 0 }));
+    const { stdout, stderr, code } = await run(this.#programOf(name), args, options);
+    const prefix = test.slice(0, -testName!.length);
+    const cases = Object.entries(goCases(testName!, stdout, { hasFailed: code !== 0 }));
     return {
       cases: Object.fromEntries(cases.map(([each, outcome]) => [prefix + each, outcome])),
       output: stdout + stderr,
@@ -81,11 +81,11 @@ export class GoTests implements Need {
   }
 
   #sourcesOf(name: string): string {
-    return path.join(this.#brought.directory, "module", name);
+    return path.join(this.#download.directory, "module", name);
   }
 
   #programOf(name: string): string {
-    return path.join(this.#brought.directory, `${this.#options.packages.indexOf(name)}.test`);
+    return path.join(this.#download.directory, `${this.#options.packages.indexOf(name)}.test`);
   }
 }
 
@@ -99,7 +99,7 @@ export function goCases(
   { hasFailed }: { hasFailed: boolean },
 ): Record<string, Outcome> {
   const ended = [...stdout.matchAll(/--- (PASS|FAIL|SKIP): (\S+) \(/g)];
-  const all = ended.map(([, word, name]) => [name!, outcomes[word!]!] as const);
+  const all = ended.map(([, status, name]) => [name!, outcomes[status!]!] as const);
   const innermost = all.filter(([name]) => !all.some(([other]) => other.startsWith(`${name}/`)));
   const isUnexplained = hasFailed && innermost.every(([, outcome]) => outcome !== "failed");
   return {

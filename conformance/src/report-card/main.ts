@@ -48,7 +48,7 @@ interface Choice {
 
 const tally = new Tally();
 
-function parsed() {
+function parseCommandLine() {
   return parseArgs({
     allowPositionals: true,
     options: {
@@ -60,7 +60,10 @@ function parsed() {
   });
 }
 
-async function judgeAll({ values, positionals }: ReturnType<typeof parsed>): Promise<void> {
+async function evaluateAll({
+  values,
+  positionals,
+}: ReturnType<typeof parseCommandLine>): Promise<void> {
   const isChosen = ({ name }: { name: string }): boolean =>
     positionals.length === 0 || positionals.includes(name);
   const pattern = values.only === undefined ? undefined : new RegExp(values.only);
@@ -68,10 +71,10 @@ async function judgeAll({ values, positionals }: ReturnType<typeof parsed>): Pro
     if (values.ci && suite.inCi === undefined) continue;
     const only = values.ci ? suite.inCi : pattern;
     const resumes = !values.anew && only === undefined;
-    await judgeSuite(suite, { only, resumes, isStrict: values.ci });
+    await evaluateSuite(suite, { only, resumes, isStrict: values.ci });
   }
   if (!values.ci && pattern === undefined) {
-    for (const broker of otherBrokers.filter(isChosen)) await judgeClient(broker);
+    for (const broker of otherBrokers.filter(isChosen)) await evaluateClient(broker);
     fs.writeFileSync(path.join(repository, PAGE), reportCardPage());
   }
 }
@@ -85,7 +88,10 @@ function sumUp(): number {
   return tally.exitCode;
 }
 
-async function judgeSuite(suite: ForeignSuite, { only, resumes, isStrict }: Choice): Promise<void> {
+async function evaluateSuite(
+  suite: ForeignSuite,
+  { only, resumes, isStrict }: Choice,
+): Promise<void> {
   if (await isSkipped(suite.name, [apacheKafka, ...suite.needs])) return;
   const tests = (await suite.listTests()).filter((test) => only?.test(test) ?? true);
   const directory = path.join(cacheDirectory, "report-card", "runs", suite.name);
@@ -100,7 +106,7 @@ async function judgeSuite(suite: ForeignSuite, { only, resumes, isStrict }: Choi
   if (only === undefined && worse.length === 0) writeResult(suite.name, now);
 }
 
-async function judgeClient(broker: OtherBroker): Promise<void> {
+async function evaluateClient(broker: OtherBroker): Promise<void> {
   if (await isSkipped(broker.name, [broker.need])) return;
   const before = readResult<ClientResult>(broker.name);
   const now = await runClientScenarios(broker, before);
@@ -125,9 +131,9 @@ async function isSkipped(name: string, needs: readonly Need[]): Promise<boolean>
   return false;
 }
 
-function commandLine(): ReturnType<typeof parsed> {
+function commandLine(): ReturnType<typeof parseCommandLine> {
   try {
-    const line = parsed();
+    const line = parseCommandLine();
     const unknown = line.positionals.find((name) => !names.includes(name));
     if (unknown !== undefined) throw new Error(`there is no suite '${unknown}'.`);
     if (!line.values.help) return line;
@@ -144,5 +150,5 @@ process.on("exit", () => {
   removeAllDirectories();
 });
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(130));
-await judgeAll(commandLine());
+await evaluateAll(commandLine());
 process.exit(sumUp());

@@ -16,14 +16,14 @@ import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
 import { brought, build, cardDirectory } from "./brought.ts";
 
 const SCENARIO_LIMIT_MS = 20_000;
-const TRIES_MAX = 10;
+const ATTEMPTS_MAX = 10;
 const KFAKE_VERSION = "v0.0.0-20260918054303-01f206a7e32c";
 const NEEDS_4_1 = "ListConfigResources was added in Apache Kafka 4.1.";
-const ANSWERS_OTHERWISE = "Its response to an admin request differs from Apache Kafka's.";
+const RESPONDS_DIFFERENTLY = "Its response to an admin request differs from Apache Kafka's.";
 
 type Scenario = (typeof clientScenarios)[number];
 
-interface Started extends AsyncDisposable {
+interface StartedBroker extends AsyncDisposable {
   readonly bootstrap: string;
 }
 
@@ -36,7 +36,7 @@ export interface OtherBroker {
    * Explanations for failures, keyed by a substring of the scenario name. The first match applies.
    */
   readonly reasons: Readonly<Record<string, string>>;
-  start(): Promise<Started>;
+  start(): Promise<StartedBroker>;
 }
 
 export interface ClientResult {
@@ -73,8 +73,8 @@ function apacheKafkaOf(version: string, reasons: OtherBroker["reasons"] = {}): O
 }
 
 /** Starts a program that prints its bootstrap servers as its first line. */
-async function startProgram(command: string, words: readonly string[] = []): Promise<Started> {
-  const child = new RunningProcess(command, words);
+async function startProgram(command: string, args: readonly string[] = []): Promise<StartedBroker> {
+  const child = new RunningProcess(command, args);
   return {
     bootstrap: await child.line(0),
     async [Symbol.asyncDispose]() {
@@ -85,7 +85,7 @@ async function startProgram(command: string, words: readonly string[] = []): Pro
 }
 
 /** Starts three kfake brokers. */
-export function startKfake(): Promise<Started> {
+export function startKfake(): Promise<StartedBroker> {
   return startProgram(path.join(kfake.directory, "brokers"));
 }
 
@@ -102,7 +102,7 @@ export const otherBrokers: readonly OtherBroker[] = [
     name: "client-on-kfake",
     title: "kfake of franz-go (2026-09-18)",
     need: kfake,
-    reasons: { "admin: ": ANSWERS_OTHERWISE },
+    reasons: { "admin: ": RESPONDS_DIFFERENTLY },
     start: startKfake,
   },
   {
@@ -129,7 +129,7 @@ export async function runClientScenarios(
   broker: OtherBroker,
   before: ClientResult | undefined,
 ): Promise<ClientResult> {
-  const failing = await failingOf(clientScenarios, broker);
+  const failing = await failingScenarios(clientScenarios, broker);
   const failed: string[] = [];
   const wavering: string[] = [];
   for (const scenario of failing) {
@@ -140,12 +140,15 @@ export async function runClientScenarios(
 }
 
 async function passesAgain(scenario: Scenario, broker: OtherBroker): Promise<boolean> {
-  for (let tries = 0; tries < TRIES_MAX; tries += 1)
-    if ((await failingOf([scenario], broker)).length === 0) return true;
+  for (let attempts = 0; attempts < ATTEMPTS_MAX; attempts += 1)
+    if ((await failingScenarios([scenario], broker)).length === 0) return true;
   return false;
 }
 
-async function failingOf(scenarios: readonly Scenario[], broker: OtherBroker): Promise<Scenario[]> {
+async function failingScenarios(
+  scenarios: readonly Scenario[],
+  broker: OtherBroker,
+): Promise<Scenario[]> {
   await using started = await broker.start();
   const failing = [];
   for (const scenario of scenarios) {

@@ -157,7 +157,7 @@ function ownCases(suite: ForeignSuite, heading: string): string {
   };
   return table(
     [heading, `on Naru, ${result.date}`],
-    Object.entries(outcomes).flatMap(([word, names]) => names.map((name) => [name, word])),
+    Object.entries(outcomes).flatMap(([status, names]) => names.map((name) => [name, status])),
   );
 }
 
@@ -167,11 +167,11 @@ function clientTable(): string {
     otherBrokers.flatMap(({ name, title, reasons }) => {
       const result = readResult<ClientResult>(name);
       if (result === undefined) return [];
-      const why = [...byReason(result.failed, reasons)].map(
+      const reasonLines = [...byReason(result.failed, reasons)].map(
         ([reason, names]) => `${reason} (${names.length})`,
       );
       const wavered = (result.wavering ?? []).map((scenario) => `Flaky: "${scenario}".`);
-      const notes = [...why, ...wavered].join(" ");
+      const notes = [...reasonLines, ...wavered].join(" ");
       return [[title, result.date, result.passed, result.failed.length, notes]];
     }),
   );

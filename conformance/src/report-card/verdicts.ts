@@ -25,20 +25,20 @@ export interface Verdicts {
 export function isDue(round: Round, runs: Runs): boolean {
   if (runs[round] !== undefined) return false;
   if (round === "naru") return true;
-  const failed = casesThat("failed", runs.naru);
+  const failed = casesWithOutcome("failed", runs.naru);
   return failed.some((name) => round === "naru-again" || hasFailed(runs["naru-again"], name));
 }
 
 export function verdictsOf(tests: readonly Runs[]): Verdicts {
   const verdicts: Verdicts = {
-    passed: tests.flatMap((runs) => casesThat("passed", runs.naru)),
-    skipped: tests.flatMap((runs) => casesThat("skipped", runs.naru)),
+    passed: tests.flatMap((runs) => casesWithOutcome("passed", runs.naru)),
+    skipped: tests.flatMap((runs) => casesWithOutcome("skipped", runs.naru)),
     wavering: [],
     failedOnBoth: [],
     failedOnNaruAlone: [],
   };
   for (const runs of tests) {
-    for (const name of casesThat("failed", runs.naru)) {
+    for (const name of casesWithOutcome("failed", runs.naru)) {
       if (!hasFailed(runs["naru-again"], name)) verdicts.wavering.push(name);
       else if (isSeenFailing(runs["apache-kafka"], name)) verdicts.failedOnBoth.push(name);
       else verdicts.failedOnNaruAlone.push(name);
@@ -76,7 +76,7 @@ export function strictRegressions(before: Verdicts, now: Verdicts): string[] {
   ];
 }
 
-function casesThat(outcome: Outcome, cases: Cases = {}): string[] {
+function casesWithOutcome(outcome: Outcome, cases: Cases = {}): string[] {
   return Object.keys(cases)
     .filter((name) => cases[name] === outcome)
     .toSorted();
@@ -86,7 +86,9 @@ function casesThat(outcome: Outcome, cases: Cases = {}): string[] {
  * Returns whether the run reported the case as failed. A case that it never reached does not count.
  */
 function isSeenFailing(cases: Cases | undefined, name: string): boolean {
-  return casesThat("failed", cases).some((each) => each === name || each.startsWith(`${name}/`));
+  return casesWithOutcome("failed", cases).some(
+    (each) => each === name || each.startsWith(`${name}/`),
+  );
 }
 
 /**
@@ -95,5 +97,5 @@ function isSeenFailing(cases: Cases | undefined, name: string): boolean {
  */
 function hasFailed(cases: Cases | undefined, name: string): boolean {
   if (cases === undefined) return false;
-  return name in cases ? cases[name] === "failed" : casesThat("failed", cases).length > 0;
+  return name in cases ? cases[name] === "failed" : casesWithOutcome("failed", cases).length > 0;
 }

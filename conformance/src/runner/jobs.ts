@@ -23,15 +23,15 @@ export async function runInJobs(
   suites: readonly Pick<Suite, "name" | "buildsPackages" | "runsAlone">[],
   { jobCount, program }: JobsOptions,
 ): Promise<Map<string, Tally>> {
-  const alone = suites.filter(({ runsAlone }) => runsAlone === true);
-  const shared = suites.filter((suite) => !alone.includes(suite));
+  const exclusiveSuites = suites.filter(({ runsAlone }) => runsAlone === true);
+  const shared = suites.filter((suite) => !exclusiveSuites.includes(suite));
   const building = shared.filter(({ buildsPackages }) => buildsPackages === true);
   const others = shared.filter((suite) => !building.includes(suite));
   const tallies = new Map<string, Tally>();
   const jobs = new Map<number, Job>();
-  const work = async (index: number, own: typeof building): Promise<void> => {
+  const work = async (index: number, workerQueue: typeof building): Promise<void> => {
     for (;;) {
-      const suite = own.shift() ?? others.shift();
+      const suite = workerQueue.shift() ?? others.shift();
       if (suite === undefined) break;
       if (jobs.get(index)?.isRunning !== true) jobs.set(index, new Job(program));
       tallies.set(suite.name, await jobs.get(index)!.run(suite.name));
@@ -45,7 +45,7 @@ export async function runInJobs(
       jobs.get(index + 1)?.end();
     }),
   ]);
-  await work(PACKING_JOB, alone);
+  await work(PACKING_JOB, exclusiveSuites);
   jobs.get(PACKING_JOB)?.end();
   return tallies;
 }
@@ -63,9 +63,9 @@ class Job {
   readonly #outputFile = path.join(newDirectory("job"), "output.txt");
   readonly #child: ChildProcess;
 
-  constructor([file, ...words]: JobsOptions["program"]) {
+  constructor([file, ...args]: JobsOptions["program"]) {
     const output = fs.openSync(this.#outputFile, "a");
-    this.#child = fork(file, words, { stdio: ["ignore", output, output, "ipc"] });
+    this.#child = fork(file, args, { stdio: ["ignore", output, output, "ipc"] });
     this.#child.once("exit", () => (this.isRunning = false));
     fs.closeSync(output);
   }

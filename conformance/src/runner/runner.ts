@@ -64,7 +64,7 @@ class SuiteRun {
   count = 0;
   readonly #suite: Suite;
   readonly #tally: Tally;
-  #isOver = false;
+  #hasEnded = false;
 
   constructor(suite: Suite, tally: Tally) {
     this.#suite = suite;
@@ -73,24 +73,24 @@ class SuiteRun {
 
   readonly check: Check = async (name, body) => {
     // A suite that exceeded its time limit has already failed. Its later results are ignored.
-    if (this.#isOver) throw new Error(`${this.#suite.name}: its time is over.`);
+    if (this.#hasEnded) throw new Error(`${this.#suite.name}: its time is over.`);
     this.count += 1;
     const startMs = performance.now();
     try {
       await within(name, this.#suite.checkLimitMs ?? CHECK_LIMIT_MS, Promise.resolve(body()));
     } catch (error) {
-      if (this.#isOver) return;
+      if (this.#hasEnded) return;
       if (error instanceof SkipError) skip(this.#tally, name, error.message);
       else fail(this.#tally, `${this.#suite.name}: ${name}`, error);
       return;
     }
-    if (this.#isOver) return;
+    if (this.#hasEnded) return;
     this.#tally.passed += 1;
     console.log(`  passed   ${name} (${secondsSince(startMs)} s)`);
   };
 
   end(): void {
-    this.#isOver = true;
+    this.#hasEnded = true;
   }
 }
 
@@ -116,8 +116,8 @@ function textOf(error: unknown): string {
     return `${textOf(error.suppressed)}\nand while cleaning up: ${textOf(error.error)}`;
   }
   const cause = error.cause === undefined ? "" : `\nbecause: ${textOf(error.cause)}`;
-  const places = (error.stack ?? "").split("\n").filter((line) => line.includes(".suite.ts"));
-  return `${error.message}\n${places.slice(0, 2).join("\n")}${cause}`;
+  const frames = (error.stack ?? "").split("\n").filter((line) => line.includes(".suite.ts"));
+  return `${error.message}\n${frames.slice(0, 2).join("\n")}${cause}`;
 }
 
 const FAILURE_LINES_MAX = 60;

@@ -11,7 +11,7 @@ import {
 import type { Need } from "@naru/harness/prerequisites";
 import { hasCommand, lastLines, run } from "@naru/harness/processes";
 
-const here = path.join(import.meta.dirname, "../../programs/group-members");
+const sourceDirectory = path.join(import.meta.dirname, "../../programs/group-members");
 /** On a fresh machine, all builds and installations compete for the CPU. */
 const BUILD_LIMIT_MS = 600_000;
 
@@ -21,20 +21,20 @@ const pythonDirectory = path.join(cacheDirectory, "python");
 /** The Python interpreter that has confluent-kafka installed. */
 export const pythonCommand = commandIn(pythonDirectory);
 /** The group member program for confluent-kafka. */
-export const pythonProgram = path.join(here, "member.py");
+export const pythonProgram = path.join(sourceDirectory, "member.py");
 /** Output directory of the compiled Member.java. */
 export const javaClasses = path.join(cacheDirectory, "members");
 
 /** Runs a build step. Returns undefined on success, or a description of the failure. */
 export async function step(
   command: string,
-  words: readonly string[],
-  cwd = here,
+  args: readonly string[],
+  cwd = sourceDirectory,
 ): Promise<string | undefined> {
-  const done = await run(command, words, { cwd, limitMs: BUILD_LIMIT_MS });
+  const done = await run(command, args, { cwd, limitMs: BUILD_LIMIT_MS });
   if (done.code === 0) return undefined;
-  const said = lastLines(`${done.stdout}${done.stderr}`, 3).trim();
-  return `${command} ${words.slice(0, 3).join(" ")} ended with ${done.code ?? done.signal}: ${said}`;
+  const outputTail = lastLines(`${done.stdout}${done.stderr}`, 3).trim();
+  return `${command} ${args.slice(0, 3).join(" ")} ended with ${done.code ?? done.signal}: ${outputTail}`;
 }
 
 /** Creates a prerequisite that runs `work` at most once and caches the result. */
@@ -55,7 +55,7 @@ export function buildGoProgram(program: string, directory: string): Promise<stri
 export const franzGo: Need = once(async () => {
   if (!(await hasCommand("go"))) return "there is no go to build the member of franz-go";
   // Go's build cache makes this fast if nothing has changed.
-  return buildGoProgram(franzGoProgram, path.join(here, "franz-go"));
+  return buildGoProgram(franzGoProgram, path.join(sourceDirectory, "franz-go"));
 });
 
 /** Installs space-separated requirements into a virtual environment in `directory`. */
@@ -65,11 +65,11 @@ function pythonWith(requirement: string, directory: string): Need {
     const stamp = `${requirement}\n`;
     const complete = path.join(directory, "complete");
     if (fs.existsSync(complete) && fs.readFileSync(complete, "utf8") === stamp) return undefined;
-    const fault =
+    const problem =
       (await step("python3", ["-m", "venv", "--clear", directory])) ??
       (await step(commandIn(directory), ["-m", "pip", "install", "-q", ...requirement.split(" ")]));
-    if (fault === undefined) fs.writeFileSync(complete, stamp);
-    return fault;
+    if (problem === undefined) fs.writeFileSync(complete, stamp);
+    return problem;
   });
 }
 
@@ -115,6 +115,6 @@ export const javaMember: Need = once(async () => {
   const missing = await apacheKafkaMissing();
   if (missing !== undefined) return missing;
   if (!(await hasCommand("javac"))) return "there is no javac to compile Member.java";
-  const words = ["-d", javaClasses, "-cp", path.join(librariesDirectory(), "*"), "Member.java"];
-  return step("javac", ["-J-XX:TieredStopAtLevel=1", ...words]);
+  const args = ["-d", javaClasses, "-cp", path.join(librariesDirectory(), "*"), "Member.java"];
+  return step("javac", ["-J-XX:TieredStopAtLevel=1", ...args]);
 });

@@ -63,7 +63,7 @@ class Evolution {
       if (random.chance(0.9)) fields[1].splice(random.below(4), 0, { ...after, ...renamed });
     }
     const isRecursive = random.chance(0.15);
-    return both((side) => {
+    return forBothSides((side) => {
       const label = names[side].name;
       const next = isRecursive ? [{ name: "next", type: ["null", label] }] : [];
       const all: { default?: unknown }[] = [...fields[side], ...next];
@@ -76,8 +76,8 @@ class Evolution {
   union(depth: number): Versions {
     const random = this.#random;
     const branches = Array.from({ length: random.between(1, 4) }, () => this.#branch(depth + 1));
-    if (random.chance(0.5)) branches.push(both(() => primitive("null")));
-    return both((side) => {
+    if (random.chance(0.5)) branches.push(forBothSides(() => primitive("null")));
+    return forBothSides((side) => {
       const kept = random.some(branches, Math.max(1, branches.length - Number(random.chance(0.3))));
       const byLabel = new Map(kept.map((each) => [each[side].label, each[side]]));
       // Naru writes a whole number as `long` rather than as `float`, which could round it.
@@ -129,12 +129,15 @@ class Evolution {
       { type: "long", logicalType: "timestamp-micros" },
     ]);
     const label = `logical.Has${name}`;
-    return both(() => ({ label, type: { type: "record", name: label, fields: [{ name, type }] } }));
+    return forBothSides(() => ({
+      label,
+      type: { type: "record", name: label, fields: [{ name, type }] },
+    }));
   }
 
   #enum(): Versions {
     const names = this.#names({ needsAlias: true });
-    return both((side) => {
+    return forBothSides((side) => {
       const symbols = this.#random.some(["A", "B", "C", "toString"], this.#random.between(3, 4));
       const fallback = this.#random.pick([undefined, symbols[1]]);
       return {
@@ -147,7 +150,7 @@ class Evolution {
 
   #fixed(): Versions {
     const names = this.#names({ needsAlias: true });
-    return both((side) => {
+    return forBothSides((side) => {
       const size = this.#random.chance(0.05) ? 0 : 2;
       return {
         label: names[side].name,
@@ -160,7 +163,7 @@ class Evolution {
   #collection(depth: number): Versions {
     const label = this.#random.pick(["array", "map"]);
     const elements = this.#any(depth + 1);
-    return both((side) => {
+    return forBothSides((side) => {
       const { type, default: item } = elements[side];
       return label === "map"
         ? { label, type: { type: label, values: type }, default: { key: item } }
@@ -180,6 +183,6 @@ function primitive(label: string): Version {
   return { label, type: label, default: defaults[label as keyof typeof defaults] };
 }
 
-function both(create: (side: 0 | 1) => Version): Versions {
+function forBothSides(create: (side: 0 | 1) => Version): Versions {
   return [create(0), create(1)];
 }

@@ -3,7 +3,7 @@ import { SeededRandom } from "@naru/harness/seeded-random";
 const primitives = ["null", "boolean", "int", "long", "float", "double", "bytes", "string"];
 const DEPTH_MAX = 3;
 
-interface Generated {
+interface GeneratedType {
   readonly type: unknown;
   /** A valid default value, if the type has one. */
   readonly sample: unknown;
@@ -27,9 +27,9 @@ class AvroGenerator {
   }
 
   /** Each type has its own seed, so that a mutation leaves its siblings unchanged. */
-  generate(seed: number, depth: number): Generated {
+  generate(seed: number, depth: number): GeneratedType {
     const random = new SeededRandom(seed);
-    const child = (): Generated => this.generate(random.below(2 ** 32), depth + 1);
+    const child = (): GeneratedType => this.generate(random.below(2 ** 32), depth + 1);
     const leaves =
       depth === 0 ? [] : ["primitive", "primitive", "primitive", "enum", "fixed", "reference"];
     const parents = depth === DEPTH_MAX ? [] : ["record", "record", "union", "array", "map"];
@@ -50,10 +50,10 @@ class AvroGenerator {
       return { label, type: branches.flatMap(({ type }) => type), sample };
     }
     if (label === "primitive" || label === "reference") return this.#leaf(random, label);
-    return this.#named(random, label, child);
+    return this.#namedType(random, label, child);
   }
 
-  #leaf(random: SeededRandom, kind: string): Generated {
+  #leaf(random: SeededRandom, kind: string): GeneratedType {
     const label = this.#pick(
       random,
       kind === "reference" && this.#names.length > 0 ? this.#names : primitives,
@@ -66,7 +66,7 @@ class AvroGenerator {
     return { label, sample, type: sample !== undefined && random.chance(0.2) ? annotated : label };
   }
 
-  #named(random: SeededRandom, type: string, child: () => Generated): Generated {
+  #namedType(random: SeededRandom, type: string, child: () => GeneratedType): GeneratedType {
     const id = random.below(1e6);
     const name = this.#pick(random, [`A${id}`, `B${id}`]);
     const namespace = this.#pick(random, ["a", "a.b", "", undefined]);

@@ -26,7 +26,7 @@ interface Case {
 }
 
 /** A payload, and its value with each schema. `resolved` is undefined after a rejection. */
-interface Reading {
+interface DecodedPayload {
   readonly hex: string;
   readonly value: unknown;
   readonly resolved?: unknown;
@@ -61,7 +61,7 @@ async function compare({ directory, note, isLong }: SuiteContext): Promise<void>
     return { writer, reader, seed: random.below(2 ** 32) };
   });
   const javaOfJava = await runJava(directory, cases);
-  const naru: { ofJava: Reading; ofNaru: Reading }[] = [];
+  const naru: { ofJava: DecodedPayload; ofNaru: DecodedPayload }[] = [];
   for (const [index, each] of cases.entries())
     naru.push(await runNaru(registry, { ...each, topic: `t${index}` }, javaOfJava[index]!));
   const javaOfNaru = await runJava(
@@ -105,7 +105,7 @@ async function compare({ directory, note, isLong }: SuiteContext): Promise<void>
   assert.ok(rejectedCount > 0 && rejectedCount < cases.length / 2);
 }
 
-async function runJava(directory: string, cases: readonly Case[]): Promise<Reading[]> {
+async function runJava(directory: string, cases: readonly Case[]): Promise<DecodedPayload[]> {
   const [input, results] = [
     path.join(directory, "cases.json"),
     path.join(directory, "results.json"),
@@ -123,14 +123,14 @@ async function runJava(directory: string, cases: readonly Case[]): Promise<Readi
 async function runNaru(
   registry: SchemaRegistryClient,
   { writer, reader, topic }: Case & { topic: string },
-  java: Reading,
-): Promise<{ ofJava: Reading; ofNaru: Reading }> {
+  java: DecodedPayload,
+): Promise<{ ofJava: DecodedPayload; ofNaru: DecodedPayload }> {
   const context = { topic, isKey: false, headers: recordHeaders([]) };
   const written = (await avro(registry, { schema: writer }).serialize(
     java.value,
     context,
   )) as Buffer;
-  const read = async (hex: string): Promise<Reading> => {
+  const read = async (hex: string): Promise<DecodedPayload> => {
     const bytes = Buffer.concat([written.subarray(0, PREFIX_BYTES), Buffer.from(hex, "hex")]);
     const value = await avro(registry).deserialize(bytes, context);
     const serde = avro(registry, { schema: reader });

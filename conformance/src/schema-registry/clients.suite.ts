@@ -39,12 +39,12 @@ export const schemaRegistryClients: Suite = {
   async run({ target, check }) {
     await using broker = await target.start();
     const env = { NODE_PATH: path.join(javaScriptClients.directory, "node_modules") };
-    for (const [index, [name, [command, ...words]]] of Object.entries(clients).entries()) {
+    for (const [index, [name, [command, ...args]]] of Object.entries(clients).entries()) {
       await check(name, async () => {
         await using registry = await startRegistryProcess(broker.bootstrap, {
           topic: `schemas-${index}`,
         });
-        await output(command, [...words, registry.url], {
+        await output(command, [...args, registry.url], {
           cwd: registryPrograms,
           env,
           limitMs: LIMIT_MS,

@@ -80,8 +80,8 @@ async function compareAvro({ directory, note }: SuiteContext): Promise<void> {
 
 async function compareProtobuf({ note }: SuiteContext): Promise<void> {
   const protobuf = await loadFormat("PROTOBUF");
-  const oracle = (words: string[], input = ""): Promise<string> =>
-    output(python.command, ["protoc_oracle.py", ...words], {
+  const oracle = (args: string[], input = ""): Promise<string> =>
+    output(python.command, ["protoc_oracle.py", ...args], {
       cwd: registryPrograms,
       input,
       limitMs: LIMIT_MS,

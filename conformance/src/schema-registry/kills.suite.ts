@@ -12,7 +12,7 @@ const STORE_TIMED_OUT = 50002;
 const LIMIT_MS = 240_000;
 const PROGRESS_LIMIT_MS = 120_000;
 
-interface Registered {
+interface RegisteredSchema {
   readonly subject: string;
   readonly version: number;
   readonly id: number;
@@ -41,7 +41,7 @@ async function registerAndKill({ target, note, isLong }: SuiteContext): Promise<
   const instances = [start(), start()];
   const clientOf = async (index: number) =>
     new RestClient({ url: (await instances[index % 2]!).url, maxRetries: 0 });
-  const acknowledged: Registered[] = [];
+  const acknowledged: RegisteredSchema[] = [];
   const rejections: string[] = [];
   const counts = [0, 0];
   const stop = new AbortController();
@@ -53,7 +53,7 @@ async function registerAndKill({ target, note, isLong }: SuiteContext): Promise<
       const schema = JSON.stringify({ type: "int", writer, index });
       const client = await clientOf(writer);
       const response = await client
-        .request<Registered>("POST", `/subjects/${subject}/versions`, { schema })
+        .request<RegisteredSchema>("POST", `/subjects/${subject}/versions`, { schema })
         .catch((error: Error & { errorCode?: number }) => {
           // A write may lose its connection or time out, but being fenced must not fail it.
           if (![undefined, STORE_TIMED_OUT].includes(error.errorCode))
@@ -90,10 +90,13 @@ async function registerAndKill({ target, note, isLong }: SuiteContext): Promise<
   note(`${counts.join(" + ")} acknowledged registrations, ${killCount} kills`);
 }
 
-async function allVersions(client: RestClient): Promise<Registered[]> {
-  const versions: Registered[] = [];
+async function allVersions(client: RestClient): Promise<RegisteredSchema[]> {
+  const versions: RegisteredSchema[] = [];
   for (;;) {
-    const page = await client.request<Registered[]>("GET", `/schemas?offset=${versions.length}`);
+    const page = await client.request<RegisteredSchema[]>(
+      "GET",
+      `/schemas?offset=${versions.length}`,
+    );
     if (page.length === 0) return versions;
     versions.push(...page);
   }

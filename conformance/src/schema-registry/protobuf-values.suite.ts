@@ -114,11 +114,11 @@ class Comparison {
       }
     }
     const data = written.flat();
-    if (data.length > 0) data.push(data[0]! + data.at(-1)!, this.#damaged(data[0]!));
+    if (data.length > 0) data.push(data[0]! + data.at(-1)!, this.#corrupt(data[0]!));
     return { schemas, id, written, data };
   }
 
-  #damaged(hex: string): string {
+  #corrupt(hex: string): string {
     const bytes = Buffer.from(hex, "hex");
     const position = this.#random.below(bytes.length);
     if (this.#random.chance(0.3)) return bytes.toString("hex", 0, position);
@@ -140,12 +140,19 @@ class Comparison {
     }
   }
 
-  #compare(what: string, naru: unknown, { value, difference }: Result, input: unknown): void {
+  #compare(
+    description: string,
+    naru: unknown,
+    { value, difference }: Result,
+    input: unknown,
+  ): void {
     const agreement = value === null ? "rejected by both" : "equal";
     const outcome = isDeepStrictEqual(naru, value) ? agreement : difference;
     if (outcome === undefined)
-      this.failures.push(inspect({ what, input, naru, google: value }, { depth: null }));
-    const name = `${what}, ${outcome ?? "different"}`;
+      this.failures.push(
+        inspect({ what: description, input, naru, google: value }, { depth: null }),
+      );
+    const name = `${description}, ${outcome ?? "different"}`;
     this.counts.set(name, (this.counts.get(name) ?? 0) + 1);
   }
 }

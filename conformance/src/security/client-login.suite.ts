@@ -119,22 +119,33 @@ async function checkTools(check: Check, kafka: SecuredKafka, directory: string):
   fs.writeFileSync(file, javaSettings(trustStore, alice.password));
   fs.writeFileSync(wrong, javaSettings(trustStore, "hunter2"));
   const server = ["--bootstrap-server", `localhost:${kafka.saslSslPort}`];
-  const ours = (tool: string, words: readonly string[], input = ""): Promise<Finished> =>
-    run(path.join(repository, "bin", `${tool}.sh`), [...server, ...words], { input });
-  using theirs = new KafkaTools();
+  const runNaruTool = (tool: string, args: readonly string[], input = ""): Promise<Finished> =>
+    run(path.join(repository, "bin", `${tool}.sh`), [...server, ...args], { input });
+  using kafkaTools = new KafkaTools();
 
   await check("one properties file authenticates both Kafka's tools and Naru's", async () => {
     const config = ["--command-config", file];
-    await theirs.output("kafka-topics", [...server, ...config, "--create", "--topic", "t"]);
-    const { stdout } = await ours("kafka-topics", [...config, "--list", "--topic", "t"]);
+    await kafkaTools.output("kafka-topics", [...server, ...config, "--create", "--topic", "t"]);
+    const { stdout } = await runNaruTool("kafka-topics", [...config, "--list", "--topic", "t"]);
     assert.equal(stdout, "t\n");
-    const sent = await ours("kafka-console-producer", [...config, "--topic", "t"], "hello\n");
+    const sent = await runNaruTool(
+      "kafka-console-producer",
+      [...config, "--topic", "t"],
+      "hello\n",
+    );
     assert.equal(sent.code, 0, sent.stderr);
     const one = ["--topic", "t", "--from-beginning", "--max-messages", "1"];
-    assert.equal((await ours("kafka-console-consumer", [...config, ...one])).stdout, "hello\n");
+    assert.equal(
+      (await runNaruTool("kafka-console-consumer", [...config, ...one])).stdout,
+      "hello\n",
+    );
   });
   await check("Naru's tools exit at once if --command-config has a wrong password", async () => {
-    const { code, stdout } = await ours("kafka-topics", ["--command-config", wrong, "--list"]);
+    const { code, stdout } = await runNaruTool("kafka-topics", [
+      "--command-config",
+      wrong,
+      "--list",
+    ]);
     assert.equal(code, 1);
     assert.match(stdout, /SCRAM-SHA-512 login failed/);
     assert.doesNotMatch(stdout, /hunter2/);
@@ -195,8 +206,8 @@ async function checkTls(check: Check, kafka: SecuredKafka): Promise<void> {
     ],
     ["no TLS where the port speaks it", { port: saslSslPort }, /this port uses TLS/],
   ];
-  for (const [what, login, message] of refusals) {
-    await check(`${what}: fails immediately with a clear error`, async () => {
+  for (const [description, login, message] of refusals) {
+    await check(`${description}: fails immediately with a clear error`, async () => {
       const error = await failureOf(login);
       assert.match(error.message, message);
       assert.deepEqual([error.code, error.retriable], ["TLS_FAILED", false]);
@@ -230,10 +241,10 @@ async function renewUnderLoad({ ca, saslSslPort: port }: SecuredKafka): Promise<
     tls: { ca },
     sasl: { mechanism: "OAUTHBEARER", token },
   });
-  const ask = async (): Promise<void> => {
+  const send = async (): Promise<void> => {
     while (tokenCount <= LOAD.sessionCount) assert.equal(await brokerCount(connection), 1);
   };
-  await Promise.all(Array.from({ length: LOAD.requestCount }, ask));
+  await Promise.all(Array.from({ length: LOAD.requestCount }, send));
   // An idle connection outlives its session, so the next request must reauthenticate.
   await runtime.clock.after(SESSION_MS + 500);
   assert.equal(await brokerCount(connection), 1);

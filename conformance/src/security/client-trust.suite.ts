@@ -88,8 +88,8 @@ class Clients implements Disposable {
 
   async javaConnects(settings: Settings): Promise<boolean> {
     const file = this.#stores.write("client.properties", textOf(settings));
-    const words = ["--bootstrap-server", settings["bootstrap.servers"]!, "--command-config", file];
-    const { code, stdout, stderr } = await this.#tools.run("kafka-topics", [...words, "--list"]);
+    const args = ["--bootstrap-server", settings["bootstrap.servers"]!, "--command-config", file];
+    const { code, stdout, stderr } = await this.#tools.run("kafka-topics", [...args, "--list"]);
     if (code !== 0) assert.match(stdout + stderr, /SSL handshake failed/);
     return code === 0;
   }

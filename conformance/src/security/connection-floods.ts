@@ -33,10 +33,10 @@ export async function checkFloods(
     await check(`${what} on ${count} connections does not lock out other clients`, async () => {
       const sizes = [await residentBytes(broker.pid)];
       for (let wave = 0; wave < (isLong ? 40 : 2); wave += 1) {
-        const strangers = [];
+        const unauthenticated = [];
         for (let opened = 0; opened < count; opened += 1) {
-          strangers.push(await WireConnection.open(loopbackAddressOf(address)));
-          strangers.at(-1)!.send(bytes);
+          unauthenticated.push(await WireConnection.open(loopbackAddressOf(address)));
+          unauthenticated.at(-1)!.send(bytes);
         }
         const sasl = { mechanism: "PLAIN", username: "alice", password: PASSWORD } as const;
         await using kafka = new Kafka({
@@ -46,7 +46,7 @@ export async function checkFloods(
         });
         await kafka.admin().describeCluster();
         sizes.push(await residentBytes(broker.pid));
-        for (const { socket } of strangers) socket.destroy();
+        for (const { socket } of unauthenticated) socket.destroy();
       }
       note(
         `${what}: ${sizes.map((size) => Math.round(size / MIB)).join(", ")} MiB before and after each wave`,

@@ -78,8 +78,8 @@ export class OpensslStores {
 
   /** Runs a command in the directory, and returns its output. */
   run(line: string): string {
-    const [command, ...words] = line.split(" ");
-    return execFileSync(command!, words, { cwd: this.#directory, stdio: "pipe", encoding: "utf8" });
+    const [command, ...args] = line.split(" ");
+    return execFileSync(command!, args, { cwd: this.#directory, stdio: "pipe", encoding: "utf8" });
   }
 
   #issue(

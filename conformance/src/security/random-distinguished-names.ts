@@ -33,21 +33,21 @@ const rules = [
 /**
  * Generates a random distinguished name, and maps it with the default rule and with random rules.
  */
-export function nameSteps(dice: SeededRandom): Step[] {
+export function nameSteps(random: SeededRandom): Step[] {
   const attribute = (): Buffer => {
-    const text = Array.from({ length: dice.between(1, 7) }, () => dice.pick(signs)).join("");
+    const text = Array.from({ length: random.between(1, 7) }, () => random.pick(signs)).join("");
     // Use UTF8String, or for ASCII text also PrintableString, IA5String or OCTET STRING.
-    const tag = /^[ -~]*$/.test(text) ? dice.pick([0x0c, 0x13, 0x16, 0x04]) : 0x0c;
+    const tag = /^[ -~]*$/.test(text) ? random.pick([0x0c, 0x13, 0x16, 0x04]) : 0x0c;
     return der(0x30, [
-      der(0x06, [Buffer.from(dice.pick(oids), "hex")]),
+      der(0x06, [Buffer.from(random.pick(oids), "hex")]),
       der(tag, [Buffer.from(text)]),
     ]);
   };
-  const parts = Array.from({ length: dice.between(1, 6) }, () =>
-    der(0x31, Array.from({ length: dice.chance(0.1) ? 2 : 1 }, attribute)),
+  const parts = Array.from({ length: random.between(1, 6) }, () =>
+    der(0x31, Array.from({ length: random.chance(0.1) ? 2 : 1 }, attribute)),
   );
   const name = der(0x30, parts);
-  return ["DEFAULT", dice.some(rules, 2).join(", ")].map((text) => ({
+  return ["DEFAULT", random.some(rules, 2).join(", ")].map((text) => ({
     words: ["name", name.toString("hex"), text],
     ours: principalMapping(text)(distinguishedName(name)) ?? "no rule",
   }));

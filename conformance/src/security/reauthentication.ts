@@ -23,7 +23,7 @@ export interface LoginTrial {
 export type RunTrials = (trials: readonly LoginTrial[]) => Promise<string[]>;
 
 /** Runs trials in an external program that reads one tab-separated trial per line. */
-export function inProgram(command: string, words: () => readonly string[]): RunTrials {
+export function inProgram(command: string, getArgs: () => readonly string[]): RunTrials {
   return async (trials) => {
     const input = trials
       .map(
@@ -31,7 +31,7 @@ export function inProgram(command: string, words: () => readonly string[]): RunT
           `${[name, address, mechanism, user, secret, caFile, identityFile, count].join("\t")}\n`,
       )
       .join("");
-    return (await output(command, words(), { input, limitMs: 180_000 })).trimEnd().split("\n");
+    return (await output(command, getArgs(), { input, limitMs: 180_000 })).trimEnd().split("\n");
   };
 }
 

@@ -10,15 +10,15 @@ type SaslExchange = (session: RawSession) => Promise<unknown>;
 const exchangeOf =
   (mechanism: string, ...messages: string[]): SaslExchange =>
   async (session) => {
-    const answers = [await session.handshake(mechanism)];
-    for (const message of messages) answers.push(await session.say(message));
-    return answers;
+    const responses = [await session.handshake(mechanism)];
+    for (const message of messages) responses.push(await session.say(message));
+    return responses;
   };
 
 const scram =
-  (...words: Parameters<RawSession["scram"]>): SaslExchange =>
+  (...args: Parameters<RawSession["scram"]>): SaslExchange =>
   async (session) =>
-    (await session.scram(...words)).outcome;
+    (await session.scram(...args)).outcome;
 
 /**
  * SASL exchanges that each run on a new connection. PLAIN sessions expire, and SCRAM sessions do

@@ -98,17 +98,17 @@ class Site {
     });
   }
 
-  start(flags: string): Promise<Started> {
+  start(flags: string): Promise<StartedBroker> {
     const child = new RunningProcess(naruCommand, ["start", ...flags.split(" ")], {
       cwd: this.directory,
       env: { XDG_STATE_HOME: this.directory },
     });
-    return started(child, async () => child.stdout.includes("Try in another terminal"));
+    return untilReady(child, async () => child.stdout.includes("Try in another terminal"));
   }
 
   /** Starts Apache Kafka, and resolves when the cluster has `brokerCount` brokers. */
-  startKafka(properties: string, brokerCount: number): Promise<Started> {
-    return started(new RunningProcess("java", kafkaNodeArguments(properties)), async () => {
+  startKafka(properties: string, brokerCount: number): Promise<StartedBroker> {
+    return untilReady(new RunningProcess("java", kafkaNodeArguments(properties)), async () => {
       // Poll slowly, because each TLS handshake and authentication takes CPU from the starting JVM.
       await timers.setTimeout(500);
       await using kafka = this.client("admin");
@@ -125,11 +125,14 @@ class Site {
   }
 }
 
-interface Started extends AsyncDisposable {
+interface StartedBroker extends AsyncDisposable {
   readonly child: RunningProcess;
 }
 
-async function started(child: RunningProcess, isReady: () => Promise<boolean>): Promise<Started> {
+async function untilReady(
+  child: RunningProcess,
+  isReady: () => Promise<boolean>,
+): Promise<StartedBroker> {
   await until("the start", LIMIT_MS, async () => {
     if (!child.isRunning) throw new HopelessError(lastLines(child.output));
     return (await isReady()) || undefined;
@@ -144,10 +147,10 @@ async function started(child: RunningProcess, isReady: () => Promise<boolean>): 
 async function followGreeting(site: Site): Promise<void> {
   await using naru = await site.start("--secure");
   await until("the whole greeting", LIMIT_MS, () => /kcat, naru\n/.exec(naru.child.stdout)?.[0]);
-  const said = [];
+  const outputs = [];
   for (const [, line] of naru.child.stdout.matchAll(/^ {2}naru ([^#\n]*)/gm))
-    said.push(await site.naru(line!.trim()));
-  const [, password = "", , settings] = said;
+    outputs.push(await site.naru(line!.trim()));
+  const [, password = "", , settings] = outputs;
   const script = [
     'import { Kafka } from "kafkajs";',
     settings!.replace("({", "({ connectionTimeout: 30000,"),
@@ -183,7 +186,7 @@ async function visitKafka(site: Site): Promise<void> {
     await site.naru(line);
 }
 
-async function visitConsole(site: Site, { child }: Started): Promise<void> {
+async function visitConsole(site: Site, { child }: StartedBroker): Promise<void> {
   const url = await until(
     "the console",
     LIMIT_MS,
@@ -213,7 +216,7 @@ async function joinJava(site: Site): Promise<void> {
     `version=1\nnode.id=2\ncluster.id=${clusterId}\n`,
   );
   const listeners = `listeners=SASL_SSL://localhost:${port},INTERNAL://localhost:${internal}`;
-  const own = [
+  const brokerProperties = [
     "process.roles=broker",
     "node.id=2",
     `log.dirs=${directory}`,
@@ -221,7 +224,7 @@ async function joinJava(site: Site): Promise<void> {
     `advertised.${listeners}`,
   ];
   const file = path.join(site.directory, "java.properties");
-  fs.writeFileSync(file, fs.readFileSync(site.properties, "utf8") + own.join("\n"));
+  fs.writeFileSync(file, fs.readFileSync(site.properties, "utf8") + brokerProperties.join("\n"));
   await using _java = await site.startKafka(file, 2);
   await admin.createTopic({
     name: "both",

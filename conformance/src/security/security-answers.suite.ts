@@ -29,7 +29,7 @@ import { newestCommonVersion } from "../newer-kafka/newer-apis.ts";
 
 const { network } = nodeRuntime();
 const users = ["nobody", "viewer", "worker", "member", "denied", "prefixed", "local"];
-const own = { group: GROUP, transactionalId: TRANSACTIONAL_ID };
+const resourceNames = { group: GROUP, transactionalId: TRANSACTIONAL_ID };
 const deny = { permissionType: "deny" } as const;
 const acls = [
   ...grant("viewer", ["describe"], {
@@ -38,19 +38,19 @@ const acls = [
     transactionalId: "*",
     cluster: "kafka-cluster",
   }),
-  ...grant("worker", ["read", "write"], { topic: "orders-a", ...own }),
+  ...grant("worker", ["read", "write"], { topic: "orders-a", ...resourceNames }),
   ...grant("worker", ["read", "delete"], { group: SHARE_GROUP }),
-  ...grant("member", ["all"], own),
+  ...grant("member", ["all"], resourceNames),
   ...grant("denied", ["all"], { topic: "*", group: "*" }),
   ...grant("denied", ["create", "delete", "read"], { topic: "*" }, deny),
   ...grant("denied", ["all"], { topic: "secret", group: "other" }, deny),
   ...grant("prefixed", ["read", "create", "alter"], { topic: "orders-", group: GROUP }),
   ...grant("local", ["read", "alterConfigs"], { topic: "secret" }, { host: "127.0.0.1" }),
-  ...grant("local", ["all"], { topic: "*", ...own }, { host: "10.0.0.1" }),
+  ...grant("local", ["all"], { topic: "*", ...resourceNames }, { host: "10.0.0.1" }),
 ];
 
 /** Flattened responses, keyed by a description of the request. */
-type Answers = Map<string, Pick<Difference, "api" | "version" | "request"> & { leaves: Leaves }>;
+type Responses = Map<string, Pick<Difference, "api" | "version" | "request"> & { leaves: Leaves }>;
 
 /** Sends the same requests as seven users to Naru and Apache Kafka, and compares the responses. */
 export const securityAnswers: Suite = {
@@ -71,12 +71,12 @@ export const securityAnswers: Suite = {
     await using naru = await startSecured("naru", options);
     await using kafka = await startSecured("apache-kafka", options);
     await check("every API responds to seven users as Kafka does", async () => {
-      const [ours, theirs] = await Promise.all([
-        askEveryApi(naru, isLong),
-        askEveryApi(kafka, isLong),
+      const [actual, expected] = await Promise.all([
+        probeEveryApi(naru, isLong),
+        probeEveryApi(kafka, isLong),
       ]);
-      note(`${ours.size} requests`);
-      compare(ours, theirs);
+      note(`${actual.size} requests`);
+      compare(actual, expected);
     });
     await check("authentication exchanges match Kafka's", async () =>
       compare(await logIn(naru), await logIn(kafka)),
@@ -124,13 +124,13 @@ async function createResources(secured: SecuredBroker): Promise<SampleTopic[]> {
   return [...known, { name: "missing", topicId: "AAAAAAAAAAAAAAAAAAAAAg" }];
 }
 
-async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Answers> {
+async function probeEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Responses> {
   const topics = await createResources(secured);
   const names = {
     topicNameOf: (id: string) => `id of ${topics.find(({ topicId }) => topicId === id)?.name}`,
     producerNameOf: (id: number) => (id < 0 ? "none" : "one"),
   };
-  const asked = Object.entries(sampleRequests).flatMap(([name, samples]) => {
+  const requests = Object.entries(sampleRequests).flatMap(([name, samples]) => {
     const api = name as ApiName;
     const { minVersion } = apis[api];
     const last = newestCommonVersion(apis[api]);
@@ -140,48 +140,48 @@ async function askEveryApi(secured: SecuredBroker, isLong: boolean): Promise<Ans
       samples(version, topics).map((request) => ({ api, version, request })),
     );
   });
-  const answers: Answers = new Map();
+  const responses: Responses = new Map();
   for (const user of users) {
     using session = await RawSession.open(network, secured.addresses.SASL_PLAINTEXT);
     assert.equal(await session.plain(user, PASSWORD), "");
-    for (const [index, question] of asked.entries()) {
-      const { api, request, version } = question;
+    for (const [index, probe] of requests.entries()) {
+      const { api, request, version } = probe;
       const response = await within(
         `${api} ${version}`,
         40_000,
         session.ask(api, request, version),
       );
-      answers.set(`security as ${user}, request ${index}`, {
-        ...question,
+      responses.set(`security as ${user}, request ${index}`, {
+        ...probe,
         leaves: leavesOf(response, names),
       });
     }
   }
-  return answers;
+  return responses;
 }
 
-async function logIn({ addresses }: SecuredBroker): Promise<Answers> {
-  const answers: Answers = new Map();
+async function logIn({ addresses }: SecuredBroker): Promise<Responses> {
+  const responses: Responses = new Map();
   for (const [name, converse] of Object.entries(saslExchanges)) {
     using session = await RawSession.open(network, addresses.SASL_PLAINTEXT);
-    const said = JSON.stringify([
+    const transcript = JSON.stringify([
       await converse(session),
       await session.probe(),
       await session.probe(),
     ]);
-    answers.set(`security, ${name}`, {
+    responses.set(`security, ${name}`, {
       api: "Login",
       version: 0,
       request: name,
-      leaves: new Map([[name, said]]),
+      leaves: new Map([[name, transcript]]),
     });
   }
-  return answers;
+  return responses;
 }
 
-function compare(ours: Answers, theirs: Answers): void {
-  const differences = [...ours].flatMap(([at, { leaves, ...question }]) =>
-    differencesOf(leaves, theirs.get(at)!.leaves).map((leaf) => ({ at, ...question, ...leaf })),
+function compare(actual: Responses, expected: Responses): void {
+  const differences = [...actual].flatMap(([at, { leaves, ...probe }]) =>
+    differencesOf(leaves, expected.get(at)!.leaves).map((leaf) => ({ at, ...probe, ...leaf })),
   );
   const open = differences.filter((difference) => acceptedBy(difference) === undefined);
   const kinds = new Map(

@@ -54,12 +54,12 @@ export const securityClients: Suite = {
       { user: "bob", outcome: /authoriz|may not/i },
     ];
     for (const client of clients) {
-      const own = cases.filter(
+      const clientCases = cases.filter(
         ({ mechanism }) => client.isKcat !== true || mechanism !== "OAUTHBEARER",
       );
       await check(
         `${client.name} authenticates with each mechanism, and is rejected without valid credentials or ACLs`,
-        () => tryCases(client, own, { secured, keys }),
+        () => tryCases(client, clientCases, { secured, keys }),
       );
     }
     await check("raw SASL tokens are accepted after SaslHandshake v0, as sarama needs", () =>

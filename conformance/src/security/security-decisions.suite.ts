@@ -21,32 +21,32 @@ export const securityDecisions: Suite = {
   async run({ check, note }) {
     const seed = seedOfRun();
     note(`seed ${seed}`);
-    const dice = new SeededRandom(seed);
-    const questions = Array.from({ length: 100 }, () => [...aclSteps(dice)]).flat();
-    const names = Array.from({ length: 1_000 }, () => nameSteps(dice)).flat();
-    const input = [...questions, ...names].map(({ words }) => `${words.join("\t")}\n`).join("");
-    const answers = (
+    const random = new SeededRandom(seed);
+    const steps = Array.from({ length: 100 }, () => [...aclSteps(random)]).flat();
+    const names = Array.from({ length: 1_000 }, () => nameSteps(random)).flat();
+    const input = [...steps, ...names].map(({ words }) => `${words.join("\t")}\n`).join("");
+    const kafkaDecisions = (
       await output("java", javaArgs([program], { logLevel: "ERROR" }), { input, limitMs: 240_000 })
     ).split("\n");
     await check("100,000 authorization decisions match Kafka and a reference model", () =>
-      compare(questions, answers),
+      compare(steps, kafkaDecisions),
     );
     await check("1,000 principal names match Java's, with and without mapping rules", () =>
-      compare(names, answers.slice(questions.length)),
+      compare(names, kafkaDecisions.slice(steps.length)),
     );
   },
 };
 
 /** Kafka ignores wildcard ACLs for a longer resource name that starts with `*` (decision 0031). */
-function escapesWildcard(words: Step["words"]): boolean {
-  return words[0] === "ask" && /^\*./.test(String(words.at(-1)));
+function escapesWildcard(fields: Step["words"]): boolean {
+  return fields[0] === "ask" && /^\*./.test(String(fields.at(-1)));
 }
 
-function compare(steps: readonly Step[], answers: readonly string[]): void {
+function compare(steps: readonly Step[], kafkaDecisions: readonly string[]): void {
   const different = steps.flatMap(({ words, ours, filtered = ours }, index) =>
-    (ours === answers[index] || escapesWildcard(words)) && ours === filtered
+    (ours === kafkaDecisions[index] || escapesWildcard(words)) && ours === filtered
       ? []
-      : [`${words.join(" ")}: ours ${ours}, filter ${filtered}, Kafka ${answers[index]}`],
+      : [`${words.join(" ")}: ours ${ours}, filter ${filtered}, Kafka ${kafkaDecisions[index]}`],
   );
   assert.deepEqual(different.slice(0, 5), []);
 }

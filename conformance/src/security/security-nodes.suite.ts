@@ -132,7 +132,7 @@ function securityOf({ keys, mechanism }: BrokerPair): Record<string, string> {
       "ssl.client.auth": "required",
       "ssl.principal.mapping.rules": "RULE:CN=naru/node/",
     };
-  const own = Object.entries({
+  const loginSettings = Object.entries({
     "sasl.jaas.config": `${MODULES}.${logins[mechanism]};`,
     ...(mechanism === "OAUTHBEARER" && {
       "sasl.login.callback.handler.class": `${OAUTH}LoginCallbackHandler`,
@@ -145,7 +145,7 @@ function securityOf({ keys, mechanism }: BrokerPair): Record<string, string> {
   );
   return {
     ...common,
-    ...Object.fromEntries(own),
+    ...Object.fromEntries(loginSettings),
     "sasl.enabled.mechanisms": mechanism,
     "sasl.mechanism.inter.broker.protocol": mechanism,
     "sasl.mechanism.controller.protocol": mechanism,

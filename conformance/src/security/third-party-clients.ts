@@ -56,7 +56,7 @@ export const loginClients: readonly LoginClient[] = [
   { name: "kcat", need: command("kcat"), run: inProcess(withKcat), isKcat: true },
   { name: "KafkaJS", run: inProcess(withKafkaJs) },
   { name: "platformatic", run: inProcess(withPlatformatic) },
-  { name: "naru", run: inProcess(withOurs) },
+  { name: "naru", run: inProcess(withNaruClient) },
 ];
 
 function tlsOf({ mechanism, caFile, identityFile }: LoginTrial): {
@@ -68,14 +68,14 @@ function tlsOf({ mechanism, caFile, identityFile }: LoginTrial): {
   return mechanism === "SSL" ? { ca, key: identity, cert: identity } : { ca };
 }
 
-async function paced({ count }: LoginTrial, send: () => Promise<unknown>): Promise<void> {
+async function sendPaced({ count }: LoginTrial, send: () => Promise<unknown>): Promise<void> {
   for (let sent = 0; sent < count; sent += 1) {
     if (sent > 0) await timers.setTimeout(100);
     await send();
   }
 }
 
-async function withOurs(trial: LoginTrial): Promise<void> {
+async function withNaruClient(trial: LoginTrial): Promise<void> {
   const { name: topic, mechanism, user: username, secret: password } = trial;
   const sasl =
     mechanism === "SSL"
@@ -88,7 +88,7 @@ async function withOurs(trial: LoginTrial): Promise<void> {
     logger: silentLogger,
   });
   const producer = kafka.producer();
-  await paced(trial, () => producer.send({ topic, value: "plain" }));
+  await sendPaced(trial, () => producer.send({ topic, value: "plain" }));
   await kafka
     .producer({ transactionalId: topic })
     .transaction((sender) => sender.send({ topic, value: "last" }));
@@ -125,7 +125,7 @@ async function withKafkaJs(trial: LoginTrial): Promise<void> {
   ];
   try {
     for (const client of [plain, transactional, consumer]) await client.connect();
-    await paced(trial, () => plain.send({ topic, messages: [{ value: "plain" }] }));
+    await sendPaced(trial, () => plain.send({ topic, messages: [{ value: "plain" }] }));
     const transaction = await transactional.transaction();
     await transaction.send({ topic, messages: [{ value: "last" }] });
     await transaction.commit();
@@ -160,7 +160,9 @@ async function withPlatformatic(trial: LoginTrial): Promise<void> {
   });
   const consumer = new platformatic.Consumer({ ...options, groupId: topic, maxWaitTime: 50 });
   try {
-    await paced(trial, () => plain.send({ messages: [{ topic, value: Buffer.from("plain") }] }));
+    await sendPaced(trial, () =>
+      plain.send({ messages: [{ topic, value: Buffer.from("plain") }] }),
+    );
     const transaction = await transactional.beginTransaction();
     await transaction.send({ messages: [{ topic, value: Buffer.from("last") }] });
     await transaction.commit();
@@ -193,19 +195,19 @@ async function withKcat({
           `sasl.username=${user}`,
           `sasl.password=${secret}`,
         ];
-  const words = [
+  const args = [
     "-b",
     address,
     "-m",
     "30",
     ...[...login, `ssl.ca.location=${caFile}`].flatMap((setting) => ["-X", setting]),
   ];
-  await output("kcat", [...words, "-P", "-t", name], { input: "plain\n" });
-  await output("kcat", [...words, "-P", "-t", name, "-X", `transactional.id=${name}`], {
+  await output("kcat", [...args, "-P", "-t", name], { input: "plain\n" });
+  await output("kcat", [...args, "-P", "-t", name, "-X", `transactional.id=${name}`], {
     input: "last\n",
   });
   assert.equal(
-    await output("kcat", [...words, "-G", name, "-o", "beginning", "-c", "2", name]),
+    await output("kcat", [...args, "-G", name, "-o", "beginning", "-c", "2", name]),
     "plain\nlast\n",
   );
 }

@@ -45,7 +45,7 @@ export async function checkSameTools(
   isLong: boolean,
 ): Promise<void> {
   using tools = new KafkaTools();
-  const theirs: RunTool = (tool, words) => tools.run(tool, words);
+  const runKafkaTool: RunTool = (tool, args) => tools.run(tool, args);
   const printed = async (runTool: RunTool, secured: SecuredBroker): Promise<string[][]> => {
     const all = [];
     for (const [tool, line] of lines) {
@@ -68,24 +68,24 @@ export async function checkSameTools(
     }
     return all;
   };
-  const expected = await printed(theirs, brokers.kafka);
+  const expected = await printed(runKafkaTool, brokers.kafka);
   await check("kafka-acls and kafka-configs print the same against both brokers", async () =>
-    assert.deepEqual(await printed(theirs, brokers.naru), expected),
+    assert.deepEqual(await printed(runKafkaTool, brokers.naru), expected),
   );
   await check("Naru's versions of those tools print the same", async () => {
-    assert.deepEqual(await printed(ours, brokers.naru), expected);
-    if (isLong) assert.deepEqual(await printed(ours, brokers.kafka), expected);
+    assert.deepEqual(await printed(runNaruTool, brokers.naru), expected);
+    if (isLong) assert.deepEqual(await printed(runNaruTool, brokers.kafka), expected);
   });
   if (!isLong) return;
   await check("kafka-storage prints the same, except for a credential's keys", async () => {
-    const withoutKeys = (await formatAndStart(theirs)).replace(
+    const withoutKeys = (await formatAndStart(runKafkaTool)).replace(
       /salt=.*?, iterations/,
       "iterations",
     );
-    assert.equal(await formatAndStart(ours), withoutKeys);
+    assert.equal(await formatAndStart(runNaruTool), withoutKeys);
   });
   await check("kafka-storage formats several directories, with initial controllers", async () =>
-    assert.deepEqual(await quorumDirectories(ours), await quorumDirectories(theirs)),
+    assert.deepEqual(await quorumDirectories(runNaruTool), await quorumDirectories(runKafkaTool)),
   );
 }
 
@@ -105,9 +105,9 @@ export async function untilApplied({ kafka }: SecuredBroker): Promise<void> {
   );
 }
 
-type RunTool = (tool: ToolName, words: readonly string[]) => Promise<Finished>;
+type RunTool = (tool: ToolName, args: readonly string[]) => Promise<Finished>;
 
-const ours: RunTool = (tool, words) => run(path.join(repository, "bin", `${tool}.sh`), words);
+const runNaruTool: RunTool = (tool, args) => run(path.join(repository, "bin", `${tool}.sh`), args);
 
 const FORMAT = "format -t MkU3OEVBNTcwNTJENDM2Qk";
 
@@ -116,7 +116,7 @@ const FORMAT = "format -t MkU3OEVBNTcwNTJENDM2Qk";
  */
 async function formatAndStart(runTool: RunTool): Promise<string> {
   const directory = newDirectory("storage");
-  const said = await runStorage(runTool, { directory, names: ["data"] }, [
+  const transcript = await runStorage(runTool, { directory, names: ["data"] }, [
     "info",
     FORMAT,
     `${FORMAT} -s -S SCRAM-SHA-256=[name=first,password=pw]`,
@@ -127,21 +127,24 @@ async function formatAndStart(runTool: RunTool): Promise<string> {
   await using broker = await startBroker({ dataDir: path.join(directory, "data"), security: {} });
   using session = await RawSession.open(nodeRuntime().network, broker.bootstrapServers);
   assert.equal((await session.scram("first", "pw")).outcome, "in");
-  return said.replace(/directory\.id=[\w-]+/, "");
+  return transcript.replace(/directory\.id=[\w-]+/, "");
 }
 
 /** Formats two directories, and returns the tool's output and the voters that it wrote. */
 async function quorumDirectories(runTool: RunTool): Promise<unknown> {
   const directory = newDirectory("storage");
   const voters = "1@localhost:9093:JEXY6aqzQY-32P5TStzaFg,2@other:9094:MvDxzVmcRsaTz33bUuRU6A";
-  const said = await runStorage(runTool, { directory, names: ["a", "b"] }, [
+  const transcript = await runStorage(runTool, { directory, names: ["a", "b"] }, [
     "info",
     `${FORMAT} -s -f own=1`,
     `${FORMAT} -r 4.1 -f kraft.version=1 -I ${voters}`,
     "info",
   ]);
   // Kafka formats the directories in hash order.
-  return [said.split("\n").toSorted(), await readNodes(nodeRuntime(), path.join(directory, "a"))];
+  return [
+    transcript.split("\n").toSorted(),
+    await readNodes(nodeRuntime(), path.join(directory, "a")),
+  ];
 }
 
 async function runStorage(
@@ -159,11 +162,11 @@ async function runStorage(
     `log.dirs=${names.map((name) => path.join(directory, name)).join()}`,
   ];
   fs.writeFileSync(file, settings.join("\n"));
-  let said = "";
+  let transcript = "";
   for (const line of commands) {
-    const words = [...line.split(" "), "-c", file];
-    const { code, stdout, stderr } = await runTool("kafka-storage", words);
-    said += `${line}: ${code}\n${stdout}${stderr}`;
+    const args = [...line.split(" "), "-c", file];
+    const { code, stdout, stderr } = await runTool("kafka-storage", args);
+    transcript += `${line}: ${code}\n${stdout}${stderr}`;
   }
-  return said.replaceAll(directory, "");
+  return transcript.replaceAll(directory, "");
 }

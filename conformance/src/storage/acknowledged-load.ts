@@ -15,7 +15,7 @@ const PAUSE_MS = 20;
 const ATTEMPT_LIMIT_MS = 5_000;
 
 /** A batch that the broker has acknowledged. */
-interface Acknowledged {
+interface AcknowledgedBatch {
   readonly firstValue: number;
   readonly baseOffset: number;
 }
@@ -30,7 +30,7 @@ interface Acknowledged {
 export class NumberWriter {
   readonly #at: PartitionName;
   readonly #address: () => Address | undefined;
-  readonly #acknowledged: Acknowledged[] = [];
+  readonly #acknowledged: AcknowledgedBatch[] = [];
   readonly #errors = new Map<string, number>();
   #connection: WireConnection | undefined;
   #producer: { producerId: number; producerEpoch: number } | undefined;
@@ -106,15 +106,22 @@ export class NumberWriter {
   async check(connection: WireConnection): Promise<void> {
     const records = await readAll(connection, this.#at);
     const values = records.map(({ value }) => Number(new TextDecoder().decode(value ?? undefined)));
-    const place = `${this.#at.topic}-${this.#at.partition}`;
+    const partitionName = `${this.#at.topic}-${this.#at.partition}`;
     for (const { firstValue, baseOffset } of this.#acknowledged) {
       const found = values[baseOffset];
-      assert.equal(found, firstValue, `${place}: acknowledged ${firstValue} at ${baseOffset}`);
+      assert.equal(
+        found,
+        firstValue,
+        `${partitionName}: acknowledged ${firstValue} at ${baseOffset}`,
+      );
     }
     for (const [index, value] of values.entries()) {
-      assert.equal(value, index, `${place}: offset ${index} holds ${value}`);
+      assert.equal(value, index, `${partitionName}: offset ${index} holds ${value}`);
     }
-    assert.ok(values.length >= this.count, `${place}: ${values.length} of ${this.count} numbers`);
+    assert.ok(
+      values.length >= this.count,
+      `${partitionName}: ${values.length} of ${this.count} numbers`,
+    );
   }
 }
 

@@ -35,9 +35,9 @@ export const compaction: Suite = {
     const data = path.join(directory, "data");
     const balances = new Balances(tools, data);
     for (const [number, start] of [startNaru, startKafka, startNaru, startKafka].entries()) {
-      const who = start === startNaru ? "Naru" : "Apache Kafka";
+      const brokerName = start === startNaru ? "Naru" : "Apache Kafka";
       await check(
-        `${who} appends ${RECORDS} records and compacts them correctly (${number})`,
+        `${brokerName} appends ${RECORDS} records and compacts them correctly (${number})`,
         async () => {
           await balances.turn(start, { isFirst: number === 0 });
         },
@@ -76,22 +76,16 @@ class Balances {
     await using broker = await start({ directory: this.#data, settings });
     const at = ["--bootstrap-server", broker.bootstrap];
     if (isFirst) {
-      const words = Object.entries(configs).flatMap(([key, value]) => [
+      const args = Object.entries(configs).flatMap(([key, value]) => [
         "--config",
         `${key}=${value}`,
       ]);
-      await this.#tools.output("kafka-topics", [
-        ...at,
-        "--create",
-        "--topic",
-        "balances",
-        ...words,
-      ]);
+      await this.#tools.output("kafka-topics", [...at, "--create", "--topic", "balances", ...args]);
     } else await this.#check(at);
     const from = this.#sent;
     const reader = ["--reader-property", "parse.key=true", "--reader-property", "null.marker=NULL"];
-    const words = [...at, "--topic", "balances", ...reader];
-    await this.#tools.output("kafka-console-producer", words, this.#lines());
+    const args = [...at, "--topic", "balances", ...reader];
+    await this.#tools.output("kafka-console-producer", args, this.#lines());
     await until("the cleaner", CLEANING_LIMIT_MS, () =>
       this.#cleanedOffset() > from + RECORDS / 2 ? true : undefined,
     );
@@ -120,10 +114,10 @@ class Balances {
 
   async #check(at: readonly string[]): Promise<void> {
     // Assign the partition directly, so that no group is needed.
-    const where = ["--topic", "balances", "--partition", "0", "--offset", "earliest"];
-    const words = [...at, ...where, "--timeout-ms", "4000"];
+    const partitionArgs = ["--topic", "balances", "--partition", "0", "--offset", "earliest"];
+    const args = [...at, ...partitionArgs, "--timeout-ms", "4000"];
     const print = ["--formatter-property", "print.key=true"];
-    const { stdout } = await this.#tools.run("kafka-console-consumer", [...words, ...print]);
+    const { stdout } = await this.#tools.run("kafka-console-consumer", [...args, ...print]);
     const seen = new Map<string, string>();
     for (const line of stdout.split("\n").filter((each) => each.includes("\t"))) {
       const [key, value] = line.split("\t") as [string, string];

@@ -120,7 +120,7 @@ const procedures: Record<string, (site: Site) => Promise<void>> = {
 
     using release = checkOut(LAST_RELEASE);
     const [port, directory] = [await freePort(), path.join(site.data, "../old")];
-    const words = [
+    const args = [
       ...cliOf(release.directory),
       "start",
       `--port=${port}`,
@@ -128,7 +128,7 @@ const procedures: Record<string, (site: Site) => Promise<void>> = {
     ];
     await using old = await startBrokerProcess({
       command: process.execPath,
-      words,
+      words: args,
       port,
       directory,
     });

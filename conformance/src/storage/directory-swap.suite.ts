@@ -14,7 +14,7 @@ import { enableShareGroups, ShareQueue, shareQueueSettings } from "./share-queue
 type Start = (options: StartOptions) => Promise<RunningBroker>;
 type End = "stop" | "kill";
 
-interface Filling {
+interface DirectoryContents {
   readonly records: Records;
   readonly queue: ShareQueue;
 }
@@ -40,19 +40,19 @@ export const directorySwap: Suite = {
   async run({ check, directory }) {
     for (const end of ["stop", "kill"] as const) {
       const shared = path.join(directory, `from-naru-${end}`);
-      const how = end === "stop" ? "stopped cleanly" : "killed";
-      let filling: Filling | undefined;
-      const filled = (): Filling => {
-        assert.ok(filling, "the folder was not filled");
-        return filling;
+      const shutdown = end === "stop" ? "stopped cleanly" : "killed";
+      let contents: DirectoryContents | undefined;
+      const filled = (): DirectoryContents => {
+        assert.ok(contents, "the folder was not filled");
+        return contents;
       };
-      await check(`Naru fills a directory and is ${how}`, async () => {
-        filling = await filledBy(startNaru, shared, end);
+      await check(`Naru fills a directory and is ${shutdown}`, async () => {
+        contents = await populate(startNaru, shared, end);
       });
-      await check(`Apache Kafka serves all records, appends, and is ${how}`, async () => {
+      await check(`Apache Kafka serves all records, appends, and is ${shutdown}`, async () => {
         await takeOver(startKafka, shared, filled(), end);
       });
-      await check(`Naru serves all records again, appends, and is ${how}`, async () => {
+      await check(`Naru serves all records again, appends, and is ${shutdown}`, async () => {
         await takeOver(startNaru, shared, filled(), end);
       });
       await check("Apache Kafka serves the records that Naru appended after its own", async () => {
@@ -62,9 +62,9 @@ export const directorySwap: Suite = {
     for (const end of ["stop", "kill"] as const) {
       const shared = path.join(directory, `from-kafka-${end}`);
       await check(`Naru opens a directory that Apache Kafka filled, after a ${end}`, async () => {
-        const filling = await filledBy(startKafka, shared, end);
-        await takeOver(startNaru, shared, filling, "stop");
-        await takeOver(startKafka, shared, filling, "stop");
+        const contents = await populate(startKafka, shared, end);
+        await takeOver(startNaru, shared, contents, "stop");
+        await takeOver(startKafka, shared, contents, "stop");
       });
     }
     await check(
@@ -76,7 +76,7 @@ export const directorySwap: Suite = {
   },
 };
 
-async function filledBy(start: Start, directory: string, end: End): Promise<Filling> {
+async function populate(start: Start, directory: string, end: End): Promise<DirectoryContents> {
   await using broker = await start({ directory, settings });
   using connection = await WireConnection.open(broker);
   // Log start offsets may be checkpointed only once a minute, so a kill can undo DeleteRecords.
@@ -99,7 +99,7 @@ async function filledBy(start: Start, directory: string, end: End): Promise<Fill
 async function takeOver(
   start: Start,
   directory: string,
-  { records, queue }: Filling,
+  { records, queue }: DirectoryContents,
   end: End,
 ): Promise<void> {
   await using broker = await start({ directory, settings });

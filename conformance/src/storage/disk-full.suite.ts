@@ -67,10 +67,10 @@ export const diskFull: Suite = {
       });
       await check("all records are present after a restart", async () => {
         await broker.stop();
-        await using again = await target.start({ directory: data });
-        using reader = await WireConnection.open(again);
+        await using restarted = await target.start({ directory: data });
+        using reader = await WireConnection.open(restarted);
         assert.equal((await readAll(reader, at)).length, acknowledged + 1);
-        await again.stop();
+        await restarted.stop();
       });
     } finally {
       await run("umount", ["-l", disk]);

@@ -10,9 +10,9 @@ import { bothTargets, type Check, type Suite } from "../runner/suite.ts";
 import { fill } from "./sample-batches.ts";
 
 /** Returns the files with a suffix, searching the directory recursively. */
-function filesEnding(directory: string, ending: string): string[] {
+function filesWithSuffix(directory: string, extension: string): string[] {
   const names = fs.readdirSync(directory, { recursive: true, encoding: "utf8" });
-  return names.filter((name) => name.endsWith(ending)).map((name) => path.join(directory, name));
+  return names.filter((name) => name.endsWith(extension)).map((name) => path.join(directory, name));
 }
 
 /** Checks that kafka-dump-log can read the data directory after a clean shutdown. */
@@ -25,9 +25,9 @@ export const dumpLog: Suite = {
     const data = path.join(directory, "data");
     await fillDirectory(target, data);
     using tools = new KafkaTools();
-    const dump = async (files: readonly string[], ...words: string[]): Promise<string> => {
+    const dump = async (files: readonly string[], ...args: string[]): Promise<string> => {
       assert.notEqual(files.length, 0, "there are no such files");
-      const text = await tools.output("kafka-dump-log", ["--files", files.join(","), ...words]);
+      const text = await tools.output("kafka-dump-log", ["--files", files.join(","), ...args]);
       assert.doesNotMatch(
         text,
         /mismatch|Found timestamp|out of order|do not match|invalid|corrupt/i,
@@ -40,7 +40,7 @@ export const dumpLog: Suite = {
   },
 };
 
-type Dump = (files: readonly string[], ...words: string[]) => Promise<string>;
+type Dump = (files: readonly string[], ...args: string[]) => Promise<string>;
 
 async function fillDirectory(target: Target, data: string): Promise<void> {
   const settings = { "log.index.interval.bytes": "1024" };
@@ -61,7 +61,7 @@ async function fillDirectory(target: Target, data: string): Promise<void> {
 
 async function checkSegments(check: Check, data: string, dump: Dump): Promise<void> {
   await check("segments of every codec decode to their last record", async () => {
-    const segments = filesEnding(path.join(data, "mixed-0"), ".log");
+    const segments = filesWithSuffix(path.join(data, "mixed-0"), ".log");
     assert.ok(segments.length >= 3, `${segments.length} segments`);
     const text = await dump(segments, "--print-data-log", "--deep-iteration");
     for (const codec of ["none", "gzip", "snappy", "lz4", "zstd"]) {
@@ -72,7 +72,7 @@ async function checkSegments(check: Check, data: string, dump: Dump): Promise<vo
     assert.match(text, /payload: first zstd 0 and so on/);
   });
   await check("an idempotent producer's batches have its id, epoch and sequence", async () => {
-    const text = await dump(filesEnding(path.join(data, "once-1"), ".log"));
+    const text = await dump(filesWithSuffix(path.join(data, "once-1"), ".log"));
     assert.match(text, /baseSequence: 20 lastSequence: 39 producerId: \d+ producerEpoch: 0/);
   });
 }
@@ -80,7 +80,7 @@ async function checkSegments(check: Check, data: string, dump: Dump): Promise<vo
 async function checkIndexes(check: Check, data: string, dump: Dump): Promise<void> {
   const mixed = path.join(data, "mixed-0");
   await check("offset indexes pass --index-sanity-check and --verify-index-only", async () => {
-    const indexes = filesEnding(mixed, ".index");
+    const indexes = filesWithSuffix(mixed, ".index");
     const sane = await dump(indexes, "--index-sanity-check");
     assert.equal([...sane.matchAll(/passed sanity check\./g)].length, indexes.length);
     await dump(indexes, "--verify-index-only");
@@ -91,18 +91,18 @@ async function checkIndexes(check: Check, data: string, dump: Dump): Promise<voi
     );
   });
   await check("time indexes pass --index-sanity-check and --verify-index-only", async () => {
-    const indexes = filesEnding(mixed, ".timeindex");
+    const indexes = filesWithSuffix(mixed, ".timeindex");
     const sane = await dump(indexes, "--index-sanity-check");
     assert.equal([...sane.matchAll(/passed sanity check\./g)].length, indexes.length);
     await dump(indexes, "--verify-index-only");
   });
   await check("producer snapshots hold the producer's last sequence", async () => {
-    const text = await dump(filesEnding(path.join(data, "once-1"), ".snapshot"));
+    const text = await dump(filesWithSuffix(path.join(data, "once-1"), ".snapshot"));
     assert.match(text, /producerId: \d+ producerEpoch: 0 .*lastTimestamp: \d+/);
     assert.match(text, /lastSequence: 59/);
   });
   await check("leader epoch checkpoints hold epoch 0 from offset 0", () => {
-    for (const file of filesEnding(data, "leader-epoch-checkpoint")) {
+    for (const file of filesWithSuffix(data, "leader-epoch-checkpoint")) {
       if (file.includes("__cluster_metadata")) continue;
       const text = fs.readFileSync(file, "utf8");
       // An empty log has no epoch. After DeleteRecords, the epoch begins at the log start offset.
@@ -114,7 +114,7 @@ async function checkIndexes(check: Check, data: string, dump: Dump): Promise<voi
 async function checkMetadata(check: Check, data: string, dump: Dump): Promise<void> {
   const metadata = path.join(data, "__cluster_metadata-0");
   await check("every record of the metadata log decodes", async () => {
-    const text = await dump(filesEnding(metadata, ".log"), "--cluster-metadata-decoder");
+    const text = await dump(filesWithSuffix(metadata, ".log"), "--cluster-metadata-decoder");
     for (const type of [
       "REGISTER_BROKER_RECORD",
       "TOPIC_RECORD",
@@ -129,14 +129,14 @@ async function checkMetadata(check: Check, data: string, dump: Dump): Promise<vo
   await check("the metadata log's indexes are valid, if there are any", async () => {
     // Naru writes no indexes for the metadata log, which it reads sequentially. Kafka rebuilds
     // them.
-    for (const ending of [".index", ".timeindex"]) {
-      const files = filesEnding(metadata, ending);
+    for (const extension of [".index", ".timeindex"]) {
+      const files = filesWithSuffix(metadata, extension);
       if (files.length > 0) await dump(files, "--index-sanity-check");
     }
   });
   await check("the first snapshot lists the voters and versions", async () => {
     const text = await dump(
-      filesEnding(metadata, "-0000000000.checkpoint"),
+      filesWithSuffix(metadata, "-0000000000.checkpoint"),
       "--cluster-metadata-decoder",
     );
     assert.match(text, /SnapshotHeader/);

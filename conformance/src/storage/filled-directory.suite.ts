@@ -66,9 +66,9 @@ export const filledDirectory: Suite = {
   },
 };
 
-async function fill(target: Target, directory: string, { end, open: words }: End): Promise<void> {
+async function fill(target: Target, directory: string, { end, open: args }: End): Promise<void> {
   await using broker = await target.start({ directory, settings });
-  const all = [filler, broker.bootstrap, String(TRANSACTION_TIMEOUT_MS), ...words];
+  const all = [filler, broker.bootstrap, String(TRANSACTION_TIMEOUT_MS), ...args];
   assert.equal(await output(pythonCommand, all), "filled\n");
   await broker[end]();
 }
@@ -108,8 +108,8 @@ async function recoverWithoutAborting(directory: string): Promise<void> {
 }
 
 async function countCommitted(broker: RunningBroker): Promise<number> {
-  const words = `-b ${broker.bootstrap} -C -t paid -o beginning -e -q -f .`.split(" ");
-  return (await output("kcat", [...words, "-X", "isolation.level=read_committed"])).length;
+  const args = `-b ${broker.bootstrap} -C -t paid -o beginning -e -q -f .`.split(" ");
+  return (await output("kcat", [...args, "-X", "isolation.level=read_committed"])).length;
 }
 
 /** Checks that the reference contains the group's offsets and a completed transaction. */

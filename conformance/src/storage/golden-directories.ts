@@ -38,14 +38,14 @@ export const goldenDirectories: readonly GoldenDirectory[] = [
   },
 ];
 
-const home = path.join(import.meta.dirname, "..", "..", "golden");
+const goldenRoot = path.join(import.meta.dirname, "..", "..", "golden");
 
 /** Returns the path of the committed directory. */
 export function pathOf(directory: GoldenDirectory): string {
-  return path.join(home, directory.name);
+  return path.join(goldenRoot, directory.name);
 }
 
 /** Returns the path of the file that lists the directory's expected contents. */
 export function expectedFileOf(directory: GoldenDirectory): string {
-  return path.join(home, `${directory.name}.txt`);
+  return path.join(goldenRoot, `${directory.name}.txt`);
 }

@@ -45,9 +45,9 @@ export async function write(
 
   for (let round = 0; round < ROUND_COUNT; round += 1) {
     const [key, value] = [`item ${round % 3}`, crypto.randomUUID()];
-    const orders = partitions.map(async (place) => {
-      const { offset } = await producer.send({ ...place, value });
-      ledger.orders.set(`${place.partition}@${offset}`, value);
+    const orders = partitions.map(async (topicPartition) => {
+      const { offset } = await producer.send({ ...topicPartition, value });
+      ledger.orders.set(`${topicPartition.partition}@${offset}`, value);
     });
     await Promise.all([...orders, producer.send({ topic: "prices", key, value, timestamp })]);
     ledger.prices.set(key, value);

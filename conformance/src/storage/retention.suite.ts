@@ -124,7 +124,7 @@ class SegmentWatch {
   /** The end offset of each closed segment and when it was last seen, by base offset. */
   readonly #closed = new Map<number, { readonly end: number; seenAt: number }>();
   #present = new Set<number>();
-  #isOver = false;
+  #hasEnded = false;
 
   constructor(directory: string) {
     this.#directory = directory;
@@ -135,11 +135,11 @@ class SegmentWatch {
   }
 
   stop(): void {
-    this.#isOver = true;
+    this.#hasEnded = true;
   }
 
   async run(): Promise<void> {
-    while (!this.#isOver) {
+    while (!this.#hasEnded) {
       const names = fs.readdirSync(this.#directory).filter((name) => name.endsWith(".log"));
       const bases = names.map((name) => Number.parseInt(name, 10)).toSorted((a, b) => a - b);
       const seenAt = Date.now();

@@ -61,20 +61,20 @@ export async function fill(
   const last = { batch: new Uint8Array(0), baseOffset: -1 };
   const trimmedTo = options.deletesRecords === false ? 0 : TRIMMED_TO;
   const producer = { id, epoch, nextSequence: 0, last };
-  const filling: Filling = { lines: new Map(), producer, trimmedTo };
-  await append(connection, filling, "first");
+  const contents: Filling = { lines: new Map(), producer, trimmedTo };
+  await append(connection, contents, "first");
   const records = recordsOf("trimmed", 40);
-  remember(filling, trimmed, records, await appendBatch(connection, trimmed, batchOf(records)));
+  remember(contents, trimmed, records, await appendBatch(connection, trimmed, batchOf(records)));
   const topics = [{ name: trimmed.topic, partitions: [{ partitionIndex: 0, offset: trimmedTo }] }];
   await connection.response(calls.deleteRecords, 2, { topics, timeoutMs: TIMEOUT_MS });
-  filling.lines.get(placeOf(trimmed))!.splice(0, trimmedTo);
-  return filling;
+  contents.lines.get(partitionName(trimmed))!.splice(0, trimmedTo);
+  return contents;
 }
 
 /** Appends more batches, continuing the producer's sequence even on a different broker. */
 export async function append(
   connection: WireConnection,
-  filling: Filling,
+  contents: Filling,
   name: string,
 ): Promise<void> {
   for (const codec of codecs) {
@@ -84,11 +84,11 @@ export async function append(
       mixed,
       batchOf(records, { compression: codec }),
     );
-    remember(filling, mixed, records, baseOffset);
+    remember(contents, mixed, records, baseOffset);
   }
   for (let i = 0; i < 3; i += 1) {
     const records = recordsOf(`${name} once ${i}`);
-    const { producer } = filling;
+    const { producer } = contents;
     const batch = batchOf(records, {
       producerId: producer.id,
       producerEpoch: producer.epoch,
@@ -96,7 +96,7 @@ export async function append(
       compression: codecs[i]!,
     });
     const baseOffset = await appendBatch(connection, once, batch);
-    remember(filling, once, records, baseOffset);
+    remember(contents, once, records, baseOffset);
     producer.nextSequence += records.length;
     producer.last = { batch, baseOffset };
   }
@@ -108,23 +108,23 @@ async function appendBatch(
   batch: Uint8Array,
 ): Promise<number> {
   const appended = await produce(connection, at, batch);
-  assert.equal(appended?.error, "NONE", `${placeOf(at)}: ${appended?.errorMessage}`);
+  assert.equal(appended?.error, "NONE", `${partitionName(at)}: ${appended?.errorMessage}`);
   return appended.baseOffset;
 }
 
 /**
  * Verifies the records, the log start offset, the deduplication of a retry, and a topic setting.
  */
-export async function checkFilling(connection: WireConnection, filling: Filling): Promise<void> {
+export async function checkFilling(connection: WireConnection, contents: Filling): Promise<void> {
   for (const at of [mixed, once, trimmed]) {
     const start = await offsetAt(connection, at, EARLIEST);
     const records = await readAll(connection, at, start);
-    assert.deepEqual(records.map(lineOf), filling.lines.get(placeOf(at)), placeOf(at));
+    assert.deepEqual(records.map(lineOf), contents.lines.get(partitionName(at)), partitionName(at));
   }
-  assert.equal(await offsetAt(connection, trimmed, EARLIEST), filling.trimmedTo);
-  const { batch, baseOffset } = filling.producer.last;
-  const again = await produce(connection, once, batch);
-  assert.deepEqual([again?.error, again?.baseOffset], ["NONE", baseOffset], "a retry");
+  assert.equal(await offsetAt(connection, trimmed, EARLIEST), contents.trimmedTo);
+  const { batch, baseOffset } = contents.producer.last;
+  const repeated = await produce(connection, once, batch);
+  assert.deepEqual([repeated?.error, repeated?.baseOffset], ["NONE", baseOffset], "a retry");
   const described = await connection.response(calls.describeConfigs, 4, {
     resources: [{ resourceType: 2, resourceName: "mixed", configurationKeys: ["segment.bytes"] }],
   });
@@ -148,13 +148,13 @@ function recordsOf(name: string, count = BATCH_RECORDS): RecordToFill[] {
 }
 
 function remember(
-  filling: Filling,
+  contents: Filling,
   at: PartitionName,
   records: readonly RecordToFill[],
   baseOffset: number,
 ): void {
-  const lines = filling.lines.get(placeOf(at)) ?? [];
-  filling.lines.set(placeOf(at), lines);
+  const lines = contents.lines.get(partitionName(at)) ?? [];
+  contents.lines.set(partitionName(at), lines);
   for (const [i, record] of records.entries()) {
     lines.push(lineOf({ ...record, headers: record.headers ?? [], offset: baseOffset + i }));
   }
@@ -171,6 +171,6 @@ function textOf(bytes: Uint8Array | null): string {
   return bytes === null ? "-" : `'${new TextDecoder().decode(bytes)}'`;
 }
 
-function placeOf(at: PartitionName): string {
+function partitionName(at: PartitionName): string {
   return `${at.topic}-${at.partition}`;
 }

@@ -44,8 +44,8 @@ async function make(directory: GoldenDirectory): Promise<number> {
   }
   // Disable retention, because this topic's records have timestamps in 2023.
   await createTopic(connection, "paid", { configs: { "retention.ms": "-1" } });
-  const words = [transactionsFile, broker.bootstrap, "paid", ...directory.transactions];
-  await output("java", javaArgs(words));
+  const args = [transactionsFile, broker.bootstrap, "paid", ...directory.transactions];
+  await output("java", javaArgs(args));
   const lines = await contentsOf(connection);
   await broker[directory.end]();
   fs.rmSync(pathOf(directory), { recursive: true, force: true });

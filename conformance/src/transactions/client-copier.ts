@@ -9,7 +9,7 @@ import { SeededRandom } from "@naru/harness/seeded-random";
 
 const [bootstrapServers = "", source = "", target = "", transactionalId = "", timeout, seed] =
   process.argv.slice(2);
-const dice = new SeededRandom(Number(seed));
+const random = new SeededRandom(Number(seed));
 
 class OnPurpose extends Error {}
 
@@ -30,7 +30,7 @@ async function copy(): Promise<void> {
     await producer.transaction(batch, async (tx) => {
       const { partition, records } = batch;
       await tx.send(records.map(({ value }) => ({ topic: target, partition, value })));
-      if (dice.chance(0.1)) throw new OnPurpose();
+      if (random.chance(0.1)) throw new OnPurpose();
     });
   }
 }

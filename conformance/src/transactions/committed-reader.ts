@@ -16,11 +16,11 @@ export class CommittedReader implements Disposable {
     this.#topic = topic;
     this.#counts = Array<number>(partitions).fill(0);
     const quick = "-X reconnect.backoff.max.ms=500 -X topic.metadata.refresh.interval.ms=2000";
-    const how = `-X isolation.level=read_committed -E -q -u ${quick}`;
-    const words = `-b ${bootstrap} -C -t ${topic} -o beginning ${how} -f`.split(" ");
-    this.#process = new RunningProcess("kcat", [...words, "%p %o %s\n"], {
+    const flags = `-X isolation.level=read_committed -E -q -u ${quick}`;
+    const args = `-b ${bootstrap} -C -t ${topic} -o beginning ${flags} -f`.split(" ");
+    this.#process = new RunningProcess("kcat", [...args, "%p %o %s\n"], {
       onLine: (line, stream) => {
-        if (stream === "stdout") this.#see(line);
+        if (stream === "stdout") this.#onLine(line);
       },
     });
   }
@@ -30,7 +30,7 @@ export class CommittedReader implements Disposable {
     return this.#counts.reduce((sum, each) => sum + each, 0);
   }
 
-  #see(line: string): void {
+  #onLine(line: string): void {
     const [partition, offset, number] = line.split(" ").map(Number) as [number, number, number];
     const expected = this.#counts[partition]!;
     if (number !== expected) {

@@ -34,13 +34,13 @@ export class Copier {
   /** Descriptions of the failures that `kill` did not cause. */
   readonly failures: string[] = [];
   readonly #command: string;
-  readonly #words: (start: number) => string[];
+  readonly #argsFor: (start: number) => string[];
   #process: RunningProcess | undefined;
 
-  constructor(name: string, command: string, words: (start: number) => string[]) {
+  constructor(name: string, command: string, argsFor: (start: number) => string[]) {
     this.name = name;
     this.#command = command;
-    this.#words = words;
+    this.#argsFor = argsFor;
     this.done = this.#run();
     this.done.catch(() => undefined);
   }
@@ -56,7 +56,7 @@ export class Copier {
     for (;;) {
       const child = new RunningProcess(
         this.#command,
-        this.#words(this.kills + this.failures.length),
+        this.#argsFor(this.kills + this.failures.length),
       );
       this.#process = child;
       const exit = await child.exited;
@@ -86,8 +86,8 @@ export function javaCopier(work: CopyWork, partition: number): Copier {
     "transaction-size": JAVA_RECORDS,
     "transaction-timeout": work.transactionTimeoutMs,
   };
-  const words = Object.entries(options).flatMap(([key, value]) => [`--${key}`, String(value)]);
-  const main = ["org.apache.kafka.tools.TransactionalMessageCopier", ...words];
+  const args = Object.entries(options).flatMap(([key, value]) => [`--${key}`, String(value)]);
+  const main = ["org.apache.kafka.tools.TransactionalMessageCopier", ...args];
   const all = javaArgs([...main, "--enable-random-aborts", "--use-group-metadata"], {
     heap: "-Xmx128M",
     logLevel: "ERROR",
@@ -134,6 +134,6 @@ export function kafkaJsCopier({
   transactionTimeoutMs,
 }: CopyWork): Copier {
   const program = path.join(import.meta.dirname, "kafkajs-copier.ts");
-  const words = [program, bootstrap, source, target, String(transactionTimeoutMs)];
-  return new Copier("the copier of KafkaJS", process.execPath, () => words);
+  const args = [program, bootstrap, source, target, String(transactionTimeoutMs)];
+  return new Copier("the copier of KafkaJS", process.execPath, () => args);
 }

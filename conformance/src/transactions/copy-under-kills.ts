@@ -48,8 +48,8 @@ export async function copyUnderKills(
 ): Promise<void> {
   const work = { bootstrap: broker.bootstrap, source: SOURCE, transactionTimeoutMs, seed };
   using readers = new DisposableStack();
-  const more = kafkaJsTarget === undefined ? [] : [kafkaJsTarget];
-  const outputs = [...TARGETS, ...more].map((topic) =>
+  const extraTargets = kafkaJsTarget === undefined ? [] : [kafkaJsTarget];
+  const outputs = [...TARGETS, ...extraTargets].map((topic) =>
     readers.use(new CommittedReader(broker.bootstrap, topic, PARTITIONS)),
   );
   const copiers = [
@@ -58,7 +58,7 @@ export async function copyUnderKills(
     librdkafkaCopier({ ...work, target: "by-librdkafka" }),
     clientCopier({ ...work, target: "by-naru" }, 0),
     clientCopier({ ...work, target: "by-naru" }, 1),
-    ...more.map((target) => kafkaJsCopier({ ...work, target })),
+    ...extraTargets.map((target) => kafkaJsCopier({ ...work, target })),
   ];
   await killAround(broker, copiers, { kills: killsMax, dice: new SeededRandom(seed) });
   for (const reader of outputs) {

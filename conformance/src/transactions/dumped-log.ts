@@ -29,13 +29,13 @@ export class DumpedLogs {
    */
   async lines(partition: DumpedPartition): Promise<string[]> {
     const log = path.join(this.#data, partition, "00000000000000000000.log");
-    const words = [...decoders[partition], "--files", log];
-    const dumped = await this.#tools.output("kafka-dump-log", words);
+    const args = [...decoders[partition], "--files", log];
+    const dumped = await this.#tools.output("kafka-dump-log", args);
     const lines = dumped.split("\n").filter((line) => /^(baseOffset|\|)/.test(line));
-    return [partition, ...lines.map((line) => this.#told(line))];
+    return [partition, ...lines.map((line) => this.#summarize(line))];
   }
 
-  #told(line: string): string {
+  #summarize(line: string): string {
     const record = RECORD.exec(line);
     if (record !== null) return `    ${record[1]} ${this.#withoutIds(record[2]!)}`;
     const batch = new Map(

@@ -35,11 +35,11 @@ export const hangingTransaction: Suite = {
     await using broker = await target.start({ settings });
     using connection = await WireConnection.open(broker);
     await createTopic(connection, at.topic);
-    const run = (words: string): Promise<string> =>
+    const run = (argLine: string): Promise<string> =>
       tools.output("kafka-transactions", [
         "--bootstrap-server",
         broker.bootstrap,
-        ...words.split(" "),
+        ...argLine.split(" "),
       ]);
 
     await check("without verification, the batch blocks read_committed consumers", async () => {
@@ -57,9 +57,13 @@ export const hangingTransaction: Suite = {
         ["1"],
       );
     });
-    for (const where of ["--broker-id 1", "--topic payments", "--topic payments --partition 0"]) {
-      await check(`find-hanging ${where} finds the transaction`, async () => {
-        const rows = rowsOf(await run(`find-hanging ${where}`));
+    for (const scopeFlags of [
+      "--broker-id 1",
+      "--topic payments",
+      "--topic payments --partition 0",
+    ]) {
+      await check(`find-hanging ${scopeFlags} finds the transaction`, async () => {
+        const rows = rowsOf(await run(`find-hanging ${scopeFlags}`));
         assert.deepEqual(
           rows.map(([topic, partition, , , , start]) => [topic, partition, start]),
           [["payments", "0", "1"]],
@@ -114,8 +118,8 @@ async function produceWithoutAdding(
 }
 
 async function readCommitted(broker: RunningBroker): Promise<string[]> {
-  const words = `-b ${broker.bootstrap} -C -t ${at.topic} -p 0 -o beginning -e -q`.split(" ");
-  const values = await output("kcat", [...words, "-X", "isolation.level=read_committed"]);
+  const args = `-b ${broker.bootstrap} -C -t ${at.topic} -p 0 -o beginning -e -q`.split(" ");
+  const values = await output("kcat", [...args, "-X", "isolation.level=read_committed"]);
   return values.split("\n").filter((line) => line !== "");
 }
 

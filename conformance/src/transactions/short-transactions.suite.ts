@@ -40,16 +40,16 @@ export const shortTransactions: Suite = {
 async function runProducer(
   { check, note, isLong }: SuiteContext,
   broker: RunningBroker,
-  where: string,
+  label: string,
 ): Promise<void> {
   const { aborts, commits } = counts[isLong ? "long" : "short"];
   using connection = await WireConnection.open(broker);
   await createTopic(connection, "paid");
-  for (const words of [`abort:${aborts}`, `commit:${commits}`]) {
-    await check(`${where}: transactions ${words.replace(":", " ")} times in a row`, async () => {
-      const all = [program, broker.bootstrap, "paid", words];
+  for (const args of [`abort:${aborts}`, `commit:${commits}`]) {
+    await check(`${label}: transactions ${args.replace(":", " ")} times in a row`, async () => {
+      const all = [program, broker.bootstrap, "paid", args];
       note((await output("java", javaArgs(all), { limitMs: LONG_LIMIT_MS })).trim());
     });
   }
-  await check(`${where}: the broker shuts down on request`, () => broker.stop());
+  await check(`${label}: the broker shuts down on request`, () => broker.stop());
 }

@@ -28,17 +28,17 @@ const settings = {
 
 /** librdkafka uses transaction version 1, and Java uses version 2. */
 const clients = {
-  librdkafka: (words: readonly string[]) =>
+  librdkafka: (args: readonly string[]) =>
     output(pythonCommand, [
       path.join(import.meta.dirname, "../../programs/transactions/session.py"),
-      ...words,
+      ...args,
     ]),
-  java: (words: readonly string[]) =>
+  java: (args: readonly string[]) =>
     output(
       "java",
       javaArgs([
         path.join(import.meta.dirname, "../../programs/transactions/Session.java"),
-        ...words,
+        ...args,
       ]),
     ),
 } as const;
@@ -106,9 +106,9 @@ async function runSession(
   });
   await check(`${client}: leaves an open transaction, which is terminated by force`, async () => {
     await session.run("forced", ["open:1"]);
-    const words = ["forceTerminateTransaction", "--transactionalId", session.idOf("forced")];
+    const args = ["forceTerminateTransaction", "--transactionalId", session.idOf("forced")];
     const at = ["--bootstrap-server", session.broker.bootstrap];
-    assert.equal(await tools.output("kafka-transactions", [...at, ...words]), "");
+    assert.equal(await tools.output("kafka-transactions", [...at, ...args]), "");
     await session.untilAborted();
   });
 }
@@ -131,11 +131,11 @@ class Session {
   /** Runs the client program once with the named transactional id. */
   async run(
     name: string,
-    words: readonly string[],
+    args: readonly string[],
     timeoutMs: number = TIMEOUT_MS.long,
   ): Promise<void> {
-    const where = [this.broker.bootstrap, paid.topic, `billing-${this.client}`];
-    await clients[this.client]([...where, this.idOf(name), String(timeoutMs), ...words]);
+    const sessionArgs = [this.broker.bootstrap, paid.topic, `billing-${this.client}`];
+    await clients[this.client]([...sessionArgs, this.idOf(name), String(timeoutMs), ...args]);
   }
 
   async untilAborted(): Promise<void> {

@@ -40,13 +40,13 @@ export const transactionSwap: Suite = {
   checkLimitMs: 120_000,
   async run({ check, directory }) {
     const data = path.join(directory, "data");
-    const lives: readonly (readonly [string, Start])[] = [
+    const starts: readonly (readonly [string, Start])[] = [
       ["Naru", startNaru],
       ["Apache Kafka on its directory", startKafka],
       ["Naru again", startNaru],
       ["Apache Kafka again", startKafka],
     ];
-    for (const [index, [name, start]] of lives.entries()) {
+    for (const [index, [name, start]] of starts.entries()) {
       await check(`${name}: ends inherited transactions, and leaves new ones open`, async () => {
         await using broker = await start({ directory: data, settings });
         using connection = await WireConnection.open(broker);
@@ -59,29 +59,31 @@ export const transactionSwap: Suite = {
 };
 
 /** Leaves an open transaction, one that will time out, and a committed one. */
-async function leave(connection: WireConnection, life: number): Promise<void> {
+async function leave(connection: WireConnection, generation: number): Promise<void> {
   for (const kind of ["open", "timed", "decided"]) {
-    await createTopic(connection, topicOf(kind, life), { partitions: 2 });
-    const writer = new TransactionalWriter(connection, topicOf(kind, life));
+    await createTopic(connection, topicOf(kind, generation), { partitions: 2 });
+    const writer = new TransactionalWriter(connection, topicOf(kind, generation));
     await writer.init(kind === "timed" ? SHORT_MS : LONG_MS);
     for (const partition of [0, 1]) {
-      await writer.write({ topic: topicOf(kind, life), partition }, `${kind} ${partition}`);
+      await writer.write({ topic: topicOf(kind, generation), partition }, `${kind} ${partition}`);
     }
-    const place = { topic: topicOf(kind, life), partition: 0 };
-    await writer.commitOffset(GROUP, place, life + 10);
+    const topicPartition = { topic: topicOf(kind, generation), partition: 0 };
+    await writer.commitOffset(GROUP, topicPartition, generation + 10);
     if (kind !== "decided") continue;
     await writer.commit();
-    await untilIn(connection, topicOf(kind, life), /^CompleteCommit$/);
+    await untilIn(connection, topicOf(kind, generation), /^CompleteCommit$/);
   }
 }
 
 async function checkLeft(
   broker: RunningBroker,
   connection: WireConnection,
-  life: number,
+  generation: number,
 ): Promise<void> {
   await findCoordinator(connection, 0, GROUP);
-  const [open, timed, decided] = ["open", "timed", "decided"].map((kind) => topicOf(kind, life));
+  const [open, timed, decided] = ["open", "timed", "decided"].map((kind) =>
+    topicOf(kind, generation),
+  );
   await untilIn(connection, decided!, /^CompleteCommit$/);
   await untilIn(connection, timed!, /^CompleteAbort$/);
   assert.equal(await transactionState(connection, open!), "Ongoing");
@@ -95,7 +97,7 @@ async function checkLeft(
     const offset = await until(`the offset in ${topic}`, END_LIMIT_MS, () =>
       stableOffset(connection, GROUP, { topic, partition: 0 }),
     );
-    assert.equal(offset, isCommitted ? life + 10 : -1, topic);
+    assert.equal(offset, isCommitted ? generation + 10 : -1, topic);
   }
 }
 
@@ -114,14 +116,14 @@ async function untilStable(connection: WireConnection, at: PartitionName): Promi
 }
 
 async function committedIn(broker: RunningBroker, topic: string): Promise<string[]> {
-  const words = `-b ${broker.bootstrap} -C -t ${topic} -o beginning -e -q`.split(" ");
-  const values = await output("kcat", [...words, "-X", "isolation.level=read_committed"]);
+  const args = `-b ${broker.bootstrap} -C -t ${topic} -o beginning -e -q`.split(" ");
+  const values = await output("kcat", [...args, "-X", "isolation.level=read_committed"]);
   return values
     .split("\n")
     .filter((line) => line !== "")
     .toSorted();
 }
 
-function topicOf(kind: string, life: number): string {
-  return `${kind}-${life}`;
+function topicOf(kind: string, generation: number): string {
+  return `${kind}-${generation}`;
 }

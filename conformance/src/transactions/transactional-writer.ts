@@ -15,7 +15,7 @@ export class TransactionalWriter {
   readonly #connection: WireConnection;
   readonly transactionalId: string;
   readonly #sequences = new Map<string, number>();
-  #who = { producerId: -1, producerEpoch: -1 };
+  #identity = { producerId: -1, producerEpoch: -1 };
 
   constructor(connection: WireConnection, transactionalId: string) {
     this.#connection = connection;
@@ -27,7 +27,7 @@ export class TransactionalWriter {
     const { transactionalId } = this;
     await findCoordinator(this.#connection, TRANSACTION, transactionalId);
     const request = { transactionalId, transactionTimeoutMs };
-    this.#who = await until(`a producer for ${transactionalId}`, READY_LIMIT_MS, async () => {
+    this.#identity = await until(`a producer for ${transactionalId}`, READY_LIMIT_MS, async () => {
       const response = await this.#connection.response(calls.initProducerId, 5, request);
       return response.errorCode === 0 ? response : undefined;
     });
@@ -36,9 +36,9 @@ export class TransactionalWriter {
   async write(at: PartitionName, value: string): Promise<void> {
     const key = `${at.topic}-${at.partition}`;
     const baseSequence = this.#sequences.get(key) ?? 0;
-    const { producerId, producerEpoch } = this.#who;
-    const who = { producerId, producerEpoch, baseSequence, isTransactional: true };
-    const records = batchOf([textRecord(null, value, Date.now())], who);
+    const { producerId, producerEpoch } = this.#identity;
+    const identity = { producerId, producerEpoch, baseSequence, isTransactional: true };
+    const records = batchOf([textRecord(null, value, Date.now())], identity);
     const { transactionalId } = this;
     await until(`${value} is written`, READY_LIMIT_MS, async () => {
       const partitionData = [{ index: at.partition, records }];
@@ -60,7 +60,7 @@ export class TransactionalWriter {
     await until(`an offset of ${groupId} is written`, READY_LIMIT_MS, async () => {
       const partitions = [{ partitionIndex: partition, committedOffset, committedMetadata: "" }];
       const topics = [{ name: topic, partitions }];
-      const request = { transactionalId, groupId, ...this.#who, topics };
+      const request = { transactionalId, groupId, ...this.#identity, topics };
       const response = await this.#connection.response(transactionCalls.commitOffsets, 5, request);
       return response.topics[0]!.partitions[0]!.errorCode === 0 ? true : undefined;
     });
@@ -68,7 +68,7 @@ export class TransactionalWriter {
 
   async commit(): Promise<void> {
     const { transactionalId } = this;
-    const request = { transactionalId, ...this.#who, committed: true };
+    const request = { transactionalId, ...this.#identity, committed: true };
     const { errorCode } = await this.#connection.response(transactionCalls.end, 5, request);
     if (errorCode !== 0) throw new Error(`commit of ${transactionalId}: ${errorByCode(errorCode)}`);
   }

@@ -29,14 +29,18 @@ const emails = Array.from({ length: EMAILS }, (_, id): Email => {
 
 async function main(): Promise<void> {
   const { values } = parseArgs({ options: { "bootstrap-server": { type: "string" } } });
-  const given = values["bootstrap-server"];
-  await using broker = given === undefined ? await startBroker({ memory: true }) : undefined;
+  const externalServers = values["bootstrap-server"];
+  await using broker =
+    externalServers === undefined ? await startBroker({ memory: true }) : undefined;
   // Every failed attempt logs a warning, and this example fails many on purpose.
   const warn = (message: string): void => {
     if (!message.includes("will be retried")) console.warn(`[email-send] WARN ${message}`);
   };
   const logger = { ...console, warn };
-  await using kafka = new Kafka({ bootstrapServers: given ?? broker!.bootstrapServers, logger });
+  await using kafka = new Kafka({
+    bootstrapServers: externalServers ?? broker!.bootstrapServers,
+    logger,
+  });
   await kafka.admin().createTopic({ name: "email.send", numPartitions: 3 });
 
   const deliveries = new DeliveryLog(EMAILS);

@@ -14,14 +14,14 @@ export async function consumeAndCount(
   topic: string,
   partitions: number,
 ): Promise<Tally> {
-  const words = [
+  const args = [
     "--from-beginning",
     "--exit-at-end",
     "--json",
     "--bootstrap-server",
     bootstrapServers,
   ];
-  const child = spawn(process.execPath, [naru, "consume", topic, ...words], {
+  const child = spawn(process.execPath, [naru, "consume", topic, ...args], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const ended = once(child, "close");

@@ -38,8 +38,8 @@ async function main(): Promise<number> {
     options: { all: { type: "boolean", default: false }, "bootstrap-server": { type: "string" } },
   });
   const count = values.all ? ALL : SOME;
-  const given = values["bootstrap-server"];
-  if (given !== undefined) return compare(given, count);
+  const externalServers = values["bootstrap-server"];
+  if (externalServers !== undefined) return compare(externalServers, count);
   const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), "naru-flights-"));
   try {
     await using broker = await startBroker({ dataDir });
@@ -52,7 +52,7 @@ async function main(): Promise<number> {
 /** Returns the exit code, which is 0 if both topics match the file. */
 async function compare(bootstrapServers: string, count: number): Promise<number> {
   const file = await openFlights();
-  const expected = await step(`counting ${grouped(count)} flights in the file`, async () => {
+  const expected = await step(`counting ${formatNumber(count)} flights in the file`, async () => {
     const tally = new Tally(PARTITIONS);
     const partitionOf = partitionerOf("flights", PARTITIONS);
     for await (const chunk of readFlights(file, count)) {
@@ -70,26 +70,26 @@ async function compare(bootstrapServers: string, count: number): Promise<number>
     const tally = await step(`reading ${topic} with naru consume`, () =>
       consumeAndCount(bootstrapServers, topic, PARTITIONS),
     );
-    console.log(`\n${chartOf(`${topic}, ${grouped(tally.count)} records`, tally)}\n`);
+    console.log(`\n${chartOf(`${topic}, ${formatNumber(tally.count)} records`, tally)}\n`);
     found.push(...differences(topic, expected, tally));
   }
   for (const line of found) console.error(line);
   const airports = expected.partitions.reduce((sum, keys) => sum + keys.size, 0);
   if (found.length > 0) return 1;
   console.log(
-    `Both topics hold the ${grouped(count)} flights of the file: the same for each of ${airports} airports and ${PARTITIONS} partitions.`,
+    `Both topics hold the ${formatNumber(count)} flights of the file: the same for each of ${airports} airports and ${PARTITIONS} partitions.`,
   );
   return 0;
 }
 
-async function step<T>(what: string, work: () => Promise<T>): Promise<T> {
+async function step<T>(description: string, work: () => Promise<T>): Promise<T> {
   const startMs = performance.now();
   const result = await work();
-  console.log(`${what}: ${((performance.now() - startMs) / 1000).toFixed(1)} s`);
+  console.log(`${description}: ${((performance.now() - startMs) / 1000).toFixed(1)} s`);
   return result;
 }
 
-function grouped(value: number): string {
+function formatNumber(value: number): string {
   return value.toLocaleString("en-US");
 }
 

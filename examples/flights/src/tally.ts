@@ -38,9 +38,9 @@ export function differences(topic: string, expected: Tally, found: Tally): strin
   for (const [partition, keys] of expected.partitions.entries()) {
     const read = found.partitions[partition]!;
     for (const key of new Set([...keys.keys(), ...read.keys()])) {
-      const [wanted, got] = [keys.get(key) ?? 0, read.get(key) ?? 0];
-      if (wanted !== got) {
-        lines.push(`${topic}-${partition}: ${got} records of ${key}, expected ${wanted}.`);
+      const [wanted, actual] = [keys.get(key) ?? 0, read.get(key) ?? 0];
+      if (wanted !== actual) {
+        lines.push(`${topic}-${partition}: ${actual} records of ${key}, expected ${wanted}.`);
       }
     }
   }

@@ -83,16 +83,16 @@ for await (const { key } of consumer.records({ until: "end" })) shipped.push(key
 assert.deepEqual(shipped.sort(), paid.sort());
 console.log(`Each of ${paid.length} paid orders was shipped once.`);
 
-async function startInstance(occasion: string): Promise<ChildProcess> {
-  const words = [
+async function startInstance(label: string): Promise<ChildProcess> {
+  const args = [
     ...process.execArgv,
     fileURLToPath(import.meta.resolve("./ship.ts")),
     bootstrapServers,
     stateDir,
   ];
-  const child = spawn(process.execPath, words, { stdio: ["pipe", "pipe", "inherit"] });
+  const child = spawn(process.execPath, args, { stdio: ["pipe", "pipe", "inherit"] });
   child.on("exit", (code) => assert.ok(!code, "an instance has failed"));
-  console.log(`${occasion}: ${String(await once(child.stdout, "data")).trim()}`);
+  console.log(`${label}: ${String(await once(child.stdout, "data")).trim()}`);
   return child;
 }
 

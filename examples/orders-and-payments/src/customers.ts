@@ -29,7 +29,7 @@ export class Customers {
   /** Places all orders, and pays those marked "at once" or "soon". */
   async order(): Promise<void> {
     const all = [...this.orders.keys()];
-    const later: Promise<void>[] = [];
+    const delayed: Promise<void>[] = [];
     for (let from = 0; from < all.length; from += CHUNK) {
       const ids = all.slice(from, from + CHUNK);
       const [now, soon] = [
@@ -38,10 +38,10 @@ export class Customers {
       ];
       await this.pay(now);
       await Promise.all(ids.map((id) => this.#template.send(ORDER_EVENTS, id, { orderId: id })));
-      later.push(timers.setTimeout(SOON_MS).then(() => this.pay(soon)));
+      delayed.push(timers.setTimeout(SOON_MS).then(() => this.pay(soon)));
       await timers.setTimeout(CHUNK_EVERY_MS);
     }
-    await Promise.all(later);
+    await Promise.all(delayed);
   }
 
   async pay(ids: readonly string[]): Promise<void> {

@@ -5,7 +5,7 @@ import * as timers from "node:timers/promises";
 import type { ShippingOptions } from "./shipping.ts";
 
 const main = path.join(import.meta.dirname, "main.ts");
-const LIFE_MS_MAX = 2_000;
+const LIFETIME_MS_MAX = 2_000;
 
 /** Runs instances of the shipping service, each in a separate process. */
 export class Instances implements AsyncDisposable {
@@ -20,7 +20,7 @@ export class Instances implements AsyncDisposable {
   /** Kills instances one at a time at random intervals, and replaces each one. */
   async killSome(kills: number): Promise<void> {
     for (let kill = 1; kill <= kills; kill += 1) {
-      await timers.setTimeout(Math.random() * LIFE_MS_MAX);
+      await timers.setTimeout(Math.random() * LIFETIME_MS_MAX);
       await end(this.#running.shift()!, "SIGKILL");
       console.log(`killed an instance, ${kill} of ${kills}`);
       this.#running.push(this.#start());
@@ -33,9 +33,9 @@ export class Instances implements AsyncDisposable {
 
   #start(): ChildProcess {
     const { bootstrapServers, sessionTimeoutMs } = this.#options;
-    const words = ["ship", "--bootstrap-server", bootstrapServers];
+    const args = ["ship", "--bootstrap-server", bootstrapServers];
     const limit = ["--session-timeout-ms", String(sessionTimeoutMs)];
-    return spawn(process.execPath, ["--conditions=@naru/source", main, ...words, ...limit], {
+    return spawn(process.execPath, ["--conditions=@naru/source", main, ...args, ...limit], {
       stdio: ["ignore", "ignore", "inherit"],
     });
   }

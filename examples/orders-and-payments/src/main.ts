@@ -42,11 +42,16 @@ const shortTimeouts = {
 };
 
 async function main(): Promise<void> {
-  const given = values["bootstrap-server"];
+  const externalServers = values["bootstrap-server"];
   await using broker =
-    given === undefined ? await startBroker({ memory: true, config: shortTimeouts }) : undefined;
+    externalServers === undefined
+      ? await startBroker({ memory: true, config: shortTimeouts })
+      : undefined;
   const sessionTimeoutMs = Number(values["session-timeout-ms"]);
-  const options = { bootstrapServers: given ?? broker!.bootstrapServers, sessionTimeoutMs };
+  const options = {
+    bootstrapServers: externalServers ?? broker!.bootstrapServers,
+    sessionTimeoutMs,
+  };
   if (positionals[0] === "ship") await ship(options);
   else await sellAndShip(options);
 }

@@ -5,13 +5,13 @@ import { downloadJars } from "./maven.ts";
 import { freePort } from "../ports.ts";
 import { run } from "../processes.ts";
 
-const here = path.join(import.meta.dirname, "../../apache-kafka");
-const pom = path.join(here, "pom.xml");
+const sourceDirectory = path.join(import.meta.dirname, "../../apache-kafka");
+const pom = path.join(sourceDirectory, "pom.xml");
 
 /** Path of the Log4j configuration for every Java process. */
-export const loggingFile = path.join(here, "log4j2.xml");
+export const loggingFile = path.join(sourceDirectory, "log4j2.xml");
 /** Path of the driver that runs several tools in one Java process. */
-export const driverFile = path.join(here, "Tools.java");
+export const driverFile = path.join(sourceDirectory, "Tools.java");
 
 /** The Apache Kafka version in pom.xml. */
 export const kafkaVersion = /<kafka\.version>(.*)<\/kafka\.version>/.exec(
@@ -67,7 +67,7 @@ async function archiveClasses(): Promise<void> {
     path.join(directory, "classes.jsa"),
   ];
   const ports = [await freePort(), await freePort()].map(String);
-  const program = javaArgs([path.join(here, "UsualClasses.java"), directory, ...ports]);
+  const program = javaArgs([path.join(sourceDirectory, "UsualClasses.java"), directory, ...ports]);
   const limit = { limitMs: ARCHIVE_LIMIT_MS };
   await run("java", [`-XX:DumpLoadedClassList=${list}`, ...program], limit);
   const dump = [

@@ -33,13 +33,13 @@ export async function downloadJars({
   console.log(`  bringing ${name} to ${libraries}`);
   fs.rmSync(libraries, { recursive: true, force: true });
   fs.mkdirSync(libraries, { recursive: true });
-  const words = ["-q", "-B", "-f", pom, "dependency:copy-dependencies", `-Dlibraries=${libraries}`];
-  const brought = await run("mvn", [...words, ...options], {
+  const args = ["-q", "-B", "-f", pom, "dependency:copy-dependencies", `-Dlibraries=${libraries}`];
+  const download = await run("mvn", [...args, ...options], {
     env: { MAVEN_OPTS },
     limitMs: INSTALL_LIMIT_MS,
   });
-  if (brought.code !== 0) {
-    return `Maven could not bring ${name}: ${lastLines(brought.stdout, 3).trim()}`;
+  if (download.code !== 0) {
+    return `Maven could not bring ${name}: ${lastLines(download.stdout, 3).trim()}`;
   }
   fs.writeFileSync(complete, stamp);
   return undefined;

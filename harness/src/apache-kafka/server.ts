@@ -48,8 +48,8 @@ export async function prepareKafka(options: KafkaStartOptions): Promise<BrokerPr
     await formatStorage(properties, { clusterId, flags, version });
   }
 
-  const words = kafkaNodeArguments(properties, { heap: "-Xms256M -Xmx1G", ...options });
-  return { command: "java", words, port, directory };
+  const args = kafkaNodeArguments(properties, { heap: "-Xms256M -Xmx1G", ...options });
+  return { command: "java", words: args, port, directory };
 }
 
 function kafkaSettings(directory: string, port: number, controllerPort: number): Settings {

@@ -46,34 +46,34 @@ export class KafkaTools implements Disposable {
   #last: Promise<unknown> = Promise.resolve();
 
   /** Runs a tool to completion. Does not throw if the tool fails. */
-  async run(tool: ToolName, words: readonly string[], input = ""): Promise<Finished> {
-    return this.runClass(toolClasses[tool], words, input);
+  async run(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
+    return this.runClass(toolClasses[tool], args, input);
   }
 
   /** Runs a tool in a separate Java process, for tools that call System.exit. */
-  async runAlone(tool: ToolName, words: readonly string[]): Promise<Finished> {
-    return run("java", javaArgs([toolClasses[tool], ...words], { logLevel: "ERROR" }));
+  async runAlone(tool: ToolName, args: readonly string[]): Promise<Finished> {
+    return run("java", javaArgs([toolClasses[tool], ...args], { logLevel: "ERROR" }));
   }
 
   /** Runs any class that has a main method. */
-  async runClass(name: string, words: readonly string[], input = ""): Promise<Finished> {
-    const turn = this.#last.then(() => this.#call(name, words, input));
+  async runClass(name: string, args: readonly string[], input = ""): Promise<Finished> {
+    const turn = this.#last.then(() => this.#call(name, args, input));
     this.#last = turn.catch(() => undefined);
     return turn;
   }
 
   /** Runs a tool and returns its standard output. Throws if the tool fails. */
-  async output(tool: ToolName, words: readonly string[], input = ""): Promise<string> {
-    const finished = await this.run(tool, words, input);
+  async output(tool: ToolName, args: readonly string[], input = ""): Promise<string> {
+    const finished = await this.run(tool, args, input);
     if (finished.code === 0) return finished.stdout;
     throw new Error(
-      `${tool} ${words.join(" ")}: exit code ${finished.code}, expected 0.\n${finished.stdout}${finished.stderr}`,
+      `${tool} ${args.join(" ")}: exit code ${finished.code}, expected 0.\n${finished.stdout}${finished.stderr}`,
     );
   }
 
-  async #call(name: string, words: readonly string[], input: string): Promise<Finished> {
+  async #call(name: string, args: readonly string[], input: string): Promise<Finished> {
     const driver = this.#ensureDriver();
-    driver.write(`${[name, input, ...words].map(encoded).join(" ")}\n`);
+    driver.write(`${[name, input, ...args].map(encodeArgument).join(" ")}\n`);
     try {
       return await within(name, TOOL_LIMIT_MS, this.#response(driver));
     } catch (error) {
@@ -97,7 +97,12 @@ export class KafkaTools implements Disposable {
     const line = await driver.line(wanted);
     this.#responsesRead += 1;
     const [code, out, err] = line.split(" ");
-    return { code: Number(code), signal: null, stdout: decoded(out), stderr: decoded(err) };
+    return {
+      code: Number(code),
+      signal: null,
+      stdout: decodeArgument(out),
+      stderr: decodeArgument(err),
+    };
   }
 
   [Symbol.dispose](): void {
@@ -106,10 +111,10 @@ export class KafkaTools implements Disposable {
 }
 
 /** Encodes an argument. The prefix preserves empty arguments. */
-function encoded(text: string): string {
+function encodeArgument(text: string): string {
   return `=${Buffer.from(text).toString("base64")}`;
 }
 
-function decoded(word: string | undefined): string {
-  return Buffer.from(word?.slice(1) ?? "", "base64").toString("utf8");
+function decodeArgument(text: string | undefined): string {
+  return Buffer.from(text?.slice(1) ?? "", "base64").toString("utf8");
 }

@@ -73,8 +73,8 @@ async function startBroker(
     "zookeeper.session.timeout.ms": TIMEOUT_MS,
     ...settings,
   });
-  const words = kafkaNodeArguments(properties, { version, jvmFlags: [LOGGING] });
-  return startBrokerProcess({ command: "java", words, port, directory });
+  const args = kafkaNodeArguments(properties, { version, jvmFlags: [LOGGING] });
+  return startBrokerProcess({ command: "java", words: args, port, directory });
 }
 
 /** Waits until a broker's metadata has all brokers and a controller. Returns the controller ID. */

@@ -128,11 +128,11 @@ export class MixedNodes implements AsyncDisposable {
   /** Launches a broker and waits until it serves requests. */
   async start(id: number, kind?: Kind, flags?: readonly string[]): Promise<void> {
     const child = this.launch(id, kind, flags);
-    await using own = new Kafka({ bootstrapServers: this.address(id), logger: silentLogger });
+    await using client = new Kafka({ bootstrapServers: this.address(id), logger: silentLogger });
     await until(`broker ${id}`, PATIENCE_MS, async () => {
       if (!child.isRunning)
         throw new HopelessError(`broker ${id} ended.\n${lastLines(child.output)}`);
-      const { nodes } = await own.admin().describeCluster({ timeoutMs: 2_000 });
+      const { nodes } = await client.admin().describeCluster({ timeoutMs: 2_000 });
       return nodes.find(({ nodeId }) => nodeId === id);
     });
   }
@@ -221,8 +221,8 @@ export async function untilInSync(admin: Admin): Promise<void> {
 }
 
 /** Waits until the assertions hold. */
-export async function eventually(what: string, assertions: () => unknown): Promise<void> {
-  await untilPasses(what, PATIENCE_MS, assertions);
+export async function eventually(description: string, assertions: () => unknown): Promise<void> {
+  await untilPasses(description, PATIENCE_MS, assertions);
 }
 
 /** Returns all record values of a topic as text. */

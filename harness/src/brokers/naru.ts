@@ -16,25 +16,25 @@ export const naruCommand = path.join(repository, "bin", "naru");
 export async function startNaru(options: StartOptions = {}): Promise<RunningBroker> {
   const directory = options.directory ?? newDirectory("naru");
   const port = options.port ?? (await freePort());
-  const words = startWords(directory, port, options.settings);
-  return startBrokerProcess({ command: naruCommand, words, port, directory });
+  const args = startArgs(directory, port, options.settings);
+  return startBrokerProcess({ command: naruCommand, words: args, port, directory });
 }
 
 /** Starts Naru as a child process with in-memory storage. */
 export async function startNaruInMemory(): Promise<RunningBroker> {
   const port = await freePort();
-  const words = ["start", "--memory", "--port", String(port)];
-  return startBrokerProcess({ command: naruCommand, words, port, directory: "" });
+  const args = ["start", "--memory", "--port", String(port)];
+  return startBrokerProcess({ command: naruCommand, words: args, port, directory: "" });
 }
 
 /** Runs `naru start` without waiting for it to become ready. */
 export async function spawnNaru(options: { directory: string }): Promise<RunningProcess> {
-  return new RunningProcess(naruCommand, startWords(options.directory, await freePort()));
+  return new RunningProcess(naruCommand, startArgs(options.directory, await freePort()));
 }
 
-function startWords(directory: string, port: number, settings: Settings = {}): string[] {
-  const words = ["start", "--data-dir", directory, "--port", String(port), "--log-level", "info"];
-  return [...words, ...setFlags(settings)];
+function startArgs(directory: string, port: number, settings: Settings = {}): string[] {
+  const args = ["start", "--data-dir", directory, "--port", String(port), "--log-level", "info"];
+  return [...args, ...setFlags(settings)];
 }
 
 export const naruTarget: Target = { name: "naru", start: startNaru };

@@ -19,7 +19,7 @@ export async function compiledProgram(
   directory: string,
 ): Promise<string[]> {
   const classPath = [directory, path.join(libraries, "*")].join(path.delimiter);
-  const words = [
+  const args = [
     "-J-XX:TieredStopAtLevel=1",
     "-cp",
     classPath,
@@ -27,7 +27,7 @@ export async function compiledProgram(
     directory,
     path.join(sources, `${name}.java`),
   ];
-  await output("javac", words, { limitMs: 180_000 });
+  await output("javac", args, { limitMs: 180_000 });
   return ["-cp", classPath, name];
 }
 

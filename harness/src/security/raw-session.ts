@@ -24,14 +24,14 @@ export class RawSession implements Disposable {
 
   /** Sends a request. Rejects if the broker closes the connection. */
   ask<Response = object>(name: ApiName, request: object, version?: number): Promise<Response> {
-    const [asking, answering] = ["Request", "Response"].map((kind) =>
+    const [requestSchema, responseSchema] = ["Request", "Response"].map((kind) =>
       allMessages.find((message) => message.name === name + kind)!,
     );
     const codec = {
       api: apis[name],
       encode: (writer: Writer, draft: object, at: number) =>
-        asking!.encode(writer, draft as never, at),
-      decode: (reader: Reader, at: number) => answering!.decode(reader, at) as Response,
+        requestSchema!.encode(writer, draft as never, at),
+      decode: (reader: Reader, at: number) => responseSchema!.decode(reader, at) as Response,
     };
     return this.client.call(codec, request, version);
   }

@@ -39,8 +39,8 @@ export async function startSecured(
 ): Promise<SecuredBroker> {
   const [port, ...ports] = [await freePort(), await freePort(), await freePort(), await freePort()];
   const controller = `127.0.0.1:${await freePort()}`;
-  const places = protocols.map((name, index) => [name, `127.0.0.1:${[port, ...ports][index]}`]);
-  const listeners = places.map((place) => place.join("://")).join();
+  const endpoints = protocols.map((name, index) => [name, `127.0.0.1:${[port, ...ports][index]}`]);
+  const listeners = endpoints.map((endpoint) => endpoint.join("://")).join();
   const settings = {
     listeners: `${listeners},CONTROLLER://${controller}`,
     "advertised.listeners": listeners,
@@ -48,9 +48,9 @@ export async function startSecured(
     ...securitySettings(options),
   };
   const directory = newDirectory(target);
-  const words = ["start", "--data-dir", directory, ...setFlags(settings)];
+  const args = ["start", "--data-dir", directory, ...setFlags(settings)];
   const broker = await (target === "naru"
-    ? startBrokerProcess({ command: naruCommand, words, port, directory })
+    ? startBrokerProcess({ command: naruCommand, words: args, port, directory })
     : startKafka({ port, directory, settings }));
   const kafka = new Kafka({ bootstrapServers: broker.bootstrap });
   for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {
@@ -60,7 +60,7 @@ export async function startSecured(
         [...options.users, ODD_NAME].map((user) => ({ user, mechanism, password: PASSWORD })),
       );
   }
-  const addresses = Object.fromEntries(places) as SecuredBroker["addresses"];
+  const addresses = Object.fromEntries(endpoints) as SecuredBroker["addresses"];
   return {
     broker,
     addresses,

@@ -6,7 +6,7 @@ const fail = (): never => {
   throw new Error("a getter has thrown");
 };
 
-function revoked(): object {
+function revokedProxy(): object {
   const { proxy, revoke } = Proxy.revocable({}, {});
   revoke();
   return proxy;
@@ -35,7 +35,7 @@ export const thrownValues: fc.Arbitrary<() => unknown> = fc.oneof(
   ),
   property.map((name) => () => Object.defineProperty(new Error("x"), name, { get: fail })),
   fc.constantFrom<() => unknown>(
-    revoked,
+    revokedProxy,
     cyclic,
     () => Symbol("thrown"),
     () => ({ toString: fail, toJSON: fail }),

@@ -80,8 +80,8 @@ export class FaultyWorld {
       const machine = this.#sim.node(`client ${this.processCount}`);
       this.#clients.add(machine.name);
       const { isPeaceful, lifeMsMax } = this.#options;
-      const lifeMs = isPeaceful === true ? Infinity : this.chance.integer(lifeMsMax);
-      const killed = this.#sim.clock.after(lifeMs).then(() => false);
+      const lifetimeMs = isPeaceful === true ? Infinity : this.chance.integer(lifeMsMax);
+      const killed = this.#sim.clock.after(lifetimeMs).then(() => false);
       isDone = await Promise.race([program(clientOn(machine, logger)), killed]);
       machine.crash();
       this.#clients.delete(machine.name);

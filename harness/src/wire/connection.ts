@@ -21,7 +21,7 @@ export interface Address {
   readonly port: number;
 }
 
-const ANSWER_LIMIT_MS = 15_000;
+const RESPONSE_TIMEOUT_MS = 15_000;
 const LENGTH_BYTES = 4;
 
 /** A raw connection that can send valid or invalid bytes. */
@@ -90,13 +90,13 @@ export class WireConnection implements Disposable {
   ): Promise<Response | undefined> {
     const correlationId = (this.#correlationId += 1);
     this.send(requestFrame(call, version, draft, correlationId));
-    const frame = await within(`${call.api.name} ${version}`, ANSWER_LIMIT_MS, this.frame());
+    const frame = await within(`${call.api.name} ${version}`, RESPONSE_TIMEOUT_MS, this.frame());
     if (frame === undefined) return undefined;
     const reader = new Reader(frame);
-    const answered = reader.int32("correlationId");
-    if (answered !== correlationId) {
+    const responseId = reader.int32("correlationId");
+    if (responseId !== correlationId) {
       throw new Error(
-        `${call.api.name}: answer to request ${answered}, expected ${correlationId}.`,
+        `${call.api.name}: answer to request ${responseId}, expected ${correlationId}.`,
       );
     }
     if (responseHeaderVersion(call.api, version) === 1) reader.skipTags();

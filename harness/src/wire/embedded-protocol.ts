@@ -42,6 +42,6 @@ export function assignmentText(bytes: Uint8Array): string {
   const reader = new Reader(bytes);
   const version = reader.int16("version");
   const { assignedPartitions } = decodeConsumerProtocolAssignment(reader, version);
-  const words = assignedPartitions.map(({ topic, partitions }) => `${topic}:${partitions.join()}`);
-  return `[${words.join(" ")}] version ${version}`;
+  const parts = assignedPartitions.map(({ topic, partitions }) => `${topic}:${partitions.join()}`);
+  return `[${parts.join(" ")}] version ${version}`;
 }

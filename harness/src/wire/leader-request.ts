@@ -6,13 +6,13 @@ const RETRIES_MAX = 100;
 const RETRY_BACKOFF_MS = 50;
 
 /** Sends a request, and retries it on the leader if this broker is not the leader. */
-export async function askLeader<Answer extends { readonly error: string } | undefined>(
+export async function askLeader<Response extends { readonly error: string } | undefined>(
   connection: WireConnection,
   at: { readonly topic: string; readonly partition: number },
-  ask: (connection: WireConnection) => Promise<Answer>,
-): Promise<Answer> {
-  let answer = await ask(connection);
-  if (answer?.error !== "NOT_LEADER_OR_FOLLOWER") return answer;
+  send: (connection: WireConnection) => Promise<Response>,
+): Promise<Response> {
+  let response = await send(connection);
+  if (response?.error !== "NOT_LEADER_OR_FOLLOWER") return response;
   const { brokers, topics } = await connection.response(calls.metadata, 8, {
     topics: [{ name: at.topic }],
   });
@@ -20,16 +20,16 @@ export async function askLeader<Answer extends { readonly error: string } | unde
     ({ partitionIndex }) => partitionIndex === at.partition,
   );
   const leader = brokers.find(({ nodeId }) => nodeId === partition?.leaderId);
-  if (leader === undefined) return answer;
+  if (leader === undefined) return response;
   if (brokers.length > 1) {
     using other = await WireConnection.open(leader);
-    return await ask(other);
+    return await send(other);
   }
   // Apache Kafka reports itself as the leader of a new partition before it has created the log.
   for (let retry = 0; retry < RETRIES_MAX; retry += 1) {
     await sleep(RETRY_BACKOFF_MS);
-    answer = await ask(connection);
-    if (answer?.error !== "NOT_LEADER_OR_FOLLOWER") break;
+    response = await send(connection);
+    if (response?.error !== "NOT_LEADER_OR_FOLLOWER") break;
   }
-  return answer;
+  return response;
 }

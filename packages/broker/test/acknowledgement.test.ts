@@ -131,23 +131,23 @@ describe("a clean shutdown", () => {
         async (world) => {
           const { client, broker, sim } = world;
           await client.createTopic("orders");
-          const answered = new Map<number, string>();
+          const acknowledged = new Map<number, string>();
           const send = async (index: number): Promise<void> => {
             await sim.clock.after(index / 2);
             const { error, baseOffset } = await world.send(orders, `v${index}`);
-            if (error === "NONE") answered.set(baseOffset, `v${index}`);
+            if (error === "NONE") acknowledged.set(baseOffset, `v${index}`);
           };
           const sends = Promise.allSettled(Array.from({ length: 30 }, (_, index) => send(index)));
           await sim.clock.after(8);
           await broker.close();
           const outcomes = await sends;
-          assert.ok(answered.size > 0);
+          assert.ok(acknowledged.size > 0);
           const again = await world.restart();
           const { records } = await again.client.fetchAll(orders);
-          for (const [offset, value] of answered) assert.equal(records.get(offset), value);
+          for (const [offset, value] of acknowledged) assert.equal(records.get(offset), value);
           // The log must not contain a rejected batch, because its producer would retry it.
           const unknown = outcomes.filter(({ status }) => status === "rejected").length;
-          assert.ok(records.size <= answered.size + unknown);
+          assert.ok(records.size <= acknowledged.size + unknown);
           await again.broker.close();
         },
         { seed },

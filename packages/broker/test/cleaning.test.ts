@@ -9,7 +9,7 @@ import { produceCall } from "@naru/protocol/messages/produce";
 import { DATA_DIR } from "./crash-workload.ts";
 import { inWorld, type World } from "./world.ts";
 
-const place = { topic: "balances", partition: 0 };
+const topicPartition = { topic: "balances", partition: 0 };
 const compacted = {
   "cleanup.policy": "compact",
   "internal.segment.bytes": "1000",
@@ -24,7 +24,7 @@ async function put(world: World, key: string | null, value: string): Promise<voi
     key: key === null ? null : Buffer.from(key),
     value: Buffer.from(value),
   });
-  const { error } = await world.client.produce(place, builder.build());
+  const { error } = await world.client.produce(topicPartition, builder.build());
   assert.equal(error, "NONE");
 }
 
@@ -53,7 +53,7 @@ suite("the log cleaner in a broker", () => {
         const again = await world.restart(world.machine.disk.crash(world.sim.node("x").random));
         for (let count = 0; count < 40; count += 1) await put(again, `k${count % 5}`, `${count}`);
         await again.sim.clock.after(3_000);
-        const { records, endOffset } = await again.client.fetchAll(place);
+        const { records, endOffset } = await again.client.fetchAll(topicPartition);
         assert.equal(endOffset, 240);
         assert.deepEqual([...records.values()].slice(-5), ["35", "36", "37", "38", "39"]);
         assert.ok(!again.lines.some((line) => /compacted offsets 0 /.test(line)));
@@ -126,7 +126,7 @@ suite("the log cleaner in a broker", () => {
           }
         }
         assert.ok(world.lines.some((line) => line.includes("balances-0: compacted")));
-        assert.ok((await world.client.offset(place, -2)) > 300);
+        assert.ok((await world.client.offset(topicPartition, -2)) > 300);
         await world.broker.close();
       },
       { config: { ...config, "log.cleaner.io.max.bytes.per.second": "300" } },

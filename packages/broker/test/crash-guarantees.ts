@@ -40,11 +40,11 @@ export async function checkGuarantees(
 
 async function checkLog(
   client: TestClient,
-  place: TopicPartition,
+  topicPartition: TopicPartition,
   guarantees: Guarantees,
 ): Promise<void> {
-  const name = nameOf(place);
-  const log = await client.fetchAll(place);
+  const name = nameOf(topicPartition);
+  const log = await client.fetchAll(topicPartition);
   assert.equal(log.error, "NONE", name);
   const offsets = [...log.records.keys()];
   for (const [index, offset] of offsets.entries()) {

@@ -24,8 +24,8 @@ export async function crashAt(
   });
   machine.crash();
   for (let outcome = 0; outcome < outcomes; outcome += 1) {
-    const chance = `${call}/${outcome}`;
-    let after = turnedOn(machine, chance);
+    const seed = `${call}/${outcome}`;
+    let after = turnedOn(machine, seed);
     try {
       if (crashAgainAt !== undefined) {
         // Cuts the power again during recovery.
@@ -35,7 +35,7 @@ export async function crashAt(
         });
         after.crash();
         guarantees.isClean = false;
-        after = turnedOn(after, `${chance} again`);
+        after = turnedOn(after, `${seed} again`);
       }
       await sim.run(checkGuarantees(sim, after, guarantees));
     } catch (error) {
@@ -45,8 +45,8 @@ export async function crashAt(
   }
   return hasLived ? "lived on" : "crashed";
 
-  function turnedOn(off: SimulatedNode, chance: string): SimulatedNode {
-    return machineOf(sim, off.disk.crash(new SimulatedRandom(chance)), chance);
+  function turnedOn(off: SimulatedNode, seed: string): SimulatedNode {
+    return machineOf(sim, off.disk.crash(new SimulatedRandom(seed)), seed);
   }
 }
 

@@ -34,16 +34,16 @@ export class Guarantees {
   mayBeClean = false;
 
   keep(
-    place: TopicPartition,
+    topicPartition: TopicPartition,
     records: { offset: number; values: readonly string[]; acks: -1 | 1 },
   ): void {
     const kinds = records.acks === -1 ? [this.durable, this.written] : [this.written];
     for (const kind of kinds) {
-      const known = kind.get(nameOf(place)) ?? new Map<number, string>();
+      const known = kind.get(nameOf(topicPartition)) ?? new Map<number, string>();
       for (const [index, value] of records.values.entries()) {
         known.set(records.offset + index, value);
       }
-      kind.set(nameOf(place), known);
+      kind.set(nameOf(topicPartition), known);
     }
   }
 }
@@ -201,13 +201,17 @@ async function remove(client: TestClient, guarantees: Guarantees, name: string):
 async function send(
   client: TestClient,
   guarantees: Guarantees,
-  place: TopicPartition,
+  topicPartition: TopicPartition,
   records: { values: readonly string[]; timestamp: number; acks?: -1 | 1 },
 ): Promise<void> {
   const { values, timestamp, acks = -1 } = records;
-  const { error, baseOffset } = await client.produce(place, batchOf(values, { timestamp }), acks);
-  if (error !== "NONE") throw new Error(`Produce to ${nameOf(place)}: ${error}`);
-  guarantees.keep(place, { offset: baseOffset, values, acks });
+  const { error, baseOffset } = await client.produce(
+    topicPartition,
+    batchOf(values, { timestamp }),
+    acks,
+  );
+  if (error !== "NONE") throw new Error(`Produce to ${nameOf(topicPartition)}: ${error}`);
+  guarantees.keep(topicPartition, { offset: baseOffset, values, acks });
 }
 
 async function startProducer(client: TestClient, guarantees: Guarantees): Promise<void> {

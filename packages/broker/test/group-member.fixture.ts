@@ -60,10 +60,10 @@ export abstract class GroupMember implements Owner {
       }
       await world.sim.clock.after(HEARTBEAT_MS / 2 + random.integer(HEARTBEAT_MS));
       if (world.isCalm) continue;
-      const chance = random.next();
-      if (chance < 0.03) await world.sim.clock.after(random.integer(REST_MS_MAX));
-      else if (chance < 0.05) this.die();
-      else if (chance < 0.07) await this.#leave();
+      const roll = random.next();
+      if (roll < 0.03) await world.sim.clock.after(random.integer(REST_MS_MAX));
+      else if (roll < 0.05) this.die();
+      else if (roll < 0.07) await this.#leave();
     }
   }
 

@@ -170,9 +170,9 @@ export class ClassicMember extends GroupMember {
       generationId: this.#generationId,
       protocolType: "consumer",
       protocolName: "range",
-      assignments: members.map(({ memberId }, place) => ({
+      assignments: members.map(({ memberId }, index) => ({
         memberId,
-        assignment: assignmentOf(this.world, { place, count: members.length }),
+        assignment: assignmentOf(this.world, { place: index, count: members.length }),
       })),
     };
     const response = await this.#awaitRebalance(client.wire.call(syncGroupCall, request, 5));

@@ -71,14 +71,14 @@ class GroupSimulation {
     const random = this.#random;
     while (this.#alive().length < MEMBERS_MIN) this.#arrive();
     await this.#write();
-    const chance = random.next();
-    if (chance < 0.25 && this.#alive().length < MEMBERS_MAX) this.#arrive();
-    else if (chance < 0.32) await this.#world.restart("stop");
-    else if (chance < 0.42) await this.#world.restart("crash");
-    else if (chance < 0.5) await this.#grow();
-    else if (chance < 0.55) await this.#makeTopic("payments", 2);
-    else if (chance < 0.6) await this.#deleteTopic("payments");
-    else if (chance < 0.65) this.#alive()[0]?.die();
+    const roll = random.next();
+    if (roll < 0.25 && this.#alive().length < MEMBERS_MAX) this.#arrive();
+    else if (roll < 0.32) await this.#world.restart("stop");
+    else if (roll < 0.42) await this.#world.restart("crash");
+    else if (roll < 0.5) await this.#grow();
+    else if (roll < 0.55) await this.#makeTopic("payments", 2);
+    else if (roll < 0.6) await this.#deleteTopic("payments");
+    else if (roll < 0.65) this.#alive()[0]?.die();
   }
 
   #alive(): GroupMember[] {
@@ -111,8 +111,8 @@ class GroupSimulation {
     try {
       const client = await this.#world.connect();
       const batch = batchOf(values, { timestamp: this.#world.nowMs });
-      const place = { topic: "orders", partition };
-      const { error } = await this.#world.withTimeout(client.produce(place, batch));
+      const topicPartition = { topic: "orders", partition };
+      const { error } = await this.#world.withTimeout(client.produce(topicPartition, batch));
       client.close();
       if (error !== "NONE") return;
     } catch {
@@ -150,10 +150,10 @@ class GroupSimulation {
     });
   }
 
-  async #changed(ask: (client: TestClient) => Promise<string>): Promise<void> {
+  async #changed(send: (client: TestClient) => Promise<string>): Promise<void> {
     const world = this.#world;
     await world.retryUntilDone(async (client) =>
-      NO_ERROR.test(await ask(client)) ? true : undefined,
+      NO_ERROR.test(await send(client)) ? true : undefined,
     );
     const topics = await world.retryUntilDone(async (client) => {
       const response = await client.wire.call(metadataCall, { topics: null });

@@ -9,10 +9,10 @@ import type { TestClient } from "./test-client.ts";
 export const GROUP = "g";
 export const SESSION_MS = 10_000;
 export const HEARTBEAT_MS = 1_000;
-const ANSWER_LIMIT_MS = 3_000;
+const RESPONSE_TIMEOUT_MS = 3_000;
 const RETRY_MS = 50;
 const DISK_CALLS_MAX = 12;
-const TRIES_MAX = 4_000;
+const ATTEMPTS_MAX = 4_000;
 /** Polling interval, shorter than one disk call. */
 const SHORT_MS = 0.05;
 const config = {
@@ -103,7 +103,7 @@ export class GroupWorld {
   async #waitForDiskCalls(): Promise<void> {
     const { disk } = this.#machine;
     const last = disk.callCount + 1 + this.random.integer(DISK_CALLS_MAX);
-    for (let tries = 0; disk.callCount < last && tries < TRIES_MAX; tries += 1) {
+    for (let attempts = 0; disk.callCount < last && attempts < ATTEMPTS_MAX; attempts += 1) {
       await this.sim.clock.after(SHORT_MS);
     }
   }
@@ -119,20 +119,20 @@ export class GroupWorld {
 
   /** Rejects if the response does not arrive in time. */
   async withTimeout<Response>(response: Promise<Response>): Promise<Response> {
-    const late = this.sim.clock.after(ANSWER_LIMIT_MS).then(() => {
+    const late = this.sim.clock.after(RESPONSE_TIMEOUT_MS).then(() => {
       throw new Error("no response in time");
     });
     return Promise.race([response, late]);
   }
 
-  /** Retries `ask` on a new connection until it returns a value. */
+  /** Retries `send` on a new connection until it returns a value. */
   async retryUntilDone<Response>(
-    ask: (client: TestClient) => Promise<Response | undefined>,
+    send: (client: TestClient) => Promise<Response | undefined>,
   ): Promise<Response> {
     for (;;) {
       try {
         const client = await this.connect();
-        const response = await this.withTimeout(ask(client));
+        const response = await this.withTimeout(send(client));
         client.close();
         if (response !== undefined) return response;
       } catch (error) {

@@ -75,11 +75,11 @@ test("a stray directory of a current partition is reported, and can be attached"
     assert.equal((await valuesOf(third, orders)).join(""), "012345678");
   }));
 
-for (const [place, extraBytes] of [
+for (const [location, extraBytes] of [
   ["between batches", 0],
   ["inside a batch", 30],
 ] as const) {
-  test(`a cleanly closed metadata log that was truncated ${place} is rejected unchanged`, () =>
+  test(`a cleanly closed metadata log that was truncated ${location} is rejected unchanged`, () =>
     inWorld(async (world) => {
       const { disk } = world.machine;
       await fillSegments(world, orders);

@@ -6,7 +6,7 @@ import type { Disk } from "@naru/runtime";
 import { replaceFile } from "../src/log/checkpoint-file.ts";
 import { inWorld, valuesOf, type World } from "./world.ts";
 
-const PLACE = { topic: "orders", partition: 0 };
+const PARTITION = { topic: "orders", partition: 0 };
 const DIRECTORY = "/data/orders-0";
 const FILE = `${DIRECTORY}/partition.metadata`;
 
@@ -37,13 +37,13 @@ for (const [state, damage] of Object.entries(damages)) {
       inWorld(async (world) => {
         await world.client.createTopic("orders", { partitions });
         if (isRecreated) await recreate(world, partitions);
-        await world.send(PLACE, "book");
+        await world.send(PARTITION, "book");
         const disk = await end(world, ending);
         await damage(disk);
 
         const after = await world.restart(disk);
-        assert.equal((await after.send(PLACE, "pen")).baseOffset, 1);
-        assert.deepEqual(await valuesOf(after, PLACE), ["book", "pen"]);
+        assert.equal((await after.send(PARTITION, "pen")).baseOffset, 1);
+        assert.deepEqual(await valuesOf(after, PARTITION), ["book", "pen"]);
         assert.doesNotMatch(after.lines.join("\n"), /lost|stray/);
       }));
   }
@@ -54,7 +54,7 @@ for (const isExpired of [false, true]) {
     inWorld(async (world) => {
       await world.client.createTopic("orders");
       await recreate(world, 1);
-      await world.send(PLACE, "book");
+      await world.send(PARTITION, "book");
       if (isExpired) await world.client.setTopicConfig("orders", "retention.ms", "1");
       const disk = await end(world, "kill");
       await damages.empty(disk);
@@ -65,8 +65,8 @@ for (const isExpired of [false, true]) {
       await replaceFile(disk, path!, Buffer.from(text!.replace("\\n", "\r\n")));
 
       const after = await world.restart(disk);
-      assert.deepEqual(await valuesOf(after, PLACE), isExpired ? [] : ["book"]);
-      assert.equal((await after.send(PLACE, "pen")).baseOffset, 1);
+      assert.deepEqual(await valuesOf(after, PARTITION), isExpired ? [] : ["book"]);
+      assert.equal((await after.send(PARTITION, "pen")).baseOffset, 1);
     }));
 }
 
@@ -76,7 +76,7 @@ for (const ending of ["stop", "kill"]) {
       inWorld(async (world) => {
         const segment = `${DIRECTORY}/00000000000000000000.log`;
         await world.client.createTopic("orders");
-        await world.send(PLACE, "deleted");
+        await world.send(PARTITION, "deleted");
         const deleted = world.machine.disk.readWhole(segment, 1_000);
         await (partitions === 0 ? world.client.deleteTopic("orders") : recreate(world, partitions));
 
@@ -89,7 +89,7 @@ for (const ending of ["stop", "kill"]) {
           return assert.match((await world.restart(disk)).lines.join(), /-stray/);
         await assert.rejects(world.restart(disk), /move its directory out/);
         disk.rename(DIRECTORY, "/moved");
-        assert.deepEqual(await valuesOf(await world.restart(disk), PLACE), []);
+        assert.deepEqual(await valuesOf(await world.restart(disk), PARTITION), []);
       }));
   }
 }

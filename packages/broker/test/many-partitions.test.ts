@@ -86,11 +86,12 @@ test("segments that were closed before their sync survive a power loss", slow, (
       const { clock } = first.sim;
       await first.client.createTopic("orders", { partitions: COUNT });
       const old = batchOf(["old"], { timestamp: clock.nowMs() - 8 * DAY_MS });
-      const places = indexes.map((partition) => ({ topic: "orders", partition }));
-      for (const place of places) await first.client.produce(place, old, 1);
+      const partitions = indexes.map((partition) => ({ topic: "orders", partition }));
+      for (const topicPartition of partitions) await first.client.produce(topicPartition, old, 1);
       await sendToAll(first, "new", clock.nowMs());
       const world = await first.restart(first.machine.kill().disk.crash());
-      for (const place of places) assert.deepEqual(await valuesOf(world, place), ["old", "new"]);
+      for (const topicPartition of partitions)
+        assert.deepEqual(await valuesOf(world, topicPartition), ["old", "new"]);
     },
     { config, descriptorsMax: 400 },
   ),

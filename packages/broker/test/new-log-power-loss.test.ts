@@ -9,12 +9,12 @@ import { readTopicId } from "../src/log/partition-metadata.ts";
 import { afterKill, inWorld, valuesOf, type World } from "./world.ts";
 
 const OUTCOME_COUNT = 8;
-const PLACE = { topic: "orders", partition: 1 };
+const PARTITION = { topic: "orders", partition: 1 };
 const DIRECTORY = "/data/orders-1";
 
 const steps = {
-  write: async (world) => void (await world.send(PLACE, "book")),
-  "write with acks=1": async (world) => void (await world.send(PLACE, "book", 1)),
+  write: async (world) => void (await world.send(PARTITION, "book")),
+  "write with acks=1": async (world) => void (await world.send(PARTITION, "book", 1)),
   "checkpoint the offsets": (world) => world.sim.clock.after(61_000),
   "slow down the data directory": async ({ sim, machine: { disk } }) => {
     const syncFolder = disk.syncFolder.bind(disk);
@@ -52,7 +52,7 @@ for (const history of histories) {
         assert.equal(readTopicId(disk, DIRECTORY) !== undefined, hasMetadata);
 
         const after = await world.restart(disk);
-        assert.deepEqual(await valuesOf(after, PLACE), expected);
+        assert.deepEqual(await valuesOf(after, PARTITION), expected);
         assert.doesNotMatch(after.lines.join("\n"), /missing|Rebuilding|older snapshot|stray/);
         await after.broker.close();
       }

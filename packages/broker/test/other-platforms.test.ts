@@ -50,9 +50,9 @@ test("compaction obeys the rules of Windows for open files", () =>
       await first.broker.close();
       const disk = windowsDisk(first.sim.clock, 500);
       const { client, sim, broker } = await first.restart(disk);
-      const place = { topic: "balances", partition: 0 };
+      const topicPartition = { topic: "balances", partition: 0 };
       const configs = { "cleanup.policy": "compact", "internal.segment.bytes": "1000" };
-      await client.createTopic(place.topic, { configs });
+      await client.createTopic(topicPartition.topic, { configs });
       for (let count = 0; count < 200; count += 1) {
         const builder = new RecordBatchBuilder().begin();
         builder.append({
@@ -60,10 +60,10 @@ test("compaction obeys the rules of Windows for open files", () =>
           key: Buffer.from("k"),
           value: Buffer.from("v"),
         });
-        await client.produce(place, builder.build());
+        await client.produce(topicPartition, builder.build());
         await sim.clock.after(50);
       }
-      assert.ok((await client.fetchAll(place)).records.size < 100);
+      assert.ok((await client.fetchAll(topicPartition)).records.size < 100);
       await broker.close();
       assert.equal(disk.openFileCount, 0);
     },

@@ -45,10 +45,10 @@ describe("an embedded broker", () => {
   });
 
   test("does not use the given runtime's disk in memory mode", async () => {
-    const given = nodeRuntime();
+    const baseRuntime = nodeRuntime();
     const refuse = (path: string): never => assert.fail(`the broker used ${path}`);
-    Object.assign(given.disk, { makeFolder: refuse, open: refuse, lock: refuse });
-    await using broker = await startBroker({ runtime: given });
+    Object.assign(baseRuntime.disk, { makeFolder: refuse, open: refuse, lock: refuse });
+    await using broker = await startBroker({ runtime: baseRuntime });
     assert.equal(broker.dataDir, undefined);
   });
 

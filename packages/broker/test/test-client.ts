@@ -84,13 +84,13 @@ export class TestClient {
     fetchOffset: number,
     options: { maxWaitMs?: number; minBytes?: number } = {},
   ): Promise<FetchedLog> {
-    const asked = { partition, fetchOffset, partitionMaxBytes: 1_048_576 };
+    const requested = { partition, fetchOffset, partitionMaxBytes: 1_048_576 };
     const response = await this.wire.call(
       fetchCall,
       {
         maxWaitMs: options.maxWaitMs ?? 0,
         minBytes: options.minBytes ?? 1,
-        topics: [{ topic, partitions: [asked] }],
+        topics: [{ topic, partitions: [requested] }],
       },
       VERSION_WITH_NAMES,
     );
@@ -115,11 +115,11 @@ export class TestClient {
   }
 
   /** Fetches a whole partition from its log start offset. */
-  async fetchAll(place: TopicPartition): Promise<FetchedLog> {
-    const start = await this.offset(place, -2);
+  async fetchAll(topicPartition: TopicPartition): Promise<FetchedLog> {
+    const start = await this.offset(topicPartition, -2);
     const records = new Map<number, string>();
     for (let at = start; ;) {
-      const part = await this.fetch(place, at);
+      const part = await this.fetch(topicPartition, at);
       for (const [offset, value] of part.records) records.set(offset, value);
       if (part.error !== "NONE" || part.endOffset === at) return { ...part, records };
       at = part.endOffset;
@@ -128,10 +128,10 @@ export class TestClient {
 
   /** Sends ListOffsets. Timestamp -2 returns the earliest offset, and -1 the latest. */
   async offset({ topic: name, partition }: TopicPartition, timestamp: number): Promise<number> {
-    const asked = { partitionIndex: partition, timestamp };
+    const query = { partitionIndex: partition, timestamp };
     const response = await this.wire.call(listOffsetsCall, {
       replicaId: -1,
-      topics: [{ name, partitions: [asked] }],
+      topics: [{ name, partitions: [query] }],
     });
     return response.topics[0]!.partitions[0]!.offset;
   }

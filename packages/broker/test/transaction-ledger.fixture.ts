@@ -45,10 +45,10 @@ export class TransactionLedger {
 
   added(
     entry: LedgerEntry,
-    place: TopicPartition,
+    topicPartition: TopicPartition,
     record: { value: string; offset: number },
   ): void {
-    const name = nameOf(place);
+    const name = nameOf(topicPartition);
     entry.values.set(name, [...(entry.values.get(name) ?? []), record.value]);
     if (!entry.firstOffsets.has(name)) entry.firstOffsets.set(name, record.offset);
   }
@@ -61,13 +61,13 @@ export class TransactionLedger {
     }
   }
 
-  checkStable(place: TopicPartition, lastStableOffset: number): void {
+  checkStable(topicPartition: TopicPartition, lastStableOffset: number): void {
     for (const { knowledge, firstOffsets, number } of this.entries) {
-      const first = firstOffsets.get(nameOf(place));
+      const first = firstOffsets.get(nameOf(topicPartition));
       if (knowledge !== "open" || first === undefined) continue;
       assert.ok(
         lastStableOffset <= first,
-        `the last stable offset ${lastStableOffset} of ${nameOf(place)} has passed ` +
+        `the last stable offset ${lastStableOffset} of ${nameOf(topicPartition)} has passed ` +
           `transaction ${number}, open since ${first}`,
       );
     }
@@ -83,9 +83,13 @@ export class TransactionLedger {
         assert.notEqual(entry.knowledge, "committed", `transaction ${entry.number} is missing`);
         continue;
       }
-      for (const [place, values] of entry.values) {
-        const own = output.get(place)!.filter((value) => this.#entryOf(value) === entry);
-        assert.deepEqual(own, values, `transaction ${entry.number} is complete in ${place}`);
+      for (const [topicPartition, values] of entry.values) {
+        const own = output.get(topicPartition)!.filter((value) => this.#entryOf(value) === entry);
+        assert.deepEqual(
+          own,
+          values,
+          `transaction ${entry.number} is complete in ${topicPartition}`,
+        );
       }
     }
     for (const values of output.values()) this.#checkOrder(values);

@@ -25,8 +25,8 @@ const TRANSACTIONS_A_LIFE = 4;
 const DISK_CALLS = 1_200;
 const READ_EVERY_MS = 3;
 const RETRY_MS = 5;
-const TRIES_MAX = 100;
-const places: readonly TopicPartition[] = [
+const ATTEMPTS_MAX = 100;
+const partitions: readonly TopicPartition[] = [
   { topic: "orders", partition: 0 },
   { topic: "orders", partition: 1 },
   { topic: "payments", partition: 0 },
@@ -43,21 +43,21 @@ export interface SimulatedOutcome {
 /** Runs one seed, and checks what consumers see during the run and at its end. */
 export async function simulate(seed: number): Promise<SimulatedOutcome> {
   const sim = simulatedRuntime({ seed });
-  const chance = new SimulatedRandom(`lives of ${seed}`);
+  const seededRandom = new SimulatedRandom(`lives of ${seed}`);
   const ledger = new TransactionLedger();
   let { disk } = sim.node("broker");
   let crashes = 0;
   for (let life = 0; life < LIVES; life += 1) {
     const machine = machineOf(sim, disk, `life ${life}`);
-    disk.crashAt(disk.callCount + 1 + chance.integer(DISK_CALLS));
-    const random = chance.fork(`life ${life}`);
+    disk.crashAt(disk.callCount + 1 + seededRandom.integer(DISK_CALLS));
+    const random = seededRandom.fork(`life ${life}`);
     await sim.run(live({ sim, ledger, random }, () => startAt(machine))).catch((error: unknown) => {
       if (!machine.disk.isCrashed) throw error;
     });
     if (!machine.disk.isCrashed) disk.crashAt(Number.MAX_SAFE_INTEGER);
     else crashes += 1;
     machine.crash();
-    disk = machine.disk.crash(chance.fork(`after life ${life}`));
+    disk = machine.disk.crash(seededRandom.fork(`after life ${life}`));
   }
   const machine = machineOf(sim, disk, "last life");
   await sim.run(check(sim, ledger, () => startAt(machine)));
@@ -102,10 +102,10 @@ async function read(
   isOver: () => boolean,
 ): Promise<void> {
   while (!isOver()) {
-    for (const place of places) {
-      const { values, lastStableOffset } = await readCommitted(wire, place);
+    for (const topicPartition of partitions) {
+      const { values, lastStableOffset } = await readCommitted(wire, topicPartition);
       ledger.checkSeen(values);
-      ledger.checkStable(place, lastStableOffset);
+      ledger.checkStable(topicPartition, lastStableOffset);
     }
     await sim.clock.after(READ_EVERY_MS);
   }
@@ -158,11 +158,11 @@ class Writer {
     const isOld = client.versions === oldVersions;
     const count = 1 + random.integer(4);
     for (let index = 0; index < count; index += 1) {
-      const place = places[random.integer(places.length)]!;
+      const topicPartition = partitions[random.integer(partitions.length)]!;
       const value = `${entry.number}/${index}`;
-      if (isOld) assert.equal(await client.addPartition(place), "NONE");
-      await this.#retryUntilAccepted(() => client.produce(place, value));
-      ledger.added(entry, place, { value, offset: client.baseOffset });
+      if (isOld) assert.equal(await client.addPartition(topicPartition), "NONE");
+      await this.#retryUntilAccepted(() => client.produce(topicPartition, value));
+      ledger.added(entry, topicPartition, { value, offset: client.baseOffset });
     }
     if (random.next() < 0.5) return;
     if (isOld) assert.equal(await client.addOffsets(this.#groupId), "NONE");
@@ -181,17 +181,17 @@ class Writer {
   async #assertFenced(zombie: TransactionalClient): Promise<void> {
     const isFenced = (error: ErrorName): void =>
       assert.match(error, /^(PRODUCER_FENCED|INVALID_PRODUCER_EPOCH|INVALID_TXN_STATE)$/);
-    isFenced(await zombie.produce(places[0]!, "0/zombie"));
+    isFenced(await zombie.produce(partitions[0]!, "0/zombie"));
     isFenced(await zombie.end("commit"));
   }
 
-  async #retryUntilAccepted(ask: () => Promise<ErrorName>): Promise<void> {
-    for (let tries = 1; ; tries += 1) {
-      const error = await ask();
+  async #retryUntilAccepted(send: () => Promise<ErrorName>): Promise<void> {
+    for (let attempts = 1; ; attempts += 1) {
+      const error = await send();
       if (error === "NONE") return;
       // The errors that client libraries retry.
       const passes = /^(CONCURRENT_TRANSACTIONS|NOT_ENOUGH_REPLICAS|COORDINATOR_|NOT_COORDINATOR)/;
-      assert.ok(passes.test(error) && tries < TRIES_MAX, `producer ${this.#index}: ${error}`);
+      assert.ok(passes.test(error) && attempts < ATTEMPTS_MAX, `producer ${this.#index}: ${error}`);
       await this.#life.sim.clock.after(RETRY_MS);
     }
   }
@@ -212,10 +212,10 @@ async function check(
   }
   if (ledger.entries.length > 0) {
     const output = new Map<string, readonly string[]>();
-    for (const place of places) {
-      const { values, lastStableOffset, highWatermark } = await readCommitted(wire, place);
+    for (const topicPartition of partitions) {
+      const { values, lastStableOffset, highWatermark } = await readCommitted(wire, topicPartition);
       assert.equal(lastStableOffset, highWatermark, "no transaction is hanging");
-      output.set(nameOf(place), values);
+      output.set(nameOf(topicPartition), values);
     }
     ledger.checkOutput(output);
     const all = [...output.values()].flat();

@@ -31,7 +31,7 @@ export const oldVersions: ClientVersions = { produce: 7, commitOffsets: 2, end: 
 
 const TRANSACTIONS = 1;
 const READ_COMMITTED = 1;
-const TRIES_MAX = 50;
+const ATTEMPTS_MAX = 50;
 
 /** A minimal transactional producer for one transactional id. */
 export class TransactionalClient {
@@ -63,11 +63,14 @@ export class TransactionalClient {
   }
 
   /** Produces one record in its own batch. With old versions, call `addPartition` first. */
-  async produce(place: TopicPartition, value: string): Promise<ErrorName> {
-    const name = `${place.topic}-${place.partition}`;
+  async produce(topicPartition: TopicPartition, value: string): Promise<ErrorName> {
+    const name = `${topicPartition.topic}-${topicPartition.partition}`;
     const baseSequence = this.#sequences.get(name) ?? 0;
     const records = this.batch([value], { baseSequence });
-    const topic = { name: place.topic, partitionData: [{ index: place.partition, records }] };
+    const topic = {
+      name: topicPartition.topic,
+      partitionData: [{ index: topicPartition.partition, records }],
+    };
     const { produce } = this.versions;
     const request = {
       transactionalId: this.#transactionalId,
@@ -165,7 +168,7 @@ export class TransactionalClient {
 
   /** Retries on retriable coordinator errors, as client libraries do. */
   async #untilReady<Response extends { readonly errorCode: number }>(
-    ask: () => Promise<Response>,
+    send: () => Promise<Response>,
   ): Promise<Response> {
     const passing = [
       "CONCURRENT_TRANSACTIONS",
@@ -173,9 +176,9 @@ export class TransactionalClient {
       "COORDINATOR_NOT_AVAILABLE",
       "NOT_COORDINATOR",
     ];
-    for (let tries = 1; ; tries += 1) {
-      const response = await ask();
-      if (tries === TRIES_MAX || !passing.includes(errorByCode(response.errorCode)))
+    for (let attempts = 1; ; attempts += 1) {
+      const response = await send();
+      if (attempts === ATTEMPTS_MAX || !passing.includes(errorByCode(response.errorCode)))
         return response;
     }
   }
@@ -218,8 +221,8 @@ async function fetchCommitted(
   { topic, partition }: TopicPartition,
   how: { at: number; maxWaitMs: number },
 ): Promise<Omit<CommittedRead, "values"> & { readonly bytes: Uint8Array }> {
-  const asked = { partition, fetchOffset: how.at, partitionMaxBytes: 1_048_576 };
-  const topics = [{ topic, partitions: [asked] }];
+  const requested = { partition, fetchOffset: how.at, partitionMaxBytes: 1_048_576 };
+  const topics = [{ topic, partitions: [requested] }];
   const { maxWaitMs } = how;
   const request = { maxWaitMs, minBytes: 1, isolationLevel: READ_COMMITTED, topics };
   const response = await wire.call(fetchCall, request, 12);

@@ -89,8 +89,8 @@ async function check(
   // InitProducerId completes any open or prepared transaction.
   await new TransactionalClient(wire, "t").init();
   const seen: number[][] = [];
-  for (const place of [orders, payments]) {
-    const { values, lastStableOffset, highWatermark } = await readCommitted(wire, place);
+  for (const topicPartition of [orders, payments]) {
+    const { values, lastStableOffset, highWatermark } = await readCommitted(wire, topicPartition);
     assert.equal(lastStableOffset, highWatermark, "no transaction is hanging");
     seen.push(values.map(Number));
   }

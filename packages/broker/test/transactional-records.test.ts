@@ -194,8 +194,8 @@ describe("transactional offsets", () => {
       await addOffsets();
       assert.equal(await producer.commitOffset("g", 5), "NONE");
       assert.equal(await stableOffset(wire, "g"), "UNSTABLE_OFFSET_COMMIT");
-      const asked = await new GroupClient(wire).committed("g", { topic: "orders" });
-      assert.equal(asked, -1, "without requireStable, the previous offset is returned");
+      const pending = await new GroupClient(wire).committed("g", { topic: "orders" });
+      assert.equal(pending, -1, "without requireStable, the previous offset is returned");
       assert.equal(await producer.end("commit"), "NONE");
       await producer.init();
       assert.equal(await stableOffset(wire, "g"), 5);

@@ -215,15 +215,15 @@ describe("transactions", () => {
     const topics = [{ name: "orders", partitions: [0] }];
     const verify = { transactionalId: "t", producerId, producerEpoch, verifyOnly: true, topics };
     const transactions = [verify, { ...verify, transactionalId: "nobody" }];
-    const ask = async (): Promise<ErrorName[]> => {
+    const send = async (): Promise<ErrorName[]> => {
       const response = await wire.call(addPartitionsToTxnCall, { transactions }, 5);
       return response.resultsByTransaction.map(({ topicResults }) =>
         errorByCode(topicResults[0]!.resultsByPartition[0]!.partitionErrorCode),
       );
     };
-    assert.deepEqual(await ask(), ["TRANSACTION_ABORTABLE", "INVALID_PRODUCER_ID_MAPPING"]);
+    assert.deepEqual(await send(), ["TRANSACTION_ABORTABLE", "INVALID_PRODUCER_ID_MAPPING"]);
     await producer.addPartition(orders);
-    assert.deepEqual(await ask(), ["NONE", "INVALID_PRODUCER_ID_MAPPING"]);
+    assert.deepEqual(await send(), ["NONE", "INVALID_PRODUCER_ID_MAPPING"]);
   });
 
   brokerTest("are listed by state, producer, duration and id", async (world) => {

@@ -23,7 +23,7 @@ export interface World {
   /** All simulation events so far: disk calls, network deliveries and event-loop iterations. */
   readonly trace: string[];
   readonly send: (
-    place: TopicPartition,
+    topicPartition: TopicPartition,
     value: string,
     acks?: -1 | 1,
   ) => Promise<{ error: ErrorName; baseOffset: number }>;
@@ -74,8 +74,8 @@ async function startWorld(parts: {
     client,
     lines,
     trace,
-    send: (place, value, acks = -1) =>
-      client.produce(place, batchOf([value], { timestamp: sim.clock.nowMs() }), acks),
+    send: (topicPartition, value, acks = -1) =>
+      client.produce(topicPartition, batchOf([value], { timestamp: sim.clock.nowMs() }), acks),
     restart: (disk = machine.disk) => {
       const again = machineOf(sim, disk, `life ${lives + 1}`);
       return startWorld({ ...parts, machine: again, lives: lives + 1 });
@@ -100,20 +100,23 @@ export async function afterKill(
 }
 
 /** Returns the values of a partition. */
-export async function valuesOf({ client }: World, place: TopicPartition): Promise<string[]> {
-  return [...(await client.fetchAll(place)).records.values()];
+export async function valuesOf(
+  { client }: World,
+  topicPartition: TopicPartition,
+): Promise<string[]> {
+  return [...(await client.fetchAll(topicPartition)).records.values()];
 }
 
 /** Writes three segments of three records to a new topic. Each value is its offset. */
 export async function fillSegments(
   { client, send, sim }: World,
-  place: TopicPartition,
+  topicPartition: TopicPartition,
   configs: Record<string, string> = {},
 ): Promise<void> {
   const small = { "segment.ms": "1000", "index.interval.bytes": "1" };
-  await client.createTopic(place.topic, { configs: { ...small, ...configs } });
+  await client.createTopic(topicPartition.topic, { configs: { ...small, ...configs } });
   for (let offset = 0; offset < 9; offset += 1) {
-    await send(place, String(offset));
+    await send(topicPartition, String(offset));
     if (offset % 3 === 2) await sim.clock.after(1_500);
   }
 }

@@ -11,7 +11,7 @@ if (major < 20 || (major === 20 && minor < 19)) {
   await run(process.argv.slice(2));
 }
 
-async function run(words) {
+async function run(args) {
   // An ES import would load all lazy exports of these modules, including streams and watchers.
   const { existsSync } = process.getBuiltinModule("node:fs");
   const { createRequire, enableCompileCache } = process.getBuiltinModule("node:module");
@@ -21,13 +21,13 @@ async function run(words) {
   if (existsSync(bundle)) {
     // Speeds up the next start. Node 20 has no compile cache.
     enableCompileCache?.();
-    if (words[0] !== "start" || words.includes("--secure")) createRequire(bundle)("./naru.cjs");
+    if (args[0] !== "start" || args.includes("--secure")) createRequire(bundle)("./naru.cjs");
     else (await import("./run-compiled.mjs")).runCompiled(new URL("start.js", bundle));
   } else if (existsSync(source) && process.execve !== undefined) {
     // Package sources resolve through an export condition that only a Node.js flag can set. execve
     // replaces this process instead of starting a child, so signals still reach the command.
     const node = [process.execPath, "--conditions=@naru/source", fileURLToPath(source)];
-    process.execve(process.execPath, [...node, ...words], process.env);
+    process.execve(process.execPath, [...node, ...args], process.env);
   } else {
     fail(`${fileURLToPath(bundle)} was not found. Run 'npm run bundle' in the checkout.`);
   }

@@ -28,8 +28,8 @@ export function runCompiled(url) {
   const textCrc = crc32(text);
   // No cache directory exists on Node 20, with NODE_DISABLE_COMPILE_CACHE, or without a temporary
   // directory.
-  const folder = getCompileCacheDir?.();
-  const cacheFile = folder ? `${folder}/naru-${crc32(filename).toString(16)}` : undefined;
+  const directory = getCompileCacheDir?.();
+  const cacheFile = directory ? `${directory}/naru-${crc32(filename).toString(16)}` : undefined;
   const cachedData = cacheFile && readCode(cacheFile, textCrc);
   const script = new Script(text.toString(), { filename, cachedData });
   if (cacheFile !== undefined && script.cachedDataRejected !== false) {
@@ -46,8 +46,8 @@ export function runCompiled(url) {
 function readCode(file, textCrc) {
   try {
     const descriptor = fs.openSync(file);
-    const isOwn = fs.fstatSync(descriptor).uid === (process.geteuid?.() ?? 0);
-    const bytes = isOwn ? fs.readFileSync(descriptor) : Buffer.alloc(0);
+    const isOwned = fs.fstatSync(descriptor).uid === (process.geteuid?.() ?? 0);
+    const bytes = isOwned ? fs.readFileSync(descriptor) : Buffer.alloc(0);
     fs.closeSync(descriptor);
     const code = bytes.subarray(HEAD_BYTES);
     return headOf(textCrc, code).equals(bytes.subarray(0, HEAD_BYTES)) ? code : undefined;

@@ -52,11 +52,11 @@ function anchor({ words }: CommandDeclaration): string {
 
 function commandLines({ declaration }: Command): string[] {
   const { words, summary, details, options, examples } = declaration;
-  const given = declaration.arguments.map((argument) => ` ${argumentText(argument)}`);
+  const argumentTexts = declaration.arguments.map((argument) => ` ${argumentText(argument)}`);
   return [
     `## naru ${words}`,
     "",
-    `\`naru ${words}${given.join("")} [options]\``,
+    `\`naru ${words}${argumentTexts.join("")} [options]\``,
     "",
     summary,
     ...(details === undefined ? [] : ["", details]),
@@ -303,9 +303,9 @@ function kafkaTransactionsLines(): string[] {
     "",
     "| Subcommand | Flag | Description |",
     "|---|---|---|",
-    ...Object.entries(all).flatMap(([name, { doc, flags: its }]) => [
+    ...Object.entries(all).flatMap(([name, { doc, flags: toolFlags }]) => [
       ...(name === "" ? [] : [`| ${code(name)} | | ${cell(doc)} |`]),
-      ...Object.entries(its).map(([flag, { doc: meaning }]) => {
+      ...Object.entries(toolFlags).map(([flag, { doc: meaning }]) => {
         return `| | ${code(`--${flag}`)} | ${cell(meaning)} |`;
       }),
     ]),
@@ -318,8 +318,8 @@ function kafkaTransactionsLines(): string[] {
   ];
 }
 
-function kafkaToolLines({ name, text, flags: its, examples }: KafkaToolPage): string[] {
-  const sorted = Object.entries(its).toSorted(([a], [b]) => (a < b ? -1 : 1));
+function kafkaToolLines({ name, text, flags: toolFlags, examples }: KafkaToolPage): string[] {
+  const sorted = Object.entries(toolFlags).toSorted(([a], [b]) => (a < b ? -1 : 1));
   return [
     "",
     `## ${name}.sh`,
@@ -334,7 +334,7 @@ function kafkaToolLines({ name, text, flags: its, examples }: KafkaToolPage): st
     "```sh",
     ...examples.map(
       (line) =>
-        `bin/${name}.sh ${"bootstrap-server" in its ? "--bootstrap-server localhost:9092 " : ""}${line}`,
+        `bin/${name}.sh ${"bootstrap-server" in toolFlags ? "--bootstrap-server localhost:9092 " : ""}${line}`,
     ),
     "```",
   ];

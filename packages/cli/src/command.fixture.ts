@@ -50,8 +50,8 @@ export class CommandRig {
   ): Promise<CommandRig> {
     const rig = new CommandRig(simulatedRuntime({ seed: 7 }));
     const { sim } = rig;
-    const place = { runtime: sim, host: "localhost" };
-    await sim.run(startController({ ...place, port: 9093, config: { "node.id": 100 } }));
+    const environment = { runtime: sim, host: "localhost" };
+    await sim.run(startController({ ...environment, port: 9093, config: { "node.id": 100 } }));
     for (const [index, rack] of racks.split("").entries()) {
       const config = {
         "node.id": index + 1,
@@ -62,7 +62,7 @@ export class CommandRig {
         "offsets.topic.replication.factor": 1,
       };
       const broker = startBroker({
-        ...place,
+        ...environment,
         ...hooks,
         port: 9092 + 2 * index,
         dataDir: `/broker-${index + 1}`,
@@ -74,9 +74,9 @@ export class CommandRig {
   }
 
   /** Runs `naru` with the given arguments, as main.ts does. */
-  async naru(words: readonly string[], input = ""): Promise<CommandResult> {
+  async naru(args: readonly string[], input = ""): Promise<CommandResult> {
     const terminal = new Terminal(input, this);
-    const parsed = parseArguments(words, commands, {
+    const parsed = parseArguments(args, commands, {
       out: (text) => terminal.written.push(Buffer.from(text)),
       err: (text) => terminal.errors.push(text.trimEnd()),
     });
@@ -118,9 +118,9 @@ export class CommandRig {
   /** Runs one of the Kafka-compatible tools. */
   async kafkaTool(name: keyof typeof kafkaTools, line: string, input = ""): Promise<CommandResult> {
     const terminal = new Terminal(input, this);
-    const words = line === "" ? [] : line.split(" ");
+    const args = line === "" ? [] : line.split(" ");
     const tool = await kafkaTools[name]();
-    return this.#finish(terminal, () => tool(words, this.#services(), terminal));
+    return this.#finish(terminal, () => tool(args, this.#services(), terminal));
   }
 
   async #finish(terminal: Terminal, run: () => Promise<number>): Promise<CommandResult> {

@@ -1,13 +1,13 @@
 /** Formats an error for the user. An unexpected error is reported as a bug, with its stack. */
 export function failureText(error: unknown): string {
   if (!(error instanceof Error)) return `naru: ${String(error)}`;
-  const isForeseen = "code" in error || error.constructor === Error;
-  if (!isForeseen)
+  const isExpected = "code" in error || error.constructor === Error;
+  if (!isExpected)
     return `naru: internal error. This is a bug in Naru. ${error.stack ?? error.message}`;
   const hint = "hint" in error && typeof error.hint === "string" ? error.hint : "";
-  const isSaid = hint === "" || error.message.includes(hint);
+  const isHintIncluded = hint === "" || error.message.includes(hint);
   const next = "code" in error ? nextSteps[String(error.code)] : undefined;
-  return `naru: ${error.message}${isSaid ? "" : ` ${hint}`}${next ?? ""}`;
+  return `naru: ${error.message}${isHintIncluded ? "" : ` ${hint}`}${next ?? ""}`;
 }
 
 const nextSteps: Readonly<Record<string, string>> = {

@@ -22,8 +22,8 @@ after(async () => {
 });
 
 function naru(server: string, line: string): ChildProcess {
-  const words = [...line.split(" "), "--bootstrap-server", server];
-  const child = spawn(process.execPath, ["--conditions=@naru/source", main, ...words]);
+  const args = [...line.split(" "), "--bootstrap-server", server];
+  const child = spawn(process.execPath, ["--conditions=@naru/source", main, ...args]);
   children.push(child);
   return child;
 }
@@ -87,9 +87,9 @@ for (const [name, script, message] of [
       await kafka.producer().send({ topic: "t", value: "x".repeat(10_000) });
 
       const line = `consume t --group g --from-beginning --exit-at-end --bootstrap-server ${own.bootstrapServers}`;
-      const words = [process.execPath, "--conditions=@naru/source", main, ...line.split(" ")];
+      const args = [process.execPath, "--conditions=@naru/source", main, ...line.split(" ")];
       const env = { ...process.env, NODE_DISABLE_COMPILE_CACHE: "1" };
-      const child = spawn("sh", ["-c", script, "sh", ...words], {
+      const child = spawn("sh", ["-c", script, "sh", ...args], {
         cwd: newDirectory("output"),
         env,
       });

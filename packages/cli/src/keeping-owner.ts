@@ -12,7 +12,7 @@ export function keepingOwner(runtime: Runtime, dataDir: string): Runtime {
   if (!isRoot() || disk.outlivesProcess !== true || !existsSync(ownedFile)) return runtime;
 
   const { uid, gid } = statSync(ownedFile);
-  const creating = <Result>(path: string, create: () => Result): Result => {
+  const createWithOwner = <Result>(path: string, create: () => Result): Result => {
     const isNew = !existsSync(path);
     const result = create();
     if (isNew && statSync(path).uid !== uid) lchownSync(path, uid, gid);
@@ -20,9 +20,9 @@ export function keepingOwner(runtime: Runtime, dataDir: string): Runtime {
   };
 
   const overrides: Pick<Disk, "open" | "lock" | "makeFolder"> = {
-    open: (path, options) => creating(path, () => disk.open(path, options)),
-    lock: (path) => creating(path, () => disk.lock(path)),
-    makeFolder: (path) => creating(path, () => disk.makeFolder(path)),
+    open: (path, options) => createWithOwner(path, () => disk.open(path, options)),
+    lock: (path) => createWithOwner(path, () => disk.lock(path)),
+    makeFolder: (path) => createWithOwner(path, () => disk.makeFolder(path)),
   };
   return { ...runtime, disk: Object.assign(Object.create(disk) as Disk, overrides) };
 }

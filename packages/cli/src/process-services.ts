@@ -11,7 +11,7 @@ export async function processServices(): Promise<Services> {
   const { nodeRuntime } = await import("@naru/runtime/node");
   const runtime = nodeRuntime();
   const logger = { ...silentLogger, warn: logToStderr, error: logToStderr };
-  const own = { runtime, clientId: "naru-cli", logger };
+  const defaults = { runtime, clientId: "naru-cli", logger };
 
   let handlesStop = false;
   const interrupt = (): void => {
@@ -27,11 +27,11 @@ export async function processServices(): Promise<Services> {
     runtime,
     connect: async (bootstrapServers, { endpoints, ...options } = {}) => {
       const { clusterOf } = await importClient();
-      return clusterOf({ ...own, ...options, bootstrapServers }, endpoints);
+      return clusterOf({ ...defaults, ...options, bootstrapServers }, endpoints);
     },
     kafka: async (bootstrapServers, options) => {
       const { Kafka } = await importClient();
-      return new Kafka({ ...own, ...options, bootstrapServers });
+      return new Kafka({ ...defaults, ...options, bootstrapServers });
     },
     readFile: (path) => fs.createReadStream(path),
     readText: async (path) => decodeText(await fs.promises.readFile(path), path),

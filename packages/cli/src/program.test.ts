@@ -4,9 +4,9 @@ import { cliPage } from "./cli-page.ts";
 import { commands } from "./commands.ts";
 import { parseArguments, type Parsed } from "./program.ts";
 
-function parse(...words: string[]): { parsed: Parsed; out: string; err: string } {
+function parse(...args: string[]): { parsed: Parsed; out: string; err: string } {
   const result = { out: "", err: "" };
-  const parsed = parseArguments(words, commands, {
+  const parsed = parseArguments(args, commands, {
     out: (text) => (result.out += text),
     err: (text) => (result.err += text),
   });
@@ -14,9 +14,9 @@ function parse(...words: string[]): { parsed: Parsed; out: string; err: string }
 }
 
 /** Splits an example command line into arguments, as a shell would. */
-function wordsOf(line: string): string[] {
-  const words = line.slice(line.indexOf("naru ") + 5).match(/"[^"]*"|\S+/g) ?? [];
-  return words.map((word) => word.replaceAll('"', ""));
+function splitArgs(line: string): string[] {
+  const args = line.slice(line.indexOf("naru ") + 5).match(/"[^"]*"|\S+/g) ?? [];
+  return args.map((arg) => arg.replaceAll('"', ""));
 }
 
 for (const { declaration } of commands) {
@@ -28,7 +28,7 @@ for (const { declaration } of commands) {
     assert.ok(declaration.examples.length > 0);
     for (const { line } of declaration.examples) {
       assert.ok(help.out.includes(line), line);
-      const { parsed, err } = parse(...wordsOf(line));
+      const { parsed, err } = parse(...splitArgs(line));
       assert.ok(typeof parsed === "object" && parsed.command.declaration === declaration, err);
     }
   });

@@ -27,7 +27,7 @@ Apache Kafka's tools run with the same flags, as in 'naru kafka-topics --help'.`
 
 /** Parses the arguments of `naru`. Prints the help, the version and usage errors itself. */
 export function parseArguments(
-  words: readonly string[],
+  args: readonly string[],
   commands: readonly Command[],
   outputs: Outputs,
 ): Parsed {
@@ -41,17 +41,18 @@ export function parseArguments(
     .addHelpText("after", HELP_FOOTER);
   const groups = new Map<string, Program>();
   // Register only the matching commands. Registering all would add 5% to broker startup.
-  const named = commands.filter(({ declaration }) => declaration.words.split(" ")[0] === words[0]);
-  for (const command of named.length > 0 ? named : commands) {
+  const matching = commands.filter(
+    ({ declaration }) => declaration.words.split(" ")[0] === args[0],
+  );
+  for (const command of matching.length > 0 ? matching : commands) {
     const sub = subProgram(command, program, groups);
-    sub.action((...given: unknown[]) => {
+    sub.action((...callArgs: unknown[]) => {
       const { declaration } = command;
-      const options = optionsFrom(declaration, given, sub.opts());
+      const options = optionsFrom(declaration, callArgs, sub.opts());
       if (declaration.takesUnknownArguments) {
         options["unknownArguments"] = sub.args.filter(
-          (word, index) =>
-            index >= declaration.arguments.length ||
-            (word.startsWith("-") && !words.includes("--")),
+          (arg, index) =>
+            index >= declaration.arguments.length || (arg.startsWith("-") && !args.includes("--")),
         );
       }
       parsed = { command, options };
@@ -60,7 +61,7 @@ export function parseArguments(
   for (const each of [program, ...groups.values(), ...program.commands]) silence(each, outputs);
   for (const group of groups.values()) for (const each of group.commands) silence(each, outputs);
   try {
-    program.parse([...words], { from: "user" });
+    program.parse([...args], { from: "user" });
   } catch (error) {
     return exitCodeOf(error);
   }
@@ -91,8 +92,8 @@ function subProgram(
 
 /** Formats an argument for the usage line: `<name>`, `<name...>`, or `[name]` if optional. */
 export function argumentText({ name, isRest, isOptional }: ArgumentDeclaration): string {
-  const words = isRest === true ? `${name}...` : name;
-  return isOptional === true ? `[${words}]` : `<${words}>`;
+  const placeholder = isRest === true ? `${name}...` : name;
+  return isOptional === true ? `[${placeholder}]` : `<${placeholder}>`;
 }
 
 function groupOf(name: string, program: Program, groups: Map<string, Program>): Program {
@@ -134,14 +135,14 @@ function optionOf({ name, kind, value, choices, doc, ...rest }: OptionDeclaratio
     option.env(rest.variable);
   if (kind === "integer") option.argParser(integer);
   if (kind === "list") {
-    option.argParser((word: string, before?: readonly string[]) => [...(before ?? []), word]);
+    option.argParser((arg: string, before?: readonly string[]) => [...(before ?? []), arg]);
   }
   return option;
 }
 
-function integer(word: string): number {
-  const number = Number(word);
-  if (word.trim() === "" || !Number.isSafeInteger(number)) {
+function integer(arg: string): number {
+  const number = Number(arg);
+  if (arg.trim() === "" || !Number.isSafeInteger(number)) {
     throw new InvalidArgumentError("Expected a whole number.");
   }
   return number;
@@ -150,7 +151,7 @@ function integer(word: string): number {
 /** Returns option and argument values by name. Omitted switches are false, and lists empty. */
 function optionsFrom(
   declaration: CommandDeclaration,
-  given: readonly unknown[],
+  args: readonly unknown[],
   options: Readonly<Record<string, unknown>>,
 ): Record<string, unknown> {
   const values: Record<string, unknown> = {};
@@ -158,7 +159,7 @@ function optionsFrom(
     const name = optionOf(option).attributeName();
     values[name] = options[name] ?? absent[option.kind];
   }
-  for (const [index, { name }] of declaration.arguments.entries()) values[name] = given[index];
+  for (const [index, { name }] of declaration.arguments.entries()) values[name] = args[index];
   return values;
 }
 

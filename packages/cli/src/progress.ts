@@ -39,10 +39,12 @@ export class Progress {
   /** Prints the final totals if standard error is a terminal. */
   finish(topic: string): void {
     if (!this.#io.isStderrTty) return;
-    const where = [...this.byPartition].toSorted(([a], [b]) => a - b);
-    const shares = where.map(([partition, records]) => `${partition}: ${countText(records)}`);
+    const partitionCounts = [...this.byPartition].toSorted(([a], [b]) => a - b);
+    const shares = partitionCounts.map(
+      ([partition, records]) => `${partition}: ${countText(records)}`,
+    );
     this.#io.err(`${this.#verb} ${this.#summary()}.`);
-    if (where.length > 1) this.#io.err(`${topic}, by partition: ${shares.join(", ")}`);
+    if (partitionCounts.length > 1) this.#io.err(`${topic}, by partition: ${shares.join(", ")}`);
   }
 
   /** Returns the totals for JSON output. */

@@ -5,7 +5,7 @@ import { processIo, type Io } from "./io.ts";
 
 /** Runs `main` with the command-line arguments, and exits the process with its exit code. */
 export async function runProcess(
-  main: (words: readonly string[], io: Io) => Promise<number>,
+  main: (args: readonly string[], io: Io) => Promise<number>,
 ): Promise<never> {
   // Clock timers are unref'd, so keep the event loop alive for commands that only await a timer.
   // oxlint-disable-next-line no-restricted-globals -- only a native timer keeps the process alive
@@ -24,12 +24,12 @@ export async function runProcess(
 
 /** Parses the arguments, runs the selected command, and resolves to its exit code. */
 export async function runCommand(
-  words: readonly string[],
+  args: readonly string[],
   commands: readonly Command[],
   io: Io,
 ): Promise<number> {
   const { parseArguments } = await import("./program.ts");
-  const parsed = parseArguments(words.length === 0 ? ["--help"] : words, commands, {
+  const parsed = parseArguments(args.length === 0 ? ["--help"] : args, commands, {
     out: (text) => process.stdout.write(text),
     err: (text) => process.stderr.write(text),
   });

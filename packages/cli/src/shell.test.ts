@@ -8,7 +8,7 @@ test("Windows gets its own syntax, except in Git Bash", () => {
   assert.equal(shellOf({ platform: "win32", env: { MSYSTEM: "MINGW64" } }), "posix");
 });
 
-for (const [word, posix, windows] of [
+for (const [arg, posix, windows] of [
   ["--port=9092", "--port=9092", "--port=9092"],
   ["", "''", '""'],
   ["a:1,b:2", "a:1,b:2", '"a:1,b:2"'],
@@ -16,7 +16,7 @@ for (const [word, posix, windows] of [
   ["C:\\my data\\", "'C:\\my data\\'", '"C:\\my data\\\\"'],
   [`it's "x"`, `'it'\\''s "x"'`, `"it's ""x"""`],
 ] as const) {
-  test(`[${word}] stays one argument in both syntaxes`, () => {
-    assert.deepEqual([shellWord(word, "posix"), shellWord(word, "windows")], [posix, windows]);
+  test(`[${arg}] stays one argument in both syntaxes`, () => {
+    assert.deepEqual([shellWord(arg, "posix"), shellWord(arg, "windows")], [posix, windows]);
   });
 }

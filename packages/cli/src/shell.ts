@@ -13,22 +13,22 @@ export function shellOf({ platform, env }: Pick<NodeJS.Process, "platform" | "en
 export const userShell: Shell = shellOf(process);
 
 /** Quotes an argument, if it needs quoting. */
-export function shellWord(word: string, shell: Shell = userShell): string {
+export function shellWord(arg: string, shell: Shell = userShell): string {
   if (shell === "posix") {
-    return /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+    return /^[\w./:=,@%+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", String.raw`'\''`)}'`;
   }
 
   // PowerShell reads an unquoted comma as an array. Backslashes are escapes only before a quote.
-  if (/^[\w./\\:=+-]+$/.test(word)) return word;
-  return `"${word.replaceAll(/\\+(?="|$)/g, "$&$&").replaceAll('"', '""')}"`;
+  if (/^[\w./\\:=+-]+$/.test(arg)) return arg;
+  return `"${arg.replaceAll(/\\+(?="|$)/g, "$&$&").replaceAll('"', '""')}"`;
 }
 
 /** Joins arguments into a command line. */
-export function shellLine(words: readonly string[], shell: Shell = userShell): string {
-  return words.map((word) => shellWord(word, shell)).join(" ");
+export function shellLine(args: readonly string[], shell: Shell = userShell): string {
+  return args.map((arg) => shellWord(arg, shell)).join(" ");
 }
 
 /** Returns the start of a pipeline that writes one word. cmd.exe would echo a space before `|`. */
-export function echoInto(word: string, shell: Shell = userShell): string {
-  return shell === "posix" ? `echo ${word} |` : `echo ${word}|`;
+export function echoInto(text: string, shell: Shell = userShell): string {
+  return shell === "posix" ? `echo ${text} |` : `echo ${text}|`;
 }

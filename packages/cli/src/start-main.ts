@@ -4,6 +4,4 @@ import { command } from "./command.ts";
 import { startDeclaration } from "./start/start-options.ts";
 import { start } from "./start/start.ts";
 
-void runProcess((words, io) =>
-  runCommand(words, [command(startDeclaration, async () => start)], io),
-);
+void runProcess((args, io) => runCommand(args, [command(startDeclaration, async () => start)], io));

@@ -15,11 +15,11 @@ export function table<Row>(columns: readonly Column<Row>[], rows: readonly Row[]
   const widths = titles.map((title, index) =>
     Math.max(title.length, ...cells.map((line) => line[index]?.length ?? 0)),
   );
-  const line = (words: readonly string[]): string =>
-    words
-      .map((word, index) => {
+  const line = (args: readonly string[]): string =>
+    args
+      .map((cell, index) => {
         const width = widths[index] ?? 0;
-        return columns[index]?.isNumber === true ? word.padStart(width) : word.padEnd(width);
+        return columns[index]?.isNumber === true ? cell.padStart(width) : cell.padEnd(width);
       })
       .join("  ")
       .trimEnd();

@@ -42,12 +42,12 @@ test(
         .map((pair) => pair.join("=").replaceAll("\\", "\\\\"))
         .join("\n"),
     );
-    const words = [
+    const args = [
       "format --standalone -t MkU3OEVBNTcwNTJENDM2Qg",
       "--feature streams.version=0",
       `--add-scram ${mechanism}=[name=node,password=secret]`,
     ].join(" ");
-    await cliOutput(["kafka-storage.sh", ...words.split(" "), "-c", file]);
+    await cliOutput(["kafka-storage.sh", ...args.split(" "), "-c", file]);
     await using controller = await startController({ config });
     const join = (nodeId: number): Promise<Broker> =>
       startBroker({

@@ -49,9 +49,9 @@ test("a broker is configured by its environment, logs JSON, survives SIGHUP and 
     KAFKA_NODE_ID: "${env:POD_INDEX}",
     POD_INDEX: "7",
   };
-  const words = ["start", "--config-from-env", "--log-format=json", "--log-level=debug"];
+  const args = ["start", "--config-from-env", "--log-format=json", "--log-level=debug"];
   const health = ["health", "--timeout-ms=50000"];
-  const node = spawnCli(words, { env });
+  const node = spawnCli(args, { env });
   await printed(node, "listens on");
   node.signal("SIGHUP");
   await printed(node, "Ignoring SIGHUP");
@@ -71,7 +71,7 @@ test("a broker is configured by its environment, logs JSON, survives SIGHUP and 
     /^cluster.id=first-cluster$/m,
   );
 
-  const wrong = await runCli(words, { env: { ...env, CLUSTER_ID: "second" } });
+  const wrong = await runCli(args, { env: { ...env, CLUSTER_ID: "second" } });
   assert.equal(wrong.code, 1);
   assert.equal(jsonLines(wrong.stderr)[0]?.["level"], "error");
   assert.match(wrong.stderr, /is second, but .* belongs to cluster first-cluster/);
@@ -95,8 +95,8 @@ test(
   slow,
   async () => {
     const [port, metricsPort] = [await freePorts(2), await freePorts(2)];
-    const words = `start --brokers=1 --memory --port=${port} --metrics-port=${metricsPort} --log-format=json --log-level=info`;
-    const cluster = spawnCli(words.split(" "), {
+    const args = `start --brokers=1 --memory --port=${port} --metrics-port=${metricsPort} --log-format=json --log-level=info`;
+    const cluster = spawnCli(args.split(" "), {
       env: { KAFKA_NUM_PARTITIONS: "7" },
     });
     await printed(cluster, `metrics port ${metricsPort}`);

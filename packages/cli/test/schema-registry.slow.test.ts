@@ -11,7 +11,7 @@ import { RestClient } from "@naru/schema-registry/tools";
 import { startTestBroker } from "@naru/testing";
 
 const cwd = newDirectory("schema-registry");
-const wordsOf = (line: string): string[] => line.split(" ");
+const splitArgs = (line: string): string[] => line.split(" ");
 const write = (name: string, text: string | Buffer): void =>
   fs.writeFileSync(path.join(cwd, name), text);
 
@@ -21,7 +21,7 @@ after(() => {
 });
 
 async function serve(line: string): Promise<{ url: string } & AsyncDisposable> {
-  const child = spawnCli(wordsOf(line), { cwd });
+  const child = spawnCli(splitArgs(line), { cwd });
   const stop = async (): Promise<void> => {
     child.signal("SIGTERM");
     assert.equal((await child.exited).code, 0, child.output);
@@ -33,7 +33,7 @@ async function serve(line: string): Promise<{ url: string } & AsyncDisposable> {
 }
 
 async function naru(line: string, expectedCode = 0): Promise<string> {
-  const { code, stdout, stderr } = await runCli(wordsOf(line), { cwd });
+  const { code, stdout, stderr } = await runCli(splitArgs(line), { cwd });
   assert.equal(code, expectedCode, stdout + stderr);
   return stdout + stderr;
 }
@@ -83,7 +83,7 @@ test("naru schema types resolves references between the given files", async () =
 
 test("a signal stops a registry that is waiting for Kafka", async () => {
   const child = spawnCli(
-    wordsOf(`schema-registry --port 0 --bootstrap-server localhost:${await freePort()}`),
+    splitArgs(`schema-registry --port 0 --bootstrap-server localhost:${await freePort()}`),
   );
   await until("the notice", 60_000, () => child.stderr.includes("Waiting to read") || undefined);
   child.signal("SIGTERM");
@@ -148,10 +148,10 @@ test("--subject-acls is rejected without authentication", async () => {
 test("the registry of naru start logs in the format of --log-format", async () => {
   const port = await freePort();
   const start = `start --memory --port ${port} --schema-registry-port 0 --log-format json`;
-  const child = spawnCli(wordsOf(start), { cwd });
+  const child = spawnCli(splitArgs(start), { cwd });
   await until("the registry", 60_000, () => /schema registry is at/.exec(child.stdout)?.[0]);
   const produce = `produce _schemas --key-separator : --bootstrap-server localhost:${port}`;
-  await runCli(wordsOf(produce), { input: "not:json\n" });
+  await runCli(splitArgs(produce), { input: "not:json\n" });
   const line = await until(
     "a warning",
     60_000,

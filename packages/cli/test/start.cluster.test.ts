@@ -27,20 +27,20 @@ interface Running {
   readonly output: string;
 }
 
-function naru(...words: string[]): RunningProcess {
-  return spawnCli(words, { cwd: directory });
+function naru(...args: string[]): RunningProcess {
+  return spawnCli(args, { cwd: directory });
 }
 
 async function finished(
-  words: string[],
+  args: string[],
   input = "",
 ): Promise<{ code: number | null; output: string }> {
-  const { code, stdout, stderr } = await naru(...words).finish(input);
+  const { code, stdout, stderr } = await naru(...args).finish(input);
   return { code, output: stdout + stderr };
 }
 
-async function started(...words: string[]): Promise<Running> {
-  const child = naru("start", ...words);
+async function started(...args: string[]): Promise<Running> {
+  const child = naru("start", ...args);
   for (let index = 0; !(await child.line(index)).includes("consume greetings"); index += 1);
   const port = Number(/listens on [^\n]*:(\d+)/.exec(child.output)?.[1]);
   return { child, port, output: child.output };
@@ -57,8 +57,8 @@ test("start prints its address, data directory and working examples, and stops c
     broker.output,
     /^Naru \d+\.\d+\.\d+ listens on 127\.0\.0\.1:\d+\.\nData is stored in .*data\.\n/,
   );
-  const tries = broker.output.trimEnd().split("\n").slice(-3);
-  const [create = [], produce = [], consume = []] = tries.map((line) =>
+  const attempts = broker.output.trimEnd().split("\n").slice(-3);
+  const [create = [], produce = [], consume = []] = attempts.map((line) =>
     line.slice(line.indexOf("naru ") + 5).split(" "),
   );
   assert.equal((await finished(create)).output, "Created topic greetings.\n");
@@ -147,8 +147,8 @@ test("--memory creates no data directory", async () => {
 });
 
 test("--retention-total sets the size limit, and rejects a mistake of units", slow, async () => {
-  const words = ["--memory", "--port", "0", "--log-level", "info", "--retention-total"];
-  const broker = await started(...words, "1.5Gi");
+  const args = ["--memory", "--port", "0", "--log-level", "info", "--retention-total"];
+  const broker = await started(...args, "1.5Gi");
   assert.equal(await stopped(broker, "SIGINT"), 0);
   assert.match(broker.output, /0 bytes count toward naru.retention.total.bytes=1610612736/);
 
@@ -156,18 +156,18 @@ test("--retention-total sets the size limit, and rejects a mistake of units", sl
     ["20", /found 20 bytes, expected at least/],
     ["20 gigs", /a size such as 500MB or 20GB/],
   ] as const) {
-    const { code, output } = await finished(["start", ...words, size]);
+    const { code, output } = await finished(["start", ...args, size]);
     assert.equal(code, 1);
     assert.match(output, message);
   }
 });
 
 test("a non-loopback plaintext listener requires --insecure-listen", async () => {
-  const words = ["start", "--memory", "--set", "listeners=PLAINTEXT://:0"];
-  const { code, output } = await finished(words);
+  const args = ["start", "--memory", "--set", "listeners=PLAINTEXT://:0"];
+  const { code, output } = await finished(args);
   assert.equal(code, 1);
   assert.match(output, /PLAINTEXT:\/\/:0 can be reached from other machines.*--insecure-listen/);
-  const broker = await started(...words.slice(1), "--insecure-listen");
+  const broker = await started(...args.slice(1), "--insecure-listen");
   assert.equal(await stopped(broker, "SIGTERM"), 0);
 });
 

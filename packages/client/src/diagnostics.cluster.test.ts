@@ -10,8 +10,8 @@ test("a tracer receives send and batch events, and can add headers to a record",
   const producer = new Producer(cluster.client());
   const batches: BatchMessage[] = [];
   const outcomes: SendOutcome[] = [];
-  const onSend = (given: unknown): void => {
-    const message = given as SendMessage;
+  const onSend = (event: unknown): void => {
+    const message = event as SendMessage;
     message.headers.push(["traceparent", "00-1-2-01"]);
     message.onSettled = (outcome) => outcomes.push(outcome);
   };

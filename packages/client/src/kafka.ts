@@ -158,10 +158,10 @@ export class Kafka {
     return withDefaults(this.#defaults[client] ?? {}, this.#inherited[client]);
   }
 
-  #keep<Made extends Closable>(made: Made): Made {
-    if (this.#isClosed) void made.close();
-    this.#cluster.clients.add(made);
-    return made;
+  #keep<Client extends Closable>(client: Client): Client {
+    if (this.#isClosed) void client.close();
+    this.#cluster.clients.add(client);
+    return client;
   }
 }
 

@@ -38,8 +38,8 @@ for (const [who, work] of sample(Object.entries(works))) {
         console.log("closed");
       });
     `;
-    const words = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
-    const ended = run(process.execPath, words, { cwd: import.meta.dirname, timeout: 25_000 });
+    const args = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
+    const ended = run(process.execPath, args, { cwd: import.meta.dirname, timeout: 25_000 });
     await connected;
     ended.child.stdin?.write("close");
     assert.deepEqual(await ended, { stdout: "closed\n", stderr: "" });
@@ -55,9 +55,9 @@ test("a process that waits for records stays alive while no broker is reachable"
     for await (const record of kafka.consumer({ topics: ["t"] })) console.log(record);
     console.log("closed");
   `;
-  const words = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
+  const args = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
   const options = { cwd: import.meta.dirname, timeout: 25_000 };
-  const { stdout, stderr } = await run(process.execPath, words, options);
+  const { stdout, stderr } = await run(process.execPath, args, options);
   assert.equal(stdout, "closed\n");
   assert.match(
     stderr,
@@ -81,8 +81,8 @@ for (const [what, call] of sample(Object.entries(calls))) {
       await ${call}.catch(() => {});
       console.log(isLate);
     `;
-    const words = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
+    const args = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
     const options = { cwd: import.meta.dirname, timeout: 25_000 };
-    assert.equal((await run(process.execPath, words, options)).stdout, "true\n");
+    assert.equal((await run(process.execPath, args, options)).stdout, "true\n");
   });
 }

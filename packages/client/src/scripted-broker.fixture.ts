@@ -41,10 +41,10 @@ export type Script = (
 export function script<Request, Response extends object>(
   decode: (reader: Reader, version: number) => Request,
   encode: (writer: Writer, response: Response, version: number) => void,
-  answer: (request: Request, version: number) => Response | Silence | Promise<Response>,
+  respond: (request: Request, version: number) => Response | Silence | Promise<Response>,
 ): Script {
   return async (reader, writer, version) => {
-    const response = await answer(decode(reader, version), version);
+    const response = await respond(decode(reader, version), version);
     if (typeof response === "string") return response;
     encode(writer, response, version);
     return undefined;
@@ -128,8 +128,8 @@ export class ScriptedCluster {
     );
   }
 
-  on(api: ApiDefinition, answer: Script): void {
-    this.scripts.set(api.key, answer);
+  on(api: ApiDefinition, originalScript: Script): void {
+    this.scripts.set(api.key, originalScript);
   }
 
   client(options: Partial<ClusterOptions> = {}): Cluster {
@@ -163,7 +163,7 @@ export class ScriptedCluster {
 
   #accept(nodeId: number, connection: Connection): Receiver {
     this.connectionCount += 1;
-    const frames = new FrameCollector((frame) => void this.#answer(nodeId, connection, frame));
+    const frames = new FrameCollector((frame) => void this.#respond(nodeId, connection, frame));
     return {
       receiveInto: () => frames.free,
       received: (bytes) => frames.add(bytes),
@@ -172,7 +172,7 @@ export class ScriptedCluster {
     };
   }
 
-  async #answer(nodeId: number, connection: Connection, frame: Uint8Array): Promise<void> {
+  async #respond(nodeId: number, connection: Connection, frame: Uint8Array): Promise<void> {
     const peek = new Reader(frame);
     const api = apiByKey(peek.int16("key"))!;
     const version = peek.int16("version");
@@ -197,9 +197,9 @@ export class ScriptedCluster {
       encodeApiVersionsResponse(writer, response, version);
     } else {
       this.asked.push(`${api.name}@${nodeId}`);
-      const said = await this.scripts.get(api.key)?.(reader, writer, version);
-      if (said === "hang-up") connection.destroy();
-      if (said !== undefined) return;
+      const result = await this.scripts.get(api.key)?.(reader, writer, version);
+      if (result === "hang-up") connection.destroy();
+      if (result !== undefined) return;
     }
     writer.endFrame(mark);
     if (this.roundTripMs > 0) await this.sim.clock.after(this.roundTripMs);

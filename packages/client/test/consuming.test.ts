@@ -119,8 +119,8 @@ test("an idle consumer sends at most one fetch per fetchMaxWaitMs", async () => 
 for (const [kind, options] of Object.entries(kinds)) {
   test(`a consumer resumes after an outage and logs it once, ${kind}`, async () => {
     await besideBroker(1, async (sim, kafka) => {
-      const told: string[] = [];
-      const logger = { ...silentLogger, warn: (line: string) => void told.push(line) };
+      const logged: string[] = [];
+      const logger = { ...silentLogger, warn: (line: string) => void logged.push(line) };
       const consumer = clientOn(sim.node("reader"), logger).consumer({ ...earliest, ...options });
       await write(kafka, { partitions: 1, count: 2 });
       const read: number[] = [];
@@ -142,10 +142,10 @@ for (const [kind, options] of Object.entries(kinds)) {
       // recovery. The loop may end before the next metadata request.
       const sources = kind === "without a group" ? 2 : 3;
       const [begun, ended] = ["Retrying.", "recovered."].map(
-        (end) => told.filter((line) => line.endsWith(end)).length,
+        (end) => logged.filter((line) => line.endsWith(end)).length,
       ) as [number, number];
-      assert.equal(begun, sources, told.join("\n"));
-      assert.ok(ended === sources || ended === sources - 1, told.join("\n"));
+      assert.equal(begun, sources, logged.join("\n"));
+      assert.ok(ended === sources || ended === sources - 1, logged.join("\n"));
     });
   });
 }
@@ -181,8 +181,8 @@ for (const [kind, options] of Object.entries({
 test("awaiting close() inside the consume loop times out and logs a warning", async () => {
   await besideBroker(1, async (sim, kafka) => {
     await write(kafka, { partitions: 1, count: 2 });
-    const told: string[] = [];
-    const logger = { ...silentLogger, warn: (line: string) => void told.push(line) };
+    const logged: string[] = [];
+    const logger = { ...silentLogger, warn: (line: string) => void logged.push(line) };
     const consumer = clientOn(sim.node("reader"), logger).consumer({ ...earliest, groupId: "g" });
     const read: number[] = [];
     for await (const { offset } of consumer) {
@@ -191,7 +191,7 @@ test("awaiting close() inside the consume loop times out and logs a warning", as
     }
     assert.deepEqual(read, [0]);
     assert.match(
-      told.join("\n"),
+      logged.join("\n"),
       /^consumer: closed after 1000 ms .* Use break or stop\(\) there\.$/,
     );
   });
@@ -201,15 +201,15 @@ test('outOfRange: "nearest" resumes at the closest valid offset and skips no rec
   await besideBroker(1, async (_, kafka) => {
     await write(kafka, { partitions: 1, count: 10 });
     await kafka.admin().deleteRecords([{ topic: "t", partition: 0, beforeOffset: 4 }]);
-    const place = { topic: "t", partition: 0 };
+    const topicPartition = { topic: "t", partition: 0 };
     const options = { ...earliest, autoOffsetReset: "latest", outOfRange: "nearest" } as const;
     const consumer = kafka.consumer(options);
     const read: number[] = [];
     await consumer.poll({ timeoutMs: 1_000 });
     for (const offset of [2, 1_000]) {
-      consumer.seek({ ...place, offset });
+      consumer.seek({ ...topicPartition, offset });
       for (const record of await consumer.poll({ timeoutMs: 1_000 })) read.push(record.offset);
-      assert.equal(consumer.position(place), 10);
+      assert.equal(consumer.position(topicPartition), 10);
     }
     assert.deepEqual(read, [4, 5, 6, 7, 8, 9]);
   });
@@ -218,12 +218,12 @@ test('outOfRange: "nearest" resumes at the closest valid offset and skips no rec
 test("a long poll does not delay a partition that is assigned later", async () => {
   await besideBroker(2, async (sim, kafka) => {
     const consumer = kafka.consumer({ autoOffsetReset: "earliest", fetchMaxWaitMs: 20_000 });
-    const places = [0, 1].map((partition) => ({ topic: "t", partition }));
-    await consumer.assign(places.slice(0, 1));
+    const partitions = [0, 1].map((partition) => ({ topic: "t", partition }));
+    await consumer.assign(partitions.slice(0, 1));
     await consumer.poll({ timeoutMs: 1_000 });
-    await consumer.assign(places);
+    await consumer.assign(partitions);
     await consumer.poll({ timeoutMs: 1_000 });
-    await kafka.producer().send({ ...places[1]!, value: "x" });
+    await kafka.producer().send({ ...partitions[1]!, value: "x" });
     const sentMs = sim.clock.monotonicMs();
     assert.equal((await consumer.poll({ timeoutMs: 30_000 })).length, 1);
     assert.ok(sim.clock.monotonicMs() - sentMs < 600);
@@ -283,32 +283,32 @@ test("spreading consumed headers into an object fails with the correct form", as
 
 test("a missing topic is logged once, and consumed when it is created", async () => {
   await besideBroker(1, async (sim, kafka) => {
-    const told: string[] = [];
-    const logger = { ...silentLogger, warn: (line: string) => void told.push(line) };
+    const logged: string[] = [];
+    const logger = { ...silentLogger, warn: (line: string) => void logged.push(line) };
     const options = { ...earliest, topics: ["u"], allowAutoCreateTopics: false };
     const consumer = clientOn(sim.node("reader"), logger).consumer(options);
     assert.deepEqual(await consumer.poll({ timeoutMs: 60_000 }), []);
-    assert.deepEqual(told, [
+    assert.deepEqual(logged, [
       "consumer: topic u does not exist. It will be consumed once it is created.",
     ]);
     await kafka.admin().createTopic({ name: "u", numPartitions: 1 });
     await kafka.producer().send({ topic: "u", value: "x" });
     assert.equal((await consumer.poll({ timeoutMs: 10_000 })).length, 1);
-    assert.deepEqual(told.slice(1), ["consumer: topic u: recovered."]);
+    assert.deepEqual(logged.slice(1), ["consumer: topic u: recovered."]);
   });
 });
 
 test("startingPositions returns the starting offsets and the committed metadata", async () => {
   await besideBroker(2, async (_, kafka) => {
     await write(kafka, { partitions: 2, count: 8 });
-    const places = [0, 1].map((partition) => ({ topic: "t", partition }));
-    const committed = { ...places[0]!, offset: 3, metadata: "a note" };
+    const partitions = [0, 1].map((partition) => ({ topic: "t", partition }));
+    const committed = { ...partitions[0]!, offset: 3, metadata: "a note" };
     await kafka.admin().alterConsumerGroupOffsets("g", [committed]);
     const consumer = kafka.consumer({ groupId: "g" });
-    await consumer.assign(places);
-    assert.deepEqual(await consumer.startingPositions(places), [
+    await consumer.assign(partitions);
+    assert.deepEqual(await consumer.startingPositions(partitions), [
       committed,
-      { ...places[1]!, offset: 4, metadata: undefined },
+      { ...partitions[1]!, offset: 4, metadata: undefined },
     ]);
   });
 });

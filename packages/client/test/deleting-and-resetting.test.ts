@@ -24,17 +24,21 @@ async function withRecords(
       logger: silentLogger,
     });
     const admin = kafka.admin();
-    for (const [place, beforeOffset, length] of [
+    for (const [topicPartition, beforeOffset, length] of [
       [first, 3, 20],
       [second, 5, 12],
     ] as const) {
       await kafka
         .producer()
         .send(
-          Array.from({ length }, (_, index) => ({ ...place, value: "", timestamp: 10 * index })),
+          Array.from({ length }, (_, index) => ({
+            ...topicPartition,
+            value: "",
+            timestamp: 10 * index,
+          })),
         );
-      const deleted = await admin.deleteRecords([{ ...place, beforeOffset }]);
-      assert.deepEqual(deleted, [{ ...place, lowWatermark: beforeOffset }]);
+      const deleted = await admin.deleteRecords([{ ...topicPartition, beforeOffset }]);
+      assert.deepEqual(deleted, [{ ...topicPartition, lowWatermark: beforeOffset }]);
     }
     await program(admin, kafka, cluster);
   });
@@ -72,10 +76,10 @@ for (const isShareGroup of [false, true]) {
           target,
           ...(isShareGroup && { isShareGroup }),
         });
-      const commit = (place: typeof first, offset: number) =>
+      const commit = (topicPartition: typeof first, offset: number) =>
         isShareGroup
-          ? admin.alterShareGroupOffsets("g", [{ ...place, startOffset: offset }])
-          : admin.alterConsumerGroupOffsets("g", [{ ...place, offset }]);
+          ? admin.alterShareGroupOffsets("g", [{ ...topicPartition, startOffset: offset }])
+          : admin.alterConsumerGroupOffsets("g", [{ ...topicPartition, offset }]);
 
       await commit(first, 9);
       assert.deepEqual((await plan({ to: "current" })).offsets, [

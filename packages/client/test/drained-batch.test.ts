@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { besideBroker } from "@naru/harness/simulation/simulated-broker";
 
 const config = { "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1 };
-const place = { topic: "t", partition: 0 };
+const topicPartition = { topic: "t", partition: 0 };
 
 for (const lazy of [true, false]) {
   test(`a batch whose records were drained keeps its offsets (lazy: ${lazy})`, () =>
@@ -17,7 +17,7 @@ for (const lazy of [true, false]) {
           autoOffsetReset: "earliest",
           maxPollRecords: 2,
         });
-        await consumer.assign([place]);
+        await consumer.assign([topicPartition]);
         const batches = consumer.batches({ lazy })[Symbol.asyncIterator]();
         const nextDrained = async () => {
           const batch = (await batches.next()).value;

@@ -91,7 +91,7 @@ test("a batch is sent after its linger time even while the previous batch is una
 
 test("an abort signal immediately rejects every call that waits for an unreachable broker", async () => {
   await besideBroker(1, async (sim, kafka) => {
-    const places = [{ topic: "t", partition: 0 }];
+    const partitions = [{ topic: "t", partition: 0 }];
     const [producer, consumer] = [kafka.producer(), kafka.consumer({ ...earliest, groupId: "g" })];
     await producer.send({ topic: "t", value });
     await consumer.poll({ timeoutMs: 10_000 });
@@ -106,9 +106,9 @@ test("an abort signal immediately rejects every call that waits for an unreachab
       producer.flush({ signal }),
       producer.partitionsFor("t", { signal }),
       consumer.commit(undefined, { signal }),
-      consumer.committed(places, { signal }),
-      consumer.endOffsets(places, { signal }),
-      consumer.seekToBeginning(places, { signal }),
+      consumer.committed(partitions, { signal }),
+      consumer.endOffsets(partitions, { signal }),
+      consumer.seekToBeginning(partitions, { signal }),
       consumer.partitionsFor("t", { signal }),
       consumer.listTopics({ signal }),
     ]);

@@ -69,19 +69,19 @@ for (const [kind, { options, keepsReading }] of sample(Object.entries(kinds))) {
   test(`a member stays in its group while one record takes longer than the session timeout, with ${kind}`, async () => {
     await besideBroker(PARTITIONS, async (sim, kafka) => {
       await kafka.producer().send(["a", "b"].map((value) => ({ topic: "t", partition: 0, value })));
-      const told: string[] = [];
+      const events: string[] = [];
       const consumer = member(sim, "slow", {
         ...options,
-        onPartitionsAssigned: () => void told.push("assigned"),
-        onPartitionsRevoked: () => void told.push("revoked"),
-        onPartitionsLost: () => void told.push("lost"),
+        onPartitionsAssigned: () => void events.push("assigned"),
+        onPartitionsRevoked: () => void events.push("revoked"),
+        onPartitionsLost: () => void events.push("lost"),
       });
       for await (const { value } of consumer) {
-        told.push(String(value));
+        events.push(String(value));
         await sim.clock.after(200_000);
         if (String(value) === "b") break;
       }
-      assert.deepEqual(told, ["assigned", "a", "b"]);
+      assert.deepEqual(events, ["assigned", "a", "b"]);
     });
   });
 
@@ -89,15 +89,15 @@ for (const [kind, { options, keepsReading }] of sample(Object.entries(kinds))) {
     await besideBroker(PARTITIONS, async (sim) => {
       const changes: string[] = [];
       const start = async (groupInstanceId: string): Promise<Consumer> => {
-        const told = (what: string) => (): void => {
+        const recordChange = (what: string) => (): void => {
           changes.push(`${groupInstanceId} ${what}`);
         };
         const consumer = member(sim, groupInstanceId, {
           ...options,
           groupInstanceId,
-          onPartitionsAssigned: told("assigned"),
-          onPartitionsRevoked: told("revoked"),
-          onPartitionsLost: told("lost"),
+          onPartitionsAssigned: recordChange("assigned"),
+          onPartitionsRevoked: recordChange("revoked"),
+          onPartitionsLost: recordChange("lost"),
         });
         await consumer.poll({ timeoutMs: 20_000 });
         return consumer;

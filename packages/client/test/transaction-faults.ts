@@ -92,15 +92,15 @@ async function copy(
 }
 
 /** Resumes at the committed offset. Returns false if a new producer is required. */
-async function write(kafka: Kafka, chance: Random): Promise<boolean> {
+async function write(kafka: Kafka, random: Random): Promise<boolean> {
   const producer = kafka.producer({ transactionalId: "t", requestTimeoutMs: 2_000 });
   // An empty transaction initializes the producer, which ends any earlier open transaction.
   await producer.transaction(() => {});
   const [reached] = await kafka.admin().listConsumerGroupOffsets(group.groupId);
   let next = reached?.offset ?? 0;
   while (next < RECORDS) {
-    const count = Math.min(1 + chance.integer(8), RECORDS - next);
-    const outcome = await writeSome(producer, { next, count, isAborted: chance.next() < 0.2 });
+    const count = Math.min(1 + random.integer(8), RECORDS - next);
+    const outcome = await writeSome(producer, { next, count, isAborted: random.next() < 0.2 });
     if (outcome === "unknown") return false;
     if (outcome === "committed") next += count;
   }

@@ -13,7 +13,7 @@ export function optionsInterface(name: string, table: ConfigTable): string {
 }
 
 function member(key: string, definition: ConfigDefinition): string {
-  const lines = [...wrapped(definition.doc), "", `Kafka: \`${key}\`. ${defaultText(definition)}`];
+  const lines = [...wrapText(definition.doc), "", `Kafka: \`${key}\`. ${defaultText(definition)}`];
   return [
     "  /**",
     ...lines.map((line) => `   * ${line}`.trimEnd()),
@@ -47,7 +47,7 @@ function typeText({ type, valid, notYetValues = [] }: ConfigDefinition): string 
 }
 
 /** Wraps text to the width of a doc comment. */
-function wrapped(text: string): string[] {
+function wrapText(text: string): string[] {
   return (
     text
       .replaceAll("*/", "*\\/")

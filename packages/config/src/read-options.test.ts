@@ -6,11 +6,11 @@ import { readOptions, type ConfigCheck } from "./read-options.ts";
 
 type Options = ConfigOptions<typeof exampleConfigs>;
 
-const place = "producer options";
+const source = "producer options";
 
 function problemsOf(options: object): string {
   try {
-    readOptions(exampleConfigs, options, { place });
+    readOptions(exampleConfigs, options, { place: source });
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }
@@ -20,7 +20,7 @@ function problemsOf(options: object): string {
 describe("options given in code", () => {
   test("get their defaults and types from the table", () => {
     const options: Options = { bootstrapServers: ["a:1", "b:2"], acks: 1, lingerMs: undefined };
-    const { values, given, notes } = readOptions(exampleConfigs, options, { place });
+    const { values, given, notes } = readOptions(exampleConfigs, options, { place: source });
     const servers: readonly string[] = values.bootstrapServers;
     const lingerMs: number = values.lingerMs;
     const acks: "all" | "-1" | "0" | "1" = values.acks;
@@ -67,9 +67,9 @@ describe("options given in code", () => {
   });
 
   test("produce a log note when they have no effect", () => {
-    const { notes } = readOptions(exampleConfigs, { receiveBufferBytes: 1 }, { place });
-    const said = "receiveBufferBytes does not apply here. The operating system decides.";
-    assert.deepEqual(notes, [`${place}: ${said}`]);
+    const { notes } = readOptions(exampleConfigs, { receiveBufferBytes: 1 }, { place: source });
+    const message = "receiveBufferBytes does not apply here. The operating system decides.";
+    assert.deepEqual(notes, [`${source}: ${message}`]);
   });
 
   test("are checked against cross-option rules, unless one of the options is itself invalid", () => {
@@ -79,7 +79,7 @@ describe("options given in code", () => {
         lingerMs > requestTimeoutMs ? "requestTimeoutMs is less than lingerMs." : undefined,
     };
     const read = (options: object): unknown =>
-      readOptions(exampleConfigs, options, { place, checks: [check] });
+      readOptions(exampleConfigs, options, { place: source, checks: [check] });
     assert.throws(() => read({ lingerMs: 40_000 }), /producer options: requestTimeoutMs is less/);
     assert.throws(() => read({ lingerMs: 40_000, requestTimeoutMs: "x" }), /found one problem/);
     assert.doesNotThrow(() => read({ lingerMs: 40_000, requestTimeoutMs: 50_000 }));

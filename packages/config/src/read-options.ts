@@ -45,13 +45,13 @@ export function readOptions<const Table extends ConfigTable>(
   const set = Object.entries(options).filter(([, value]) => value !== undefined);
   const findings = set.map(([name, value]) => {
     const definition = table[keys.get(name) ?? ""];
-    if (definition !== undefined) return judgeOption({ name, value, place }, definition);
+    if (definition !== undefined) return checkOption({ name, value, place }, definition);
     return { problem: { key: name, source: place, problem: unknownOption(name, keys.keys()) } };
   });
   const problems = findings.flatMap(({ problem }) => problem ?? []);
-  const wrong = new Set(problems.map(({ key }) => key));
+  const invalidKeys = new Set(problems.map(({ key }) => key));
   const texts = new Map(
-    set.filter(([name]) => !wrong.has(name)).map(([name, value]) => [name, textOf(value)]),
+    set.filter(([name]) => !invalidKeys.has(name)).map(([name, value]) => [name, textOf(value)]),
   );
   const values = toConfigValues(
     table,
@@ -59,19 +59,19 @@ export function readOptions<const Table extends ConfigTable>(
   );
   for (const { options: names, broken } of checks) {
     // An invalid value was replaced by its default, so rules that involve it are skipped.
-    const problem = names.some((name) => wrong.has(name)) ? undefined : broken(values);
+    const problem = names.some((name) => invalidKeys.has(name)) ? undefined : broken(values);
     if (problem !== undefined) problems.push({ key: names[0], source: place, problem });
   }
   if (problems.length > 0) throw new ConfigError(problems);
-  const given = new Set(texts.keys()) as ReadonlySet<string>;
+  const configured = new Set(texts.keys()) as ReadonlySet<string>;
   return {
     values,
-    given: given as ReadonlySet<keyof ConfigValues<Table> & string>,
+    given: configured as ReadonlySet<keyof ConfigValues<Table> & string>,
     notes: findings.flatMap(({ note }) => note ?? []),
   };
 }
 
-function judgeOption(
+function checkOption(
   { name, value, place }: { name: string; value: unknown; place: string },
   definition: ConfigDefinition,
 ): SettingFinding {

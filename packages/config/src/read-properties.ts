@@ -44,7 +44,7 @@ export function judgeProperties<const Table extends ConfigTable>(
   for (const entry of new Map(entries.map((entry) => [entry.key, entry])).values()) {
     const definition = Object.hasOwn(table, entry.key) ? table[entry.key] : undefined;
     const { problem, note } =
-      definition === undefined ? judgeUnknown(entry, table) : judgeSetting(entry, definition);
+      definition === undefined ? checkUnknownKey(entry, table) : judgeSetting(entry, definition);
     if (problem !== undefined) problems.push(problem);
     if (note !== undefined) notes.push(note);
     if (definition?.state !== "has-effect") continue;
@@ -54,7 +54,7 @@ export function judgeProperties<const Table extends ConfigTable>(
   return { options: options as ConfigOptions<Table>, notes, problems };
 }
 
-function judgeUnknown({ key, source }: ConfigEntry, table: ConfigTable): SettingFinding {
+function checkUnknownKey({ key, source }: ConfigEntry, table: ConfigTable): SettingFinding {
   const nearest = nearestKey(key, Object.keys(table));
   if (nearest === undefined) {
     const related = suggestKey(key, Object.keys(table));

@@ -1,6 +1,6 @@
 import type { ConfigDefinition, ConfigRule, ConfigState } from "./config-definition.ts";
 
-const stateWords: Readonly<Record<ConfigState, string>> = {
+const stateLabels: Readonly<Record<ConfigState, string>> = {
   "has-effect": "has effect",
   "does-not-apply": "does not apply",
   "not-yet": "not yet",
@@ -35,7 +35,7 @@ export function referenceTable<Definition extends ConfigDefinition>(
       defaultCell(definition),
       definition.valid === undefined ? "" : ruleCell(definition.valid),
       definition.importance,
-      stateWords[definition.state],
+      stateLabels[definition.state],
       column.cell(definition, key),
       definition.doc,
     ];
@@ -62,9 +62,9 @@ export function ruleCell(rule: ConfigRule): string {
     case "range": {
       const range = [rule.min, rule.max];
       const [min, max] = range.map((bound) => (bound === undefined ? "" : String(bound)));
-      const words =
+      const rangeText =
         min === "" ? `at most ${max}` : max === "" ? `at least ${min}` : `${min} to ${max}`;
-      return rule.or === undefined ? words : `${words}, or ${rule.or}`;
+      return rule.or === undefined ? rangeText : `${rangeText}, or ${rule.or}`;
     }
     case "one-of":
       return rule.values.map(code).join(", ");

@@ -92,7 +92,7 @@ export interface RequestMessage {
 
 const requests = diagnosticsChannel<RequestMessage>("naru:connection:request");
 
-interface Waiting {
+interface PendingRequest {
   readonly name: string;
   readonly headerVersion: 0 | 1;
   /** Set only if a `RequestWatch` is configured. */
@@ -121,12 +121,12 @@ export class BrokerConnection implements Receiver {
     undefined,
     (bytes) => this.#waiting.values().next().value?.allocate?.(bytes),
   );
-  readonly #waiting = new Map<number, Waiting>();
+  readonly #waiting = new Map<number, PendingRequest>();
   readonly #queue: RequestQueue | undefined;
   #connection: Connection | undefined;
   #correlationId = 0;
   /** Requests held until authentication completes. Undefined if none is in progress. */
-  #held: Uint8Array[][] | undefined;
+  #corkedWrites: Uint8Array[][] | undefined;
   /** Aborts authentication when the connection closes, even while it waits for a token. */
   #abortLogin: ((error: Error) => void) | undefined;
   /** Whether the broker has responded to any request other than ApiVersions. */
@@ -231,8 +231,9 @@ export class BrokerConnection implements Receiver {
       writer.reset();
       return Promise.reject(encodingError(this.#name, call.api, version, error));
     }
-    if (this.#held === undefined || options.isLogin === true) this.#connection?.write(chunks);
-    else this.#held.push(chunks);
+    if (this.#corkedWrites === undefined || options.isLogin === true)
+      this.#connection?.write(chunks);
+    else this.#corkedWrites.push(chunks);
     const response = new Promise<Response>((resolve, reject) => {
       const timeoutMs = options.timeoutMs ?? this.#options.requestTimeoutMs;
       const { clock } = this.#options.runtime;
@@ -247,9 +248,9 @@ export class BrokerConnection implements Receiver {
         onResponse: (reader) => {
           this.#idleSinceMs = clock.monotonicMs();
           this.fastestResponseMs = Math.min(this.fastestResponseMs, this.#idleSinceMs - sentMs);
-          const answer = call.decode(reader, version);
-          this.#recordThrottle(answer);
-          resolve(answer);
+          const result = call.decode(reader, version);
+          this.#recordThrottle(result);
+          resolve(result);
         },
         fail: reject,
       });
@@ -268,8 +269,8 @@ export class BrokerConnection implements Receiver {
     const { renewLoginBeforeMs = Infinity } = this.#options;
     if (sasl === undefined) return;
     this.#renewAtMs = Number.POSITIVE_INFINITY;
-    const held: Uint8Array[][] = [];
-    this.#held = held;
+    const corkedWrites: Uint8Array[][] = [];
+    this.#corkedWrites = corkedWrites;
     const beganMs = runtime.clock.monotonicMs();
     const onTimeout = (): void =>
       this.#fail(
@@ -281,12 +282,14 @@ export class BrokerConnection implements Receiver {
     try {
       const sessionMs = await new Promise<number>((resolve, reject) => {
         this.#abortLogin = reject;
-        const ask: SendRequest = (call, request) => this.request(call, request, { isLogin: true });
-        authenticate(sasl, runtime, ask, this.address, logger).then(resolve, reject);
+        const send: SendRequest = (call, request) => this.request(call, request, { isLogin: true });
+        authenticate(sasl, runtime, send, this.address, logger).then(resolve, reject);
       });
-      const life = RENEWAL.earliest + runtime.random.next() * RENEWAL.spread;
+      const lifetimeFraction = RENEWAL.earliest + runtime.random.next() * RENEWAL.spread;
       const usedMs =
-        renewLoginBeforeMs >= sessionMs ? sessionMs * life : sessionMs - renewLoginBeforeMs;
+        renewLoginBeforeMs >= sessionMs
+          ? sessionMs * lifetimeFraction
+          : sessionMs - renewLoginBeforeMs;
       if (sessionMs > 0) this.#renewAtMs = beganMs + usedMs;
     } catch (error) {
       this.#fail(this.#authenticationError(error));
@@ -295,8 +298,8 @@ export class BrokerConnection implements Receiver {
       timer.cancel();
     }
     this.#hasAuthenticated = true;
-    this.#held = undefined;
-    for (const chunks of held) this.#connection?.write(chunks);
+    this.#corkedWrites = undefined;
+    for (const chunks of corkedWrites) this.#connection?.write(chunks);
   }
 
   /**
@@ -306,9 +309,9 @@ export class BrokerConnection implements Receiver {
   #authenticationError(cause: unknown): Error {
     if (!this.#hasAuthenticated && !isConnectionError(cause))
       return withBrokerAddress(cause, this.#name);
-    const what = this.#hasAuthenticated ? "re-authentication failed: " : "";
+    const prefix = this.#hasAuthenticated ? "re-authentication failed: " : "";
     const broker = this.#name;
-    return new ConnectionError(`${broker}: ${what}${messageOf(cause)}`, { cause, broker });
+    return new ConnectionError(`${broker}: ${prefix}${messageOf(cause)}`, { cause, broker });
   }
 
   #sentRequest(
@@ -375,8 +378,8 @@ export class BrokerConnection implements Receiver {
 
   closed(error: NetworkError | undefined): void {
     if (this.isOpen) this.onLost?.();
-    const why = error === undefined ? this.#disconnectReason() : error.message;
-    this.#fail(connectionFailure(error, this.#name, why));
+    const reason = error === undefined ? this.#disconnectReason() : error.message;
+    this.#fail(connectionFailure(error, this.#name, reason));
   }
 
   /** Describes the disconnect. Kafka disconnects an unauthenticated client without a response. */

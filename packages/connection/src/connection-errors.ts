@@ -5,10 +5,10 @@ import { isError, toError } from "@naru/runtime";
 export function connectionFailure(
   cause: unknown,
   broker: string,
-  what: string,
+  problem: string,
 ): ConnectionError | TlsError {
   const isTls = isError(cause) && "code" in cause && cause.code === "TLS";
-  return new (isTls ? TlsError : ConnectionError)(`${broker}: ${what}`, { cause, broker });
+  return new (isTls ? TlsError : ConnectionError)(`${broker}: ${problem}`, { cause, broker });
 }
 
 /** Adds the broker's address to a `ProtocolError`. */

@@ -70,10 +70,10 @@ export class FetchSession {
     return {
       ...session,
       topics: byTopic(changed),
-      forgottenTopicsData: Array.from(grouped(forgotten).values(), (ofTopic) => ({
-        topic: ofTopic[0]!.topic,
-        topicId: ofTopic[0]!.topicId,
-        partitions: ofTopic.map(({ draft }) => draft.partition),
+      forgottenTopicsData: Array.from(groupByTopic(forgotten).values(), (topicPartitions) => ({
+        topic: topicPartitions[0]!.topic,
+        topicId: topicPartitions[0]!.topicId,
+        partitions: topicPartitions.map(({ draft }) => draft.partition),
       })),
     };
   }
@@ -118,7 +118,7 @@ function isSame({ draft }: FetchedFrom, before: FetchedFrom | undefined): boolea
   );
 }
 
-function grouped(partitions: readonly FetchedFrom[]): Map<string, FetchedFrom[]> {
+function groupByTopic(partitions: readonly FetchedFrom[]): Map<string, FetchedFrom[]> {
   const groups = new Map<string, FetchedFrom[]>();
   for (const each of partitions) {
     const group = groups.get(each.topic);
@@ -129,9 +129,9 @@ function grouped(partitions: readonly FetchedFrom[]): Map<string, FetchedFrom[]>
 }
 
 function byTopic(partitions: readonly FetchedFrom[]): FetchRequestDraft["topics"] {
-  return Array.from(grouped(partitions), ([topic, ofTopic]) => ({
+  return Array.from(groupByTopic(partitions), ([topic, topicPartitions]) => ({
     topic,
-    topicId: ofTopic[0]!.topicId,
-    partitions: ofTopic.map(({ draft }) => draft),
+    topicId: topicPartitions[0]!.topicId,
+    partitions: topicPartitions.map(({ draft }) => draft),
   }));
 }

@@ -86,11 +86,11 @@ export class FrameCollector {
     if (!isInPlace) frame.set(bytes.subarray(at, at + count), this.#frameBytes);
     this.#frameBytes += count;
     if (this.#frameBytes === this.#announcedBytes) this.#finish(frame);
-    else if (this.#frameBytes === frame.length) this.#frame = this.#grown(frame);
+    else if (this.#frameBytes === frame.length) this.#frame = this.#grow(frame);
     return count;
   }
 
-  #grown(frame: Uint8Array): Uint8Array {
+  #grow(frame: Uint8Array): Uint8Array {
     const larger = new Uint8Array(Math.min(this.#announcedBytes, 2 * frame.length));
     larger.set(frame);
     return larger;

@@ -114,10 +114,10 @@ test("a connection stays open during a throttle that is longer than request.time
   const { sim, listener, open } = await world();
   const connection = await open();
   listener.throttleTimeMs = 30_000;
-  const ask = (): Promise<unknown> => connection.request(metadataCall, { topics: [] });
-  await sim.run(ask());
+  const send = (): Promise<unknown> => connection.request(metadataCall, { topics: [] });
+  await sim.run(send());
   listener.throttleTimeMs = 0;
-  await sim.run(ask());
+  await sim.run(send());
   assert.equal(connection.isOpen, true);
 });
 
@@ -133,12 +133,12 @@ describe("a connection with SASL", () => {
     const { sim, listener, open } = await world();
     listener.judge = () => ({ sessionLifetimeMs: 10_000 });
     const connection = await open(alice);
-    const ask = (): Promise<unknown> => connection.request(metadataCall, { topics: [] });
+    const send = (): Promise<unknown> => connection.request(metadataCall, { topics: [] });
     await sim.run(sim.clock.after(8_400));
-    await sim.run(ask());
+    await sim.run(send());
     listener.asked.length = 0;
     await sim.run(sim.clock.after(1_200));
-    await sim.run(Promise.all([ask(), ask(), ask()]));
+    await sim.run(Promise.all([send(), send(), send()]));
     assert.deepEqual(listener.asked, [...aliceLogsIn, "Metadata", "Metadata", "Metadata"]);
   });
 

@@ -6,30 +6,30 @@ import type { ConnectionOptions } from "./broker-connection.ts";
 import { openConnection } from "./open-connection.ts";
 import { ScriptedListener } from "./scripted-listener.fixture.ts";
 
-async function open(given: Partial<ConnectionOptions>) {
+async function open(overrides: Partial<ConnectionOptions>) {
   const sim = simulatedRuntime({ seed: 7 });
   const listener = await ScriptedListener.start(sim);
   listener.judge = () => ({ sessionLifetimeMs: 60_000 });
   const options = { runtime: sim, clientId: "c", connectTimeoutMs: 1_000, requestTimeoutMs: 9_000 };
   const connection = await sim.run(
-    openConnection({ host: "broker", port: 9092 }, { ...options, ...given }),
+    openConnection({ host: "broker", port: 9092 }, { ...options, ...overrides }),
   );
   return { sim, listener, ask: () => connection.request(metadataCall, { topics: [] }) };
 }
 
 test("requests beyond maxInFlightRequests are queued in order and reported to the RequestWatch", async () => {
-  const told: string[] = [];
+  const events: string[] = [];
   const { sim, ask } = await open({
     maxInFlightRequests: 1,
     watch: {
-      answered: ({ apiName, correlationId }) => told.push(`${apiName} ${correlationId}`),
-      timedOut: () => told.push("timed out"),
-      queueChanged: (_, count) => told.push(`queue ${count}`),
+      answered: ({ apiName, correlationId }) => events.push(`${apiName} ${correlationId}`),
+      timedOut: () => events.push("timed out"),
+      queueChanged: (_, count) => events.push(`queue ${count}`),
     },
   });
   await sim.run(Promise.all([ask(), ask(), ask()]));
   assert.equal(
-    told.join(", "),
+    events.join(", "),
     "ApiVersions 0, queue 1, queue 2, Metadata 1, queue 1, Metadata 2, queue 0, Metadata 3",
   );
 });

@@ -15,7 +15,7 @@ import { Schemas, Subject } from "./views/schemas.tsx";
 import { Topic } from "./views/topic.tsx";
 import { Topics } from "./views/topics.tsx";
 
-type Inside = NonNullable<Session["inside"]>;
+type ActiveSession = NonNullable<Session["inside"]>;
 
 const sections = [
   { path: "", title: "Overview", icon: "overview", All: Overview, One: Overview },
@@ -71,7 +71,7 @@ function Connection({
   isUp,
   mayLogOut,
 }: {
-  inside: Inside;
+  inside: ActiveSession;
   isUp: boolean;
   mayLogOut: boolean;
 }): VNode {
@@ -88,7 +88,7 @@ function Connection({
   );
 }
 
-function Outage({ status, nowMs }: Inside): VNode | null {
+function Outage({ status, nowMs }: ActiveSession): VNode | null {
   if (status.isUp) return null;
   return (
     <div class="note bad">

@@ -28,8 +28,8 @@ export function chosen<Choice extends string>(name: string, choices: readonly Ch
   return choices.find((choice) => choice === queryParam(name)) ?? choices[0]!;
 }
 
-export function link(section: string, name: string | number = "", given: Settings = {}): string {
-  const pairs = Object.entries(given).flatMap(([key, value]) =>
+export function link(section: string, name: string | number = "", params: Settings = {}): string {
+  const pairs = Object.entries(params).flatMap(([key, value]) =>
     value === "" ? [] : [[key, String(value)]],
   );
   const query = pairs.length === 0 ? "" : `?${new URLSearchParams(pairs).toString()}`;

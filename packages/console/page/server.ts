@@ -90,26 +90,26 @@ export function useQuery<Name extends keyof Queries>(
   input: Queries[Name][0],
   { once = false } = {},
 ): QueryState<Queries[Name][1]> {
-  const [query, setAnswer] = useState<QueryState<Queries[Name][1]>>({});
+  const [query, setQuery] = useState<QueryState<Queries[Name][1]>>({});
   useLayoutEffect(() => {
     const left = new AbortController();
     let timer = 0;
     let latest = 0;
-    const again = async (): Promise<void> => {
+    const refresh = async (): Promise<void> => {
       window.clearTimeout(timer);
-      const own = (latest += 1);
+      const requestId = (latest += 1);
       const next: typeof query = await runQuery(name, input).then(
         (data) => ({ data }),
         (error: Error) => ({ error: error.message }),
       );
-      if (left.signal.aborted || own !== latest) return;
-      setAnswer((before) => ("data" in next ? next : { ...before, ...next }));
+      if (left.signal.aborted || requestId !== latest) return;
+      setQuery((before) => ("data" in next ? next : { ...before, ...next }));
       if (!document.hidden && (!once || "error" in next))
-        timer = window.setTimeout(() => void again(), POLL_INTERVAL_MS);
+        timer = window.setTimeout(() => void refresh(), POLL_INTERVAL_MS);
     };
     for (const event of [CHANGED, "visibilitychange"])
-      document.addEventListener(event, () => void again(), { signal: left.signal });
-    void again();
+      document.addEventListener(event, () => void refresh(), { signal: left.signal });
+    void refresh();
     return () => {
       left.abort();
       window.clearTimeout(timer);

@@ -75,7 +75,7 @@ export interface ApiParts extends Pick<HandlerContext, "filterWorkers" | "regist
 /** Creates the routes under `/api`. Responses are JSON, with an `error` message on failure. */
 export function apiRoutes(parts: ApiParts): Hono {
   const app = new Hono();
-  app.onError((error, c) => failed(c, errorResponse(error)));
+  app.onError((error, c) => sendError(c, errorResponse(error)));
   addSessions(app, parts);
   // Authenticate before reading the request body.
   app.use(
@@ -200,7 +200,7 @@ async function respond(
   try {
     return c.json(await handle(call));
   } catch (error) {
-    return failed(c, errorResponse(error, requiredAcl && aclText(requiredAcl, call)));
+    return sendError(c, errorResponse(error, requiredAcl && aclText(requiredAcl, call)));
   }
 }
 
@@ -208,7 +208,7 @@ function aclText(requiredAcl: string, { input }: HandlerContext): string {
   return requiredAcl.replace(/\$(\w+)/g, (_, name: string) => input.text(name));
 }
 
-function failed(c: Context, { status, message }: ReturnType<typeof errorResponse>): Response {
+function sendError(c: Context, { status, message }: ReturnType<typeof errorResponse>): Response {
   return c.json({ error: message }, status);
 }
 
@@ -216,7 +216,7 @@ function limitTo(maxSize: number): ReturnType<typeof bodyLimit> {
   return bodyLimit({
     maxSize,
     onError: (c) =>
-      failed(c, { status: 413, message: `The request is larger than ${maxSize} bytes.` }),
+      sendError(c, { status: 413, message: `The request is larger than ${maxSize} bytes.` }),
   });
 }
 

@@ -21,14 +21,14 @@ const LOGINS_AT_ONCE_MAX = 8;
  */
 export class Sessions {
   readonly kind: Session["login"];
-  readonly #own: Caller;
+  readonly #defaultCaller: Caller;
   readonly #options: LoginOptions;
   readonly #sessions = new Map<string, { readonly caller: Caller; readonly expiry: Timer }>();
   readonly #basicKey = randomBytes(32);
   #loginCount = 0;
 
   constructor(kafka: Kafka, options: LoginOptions) {
-    this.#own = new Caller(kafka, null);
+    this.#defaultCaller = new Caller(kafka, null);
     this.#options = options;
     this.kind =
       options.logIn === undefined ? (options.token === undefined ? "none" : "token") : "user";
@@ -37,7 +37,7 @@ export class Sessions {
   /** Returns the caller of a request without contacting Kafka, or undefined without a session. */
   callerOf(c: Context): Caller | undefined {
     return this.kind === "none" || this.#isToken(bearerOf(c))
-      ? this.#own
+      ? this.#defaultCaller
       : this.#sessions.get(this.#idOf(c))?.caller;
   }
 
@@ -64,7 +64,7 @@ export class Sessions {
     login: { user: string; password: string },
     id = randomBytes(32).toString("base64url"),
   ): Promise<string | undefined> {
-    const byToken = this.#isToken(login.password) ? this.#own : undefined;
+    const byToken = this.#isToken(login.password) ? this.#defaultCaller : undefined;
     const caller = this.kind === "user" ? await this.#asUser(login) : byToken;
     if (caller === undefined) return undefined;
     void this.#end(id);
@@ -94,7 +94,7 @@ export class Sessions {
     if (user === "" || password === "") return undefined;
     if (this.#loginCount >= LOGINS_AT_ONCE_MAX)
       throw httpError(429, "Too many logins are in progress. Try again in a moment.");
-    const { runtime, logger } = this.#own.kafka;
+    const { runtime, logger } = this.#defaultCaller.kafka;
     const caller = new Caller(
       new Kafka({
         runtime,
@@ -121,7 +121,7 @@ export class Sessions {
     const session = this.#sessions.get(id);
     this.#sessions.delete(id);
     session?.expiry.cancel();
-    if (session?.caller !== this.#own) await session?.caller.kafka.close();
+    if (session?.caller !== this.#defaultCaller) await session?.caller.kafka.close();
   }
 
   #idOf(c: Context): string {
@@ -133,8 +133,8 @@ export class Sessions {
     );
   }
 
-  #isToken(given: string): boolean {
-    return this.#options.token !== undefined && isSameSecret(given, this.#options.token);
+  #isToken(token: string): boolean {
+    return this.#options.token !== undefined && isSameSecret(token, this.#options.token);
   }
 }
 

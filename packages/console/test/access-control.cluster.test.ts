@@ -160,8 +160,12 @@ test(
       "billing&topic=secret-topic": 403,
       "secret-group&topic=orders": 404,
     };
-    for (const [asked, status] of Object.entries(histories))
-      assert.equal((await page.get(`/api/history?spanMs=1&group=${asked}`)).status, status, asked);
+    for (const [groupId, status] of Object.entries(histories))
+      assert.equal(
+        (await page.get(`/api/history?spanMs=1&group=${groupId}`)).status,
+        status,
+        groupId,
+      );
     assert.deepEqual((await page.search({ topic: "orders" })).values, ["x"]);
     assert.match((await page.search({ topic: "prices" })).said, /requires READ on topic prices/);
     assert.match(

@@ -63,15 +63,15 @@ test("a reset commits only the given offsets, and only if the group has no membe
 
 test("a reset of a share group moves its start offset", () =>
   withConsole(async ({ admin, request }) => {
-    const place = { topic: "refunds", partition: 0 };
-    await admin.alterShareGroupOffsets("workers", [{ ...place, startOffset: 11 }]);
+    const topicPartition = { topic: "refunds", partition: 0 };
+    await admin.alterShareGroupOffsets("workers", [{ ...topicPartition, startOffset: 11 }]);
 
     const offsets = await resetPlan(await request({ group: "workers", to: "shift", value: 3 }));
-    assert.deepEqual(offsets, [{ ...place, committed: 11, endOffset: 20, offset: 14 }]);
+    assert.deepEqual(offsets, [{ ...topicPartition, committed: 11, endOffset: 20, offset: 14 }]);
 
     await resetOffsets(await request({ group: "workers", offsets }));
     assert.partialDeepStrictEqual(await admin.listShareGroupOffsets("workers"), [
-      { ...place, startOffset: 14 },
+      { ...topicPartition, startOffset: 14 },
     ]);
   }));
 

@@ -43,8 +43,8 @@ test("a shift is accepted if it is limited to the partition that has a committed
 });
 
 test("shifting a share group moves its start offset", async () => {
-  const place = { topic: "orders", partition: 0 };
-  await admin.alterShareGroupOffsets("workers", [{ ...place, startOffset: 2 }]);
+  const topicPartition = { topic: "orders", partition: 0 };
+  await admin.alterShareGroupOffsets("workers", [{ ...topicPartition, startOffset: 2 }]);
   const offsets = await page.ask("resetPlan", {
     group: "workers",
     partition: "0",
@@ -52,7 +52,10 @@ test("shifting a share group moves its start offset", async () => {
     value: 1,
   });
   assert.equal((await page.post("resetOffsets", { group: "workers", offsets })).status, 200);
-  const [after] = await admin.listShareGroupOffsets({ groupId: "workers", partitions: [place] });
+  const [after] = await admin.listShareGroupOffsets({
+    groupId: "workers",
+    partitions: [topicPartition],
+  });
   assert.deepEqual([after!.startOffset, after!.lag], [3, 1]);
 });
 

@@ -37,13 +37,13 @@ export class RetryPolicy {
     runtime: Pick<Runtime, "clock" | "random">,
     ...layers: readonly (RetryOptions | undefined)[]
   ) {
-    const given = layers
+    const configured = layers
       .flatMap((layer) => Object.entries(layer ?? {}))
       .filter(([, value]) => value !== undefined);
     this.#runtime = runtime;
     this.options = {
       ...(environment("NODE_ENV") === "test" ? defaultsInTests : defaults),
-      ...Object.fromEntries(given),
+      ...Object.fromEntries(configured),
     };
   }
 

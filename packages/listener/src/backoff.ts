@@ -45,8 +45,8 @@ export function delaysOf(backoff: Backoff, count: number): number[] {
 export function randomized(delayMs: number, backoff: Backoff, random: Random): number {
   const { random: isRandom = false, jitter = 0 } = backoff;
   const share = isRandom ? 0.5 + random.next() / 2 : 1;
-  const more = jitter === 0 ? 0 : (random.next() * 2 - 1) * jitter;
-  return Math.max(0, Math.round(delayMs * share + more));
+  const jitterFraction = jitter === 0 ? 0 : (random.next() * 2 - 1) * jitter;
+  return Math.max(0, Math.round(delayMs * share + jitterFraction));
 }
 
 export function isRandomized({ random = false, jitter = 0 }: Backoff): boolean {

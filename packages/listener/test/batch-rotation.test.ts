@@ -40,11 +40,11 @@ test("batches stay large although the memory cannot hold one of every partition"
   }),
 );
 
-for (const trouble of sample(["are paused", "fail slowly", "hang"])) {
-  test(`the other partitions finish while some ${trouble}`, () =>
+for (const condition of sample(["are paused", "fail slowly", "hang"])) {
+  test(`the other partitions finish while some ${condition}`, () =>
     besideBroker(PARTITIONS, async (sim, kafka) => {
       await fill(kafka);
-      const stuckCount = trouble === "hang" ? 1 : 22;
+      const stuckCount = condition === "hang" ? 1 : 22;
       const counts = Array.from({ length: PARTITIONS }, () => 0);
       const listeners = new KafkaListeners(kafka);
       const retry = { backoff: { delay: 10 } };
@@ -52,8 +52,8 @@ for (const trouble of sample(["are paused", "fail slowly", "hang"])) {
         const { partition } = records[0]!;
         await sim.clock.after(500);
         if (partition >= stuckCount) counts[partition]! += values.length;
-        else if (trouble === "are paused") listener.pause({ topic: "t", partition });
-        else if (trouble === "hang") await deferred().promise;
+        else if (condition === "are paused") listener.pause({ topic: "t", partition });
+        else if (condition === "hang") await deferred().promise;
         else throw new Error("the shard is down");
       });
       await listeners.start();

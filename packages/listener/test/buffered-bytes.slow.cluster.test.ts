@@ -45,27 +45,28 @@ test(
   () =>
     withBroker(async (_, kafka) => {
       // Even partitions have one large record. Odd ones have two small records.
-      const places = Array.from({ length: PARTITIONS }, (_, partition) => ({
+      const partitions = Array.from({ length: PARTITIONS }, (_, partition) => ({
         topic: "t",
         partition,
       }));
       await using producer = kafka.producer();
-      for (const place of places) {
-        const values = place.partition % 2 === 0 ? [Buffer.alloc(1_000_000)] : ["read", "buffered"];
-        await producer.send(values.map((value) => ({ ...place, value })));
+      for (const topicPartition of partitions) {
+        const values =
+          topicPartition.partition % 2 === 0 ? [Buffer.alloc(1_000_000)] : ["read", "buffered"];
+        await producer.send(values.map((value) => ({ ...topicPartition, value })));
       }
       const before = liveBytes();
 
       // Each pair is fetched in its own response. The odd partition is paused after one record.
       await using consumer = kafka.consumer({ autoOffsetReset: "earliest", fetchMaxWaitMs: 10 });
-      await consumer.assign(places);
-      consumer.pause(...places.slice(2));
+      await consumer.assign(partitions);
+      consumer.pause(...partitions.slice(2));
       let count = 0;
       for await (const record of consumer.records()) {
         if (record.partition % 2 === 1) consumer.pause(record);
         count += 1;
         if (count === PARTITIONS) break;
-        if (count % 2 === 0) consumer.resume(...places.slice(count, count + 2));
+        if (count % 2 === 0) consumer.resume(...partitions.slice(count, count + 2));
       }
 
       const heldBytes = liveBytes() - before;

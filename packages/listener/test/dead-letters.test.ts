@@ -352,9 +352,9 @@ test("iteration fails instead of hanging when the topic is deleted", slow, () =>
 test("a dead letter that holds only the original's topic, partition and offset cannot be redriven", () =>
   besideBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
-    const place = { topic: "t", partition: "3", offset: "7" };
+    const location = { topic: "t", partition: "3", offset: "7" };
     const headers = Object.fromEntries(
-      Object.entries(place).map(([name, value]) => [`__dlq.errors.${name}`, value]),
+      Object.entries(location).map(([name, value]) => [`__dlq.errors.${name}`, value]),
     );
     await send(kafka, [{ topic: DLT, value: null, headers }]);
     const redriven = deadLetters(kafka, DLT).redrive({ to: "t" });
@@ -416,7 +416,7 @@ test(
   () =>
     besideBroker(1, async (_sim, kafka) => {
       await using listeners = new KafkaListeners(kafka);
-      const tries: string[] = [];
+      const attempts: string[] = [];
       const retryableTopic = { attempts: 3, backoff: { delay: 1_000, multiplier: 2 } };
       let isFixed = false;
       let dead = deferred<void>();
@@ -425,7 +425,7 @@ test(
         "t",
         { groupId: "g", retryableTopic },
         (message, record) => {
-          tries.push(`${message} ${record.topic} ${record.attempt}`);
+          attempts.push(`${message} ${record.topic} ${record.attempt}`);
           if (!isFixed) throw new RangeError("no such address");
           sent.resolve();
         },
@@ -456,7 +456,7 @@ test(
       }
       await sent.promise;
       const again = [`mail ${RETRY} 2`, "mail t-retry-2000 3"];
-      assert.deepEqual(tries, ["mail t 1", ...again, ...again, ...again, `mail ${RETRY} 2`]);
+      assert.deepEqual(attempts, ["mail t 1", ...again, ...again, ...again, `mail ${RETRY} 2`]);
       assert.deepEqual(others, ["mail t"]);
       assert.equal(sizes.length, 3);
       assert.equal(sizes[1], sizes[2]);

@@ -18,7 +18,7 @@ const first = async <T>(items: AsyncIterator<T>): Promise<T> => {
 const firstOf = (kafka: Kafka, name: string) =>
   first(kafka.consumer({ topics: [name], ...fromStart }).records());
 
-async function heard(kafka: Kafka, options: object) {
+async function receive(kafka: Kafka, options: object) {
   await using listeners = new KafkaListeners(kafka);
   const seen = deferred<RecordOf<typeof numbers>>();
   listeners.listen(numbers, options, (_, record) =>
@@ -41,10 +41,10 @@ const readers: Record<string, (kafka: Kafka) => Promise<RecordOf<typeof numbers>
       ]);
     return first(kafka.shareConsumer({ groupId: "g", topics: [numbers] }).records());
   },
-  "a listener": (kafka) => heard(kafka, {}),
-  "a batch listener": (kafka) => heard(kafka, { batch: true }),
+  "a listener": (kafka) => receive(kafka, {}),
+  "a batch listener": (kafka) => receive(kafka, { batch: true }),
   "a share listener": (kafka) =>
-    heard(kafka, { groupId: "g", groupType: "share", consumer: fromStart }),
+    receive(kafka, { groupId: "g", groupType: "share", consumer: fromStart }),
 };
 
 for (const [name, read] of Object.entries(readers)) {

@@ -72,8 +72,8 @@ function firstEnds(calls: readonly HandlerCall[], guarantees: Guarantees): Map<s
 function lostMessages({ written, calls, dead }: History, guarantees: Guarantees): string[] {
   const over = new Set(dead.keys());
   for (const call of calls) {
-    const isGivenUp = guarantees.retries === "in place" && isLastAttempt(call, guarantees);
-    if (call.outcome === "done" || isGivenUp) over.add(call.message);
+    const isAbandoned = guarantees.retries === "in place" && isLastAttempt(call, guarantees);
+    if (call.outcome === "done" || isAbandoned) over.add(call.message);
   }
   const lost = written.filter(({ message }) => !over.has(message));
   return lost.map((record) => `${nameOf(record)} is lost: no handler finished it`);

@@ -58,10 +58,10 @@ const permanentFailures = {
 
 /** Picks a behaviour by seed and message, so that it is the same in every process. */
 export function outcomeOf(message: string, options: OutcomeOptions): Behaviour {
-  const chance = new SimulatedRandom(`${options.seed}, message ${message}`);
-  if (chance.next() < 0.5) return behaviours.quick;
+  const random = new SimulatedRandom(`${options.seed}, message ${message}`);
+  if (random.next() < 0.5) return behaviours.quick;
   const possible: Behaviour[] = Object.values(behaviours);
   if (options.handlerTimeoutMs !== undefined) possible.push(...Object.values(lateBehaviours));
   if (options.attempts !== undefined) possible.push(...Object.values(permanentFailures));
-  return possible[chance.integer(possible.length)]!;
+  return possible[random.integer(possible.length)]!;
 }

@@ -23,17 +23,17 @@ const letters = Array.from({ length: 6_000 }, (_, index) => ({
 
 /** Redrives a subset, restarting after each kill. Returns the number of kills. */
 async function redriveSome(sim: SimulatedRuntime, seed: number): Promise<number> {
-  const chance = sim.random.fork(`redrives ${seed}`);
+  const random = sim.random.fork(`redrives ${seed}`);
   for (let kills = 0; ;) {
     const machine = sim.node(`operator-${kills}`);
     const killed = deferred<"killed">();
     const kill = async (): Promise<void> => {
-      await sim.clock.after(chance.next() * 12);
+      await sim.clock.after(random.next() * 12);
       machine.crash();
       killed.resolve("killed");
     };
     const onProgress = (): void => {
-      if (kills < KILLS && chance.next() < 0.8) void kill();
+      if (kills < KILLS && random.next() < 0.8) void kill();
     };
     const redrive = deadLetters(clientOn(machine), DLT).redrive({
       key: "some",

@@ -196,8 +196,8 @@ test(
       assert.equal(worker.state().stoppedPartitions.length, 0);
       await queue.send(["beyond"]);
       await queue.after(10_000);
-      const { reason, ...place } = worker.state().stoppedPartitions[0]!;
-      assert.deepEqual(place, { topic: "jobs", partition: 0, offset: 0 });
+      const { reason, ...topicPartition } = worker.state().stoppedPartitions[0]!;
+      assert.deepEqual(topicPartition, { topic: "jobs", partition: 0, offset: 0 });
       assert.match(reason, /from offset 100 on .* failed/);
       isBroken = false;
       await queue.drained();

@@ -37,12 +37,14 @@ const uses: Readonly<Record<string, (kafka: Kafka) => Promise<unknown>>> = {
     kafka.admin().alterConsumerGroupOffsets("g", [{ ...known, offset: 0 }]),
   "the start of a listener with retry topics": async (kafka) => {
     await using listeners = new KafkaListeners(kafka);
-    const heard = deferred<unknown>();
+    const received = deferred<unknown>();
     const retryableTopic = { attempts: 2, numPartitions: 1 };
-    listeners.listen("new", { groupId: "g", retryableTopic }, (message) => heard.resolve(message));
+    listeners.listen("new", { groupId: "g", retryableTopic }, (message) =>
+      received.resolve(message),
+    );
     await listeners.start();
     await kafka.producer().send({ ...late, value: "a" });
-    assert.equal(await heard.promise, "a");
+    assert.equal(await received.promise, "a");
   },
 };
 

@@ -38,23 +38,23 @@ export interface ListenerPlan {
 
 /** Derives a plan from a seed. Nine consecutive seeds cover each ordering with each group type. */
 export function planOf(seed: number): ListenerPlan {
-  const chance = new SimulatedRandom(`plan ${seed}`);
+  const random = new SimulatedRandom(`plan ${seed}`);
   const names = Object.keys(memberships) as (keyof typeof memberships)[];
-  const retries = chance.next() < 0.5 ? "in place" : "from topics";
-  const isEndless = retries === "in place" && chance.next() < 0.5;
-  const isPeaceful = chance.next() < 0.2;
+  const retries = random.next() < 0.5 ? "in place" : "from topics";
+  const isEndless = retries === "in place" && random.next() < 0.5;
+  const isPeaceful = random.next() < 0.2;
   return {
     isPeaceful,
     retries,
     attempts: isEndless ? undefined : ATTEMPTS,
     membership: names[seed % names.length]!,
     ordering: orderings[Math.floor(seed / names.length) % orderings.length]!,
-    concurrency: 1 + chance.integer(8),
-    handlerTimeoutMs: chance.next() < 0.5 ? undefined : 10_000,
-    autoOffsetReset: chance.next() < 0.5 ? "earliest" : "latest",
-    maxPollIntervalMs: isPeaceful || chance.next() < 0.7 ? undefined : 6_500,
-    maxBufferedBytes: chance.next() < 0.7 ? undefined : 4_000,
-    inTransactions: chance.next() < 0.4,
+    concurrency: 1 + random.integer(8),
+    handlerTimeoutMs: random.next() < 0.5 ? undefined : 10_000,
+    autoOffsetReset: random.next() < 0.5 ? "earliest" : "latest",
+    maxPollIntervalMs: isPeaceful || random.next() < 0.7 ? undefined : 6_500,
+    maxBufferedBytes: random.next() < 0.7 ? undefined : 4_000,
+    inTransactions: random.next() < 0.4,
   };
 }
 

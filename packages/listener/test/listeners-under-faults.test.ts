@@ -116,16 +116,16 @@ const plants: Readonly<Record<string, Plant>> = {
 
 for (const [name, { differs, planted, found }] of sample(Object.entries(plants))) {
   test(`the checks detect a violation when ${name}`, async () => {
-    let said = "";
-    for (let seed = 1; seed <= SEEDS_MAX && !found.test(said); seed += 1) {
+    let message = "";
+    for (let seed = 1; seed <= SEEDS_MAX && !found.test(message); seed += 1) {
       const outcome = await listenUnderFaults({
         seed,
         recordCount: 60,
         plan: { ...plan, ...differs },
         planted,
       });
-      said = outcome.broken.join("\n");
+      message = outcome.broken.join("\n");
     }
-    assert.match(said, found);
+    assert.match(message, found);
   });
 }

@@ -253,8 +253,8 @@ class ListenersUnderFaults {
     const end = (outcome: HandlerOutcome): void => {
       this.#log.end(call, outcome);
       const isLast = call.outcome === "rejected" || attempt === this.#plan.attempts;
-      const isGivenUp = isLast && this.#plan.retries === "in place";
-      if (call.outcome === "done" || isGivenUp) this.#over.add(message);
+      const isAbandoned = isLast && this.#plan.retries === "in place";
+      if (call.outcome === "done" || isAbandoned) this.#over.add(message);
     };
     const fail = (error: unknown): never => {
       end(error instanceof Reject ? "rejected" : "failed");

@@ -43,9 +43,9 @@ function recordOf({ topic, partitionCount }: NumbersToWrite, number: number): Pr
 async function writeTransaction(
   kafka: Kafka,
   records: readonly ProducerRecord[],
-  chance: SimulatedRandom,
+  random: SimulatedRandom,
 ): Promise<void> {
-  let isAborted = chance.next() < 0.3;
+  let isAborted = random.next() < 0.3;
   for (;;) {
     const producer = kafka.producer({ transactionalId: "writer" });
     try {

@@ -12,7 +12,7 @@ import {
 import { slow } from "@naru/harness/test-size";
 
 /** Starts a replying listener on topic "t". */
-async function answer(kafka: Kafka, handler: Handler): Promise<Listener> {
+async function startResponder(kafka: Kafka, handler: Handler): Promise<Listener> {
   const listeners = new KafkaListeners(kafka);
   const listener = listeners.listen("t", { groupId: "g", reply: true }, handler);
   await listeners.start();
@@ -21,8 +21,8 @@ async function answer(kafka: Kafka, handler: Handler): Promise<Listener> {
 
 test("a request resolves to the handler's result, as a string or deserialized by a serde", () =>
   besideBroker(3, async (_sim, kafka) => {
-    const answers: Record<string, unknown> = { text: "a", data: { total: 12 }, nothing: undefined };
-    await answer(kafka, async (message) => answers[message]);
+    const replies: Record<string, unknown> = { text: "a", data: { total: 12 }, nothing: undefined };
+    await startResponder(kafka, async (message) => replies[message]);
     const template = new KafkaTemplate(kafka);
     const serde = serdes.json<{ total: number }>();
     assert.equal(await template.sendAndReceive("t", "k", "text"), "a");
@@ -35,8 +35,8 @@ test("a request resolves to the handler's result, as a string or deserialized by
 
 test("concurrent requests from two processes each receive their own reply", slow, () =>
   besideBroker(4, async (sim, kafka) => {
-    await answer(kafka, async (message) => `${message} answered`);
-    const ask = async (name: string): Promise<void> => {
+    await startResponder(kafka, async (message) => `${message} answered`);
+    const send = async (name: string): Promise<void> => {
       const template = new KafkaTemplate(clientOn(sim.node(name)));
       const texts = Array.from({ length: 500 }, (_, index) => `${name} ${index}`);
       const replies = await Promise.all(
@@ -47,14 +47,14 @@ test("concurrent requests from two processes each receive their own reply", slow
         texts.map((text) => `${text} answered`),
       );
     };
-    await Promise.all([ask("one"), ask("two")]);
+    await Promise.all([send("one"), send("two")]);
   }),
 );
 
 test("a handler's error is rethrown at the caller with its name, and the request is not retried", () =>
   besideBroker(1, async (_sim, kafka) => {
     const seen: string[] = [];
-    const listener = await answer(kafka, async (message) => {
+    const listener = await startResponder(kafka, async (message) => {
       seen.push(message);
       if (message === "map") return new Map();
       throw Object.assign(new Error("only 3 are left"), { name: "OutOfStock" });
@@ -79,7 +79,7 @@ test("a request times out, and a late reply is ignored", () =>
       message: "topic t: no reply within 5000 ms: the request was sent, but nothing replied.",
     });
     assert.equal(sim.clock.monotonicMs() - beganMs, 5_000);
-    await answer(kafka, async (message) => {
+    await startResponder(kafka, async (message) => {
       if (message === "slow") await sim.clock.after(300);
       return message;
     });
@@ -91,7 +91,7 @@ test("a request times out, and a late reply is ignored", () =>
 test("the first reply wins, and duplicates and unrelated records are ignored", () =>
   besideBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
-    await answer(kafka, async (message, { headers }) => {
+    await startResponder(kafka, async (message, { headers }) => {
       await template.send("t.reply", "replies to nothing");
       await template.send({ topic: "t.reply", value: `${message}, early`, headers });
       return message;
@@ -105,11 +105,11 @@ test("a request rejects when its signal aborts or the client closes", () =>
     const template = new KafkaTemplate(kafka);
     const patience = new AbortController();
     const { signal } = patience;
-    const given = template.sendAndReceive("t", null, "a", { signal, timeoutMs: 60_000 });
+    const pending = template.sendAndReceive("t", null, "a", { signal, timeoutMs: 60_000 });
     const waiting = template.sendAndReceive("t", null, "b", { timeoutMs: 60_000 });
     await sim.clock.after(1_000);
     patience.abort(new Error("the user has left"));
-    await assert.rejects(given, { message: "the user has left" });
+    await assert.rejects(pending, { message: "the user has left" });
     await assert.rejects(template.sendAndReceive("t", null, "c", { signal }), /the user has left/);
     const beganMs = sim.clock.monotonicMs();
     await Promise.all([kafka.close(), assert.rejects(waiting, { code: "CLOSED" })]);
@@ -139,7 +139,7 @@ test("another listener replies when the first one crashes", () =>
 
 test("replies are received from partitions added to the reply topic", slow, () =>
   besideBroker(1, async (sim, kafka) => {
-    await answer(kafka, async (message) => message);
+    await startResponder(kafka, async (message) => message);
     const template = new KafkaTemplate(kafka);
     await template.sendAndReceive("t", "k", "first");
     await kafka.admin().createPartitions([{ name: "t.reply", totalCount: 20 }]);

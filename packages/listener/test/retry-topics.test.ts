@@ -9,7 +9,8 @@ test("a record that keeps failing passes through each retry topic and is dead-le
   besideBroker(3, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
-    const tries: [atMs: number, topic: string, attempt: number, failure: string | undefined][] = [];
+    const attempts: [atMs: number, topic: string, attempt: number, failure: string | undefined][] =
+      [];
     const dead = deferred<unknown[]>();
     const listener = listeners.listen(
       "email.send",
@@ -26,7 +27,7 @@ test("a record that keeps failing passes through each retry topic and is dead-le
         },
       },
       async (message, { topic, attempt, failure }) => {
-        tries.push([sim.clock.monotonicMs(), topic, attempt, failure?.message]);
+        attempts.push([sim.clock.monotonicMs(), topic, attempt, failure?.message]);
         throw new Error(`always fails: ${message}`);
       },
     );
@@ -43,7 +44,7 @@ test("a record that keeps failing passes through each retry topic and is dead-le
     const because = "always fails: bad";
     assert.deepEqual(letter, ["bad", "email.send.dlt", 1, because]);
     assert.deepEqual(
-      tries.map(([, ...rest]) => rest),
+      attempts.map(([, ...rest]) => rest),
       [
         ["email.send", 1, undefined],
         ["email.send-retry-1000", 2, because],
@@ -52,8 +53,8 @@ test("a record that keeps failing passes through each retry topic and is dead-le
         ["email.send-retry-8000", 5, because],
       ],
     );
-    for (const [index, [atMs]] of tries.slice(1).entries()) {
-      const waitedMs = atMs - tries[index]![0];
+    for (const [index, [atMs]] of attempts.slice(1).entries()) {
+      const waitedMs = atMs - attempts[index]![0];
       assert.ok(waitedMs >= 1_000 * 2 ** index, `attempt ${index + 2} came after ${waitedMs} ms`);
     }
     await died.promise;

@@ -78,14 +78,14 @@ export const listenerScenarios: readonly ListenerScenario[] = [
     async run(stage) {
       const topic = await stage.topic("poison", 1);
       const othersDone = deferred<void>();
-      const tries: string[] = [];
+      const attempts: string[] = [];
       const dead: string[] = [];
       await stage.listen(
         topic,
         async (message, { attempt, topic: from }) => {
           if (message === "19") othersDone.resolve();
           if (message !== "poison") return;
-          tries.push(`${attempt} ${from}`);
+          attempts.push(`${attempt} ${from}`);
           if (attempt > 1) await othersDone.promise;
           throw new Error("always fails");
         },
@@ -96,7 +96,7 @@ export const listenerScenarios: readonly ListenerScenario[] = [
       );
       await stage.send(topic, ["poison", ...numbers(20)]);
       await stage.until(() => dead.length > 0);
-      assert.deepEqual(tries, [`1 ${topic}`, `2 ${topic}-retry-50`, `3 ${topic}-retry-100`]);
+      assert.deepEqual(attempts, [`1 ${topic}`, `2 ${topic}-retry-50`, `3 ${topic}-retry-100`]);
       assert.deepEqual(dead, ["poison always fails"]);
     },
   },

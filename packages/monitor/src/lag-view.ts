@@ -47,12 +47,12 @@ export class LagView {
 
   /** Returns the topics that this view may see. */
   topics(): TopicState[] {
-    return [...this.#watched.topics.values()].filter(({ name }) => this.#sees(name));
+    return [...this.#watched.topics.values()].filter(({ name }) => this.#isTopicVisible(name));
   }
 
   /** Returns a topic, or undefined if it does not exist or this view may not see it. */
   topic(name: string): TopicState | undefined {
-    return this.#sees(name) ? this.#watched.topics.get(name) : undefined;
+    return this.#isTopicVisible(name) ? this.#watched.topics.get(name) : undefined;
   }
 
   /** Returns the group summaries, least healthy first. */
@@ -75,7 +75,11 @@ export class LagView {
     const group = this.#watched.groups.get(groupId);
     const summary = group && this.#summaryOf(group);
     return (
-      summary && { summary, positions: this.#positionsOf(group), isWhole: this.#isWhole(group) }
+      summary && {
+        summary,
+        positions: this.#positionsOf(group),
+        isWhole: this.#isFullyVisible(group),
+      }
     );
   }
 
@@ -94,7 +98,7 @@ export class LagView {
     const group = this.#watched.groups.get(groupId)!;
     return {
       ...viewed.summary,
-      members: this.#seesMembers(group) ? group.members : [],
+      members: this.#areMembersVisible(group) ? group.members : [],
       partitions,
     };
   }
@@ -103,33 +107,33 @@ export class LagView {
     if (group.summary === undefined || this.#sight === undefined) return group.summary;
     if (!this.#sight.groups.has(group.groupId)) return undefined;
     // Recompute the summary, because its totals and reason would reveal hidden topics.
-    const summary = this.#isWhole(group)
+    const summary = this.#isFullyVisible(group)
       ? group.summary
       : { ...summarize(group, this.#positionsOf(group), this.#polledMs), lostRecords: 0 };
-    const visible = this.#seesMembers(group) ? summary : { ...summary, memberCount: 0 };
+    const visible = this.#areMembersVisible(group) ? summary : { ...summary, memberCount: 0 };
     if (visible.cause.kind !== "openTransaction") return visible;
     // Transactional ids have their own ACLs.
     const cause = { ...visible.cause, owner: null };
     return { ...visible, cause, reason: reasonText({ ...visible, cause }) };
   }
 
-  #isWhole({ summary }: GroupState): boolean {
-    return summary!.topics.every(({ topic }) => this.#sees(topic));
+  #isFullyVisible({ summary }: GroupState): boolean {
+    return summary!.topics.every(({ topic }) => this.#isTopicVisible(topic));
   }
 
   /** Kafka describes a non-classic group only to users who may describe all of its topics. */
-  #seesMembers(group: GroupState): boolean {
-    return group.type === "classic" || group.type === "" || this.#isWhole(group);
+  #areMembersVisible(group: GroupState): boolean {
+    return group.type === "classic" || group.type === "" || this.#isFullyVisible(group);
   }
 
   #positionsOf(group: GroupState): Position[] {
     const visible = [...group.positions.values()].filter(
-      ({ isForgotten, found }) => !isForgotten && this.#sees(found.topic),
+      ({ isForgotten, found }) => !isForgotten && this.#isTopicVisible(found.topic),
     );
-    return this.#seesMembers(group) ? visible : visible.map(withoutMember);
+    return this.#areMembersVisible(group) ? visible : visible.map(withoutMember);
   }
 
-  #sees(topic: string): boolean {
+  #isTopicVisible(topic: string): boolean {
     return this.#sight?.topics.has(topic) ?? true;
   }
 }

@@ -106,7 +106,7 @@ export const english: LagWords & {
       `${partition} at offset ${offset}.`,
     rebalances: ({ count, withinMs }) =>
       `The group has rebalanced ${count} times in ${durationText(withinMs)}.`,
-    standsStill: standstillText,
+    standsStill: stallText,
     hotPartition: ({ partition, percent }) =>
       `${partition} is a hot partition: it receives ${percent}% of the topic's records.`,
     slowMember: ({ member, out, othersOut }) =>
@@ -167,19 +167,19 @@ export const english: LagWords & {
   },
   notices: {
     unlisted: () => "A group coordinator is not responding, so some groups may be missing.",
-    brokerFailed: (why) => `A request failed during the last poll: ${why}`,
+    brokerFailed: (reason) => `A request failed during the last poll: ${reason}`,
     denied: (right) => `The monitor lacks the permission ${right}, so some data is missing.`,
     noCommitTimes: (right) =>
       `The monitor lacks the permission ${right}, so it cannot distinguish a group that ` +
       "keeps committing the same offset from one that is not committing.",
     noSqlite: (version) =>
       `History is disabled: Node.js ${version} does not include node:sqlite. Use 22.13 or later.`,
-    historyInMemory: (why) => `History is kept in memory only: ${why}`,
+    historyInMemory: (reason) => `History is kept in memory only: ${reason}`,
     historyDamaged: (file) =>
       `The history file was corrupt and has been moved to ${file}. A new history was started.`,
     historyShared: (file) =>
       `Another monitor is writing to ${file}, so this monitor opened it read-only.`,
-    historyFailed: (why) => `Cannot read or write the history: ${why}`,
+    historyFailed: (reason) => `Cannot read or write the history: ${reason}`,
   },
   firstLoss: (remainingMs) =>
     remainingMs < SECOND_MS
@@ -189,7 +189,7 @@ export const english: LagWords & {
     `At this rate, the group will catch up in ${durationText(remainingMs)}.`,
 };
 
-function standstillText(facts: CauseFacts["standsStill"]): string {
+function stallText(facts: CauseFacts["standsStill"]): string {
   const { partition, offset, forMs, alsoStuck, rebalances } = facts;
   const state = facts.isUncommitted
     ? `has had records but no commit for at least ${durationText(forMs)}`
@@ -241,26 +241,26 @@ export function nextStepText(
   return suspects.map((suspect) => suspectTexts(suspect, messages).step).join(" ");
 }
 
-function causeText({ cause, suspects }: Diagnosis, words: LagWords): string {
-  const describe = words.causes[cause.kind] ?? english.causes[cause.kind];
+function causeText({ cause, suspects }: Diagnosis, messages: LagWords): string {
+  const describe = messages.causes[cause.kind] ?? english.causes[cause.kind];
   const evidence = (describe as (facts: Cause) => string)(cause);
-  if (suspects === undefined || words.suspects === undefined) return evidence;
+  if (suspects === undefined || messages.suspects === undefined) return evidence;
 
-  const explanations = suspects.map((suspect) => suspectTexts(suspect, words).explanation);
-  return `${evidence} ${words.suspects.sentence(explanations)}`;
+  const explanations = suspects.map((suspect) => suspectTexts(suspect, messages).explanation);
+  return `${evidence} ${messages.suspects.sentence(explanations)}`;
 }
 
-function suspectTexts(suspect: Suspect, words: LagWords): { explanation: string; step: string } {
-  return words.suspects?.each[suspect] ?? englishSuspects.each[suspect];
+function suspectTexts(suspect: Suspect, messages: LagWords): { explanation: string; step: string } {
+  return messages.suspects?.each[suspect] ?? englishSuspects.each[suspect];
 }
 
 /** Returns the cause as a sentence, followed by the suspects and the forecast if there are any. */
 export function reasonText(lag: LagFigures & Diagnosis, messages: LagWords = english): string {
   const { cause, health, firstLossInMs, caughtUpInMs } = lag;
-  const why = causeText(lag, messages);
-  if (cause.kind === "recordsLost") return why;
-  if (firstLossInMs !== null) return `${why} ${messages.firstLoss(firstLossInMs)}`;
+  const reason = causeText(lag, messages);
+  if (cause.kind === "recordsLost") return reason;
+  if (firstLossInMs !== null) return `${reason} ${messages.firstLoss(firstLossInMs)}`;
   return health === "catchingUp" && caughtUpInMs !== null
-    ? `${why} ${messages.caughtUp(caughtUpInMs)}`
-    : why;
+    ? `${reason} ${messages.caughtUp(caughtUpInMs)}`
+    : reason;
 }

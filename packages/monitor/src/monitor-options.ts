@@ -81,8 +81,9 @@ export function receiverOf(
 
 /** Parses `localhost:8092` or `[::1]:8092`. Returns undefined for any other format. */
 export function addressOf(text: string): { host: string; port: number } | undefined {
-  const [, bracketed, plain, port] = /^(?:\[([\da-f:.]+)\]|([\w.-]+)):(\d{1,5})$/i.exec(text) ?? [];
-  const host = bracketed ?? plain;
+  const [, bracketed, unbracketed, port] =
+    /^(?:\[([\da-f:.]+)\]|([\w.-]+)):(\d{1,5})$/i.exec(text) ?? [];
+  const host = bracketed ?? unbracketed;
   return host === undefined || Number(port) > 65_535 ? undefined : { host, port: Number(port) };
 }
 
@@ -97,13 +98,13 @@ export function isHttpUrl(text: string): boolean {
  */
 type Check = (value: unknown) => string[];
 
-function expecting(rule: string, holds: (value: unknown) => boolean): Check {
-  return (value) => (holds(value) ? [] : [`is ${JSON.stringify(value)}, expected ${rule}.`]);
+function checkThat(rule: string, isValid: (value: unknown) => boolean): Check {
+  return (value) => (isValid(value) ? [] : [`is ${JSON.stringify(value)}, expected ${rule}.`]);
 }
 
 const isTexts = (value: unknown): value is string[] =>
   Array.isArray(value) && value.every((each) => typeof each === "string");
-const duration = expecting(
+const duration = checkThat(
   "a non-negative number of milliseconds",
   (ms) => Number.isSafeInteger(ms) && Number(ms) >= 0,
 );
@@ -111,18 +112,18 @@ const url: Check = (value) =>
   isHttpUrl(String(value)) ? [] : ["must be a URL that starts with http:// or https://."];
 
 const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
-  intervalMs: expecting(
+  intervalMs: checkThat(
     "100 ms to an hour",
     (ms) => Number.isInteger(ms) && Number(ms) >= 100 && Number(ms) <= HOUR_MS,
   ),
   lateAfterMs: duration,
   certainAboveMs: duration,
-  clusterName: expecting("letters, digits, '.', '_' and '-'", (name) =>
+  clusterName: checkThat("letters, digits, '.', '_' and '-'", (name) =>
     /^[\w.-]+$/.test(String(name)),
   ),
-  history: expecting(
+  history: checkThat(
     "a file, true or false",
-    (place) => typeof place === "boolean" || (typeof place === "string" && place !== ""),
+    (value) => typeof value === "boolean" || (typeof value === "string" && value !== ""),
   ),
   detail: (value) =>
     details.includes(value as Detail)
@@ -130,18 +131,18 @@ const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
       : [
           `is ${JSON.stringify(value)}, expected partition, topic or group.${hint(String(value), details)}`,
         ],
-  datadog: expecting(
+  datadog: checkThat(
     "HOST:PORT, such as localhost:8125",
     (text) => (addressOf(String(text))?.port ?? 0) > 0,
   ),
   logger: () => [],
   otlp: url,
   publicUrl: url,
-  mute: expecting("a list of names", isTexts),
-  alwaysAlert: expecting("a list of names", isTexts),
-  includeGroups: expecting("a list of names", isTexts),
-  excludeGroups: expecting("a list of names", isTexts),
-  maxGroups: expecting(
+  mute: checkThat("a list of names", isTexts),
+  alwaysAlert: checkThat("a list of names", isTexts),
+  includeGroups: checkThat("a list of names", isTexts),
+  excludeGroups: checkThat("a list of names", isTexts),
+  maxGroups: checkThat(
     "a positive integer",
     (count) => Number.isSafeInteger(count) && Number(count) > 0,
   ),
@@ -156,9 +157,9 @@ const checks: Readonly<Record<keyof MonitorOptions, Check>> = {
   },
 };
 
-function hint(word: string, known: readonly string[]): string {
-  const nearest = nearestKey(word, known);
-  return nearest === undefined || nearest === word ? "" : ` Did you mean '${nearest}'?`;
+function hint(key: string, known: readonly string[]): string {
+  const nearest = nearestKey(key, known);
+  return nearest === undefined || nearest === key ? "" : ` Did you mean '${nearest}'?`;
 }
 
 /**
@@ -170,10 +171,10 @@ export function problemsOf(
 ): ConfigProblem[] {
   return Object.entries(options).flatMap(([key, value]) => {
     if (value === undefined) return [];
-    const faults = Object.hasOwn(checks, key)
+    const problems = Object.hasOwn(checks, key)
       ? checks[key as keyof MonitorOptions](value)
       : [`is not a monitor option.${hint(key, Object.keys(checks))}`];
-    return faults.map((fault) => ({ key, problem: `${nameOf(key)} ${fault}` }));
+    return problems.map((problem) => ({ key, problem: `${nameOf(key)} ${problem}` }));
   });
 }
 

@@ -161,7 +161,7 @@ export class Monitor implements AsyncDisposable {
     const { signal } = this.#closing;
     while (!signal.aborted) {
       const beganMs = this.clock.monotonicMs();
-      await this.#poll(beganMs).catch((error: unknown) => this.#failed(error));
+      await this.#poll(beganMs).catch((error: unknown) => this.#onFailed(error));
       if (signal.aborted) break;
       this.#alerting.review(this.#watched, this.#status);
       this.#pause = new AbortController();
@@ -228,7 +228,7 @@ export class Monitor implements AsyncDisposable {
     this.#history?.add(timeMs, rows);
   }
 
-  #failed(error: unknown): void {
+  #onFailed(error: unknown): void {
     if (this.#closing.signal.aborted) return;
     // If no bootstrap broker responded, the actual reason is in the error's cause.
     const cause = isError(error) ? error.cause : undefined;

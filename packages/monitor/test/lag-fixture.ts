@@ -51,12 +51,12 @@ export class LagFixture implements AsyncDisposable {
   /** Commits without being a member, as Flink does. */
   async commit(offset: number, { partition = 0, groupId = this.name } = {}): Promise<void> {
     const offsets = [{ topic: this.name, partition, offset }];
-    for (let tries = 1; ; tries += 1) {
+    for (let attempts = 1; ; attempts += 1) {
       try {
         return await this.admin.alterConsumerGroupOffsets(groupId, offsets);
       } catch (error) {
         // In Apache Kafka, a broker sees a new topic shortly after the controller has responded.
-        if (tries === POLLS_MAX || !String(error).includes("UNKNOWN_TOPIC_OR_PARTITION"))
+        if (attempts === POLLS_MAX || !String(error).includes("UNKNOWN_TOPIC_OR_PARTITION"))
           throw error;
         await this.kafka.runtime.clock.after(100);
       }

@@ -32,8 +32,8 @@ test("a monitor with a 128 MB heap skips the groups that do not fit", async () =
       ),
     );
   const flags = ["--max-old-space-size=128", "--conditions=@naru/source", "--input-type=module"];
-  const words = [...flags, "--eval", program, cluster.bootstrapServers];
-  const text = await output(process.execPath, words, {
+  const args = [...flags, "--eval", program, cluster.bootstrapServers];
+  const text = await output(process.execPath, args, {
     cwd: import.meta.dirname,
     limitMs: 180_000,
   });

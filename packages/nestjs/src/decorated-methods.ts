@@ -20,7 +20,7 @@ function marksOf(object: object | null): Map<string, Marks> {
   if (object === null) return new Map();
 
   const all = marksOf(Object.getPrototypeOf(object));
-  const own: Map<string, Marks> | undefined = Reflect.get(object, MARKS);
-  for (const [method, marks] of own ?? []) all.set(method, { ...all.get(method), ...marks });
+  const ownMarks: Map<string, Marks> | undefined = Reflect.get(object, MARKS);
+  for (const [method, marks] of ownMarks ?? []) all.set(method, { ...all.get(method), ...marks });
   return all;
 }

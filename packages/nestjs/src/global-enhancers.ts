@@ -55,14 +55,14 @@ export function listenerContextCreators(
         ? []
         : creator
             .getGlobalMetadata(...(usesScope ? scope : []))
-            .map((each) => watched(each, kind, options));
+            .map((each) => wrapEnhancer(each, kind, options));
     return [kind.field, Object.assign(Object.create(creator), { getGlobalMetadata })];
   });
   return Object.fromEntries(entries) as ContextCreators;
 }
 
 /** The result inherits from the enhancer, so that Nest still finds its class and `@Catch()`. */
-function watched(enhancer: unknown, kind: Kind, owner: WarningOwner): unknown {
+function wrapEnhancer(enhancer: unknown, kind: Kind, owner: WarningOwner): unknown {
   if (typeof enhancer !== "object" || enhancer === null) return enhancer;
   const methods = enhancer as Record<Kind["method"], Method>;
   if (typeof methods[kind.method] !== "function") return enhancer;

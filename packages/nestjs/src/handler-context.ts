@@ -14,7 +14,7 @@ import { watchSuppressedErrors, type InterceptorsConsumer } from "./suppressed-e
 import { needsParsedMessage, unparsedProblem, type Parameter } from "./unparsed-messages.ts";
 import { restoreMetadata } from "./wrapped-methods.ts";
 
-export type Called = (...words: unknown[]) => unknown;
+export type Called = (...args: unknown[]) => unknown;
 
 /** Nest's metadata key for parameter decorators such as `@Payload()` and `@Ctx()`. */
 const NEST_PARAMETERS = "__routeArguments__";
@@ -110,8 +110,8 @@ export class HandlerContext {
     restoreMetadata(instance, method);
 
     const { constructor } = instance;
-    const own: unknown = Reflect.getMetadata(NEST_PARAMETERS, constructor, method);
-    Reflect.defineMetadata(PARAMETERS, own ?? MESSAGE_AND_RECORD, constructor, method);
+    const nestParameters: unknown = Reflect.getMetadata(NEST_PARAMETERS, constructor, method);
+    Reflect.defineMetadata(PARAMETERS, nestParameters ?? MESSAGE_AND_RECORD, constructor, method);
 
     const name = `${constructor.name}.${method}`;
     const creator = isDltHandler(instance, method)
@@ -186,16 +186,16 @@ function rethrowingErrorProxy(nest: ErrorProxy, options: HandlerOptions): ErrorP
   return {
     createProxy(target, filters, type) {
       const next = async (error: unknown, host: unknown): Promise<unknown> => {
-        const answer = await resultOf((filters as Filters).invokeCustomFilters(error, host));
-        if (answer === undefined || answer === null) throw error;
+        const result = await resultOf((filters as Filters).invokeCustomFilters(error, host));
+        if (result === undefined || result === null) throw error;
         // Filters written for GraphQL pass an error on by returning it.
-        const isFailure = answer === error || isError(answer);
-        if (isFailure && options.commitOnReturnedError !== true) throw answer;
+        const isFailure = result === error || isError(result);
+        if (isFailure && options.commitOnReturnedError !== true) throw result;
 
         // A global filter may have been written to return the body of an HTTP response.
         if (globallyFiltered.has(host as object))
           advise(options, "NARU_NEST_GLOBAL_FILTER_HANDLED", HANDLED_BY_FILTER);
-        return answer;
+        return result;
       };
       return nest.createProxy(target, { next }, type);
     },

@@ -31,7 +31,9 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
   constructor(moduleRef: ModuleRef, modules: ModulesContainer, options: ListenersOptions) {
     this.#moduleRef = moduleRef;
     this.#options = options;
-    const [own, second] = [...modules.values()].filter((each) => each.metatype === ListenersModule);
+    const [ownModule, second] = [...modules.values()].filter(
+      (each) => each.metatype === ListenersModule,
+    );
     if (second !== undefined) {
       throw new Error(
         "KafkaModule is imported with options twice. Configure it once, because all modules " +
@@ -40,7 +42,7 @@ class ListenersModule implements OnApplicationBootstrap, OnModuleDestroy, OnAppl
     }
     // Nest orders lifecycle hooks by distance from the root module: the farthest start first and
     // stop last. A distance of -1 keeps all other providers available for as long as handlers run.
-    if (own !== undefined) own.distance = -1;
+    if (ownModule !== undefined) ownModule.distance = -1;
   }
 
   /** `init()` of a NestJS 11 microservice calls this hook twice. */
@@ -94,9 +96,9 @@ class FarthestModule implements OnModuleDestroy, OnApplicationShutdown {
 
   constructor(moduleRef: ModuleRef, modules: ModulesContainer) {
     this.#moduleRef = moduleRef;
-    const own = [...modules.values()].find((each) => each.metatype === FarthestModule);
+    const ownModule = [...modules.values()].find((each) => each.metatype === FarthestModule);
     // Global modules have the distance Number.MAX_VALUE.
-    if (own !== undefined) own.distance = Infinity;
+    if (ownModule !== undefined) ownModule.distance = Infinity;
   }
 
   onModuleDestroy(): Promise<void> {

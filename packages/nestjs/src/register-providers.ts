@@ -32,8 +32,8 @@ export function registerProviders(
       const method = String(name);
       return isStatic(provider)
         ? context.wrap({ instance, method })
-        : perRecord(provider, { moduleRef, globals }, (place) =>
-            context.wrap({ ...place, method }),
+        : perRecord(provider, { moduleRef, globals }, (target) =>
+            context.wrap({ ...target, method }),
           );
     });
   }
@@ -113,14 +113,16 @@ function prototypeOf({ isFactory, isAlias, token, metatype }: Provider): unknown
 function perRecord(
   provider: Provider,
   { moduleRef, globals }: { moduleRef: ModuleRef; globals: ScopedGlobals },
-  wrap: (place: Omit<Parameters<HandlerContext["wrap"]>[0], "method">) => Called,
+  wrap: (target: Omit<Parameters<HandlerContext["wrap"]>[0], "method">) => Called,
 ): Called {
   return async (message, record) => {
     const request = record as Record<string, unknown>;
     const contextId: ContextId = ContextIdFactory.getByRequest(request);
     const { payload } = contextId;
-    const given = provider.isDependencyTreeDurable() ? payload : Object.assign(request, payload);
-    moduleRef.registerRequestByContextId(given, contextId);
+    const contextPayload = provider.isDependencyTreeDurable()
+      ? payload
+      : Object.assign(request, payload);
+    moduleRef.registerRequestByContextId(contextPayload, contextId);
 
     const token = provider.token as string;
     const instance = await moduleRef

@@ -45,14 +45,14 @@ function start(module: DynamicModule): Promise<INestApplicationContext> {
 
 /** Waits for `count` lines, excluding those of the global interceptor, and returns them sorted. */
 async function written(diary: Diary, count: number): Promise<readonly string[]> {
-  const told = (): string[] => diary.lines.filter((line) => !line.endsWith("is called"));
+  const eventLines = (): string[] => diary.lines.filter((line) => !line.endsWith("is called"));
   await new Promise<void>((resolve) => {
     diary.heard = () => {
-      if (told().length === count) resolve();
+      if (eventLines().length === count) resolve();
     };
     diary.heard();
   });
-  return told().toSorted();
+  return eventLines().toSorted();
 }
 
 // Reported problem: only one of two handlers was called, or only its interceptor.

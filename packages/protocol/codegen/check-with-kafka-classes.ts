@@ -29,13 +29,13 @@ export function checkWithKafkaClasses(options: KafkaClassesOptions): {
 } {
   const input = sampleLines(options).join("\n");
   const program = path.join(import.meta.dirname, "RoundTrip.java");
-  const words = [
+  const args = [
     "-cp",
     path.join(options.librariesDirectory, "*"),
     program,
     options.librariesDirectory,
   ];
-  const result = spawnSync("java", words, { input, encoding: "utf8", maxBuffer: 2 ** 28 });
+  const result = spawnSync("java", args, { input, encoding: "utf8", maxBuffer: 2 ** 28 });
   if (result.status !== 0) throw new Error(`java: ended with ${result.status}. ${result.stderr}`);
   const lines = result.stdout.trim().split("\n");
   const last = /^checked (\d+)$/.exec(lines.at(-1) ?? "");

@@ -50,33 +50,37 @@ export function parseKafkaJson(text: string): KafkaMessage {
  * text by file name. Documentation is not compared.
  */
 export function compareMessages(
-  ours: readonly Message[],
+  naruMessages: readonly Message[],
   jsonTexts: ReadonlyMap<string, string>,
 ): string[] {
   const differences: string[] = [];
-  const left = new Map(ours.map((message) => [message.name, message]));
+  const left = new Map(naruMessages.map((message) => [message.name, message]));
   for (const [file, text] of jsonTexts) {
-    const theirs = parseKafkaJson(text);
-    const our = left.get(theirs.name);
-    left.delete(theirs.name);
-    if (our === undefined) differences.push(`${theirs.name}: ours lacks it (${file}).`);
-    else compareMessage(our, theirs, differences);
+    const kafkaMessage = parseKafkaJson(text);
+    const our = left.get(kafkaMessage.name);
+    left.delete(kafkaMessage.name);
+    if (our === undefined) differences.push(`${kafkaMessage.name}: ours lacks it (${file}).`);
+    else compareMessage(our, kafkaMessage, differences);
   }
   for (const name of left.keys()) differences.push(`${name}: Kafka lacks it.`);
   return differences;
 }
 
-function compareMessage(our: Message, theirs: KafkaMessage, differences: string[]): void {
-  const compare = comparer(theirs.name, differences);
-  compare("kind", our.kind, theirs.type);
-  compare("key", our.key, theirs.apiKey);
-  compare("versions", show(our.versions), show(parseVersions(theirs.validVersions)));
-  compare("flexible", show(our.flexible), show(parseVersions(theirs.flexibleVersions ?? "none")));
-  compare("unstable", our.latestVersionUnstable, theirs.latestVersionUnstable ?? false);
-  compare("listeners", our.listeners.join(), (theirs.listeners ?? []).join());
-  const shared = theirs.commonStructs ?? [];
+function compareMessage(our: Message, kafkaMessage: KafkaMessage, differences: string[]): void {
+  const compare = comparer(kafkaMessage.name, differences);
+  compare("kind", our.kind, kafkaMessage.type);
+  compare("key", our.key, kafkaMessage.apiKey);
+  compare("versions", show(our.versions), show(parseVersions(kafkaMessage.validVersions)));
+  compare(
+    "flexible",
+    show(our.flexible),
+    show(parseVersions(kafkaMessage.flexibleVersions ?? "none")),
+  );
+  compare("unstable", our.latestVersionUnstable, kafkaMessage.latestVersionUnstable ?? false);
+  compare("listeners", our.listeners.join(), (kafkaMessage.listeners ?? []).join());
+  const shared = kafkaMessage.commonStructs ?? [];
   compare("shared structs", [...our.shared].join(), shared.map(({ name }) => name).join());
-  compareFields(our, our, theirs, differences);
+  compareFields(our, our, kafkaMessage, differences);
   for (const struct of shared) {
     const ourStruct = our.structs.get(struct.name);
     if (ourStruct === undefined) continue;
@@ -89,11 +93,11 @@ function compareMessage(our: Message, theirs: KafkaMessage, differences: string[
 function compareFields(
   message: Message,
   our: Struct,
-  theirs: KafkaStruct,
+  kafkaStruct: KafkaStruct,
   differences: string[],
 ): void {
   const where = our === message ? message.name : `${message.name}.${our.name}`;
-  const fields = theirs.fields ?? [];
+  const fields = kafkaStruct.fields ?? [];
   const names = our.fields.map(({ name }) => name).join();
   comparer(where, differences)("fields", names, fields.map((field) => lower(field.name)).join());
   for (const field of fields) {
@@ -107,32 +111,34 @@ function compareFields(
   }
 }
 
-type Compare = (what: string, ours: unknown, theirs: unknown) => void;
+type Compare = (attribute: string, naruValue: unknown, kafkaValue: unknown) => void;
 
-function compareField(our: Field, theirs: KafkaField, compare: Compare): void {
+function compareField(our: Field, kafkaField: KafkaField, compare: Compare): void {
   const type = "struct" in our.type ? our.type.struct : our.type.primitive;
-  const versions = theirs.versions ?? theirs.taggedVersions ?? "none";
-  compare("type", `${our.array ? "[]" : ""}${type}`, theirs.type);
+  const versions = kafkaField.versions ?? kafkaField.taggedVersions ?? "none";
+  compare("type", `${our.array ? "[]" : ""}${type}`, kafkaField.type);
   compare("versions", show(our.versions), show(parseVersions(versions)));
-  const nullable = parseVersions(theirs.nullableVersions ?? "none");
+  const nullable = parseVersions(kafkaField.nullableVersions ?? "none");
   compare("nullable", show(our.nullable), show(nullable));
-  compare("tag", our.tag, theirs.tag);
+  compare("tag", our.tag, kafkaField.tag);
   // Naru's schemas have no separate tagged versions. A tagged field is tagged in all its versions.
   if (our.tag !== undefined) {
-    const tagged = parseVersions(theirs.taggedVersions ?? "none");
+    const tagged = parseVersions(kafkaField.taggedVersions ?? "none");
     compare("tagged versions", show(our.versions), show(tagged));
   }
-  compare("default", showDefault(our.default), kafkaDefault(theirs));
-  compare("ignorable", our.ignorable, theirs.ignorable ?? false);
-  compare("mapKey", our.mapKey, theirs.mapKey ?? false);
-  compare("classic", our.classic, theirs.flexibleVersions === "none");
-  compare("entity", our.entity, theirs.entityType);
+  compare("default", showDefault(our.default), kafkaDefault(kafkaField));
+  compare("ignorable", our.ignorable, kafkaField.ignorable ?? false);
+  compare("mapKey", our.mapKey, kafkaField.mapKey ?? false);
+  compare("classic", our.classic, kafkaField.flexibleVersions === "none");
+  compare("entity", our.entity, kafkaField.entityType);
 }
 
 function comparer(where: string, differences: string[]): Compare {
-  return (what, ours, theirs) => {
-    if (ours === theirs) return;
-    differences.push(`${where}: ${what}: ours is ${String(ours)}, Kafka's is ${String(theirs)}.`);
+  return (attribute, naruValue, kafkaValue) => {
+    if (naruValue === kafkaValue) return;
+    differences.push(
+      `${where}: ${attribute}: ours is ${String(naruValue)}, Kafka's is ${String(kafkaValue)}.`,
+    );
   };
 }
 

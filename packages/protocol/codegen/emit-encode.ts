@@ -52,7 +52,7 @@ function valueOf(field: Field, plan: PlannedStruct): string {
   return `(${value} ?? ${fallback})`;
 }
 
-function unsupported(path: string, plan: PlannedStruct, firstVersion: number): string {
+function emitUnsupported(path: string, plan: PlannedStruct, firstVersion: number): string {
   return `throw unsupportedField("${plan.message.name}", "${path}", version, ${firstVersion});`;
 }
 
@@ -69,7 +69,7 @@ function encodeUntagged(field: Field, plan: PlannedStruct): string {
   let text = `${declaration}if (${condition}) {\n${write}\n}`;
   if (!field.ignorable) {
     const set = isNotDefaultExpression(simple ? valueOf(field, plan) : value, field, plan);
-    text += ` else if (${set}) {\n${unsupported(fieldPath(plan, field), plan, field.versions.low)}\n}`;
+    text += ` else if (${set}) {\n${emitUnsupported(fieldPath(plan, field), plan, field.versions.low)}\n}`;
   }
   return text;
 }
@@ -175,10 +175,10 @@ function encodeTags(plan: PlannedStruct): string {
   const count = counts.length === 1 ? unwrap(counts[0]!) : counts.join(" + ");
   const section = [`writer.uvarint(${count === "" ? "0" : count});`, ...writes].join("\n");
   if (covers(plan.message.flexible, plan.range)) return [...before, section].join("\n");
-  const otherwise = plan.keepsTags
-    ? ` else if (unknown.length > 0) {\n${unsupported("unknownTaggedFields", plan, plan.message.flexible.low)}\n}`
+  const elseClause = plan.keepsTags
+    ? ` else if (unknown.length > 0) {\n${emitUnsupported("unknownTaggedFields", plan, plan.message.flexible.low)}\n}`
     : "";
-  return [...before, `if (flexible) {\n${section}\n}${otherwise}`].join("\n");
+  return [...before, `if (flexible) {\n${section}\n}${elseClause}`].join("\n");
 }
 
 /** Returns the name of the variable that holds whether a tagged field is written. */
@@ -201,7 +201,7 @@ function declareTag(field: Field, plan: PlannedStruct): string[] {
   if (!field.ignorable && !covers(field.versions, plan.range)) {
     const lacks = versionNotIn(field.versions, plan.range);
     lines.push(
-      `if (${lacks} && ${set}) ${unsupported(fieldPath(plan, field), plan, field.versions.low)}`,
+      `if (${lacks} && ${set}) ${emitUnsupported(fieldPath(plan, field), plan, field.versions.low)}`,
     );
   }
   return lines;

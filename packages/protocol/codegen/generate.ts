@@ -41,8 +41,8 @@ export function formattedSources(): Map<string, string> {
     for (const [file, text] of sources) fs.writeFileSync(path.join(directory, file), text);
     const root = path.join(import.meta.dirname, "../../..");
     const oxfmt = path.join(root, "node_modules/oxfmt/bin/oxfmt");
-    const words = ["-c", path.join(root, ".oxfmtrc.json"), directory];
-    const result = spawnSync(process.execPath, [oxfmt, ...words], { encoding: "utf8" });
+    const args = ["-c", path.join(root, ".oxfmtrc.json"), directory];
+    const result = spawnSync(process.execPath, [oxfmt, ...args], { encoding: "utf8" });
     if (result.status !== 0)
       throw new Error(`oxfmt: ended with ${result.status}. ${result.stderr}`);
     for (const file of sources.keys()) {

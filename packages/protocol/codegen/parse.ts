@@ -83,11 +83,11 @@ function toLine(raw: string, number: number): Line {
 }
 
 function parseMessage(header: Line, body: readonly Line[], doc: readonly string[]): Message {
-  const [kind, name, ...words] = header.text.split(/\s+/);
+  const [kind, name, ...tokens] = header.text.split(/\s+/);
   if (!messageKinds.includes(kind as MessageKind) || name === undefined) {
     throw new Error(`line ${header.number}: found "${header.text}", expected a message.`);
   }
-  const attributes = parseAttributes(words);
+  const attributes = parseAttributes(tokens);
   const key = attributes.get("key");
   return {
     kind: kind as MessageKind,
@@ -116,11 +116,11 @@ function withDocs(body: readonly Line[]): Line[] {
 }
 
 /** Parses name-value pairs. "unstable" is the only attribute without a value. */
-function parseAttributes(words: readonly string[]): Map<string, string> {
+function parseAttributes(tokens: readonly string[]): Map<string, string> {
   const attributes = new Map<string, string>();
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at]!;
-    attributes.set(word, word === "unstable" ? "" : words[(at += 1)]!);
+  for (let at = 0; at < tokens.length; at += 1) {
+    const token = tokens[at]!;
+    attributes.set(token, token === "unstable" ? "" : tokens[(at += 1)]!);
   }
   return attributes;
 }
@@ -183,20 +183,20 @@ class FieldReader {
 }
 
 function parseField(line: Line, inherited: Versions): Field {
-  const words = line.text.match(/"[^"]*"|[^\s,]+/g) ?? [];
-  const [name, typeText] = [words.shift(), words.shift()];
+  const tokens = line.text.match(/"[^"]*"|[^\s,]+/g) ?? [];
+  const [name, typeText] = [tokens.shift(), tokens.shift()];
   if (name === undefined || typeText === undefined) {
     throw new Error(`line ${line.number}: found "${line.text}", expected a field.`);
   }
   const array = typeText.startsWith("[]");
   const type = parseType(typeText.replace(/^\[\]/, "").replace(/\?$/, ""));
   let defaultText: string | undefined;
-  if (words[0] === "=") {
-    words.shift();
-    defaultText = words.shift();
+  if (tokens[0] === "=") {
+    tokens.shift();
+    defaultText = tokens.shift();
   }
-  const versions = /^\d/.test(words[0] ?? "") ? parseVersions(words.shift()!) : inherited;
-  const flags = parseFlags(words, line);
+  const versions = /^\d/.test(tokens[0] ?? "") ? parseVersions(tokens.shift()!) : inherited;
+  const flags = parseFlags(tokens, line);
   return {
     name,
     type,
@@ -221,17 +221,17 @@ interface Flags {
   readonly nullable: Versions;
 }
 
-function parseFlags(words: readonly string[], line: Line): Flags {
+function parseFlags(tokens: readonly string[], line: Line): Flags {
   const known = ["ignorable", "mapKey", "classic", "opaque", "clamped", ...entities];
   const names = new Set<string>();
   let tag: number | undefined;
   let nullable = NO_VERSIONS;
-  for (let at = 0; at < words.length; at += 1) {
-    const word = words[at]!;
-    if (word === "tag") tag = Number(words[(at += 1)]);
-    else if (word === "nullable") nullable = parseVersions(words[(at += 1)]!);
-    else if (known.includes(word)) names.add(word);
-    else throw new Error(`line ${line.number}: found flag "${word}".`);
+  for (let at = 0; at < tokens.length; at += 1) {
+    const token = tokens[at]!;
+    if (token === "tag") tag = Number(tokens[(at += 1)]);
+    else if (token === "nullable") nullable = parseVersions(tokens[(at += 1)]!);
+    else if (known.includes(token)) names.add(token);
+    else throw new Error(`line ${line.number}: found flag "${token}".`);
   }
   return { names, tag, nullable };
 }

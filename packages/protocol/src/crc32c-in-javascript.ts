@@ -44,16 +44,16 @@ export function crc32cInJavaScript(bytes: Uint8Array, seed = 0): number {
 }
 
 function makeTables(): Int32Array {
-  const made = new Int32Array(SLICES * TABLE_ENTRIES);
+  const tables = new Int32Array(SLICES * TABLE_ENTRIES);
   for (let byte = 0; byte < TABLE_ENTRIES; byte += 1) {
     let crc = byte;
     for (let bit = 0; bit < 8; bit += 1)
       crc = (crc & 1) === 0 ? crc >>> 1 : (crc >>> 1) ^ POLYNOMIAL;
-    made[byte] = crc;
+    tables[byte] = crc;
   }
-  for (let at = TABLE_ENTRIES; at < made.length; at += 1) {
-    const before = made[at - TABLE_ENTRIES]!;
-    made[at] = made[before & 0xff]! ^ (before >>> 8);
+  for (let at = TABLE_ENTRIES; at < tables.length; at += 1) {
+    const before = tables[at - TABLE_ENTRIES]!;
+    tables[at] = tables[before & 0xff]! ^ (before >>> 8);
   }
-  return made;
+  return tables;
 }

@@ -12,17 +12,17 @@ for (let bits = 0; bits < ALPHABET.length; bits += 1) bitsOf[ALPHABET.charCodeAt
 export function putUuid(target: Buffer, start: number, text: string): boolean {
   if (text.length !== UUID_CHARACTERS) return false;
   let at = start;
-  let held = 0;
+  let accumulator = 0;
   let heldCount = 0;
   for (let index = 0; index < UUID_CHARACTERS; index += 1) {
     const bits = bitsOf[text.charCodeAt(index)] ?? -1;
     // Fall back to Buffer, which also accepts + and /.
     if (bits < 0) return target.write(text, start, UUID_BYTES, "base64url") === UUID_BYTES;
-    held = (held << 6) | bits;
+    accumulator = (accumulator << 6) | bits;
     heldCount += 6;
     if (heldCount < 8) continue;
     heldCount -= 8;
-    target[at++] = held >> heldCount;
+    target[at++] = accumulator >> heldCount;
   }
   return true;
 }

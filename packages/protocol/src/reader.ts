@@ -302,7 +302,7 @@ export class Reader {
   /** Checks that `size` bytes remain, advances by `step`, and returns the previous position. */
   #take(field: string, size: number, step = size): number {
     const at = this.#at;
-    if (size > this.#end - at) throw this.#truncated(field, size);
+    if (size > this.#end - at) throw this.#truncatedError(field, size);
     this.#at = at + step;
     return at;
   }
@@ -320,7 +320,7 @@ export class Reader {
     return this.#bytes.subarray(start, start + length);
   }
 
-  #truncated(field: string, size: number): DecodeError {
+  #truncatedError(field: string, size: number): DecodeError {
     const finding = `found ${this.remaining} bytes after byte ${this.#at}, expected ${size}`;
     return this.error(field, finding);
   }

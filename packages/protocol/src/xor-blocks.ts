@@ -78,13 +78,17 @@ function loopOf(offsets: readonly number[]): number[] {
 
 function moduleOf(offsets: readonly number[]): Uint8Array {
   const part = (id: number, ...items: number[][]): number[] =>
-    [id].concat(sized([items.length, ...items.flat()]));
-  const name = (text: string): number[] => sized([...new TextEncoder().encode(text)]);
-  const none = sized([]);
+    [id].concat(withSizePrefix([items.length, ...items.flat()]));
+  const name = (text: string): number[] => withSizePrefix([...new TextEncoder().encode(text)]);
+  const none = withSizePrefix([]);
   return Uint8Array.from(
     [
       MAGIC_AND_VERSION,
-      part(section.types, [type.function, ...sized([type.int32, type.int32, type.int32]), ...none]),
+      part(section.types, [
+        type.function,
+        ...withSizePrefix([type.int32, type.int32, type.int32]),
+        ...none,
+      ]),
       part(section.functions, [0]),
       part(section.memories, ONE_PAGE),
       part(
@@ -92,12 +96,12 @@ function moduleOf(offsets: readonly number[]): Uint8Array {
         [...name("run"), kind.function, 0],
         [...name("memory"), kind.memory, 0],
       ),
-      part(section.code, sized([...none, ...loopOf(offsets), op.end])),
+      part(section.code, withSizePrefix([...none, ...loopOf(offsets), op.end])),
     ].flat(),
   );
 }
 
-function sized(bytes: readonly number[]): number[] {
+function withSizePrefix(bytes: readonly number[]): number[] {
   return [...varint(bytes.length), ...bytes];
 }
 

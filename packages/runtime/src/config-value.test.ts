@@ -49,20 +49,20 @@ describe("a configuration value", () => {
 
   test("is rejected as not a number if it does not fit its Java type", () => {
     const long = "9223372036854775808";
-    const says = (text: string, type: string): string =>
+    const message = (text: string, type: string): string =>
       `Invalid value ${text} for configuration a.key: Not a number of type ${type}`;
-    assert.equal(problem("long", long), says(long, "LONG"));
-    assert.equal(problem("int", "2147483648"), says("2147483648", "INT"));
-    assert.equal(problem("short", "32768"), says("32768", "SHORT"));
-    assert.equal(problem("long", "0x10"), says("0x10", "LONG"));
-    assert.equal(problem("long", ""), says("", "LONG"));
-    assert.equal(problem("double", "abc"), says("abc", "DOUBLE"));
+    assert.equal(problem("long", long), message(long, "LONG"));
+    assert.equal(problem("int", "2147483648"), message("2147483648", "INT"));
+    assert.equal(problem("short", "32768"), message("32768", "SHORT"));
+    assert.equal(problem("long", "0x10"), message("0x10", "LONG"));
+    assert.equal(problem("long", ""), message("", "LONG"));
+    assert.equal(problem("double", "abc"), message("abc", "DOUBLE"));
   });
 
   test("is rejected as a boolean unless it is true or false", () => {
-    const says =
+    const message =
       "Invalid value yes for configuration a.key: Expected value to be either true or false";
-    assert.equal(problem("boolean", "yes"), says);
+    assert.equal(problem("boolean", "yes"), message);
   });
 
   test("is rejected with Kafka's error message if it violates its rule", () => {

@@ -58,17 +58,20 @@ for (const kind of ["join", "leftJoin"] as const) {
   test(`${kind}: after concurrent updates across partitions, the result is the relational join`, async () => {
     for (const seed of seedsOfTest({ first: 0, count: bySize({ small: 1, medium: 4 }) }))
       await Stage.run(2, async (stage) => {
-        const dice = new SeededRandom(seed);
-        const letter = (): string => dice.pick(["a", "b", "c", "d", "e", "f", "-"]);
+        const random = new SeededRandom(seed);
+        const letter = (): string => random.pick(["a", "b", "c", "d", "e", "f", "-"]);
         const updates = (length: number, key: () => string): Update[] =>
-          Array.from({ length }, () => [key(), dice.chance(0.3) ? null : letter() + dice.below(2)]);
+          Array.from({ length }, () => [
+            key(),
+            random.chance(0.3) ? null : letter() + random.below(2),
+          ]);
         const [orders, names]: [Update[], Update[]] = [[], []];
         await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
         const builder = joining(kind, seed % 4 < 2 ? undefined : saltedOrders);
         const streams = await stage.start(builder, seed % 2 === 0 ? NO_CACHE : {});
 
         for (let round = 0; round < 4; round += 1) {
-          orders.push(...updates(60, () => `order-${dice.below(20)}`));
+          orders.push(...updates(60, () => `order-${random.below(20)}`));
           names.push(...updates(6, letter));
           await Promise.all([
             stage.send(orders.slice(-60)),
@@ -182,7 +185,7 @@ for (const kind of ["join", "leftJoin"] as const) {
 
   test(`${kind}: responses that overtake each other repeat no result`, slow, () =>
     Stage.run(1, async (stage) => {
-      const dice = new SeededRandom(1);
+      const random = new SeededRandom(1);
       await stage.kafka.admin().createTopic({ name: customers.name, numPartitions: 3 });
       await stage.start(joining(kind), { ...NO_CACHE, ...exactlyOnce });
       await stage.send(
@@ -192,7 +195,7 @@ for (const kind of ["join", "leftJoin"] as const) {
 
       const orders = Array.from({ length: 200 }, (_, version): Update => [
         `order-${version % 50}`,
-        dice.pick(["a", "a", "b", "c", "d", "missing"]) + version,
+        random.pick(["a", "a", "b", "c", "d", "missing"]) + version,
       ]);
       await stage.send(orders);
 

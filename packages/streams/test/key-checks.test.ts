@@ -128,10 +128,10 @@ const cases: Record<string, Input & { build: Build; warning?: RegExp }> = {
   },
 };
 
-for (const [name, { build, warning, ...given }] of Object.entries(cases)) {
+for (const [name, { build, warning, ...scenario }] of Object.entries(cases)) {
   test(`${name}: ${warning ? "the join warns once" : "all rows join without a warning"}`, () =>
     Stage.run(PARTITION_COUNT, async (stage) => {
-      await write(stage, given);
+      await write(stage, scenario);
       const streams = await stage.start(built(build));
       await stage.sim.clock.after(2_000);
 
@@ -144,13 +144,13 @@ for (const [name, { build, warning, ...given }] of Object.entries(cases)) {
     }));
 }
 
-for (const [name, id, given, warning] of [
+for (const [name, id, scenario, warning] of [
   ["in other partitions", 1, { right: byNumber }, /topic rows.*key schema, partitioner/],
   ["with an earlier key schema", 2, {}, /store rows.*now serializes to other bytes/],
 ] as const) {
   test(`restored rows ${name} cause a warning without new input`, () =>
     Stage.run(PARTITION_COUNT, async (stage) => {
-      await write(stage, { ...given, written: rowsWithId(1) });
+      await write(stage, { ...scenario, written: rowsWithId(1) });
       const earlier = await stage.start(built(onForeignKey(rowsWithId(1))));
       await stage.sim.clock.after(2_000);
       await earlier.close();

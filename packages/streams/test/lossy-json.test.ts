@@ -42,7 +42,7 @@ const sink = (value?: Serde<Mean>) => topic(output.name, { ...text, value: value
 const print = <Key, Value extends Mean | null>(means: KStream<Key, Value>) =>
   means.map((key, value) => [String(key), `{"mean":${value?.mean}}`]).to(output);
 
-const places = {
+const locations = {
   "a sink": (builder, value) => source(builder).mapValues(divide).to(sink(value)),
   "a sink after a cache": (builder, value) =>
     source(builder).mapValues(divide).toTable({ store: "means" }).toStream().to(sink(value)),
@@ -66,11 +66,11 @@ const places = {
   },
 } satisfies Record<string, (builder: StreamsBuilder, value?: Serde<Mean>) => void>;
 
-type Row<Outcome> = readonly [keyof typeof places, keyof typeof values, Outcome];
+type Row<Outcome> = readonly [keyof typeof locations, keyof typeof values, Outcome];
 
-function topology(place: keyof typeof places, serde: keyof typeof values): StreamsBuilder {
+function topology(location: keyof typeof locations, serde: keyof typeof values): StreamsBuilder {
   const builder = new StreamsBuilder();
-  places[place](builder, values[serde]);
+  locations[location](builder, values[serde]);
   return builder;
 }
 
@@ -89,10 +89,10 @@ const written: Row<{ mean: string; warns?: true }>[] = [
   ["a store that inherits its serde", "a lossy schema", { mean: "null" }],
 ];
 
-for (const [place, serde, { mean, warns }] of written) {
-  test(`0/0 in ${place} with ${serde} is written as ${mean}`, () =>
+for (const [location, serde, { mean, warns }] of written) {
+  test(`0/0 in ${location} with ${serde} is written as ${mean}`, () =>
     Stage.run(1, async (stage) => {
-      await stage.start(topology(place, serde), options);
+      await stage.start(topology(location, serde), options);
       await stage.send(records);
 
       assert.deepEqual(await stage.results(), [first, `b={"mean":${mean}}`, third]);
@@ -113,14 +113,14 @@ const rejected: Row<{ handler: string; message: RegExp; keepsOldValue?: true }>[
   ],
 ];
 
-for (const [place, serde, { handler, message, keepsOldValue }] of rejected) {
-  test(`0/0 in ${place} with ${serde} goes to the ${handler} exception handler`, () =>
+for (const [location, serde, { handler, message, keepsOldValue }] of rejected) {
+  test(`0/0 in ${location} with ${serde} goes to the ${handler} exception handler`, () =>
     Stage.run(1, async (stage) => {
-      const failing = await stage.start(topology(place, serde), options);
+      const failing = await stage.start(topology(location, serde), options);
       const code = `${handler.toUpperCase()}_FAILED`;
       await Promise.all([assert.rejects(failing.ended, { code, message }), stage.send(records)]);
 
-      await stage.start(topology(place, serde), {
+      await stage.start(topology(location, serde), {
         ...options,
         [`${handler}ExceptionHandler`]: "continue",
         errorsDeadLetterQueueTopicName: "dead",
@@ -137,10 +137,10 @@ for (const [place, serde, { handler, message, keepsOldValue }] of rejected) {
     }));
 }
 
-for (const place of ["a sink", "a repartition topic", "a store"] as const) {
-  test(`the test driver accepts 0/0 in ${place} only with lossy`, () => {
+for (const location of ["a sink", "a repartition topic", "a store"] as const) {
+  test(`the test driver accepts 0/0 in ${location} only with lossy`, () => {
     const run = (serde: keyof typeof values) => {
-      using driver = new TopologyTestDriver(topology(place, serde));
+      using driver = new TopologyTestDriver(topology(location, serde));
       driver.inputTopic(input).pipeInput(...records[1]);
       return driver.outputTopic(output).readValuesToList();
     };

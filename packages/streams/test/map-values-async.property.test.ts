@@ -34,27 +34,27 @@ function lookUp(value: unknown): unknown {
 }
 
 async function compare(
-  run: (topology: Topology, trial: Trial, dice: SeededRandom) => Promise<unknown>,
+  run: (topology: Topology, trial: Trial, random: SeededRandom) => Promise<unknown>,
 ): Promise<void> {
   const seeds = seedsOfTest({ first: 0, count: 50 });
   let rejectedCount = 0;
   for (const seed of seeds) {
-    const dice = new SeededRandom(seed);
-    const trial = randomTrial(dice, { allowsForeignKeys: true });
-    const topologyOptimization = dice.pick(["none", "all", "naru"]);
+    const random = new SeededRandom(seed);
+    const trial = randomTrial(random, { allowsForeignKeys: true });
+    const topologyOptimization = random.pick(["none", "all", "naru"]);
     const build = (extend: Extend): Topology =>
       buildSteps(trial.steps, (stream, step) =>
         step.salt % 2 === 0 ? extend(stream, step) : stream,
       ).build({ topologyOptimization });
     const lookUpLater = async (value: unknown): Promise<unknown> => {
-      for (let left = dice.below(20); left > 0; left -= 1) await Promise.resolve();
+      for (let left = random.below(20); left > 0; left -= 1) await Promise.resolve();
       return lookUp(value);
     };
 
     let topology: Topology;
     try {
       topology = build((stream) =>
-        stream.mapValuesAsync(lookUpLater, { concurrency: dice.pick([1, 3, 20]) }),
+        stream.mapValuesAsync(lookUpLater, { concurrency: random.pick([1, 3, 20]) }),
       );
     } catch (error) {
       assert.match(String(error), /State is shared/);
@@ -65,8 +65,8 @@ async function compare(
     const reference = build((stream) => stream.mapValues(lookUp));
     assert.equal(topology.describe(), reference.describe());
     assert.deepEqual(
-      await run(topology, trial, dice),
-      await run(reference, trial, dice),
+      await run(topology, trial, random),
+      await run(reference, trial, random),
       `seed ${seed}`,
     );
   }
@@ -90,7 +90,7 @@ function taskOf({ plan }: Topology, send: (record: OutputRecord) => void): Task 
 }
 
 test("with many records in flight, a task writes the same sequence as with mapValues", slow, () =>
-  compare(async (topology, { inputs }, dice) => {
+  compare(async (topology, { inputs }, random) => {
     const log: Pick<OutputRecord, "topic" | "key" | "value" | "timestamp">[] = [...inputs];
     const task = taskOf(topology, ({ topic: name, key, value, timestamp, changelog }) => {
       if (changelog === undefined) log.push({ topic: name, key, value, timestamp });
@@ -108,8 +108,8 @@ test("with many records in flight, a task writes the same sequence as with mapVa
         if (queues.has(name)) task.add(name, [{ ...record, topic: name, partition: 0, offset }]);
       }
       while (task.process() !== undefined || !pipeline.isIdle) {
-        if (dice.chance(0.5)) pipeline.step();
-        if (dice.chance(0.5)) await Promise.resolve();
+        if (random.chance(0.5)) pipeline.step();
+        if (random.chance(0.5)) await Promise.resolve();
       }
     }
     return log;

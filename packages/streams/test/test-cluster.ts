@@ -55,8 +55,8 @@ export class Stage {
     });
   }
 
-  async start(...given: Parameters<Stage["create"]>): Promise<KafkaStreams> {
-    const streams = this.create(...given);
+  async start(...args: Parameters<Stage["create"]>): Promise<KafkaStreams> {
+    const streams = this.create(...args);
     await streams.start();
     return streams;
   }

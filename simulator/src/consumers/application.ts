@@ -47,9 +47,9 @@ export class Application {
     this.driver.started.then(() => (this.hasStarted = true), onCrash);
   }
 
-  async stop(how: "close" | "kill"): Promise<void> {
+  async stop(method: "close" | "kill"): Promise<void> {
     this.#isStopping = true;
-    if (how === "close") await this.driver.close();
+    if (method === "close") await this.driver.close();
     this.#options.machine.kill();
   }
 

@@ -109,9 +109,9 @@ export class World {
     this.application = new Application({ plan, model, cluster, machine, trace });
   }
 
-  async restartApplication(how: "close" | "kill"): Promise<void> {
-    this.trace(`${how} the application`);
-    await this.application.stop(how);
+  async restartApplication(method: "close" | "kill"): Promise<void> {
+    this.trace(`${method} the application`);
+    await this.application.stop(method);
     await this.sleep(PROPAGATION_MS);
 
     await this.startApplication();

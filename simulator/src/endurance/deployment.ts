@@ -44,7 +44,7 @@ export class Deployment {
 
     const endMs = clock.monotonicMs() + durationMs;
     while (clock.monotonicMs() < endMs && this.findings.length === 0) {
-      await send(String(this.#sentCount)).catch((error: unknown) => this.#found(error));
+      await send(String(this.#sentCount)).catch((error: unknown) => this.#report(error));
       this.#sentCount += 1;
       const pauseMs = random.integer(PAUSE_MS_MAX[this.#plan.load]);
       await clock.after(Math.min(pauseMs, endMs - clock.monotonicMs()));
@@ -52,14 +52,14 @@ export class Deployment {
     await clock.after(2 * LONG_JOB_MS);
 
     const after = await this.#membership(admin);
-    if (after !== before) this.#found(`rebalance: ${before}, then ${after}`);
+    if (after !== before) this.#report(`rebalance: ${before}, then ${after}`);
     if (this.#receivedCount !== this.#sentCount)
-      this.#found(`received ${this.#receivedCount} of ${this.#sentCount} records`);
+      this.#report(`received ${this.#receivedCount} of ${this.#sentCount} records`);
   }
 
   #context(): ProgramContext {
     const { bootstrapServers, intervals, hasGateway } = this.#plan;
-    const onError = (error: unknown): void => this.#found(error);
+    const onError = (error: unknown): void => this.#report(error);
     // Behind a gateway, a request on a dropped connection times out and may be logged.
     const logger = { ...silentLogger, error: onError, ...(!hasGateway && { warn: onError }) };
 
@@ -68,8 +68,8 @@ export class Deployment {
       name: this.#name,
       client: { bootstrapServers, runtime: this.gateway.runtime, logger },
       onError,
-      onValue: (given) => {
-        const value = Number(String(given));
+      onValue: (payload) => {
+        const value = Number(String(payload));
         if (value === this.#receivedCount) this.#receivedCount += 1;
         else onError(`${value < this.#receivedCount ? "duplicate" : "unexpected"} record ${value}`);
       },
@@ -86,7 +86,7 @@ export class Deployment {
     return `${requestCounts.get("JoinGroup") ?? 0} joins`;
   }
 
-  #found(finding: unknown): void {
+  #report(finding: unknown): void {
     const hours = this.gateway.runtime.clock.monotonicMs() / 3_600_000;
     this.findings.push(`${hours.toFixed(2)} h: ${this.#name}: ${messageOf(finding)}`);
   }

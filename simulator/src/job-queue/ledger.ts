@@ -18,10 +18,10 @@ export interface Entry {
   readonly sentAfter: number;
 }
 
-type Place = Pick<ListenerRecord, "topic" | "partition" | "offset">;
+type RecordLocation = Pick<ListenerRecord, "topic" | "partition" | "offset">;
 
 /** Formats the position of a record. */
-export function positionOf({ topic, partition, offset }: Place): string {
+export function positionOf({ topic, partition, offset }: RecordLocation): string {
   return `${topic}-${partition}@${offset}`;
 }
 
@@ -38,7 +38,7 @@ export class Ledger {
   /** Shutdowns, crashes and broker failures so far. Processes that close together count once. */
   interruptionCount = 0;
   /** The interruption count at which each job was reported as abandoned, by record position. */
-  readonly #givenUp = new Map<string, number>();
+  readonly #abandoned = new Map<string, number>();
   #ongoingCount = 0;
 
   /** Counts an interruption, which also affects the jobs that are sent while it lasts. */
@@ -59,12 +59,12 @@ export class Ledger {
   /** The acknowledged jobs that are neither handled, dead-lettered nor reported. */
   get unaccounted(): Entry[] {
     return [...this.entries.values()].filter(
-      ({ place, isFinished }) => place !== undefined && !isFinished && !this.#givenUp.has(place),
+      ({ place, isFinished }) => place !== undefined && !isFinished && !this.#abandoned.has(place),
     );
   }
 
-  givenUp(place: string): void {
-    if (!this.#givenUp.has(place)) this.#givenUp.set(place, this.interruptionCount);
+  givenUp(location: string): void {
+    if (!this.#abandoned.has(location)) this.#abandoned.set(location, this.interruptionCount);
   }
 
   brokerLogged(line: string): void {
@@ -95,8 +95,8 @@ export class Ledger {
   close(): void {
     for (const { id, place } of this.unaccounted) this.findings.add(`lost job: ${id}, ${place}`);
     for (const entry of this.entries.values()) {
-      const givenUpAt = this.#givenUp.get(entry.place ?? "");
-      if (givenUpAt !== undefined) this.checkDeliveries(entry, DELIVERY_COUNT_LIMIT, givenUpAt);
+      const abandonedAt = this.#abandoned.get(entry.place ?? "");
+      if (abandonedAt !== undefined) this.checkDeliveries(entry, DELIVERY_COUNT_LIMIT, abandonedAt);
     }
     for (const backlog of this.backlogs) {
       const { length } = backlog.filter(({ isFinished }) => !isFinished);

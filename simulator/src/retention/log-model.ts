@@ -67,14 +67,14 @@ export class LogModel {
     if (isDisrupted) this.#lastDisruptedMs = nowMs;
 
     for (const record of this.records) {
-      record.keptAs &&= this.#keptAs(record);
+      record.keptAs &&= this.#retentionRule(record);
       if (!isDisrupted && this.#isCleanable(record)) record.cleanedMs ??= nowMs;
     }
   }
 
   /** Returns the rule for a record in the segment files of a replica. */
   ruleOnDisk(record: ModelRecord): Rule | undefined {
-    return record.keptAs ?? this.#deletedAs(record) ?? this.#compactedAs(record);
+    return record.keptAs ?? this.#deletionRule(record) ?? this.#compactionRule(record);
   }
 
   /** Returns the rule for a record that a `read_committed` consumer reads. */
@@ -84,7 +84,7 @@ export class LogModel {
     return this.ruleOnDisk(record);
   }
 
-  #keptAs(record: ModelRecord): Rule | undefined {
+  #retentionRule(record: ModelRecord): Rule | undefined {
     if (record.isAborted || !this.#isRetained(record)) return undefined;
     if (!this.#has("compact")) return "record within retention";
 
@@ -107,7 +107,7 @@ export class LogModel {
     );
   }
 
-  #deletedAs({ timestamp }: ModelRecord): Rule | undefined {
+  #deletionRule({ timestamp }: ModelRecord): Rule | undefined {
     // Compaction merges segments, so an old record can share its segment with any newer one.
     const spanMs = this.#wasCompacted ? Infinity : SEGMENT_MS;
     const segmentEndMs = Math.min(timestamp + spanMs, this.#lastWriteMs);
@@ -122,7 +122,7 @@ export class LogModel {
     return isBelowStart ? "record below the DeleteRecords offset" : undefined;
   }
 
-  #compactedAs(record: ModelRecord): Rule | undefined {
+  #compactionRule(record: ModelRecord): Rule | undefined {
     if (!this.#isCleanable(record)) return undefined;
     if (record.isAborted) return "aborted record";
 

@@ -74,12 +74,12 @@ export class TopicWorkload implements RetentionWorkload {
     const { replicas } = (await kafka.admin().describeTopic(name)).partitions[0]!;
     for (const id of runningBrokers(this.#scenario)) {
       const disk = cluster.disk(`b${id}`);
-      const place = `${name} on b${id}`;
+      const label = `${name} on b${id}`;
       // As in Kafka, a replica that was removed while its broker was offline remains as a stray.
       const exists = disk
         .list("/data")
         .some((entry) => entry.name.startsWith(`${name}-0`) && !entry.name.endsWith("-stray"));
-      audit.check(place, replicas.includes(id) ? "assigned replica" : "unassigned replica", {
+      audit.check(label, replicas.includes(id) ? "assigned replica" : "unassigned replica", {
         exists,
       });
       if (!exists || !replicas.includes(id)) continue;
@@ -87,14 +87,14 @@ export class TopicWorkload implements RetentionWorkload {
       const stored = storedBatches(disk, `/data/${name}-0`)
         .flatMap((batch) => (batch.isControl ? [] : [...readRecords(batch)]))
         .map(({ offset, value }) => ({ offset, value: String(value && Buffer.from(value)) }));
-      this.#compare(place, stored, "ruleOnDisk");
+      this.#compare(label, stored, "ruleOnDisk");
     }
 
     this.#compare(`${name} for a consumer`, await readAll(kafka, name), "ruleForConsumer");
   }
 
   #compare(
-    place: string,
+    label: string,
     found: readonly { offset: number; value: string }[],
     view: "ruleOnDisk" | "ruleForConsumer",
   ): void {
@@ -103,11 +103,11 @@ export class TopicWorkload implements RetentionWorkload {
 
     for (const record of this.#model.records) {
       const exists = values.get(record.offset) === String(record.value);
-      audit.check(`offset ${record.offset} of ${place}`, this.#model[view](record), { exists });
+      audit.check(`offset ${record.offset} of ${label}`, this.#model[view](record), { exists });
     }
     for (const { offset, value } of this.#deleted) {
       const exists = values.get(offset) === value;
-      audit.check(`offset ${offset} of ${place}`, "record of a deleted topic", { exists });
+      audit.check(`offset ${offset} of ${label}`, "record of a deleted topic", { exists });
     }
   }
 

@@ -138,10 +138,10 @@ export async function simulateStreams({
       const live = await liveCounts(machines);
       await Promise.all(machines.map((machine) => machine.close()));
       cluster.failures.push(
-        ...wrongResults(await readAll(kafka, results.name), expected, { isExactlyOnce }),
+        ...checkResults(await readAll(kafka, results.name), expected, { isExactlyOnce }),
       );
       cluster.failures.push(
-        ...wrongStores(await readAll(kafka, "shop-counts-changelog"), machines, live),
+        ...checkStores(await readAll(kafka, "shop-counts-changelog"), machines, live),
       );
     })
     .catch((error: Error) => cluster.failures.push(String(error.stack)));
@@ -289,7 +289,7 @@ async function readAll(kafka: Kafka, topic: string): Promise<ConsumerRecord[]> {
   return records;
 }
 
-function wrongResults(
+function checkResults(
   records: readonly ConsumerRecord[],
   expected: ReadonlyMap<string | null, string | null>,
   { isExactlyOnce }: { isExactlyOnce: boolean },
@@ -320,7 +320,7 @@ function wrongResults(
  * Checks that queries reflect the whole changelog, and that each store file matches it up to the
  * file's checkpoint.
  */
-function wrongStores(
+function checkStores(
   changelog: readonly ConsumerRecord[],
   machines: readonly ShopMachine[],
   live: ReadonlyMap<string, number>,
@@ -337,7 +337,7 @@ function wrongStores(
           `${subject} differs from its changelog: ${[...rows].join(" ")}, expected ${[...logged].join(" ")}`,
         ];
   };
-  const ofFiles = machines.flatMap(({ name, files }) =>
+  const fileFindings = machines.flatMap(({ name, files }) =>
     files.paths
       .filter((path) => path.endsWith("/counts.sqlite"))
       .flatMap((path) => {
@@ -357,5 +357,5 @@ function wrongStores(
         );
       }),
   );
-  return [...differences("the queried store", live, changelog), ...ofFiles];
+  return [...differences("the queried store", live, changelog), ...fileFindings];
 }

@@ -38,7 +38,7 @@ export class Numbers implements Workload {
   readonly #replicas: ElectableReplicas;
   readonly #sent: Sent[] = [];
   readonly #polled: Read[] = [];
-  readonly #worked: Read[] = [];
+  readonly #processed: Read[] = [];
   readonly #watermarks: Watermark[] = [];
   #acknowledgement = deferred<void>();
   #isWritten = false;
@@ -75,14 +75,14 @@ export class Numbers implements Workload {
   /** Checks the invariants of the log itself, which must hold for any leader. */
   async checkLog(kafka: Kafka): Promise<Findings> {
     const log = await readAll(kafka, TOPIC);
-    const reads = [...this.#polled, ...this.#worked];
+    const reads = [...this.#polled, ...this.#processed];
     return [
       ...lostWrites(this.#sent, log),
       ...duplicates(log),
       ...disorder(this.#sent, log),
       ...inconsistentOffsets([...reads, ...log]),
       ...takenBack(reads, log),
-      ...groupSkips(this.#worked, log),
+      ...groupSkips(this.#processed, log),
     ];
   }
 
@@ -112,7 +112,7 @@ export class Numbers implements Workload {
       const record = { partition: random.integer(PARTITIONS.length), value: `n${number}` };
       this.#sent.push({ ...record, producer: "writer", offset: undefined });
       const sending = producer.send({ topic: TOPIC, ...record }).then(
-        ({ offset }) => this.#acknowledged(number, { ...record, offset }),
+        ({ offset }) => this.#onAcknowledged(number, { ...record, offset }),
         (error: unknown) => report(`${record.value} was not acknowledged: ${String(error)}`),
       );
       sends.push(sending);
@@ -120,7 +120,7 @@ export class Numbers implements Workload {
     await Promise.all(sends);
   }
 
-  #acknowledged(number: number, record: Read): void {
+  #onAcknowledged(number: number, record: Read): void {
     this.#sent[number] = { ...record, producer: "writer" };
     this.#replicas.promised(record);
     this.#acknowledgement.resolve();
@@ -130,7 +130,7 @@ export class Numbers implements Workload {
   async #pollEndOffsets(): Promise<void> {
     const { cluster, calm } = this.#stage;
     await using kafka = cluster.kafka("reader", patient);
-    const asked = PARTITIONS.map((partition) => ({
+    const queries = PARTITIONS.map((partition) => ({
       topic: TOPIC,
       partition,
       spec: "latest" as const,
@@ -138,7 +138,7 @@ export class Numbers implements Workload {
     while (!calm.aborted) {
       for (const { partition, offset, leaderEpoch = -1 } of await kafka
         .admin()
-        .listOffsets(asked)) {
+        .listOffsets(queries)) {
         this.#watermarks.push({ partition, offset, leaderEpoch });
       }
       await cluster.sim.clock.after(1_000);
@@ -150,7 +150,7 @@ export class Numbers implements Workload {
     const { cluster, calm, over } = this.#stage;
     const { clock, random } = cluster.sim;
     const done = new Set<string>();
-    while (!this.#isAll(done.size)) {
+    while (!this.#isComplete(done.size)) {
       const kafka = cluster.kafka("reader", patient);
       const consumer = kafka.consumer({
         groupId: "workers",
@@ -166,8 +166,8 @@ export class Numbers implements Workload {
       if (calm.aborted) over.addEventListener("abort", stop);
       else clock.schedule(random.integer(60_000), stop);
       for await (const { partition, offset, value } of consumer) {
-        this.#worked.push({ partition, offset, value: String(value) });
-        if (this.#isAll(done.add(String(value)).size)) break;
+        this.#processed.push({ partition, offset, value: String(value) });
+        if (this.#isComplete(done.add(String(value)).size)) break;
       }
       await kafka.close({ timeoutMs: 5_000 });
     }
@@ -199,12 +199,12 @@ export class Numbers implements Workload {
         value,
       }));
       if (await producer.transaction(batch, (tx) => tx.send(records))) copied += records.length;
-      if (this.#isAll(copied)) break;
+      if (this.#isComplete(copied)) break;
     }
     await kafka.close({ timeoutMs: 5_000 });
   }
 
-  #isAll(count: number): boolean {
+  #isComplete(count: number): boolean {
     return this.#stage.over.aborted || (this.#isWritten && count >= this.#sent.length);
   }
 }

@@ -19,8 +19,8 @@ export const emailSend: Suite = {
       // With the Naru target, the example starts its own broker.
       await using broker = target.name === "naru" ? undefined : await target.start();
       const options = broker === undefined ? [] : ["--", "--bootstrap-server", broker.bootstrap];
-      const words = ["start", "--silent", ...options];
-      const stdout = await outputWithoutWarnings("npm", words, { cwd: example, limitMs: LIMIT_MS });
+      const args = ["start", "--silent", ...options];
+      const stdout = await outputWithoutWarnings("npm", args, { cwd: example, limitMs: LIMIT_MS });
       const counts = stdout.match(/^ +\d+ (?:sent|dead).*$/gm)?.map((line) => line.trim());
       assert.deepEqual(counts?.toSorted(), [
         "264 sent at try 1",

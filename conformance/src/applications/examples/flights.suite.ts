@@ -16,11 +16,11 @@ export const flights: Suite = {
   checkLimitMs: LIMIT_MS,
   async run({ target, check, note }) {
     await check("the record counts of both topics match the file", async () => {
-      const words = ["--conditions=@naru/source", example];
+      const args = ["--conditions=@naru/source", example];
       // With the Naru target, the example starts its own broker.
       await using broker = target.name === "naru" ? undefined : await target.start();
-      if (broker !== undefined) words.push("--bootstrap-server", broker.bootstrap);
-      const stdout = await outputWithoutWarnings(process.execPath, words, { limitMs: LIMIT_MS });
+      if (broker !== undefined) args.push("--bootstrap-server", broker.bootstrap);
+      const stdout = await outputWithoutWarnings(process.execPath, args, { limitMs: LIMIT_MS });
       assert.match(stdout, /Both topics hold the 200,000 flights of the file/);
       for (const [line] of stdout.matchAll(/^(counting|producing|reading).*$/gm)) note(line);
     });

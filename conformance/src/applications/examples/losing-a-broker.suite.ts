@@ -16,8 +16,8 @@ export const losingABroker: Suite = {
   checkLimitMs: LIMIT_MS,
   async run({ check, note }) {
     await check("20,000 flights are acknowledged, and only acks=1 loses some", async () => {
-      const words = ["--conditions=@naru/source", example];
-      const stdout = await outputWithoutWarnings(process.execPath, words, {
+      const args = ["--conditions=@naru/source", example];
+      const stdout = await outputWithoutWarnings(process.execPath, args, {
         limitMs: LIMIT_MS,
         expected: REPORTS,
       });

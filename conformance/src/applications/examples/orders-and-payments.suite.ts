@@ -34,8 +34,8 @@ export const ordersAndPayments: Suite = {
       "each paid order is shipped once although instances are killed four times",
       async () => {
         await using broker = await startBroker(context, "first");
-        const words = wordsFor(broker, 4);
-        const stdout = await outputWithoutWarnings(process.execPath, words, {
+        const args = argsFor(broker, 4);
+        const stdout = await outputWithoutWarnings(process.execPath, args, {
           limitMs: RUN_LIMIT_MS,
           expected: REPORTS,
         });
@@ -45,7 +45,7 @@ export const ordersAndPayments: Suite = {
     );
     await check("each paid order is shipped once although the broker is killed", async () => {
       await using broker = await startBroker(context, "second");
-      const program = new RunningProcess(process.execPath, wordsFor(broker, 1));
+      const program = new RunningProcess(process.execPath, argsFor(broker, 1));
       const kills = brokerKills[context.target.name];
       await killBroker(broker, program, { kills, dice: new SeededRandom(seed) });
       note(`${RESULT.exec(program.stdout)![0]} The broker was killed ${broker.kills} times.`);
@@ -90,8 +90,8 @@ async function killBroker(
   if (exit.code !== 0) throw new Error(describeFailure("node", [], { ...exit, stdout, stderr }));
 }
 
-function wordsFor(broker: RestartableBroker, kills: number): string[] {
+function argsFor(broker: RestartableBroker, kills: number): string[] {
   const options = { "bootstrap-server": broker.bootstrap, "session-timeout-ms": 1_500, kills };
-  const words = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);
-  return ["--conditions=@naru/source", example, ...words];
+  const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);
+  return ["--conditions=@naru/source", example, ...args];
 }

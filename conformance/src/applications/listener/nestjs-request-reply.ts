@@ -18,13 +18,13 @@ const JOIN_LIMIT_MS = 30_000;
 /** A NestJS application that both sends requests and replies to them. */
 export interface NestSide extends AsyncDisposable {
   /** Sends a request to the topic to-naru. Rejects if the reply contains an error. */
-  ask(question: unknown): Promise<unknown>;
+  ask(request: unknown): Promise<unknown>;
 }
 
-class Answers {
-  answer(question: { readonly name?: string }): unknown {
-    if (question.name === undefined) throw new RpcException({ code: 17, message: "no name" });
-    return { greeting: `${question.name}, says NestJS` };
+class Responder {
+  answer(request: { readonly name?: string }): unknown {
+    if (request.name === undefined) throw new RpcException({ code: 17, message: "no name" });
+    return { greeting: `${request.name}, says NestJS` };
   }
 }
 
@@ -56,7 +56,7 @@ export async function startNest(bootstrap: string): Promise<NestSide> {
     () => client.getConsumerAssignments()[REPLIES],
   );
   return {
-    ask: (question) => lastValueFrom(client.send("to-naru", question)),
+    ask: (request) => lastValueFrom(client.send("to-naru", request)),
     async [Symbol.asyncDispose]() {
       await Promise.all([application.close(), client.close()]);
     },
@@ -65,10 +65,10 @@ export async function startNest(bootstrap: string): Promise<NestSide> {
 
 /** Applies the decorators as plain functions, because Node does not support decorator syntax. */
 function decorate(): void {
-  const { prototype } = Answers;
-  const answer = Object.getOwnPropertyDescriptor(prototype, "answer")!;
-  MessagePattern("to-nest")(prototype, "answer", answer);
+  const { prototype } = Responder;
+  const descriptor = Object.getOwnPropertyDescriptor(prototype, "answer")!;
+  MessagePattern("to-nest")(prototype, "answer", descriptor);
   Payload()(prototype, "answer", 0);
-  Controller()(Answers);
-  Module({ controllers: [Answers] })(Application);
+  Controller()(Responder);
+  Module({ controllers: [Responder] })(Application);
 }

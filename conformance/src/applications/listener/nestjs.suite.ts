@@ -144,8 +144,8 @@ async function compile(directory: string, type: string, file = "main.ts"): Promi
   const options =
     "--strict --module node16 --target es2022 --lib es2024,esnext.disposable --types node";
   const decorators = ["--experimentalDecorators", "--emitDecoratorMetadata", "--skipLibCheck"];
-  const words = [toolFile("typescript/bin/tsc"), ...options.split(" "), ...decorators, file];
-  await output(process.execPath, words, { cwd: directory });
+  const args = [toolFile("typescript/bin/tsc"), ...options.split(" "), ...decorators, file];
+  await output(process.execPath, args, { cwd: directory });
 }
 
 /**

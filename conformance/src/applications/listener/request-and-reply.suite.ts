@@ -34,14 +34,14 @@ export const requestAndReply: Suite = {
 
     await check("a NestJS client receives the listener's reply or error", async () => {
       assert.equal(await nest.ask("one"), "one, says Naru");
-      const answers = await Promise.all(["a", "b", "c"].map((each) => nest.ask(each)));
-      assert.deepEqual(answers, ["a, says Naru", "b, says Naru", "c, says Naru"]);
+      const replies = await Promise.all(["a", "b", "c"].map((each) => nest.ask(each)));
+      assert.deepEqual(replies, ["a, says Naru", "b, says Naru", "c, says Naru"]);
       await assert.rejects(nest.ask("fail"), { name: "RangeError", message: "no such question" });
     });
     await check("a NestJS server replies with data or an error", async () => {
       const serde = serdes.json<{ greeting: string }>();
-      const answer = await template.sendAndReceive("to-nest", "k", { name: "one" }, { serde });
-      assert.deepEqual(answer, { greeting: "one, says NestJS" });
+      const reply = await template.sendAndReceive("to-nest", "k", { name: "one" }, { serde });
+      assert.deepEqual(reply, { greeting: "one, says NestJS" });
       const refused = template.sendAndReceive("to-nest", "k", { anonymous: true });
       await assert.rejects(refused, {
         message: "no name",
@@ -49,8 +49,8 @@ export const requestAndReply: Suite = {
       });
     });
     await check("Spring replies through @SendTo", async () => {
-      const answer = await template.sendAndReceive("to-spring", "k", "one", { timeoutMs });
-      assert.equal(answer, "one, says Spring");
+      const reply = await template.sendAndReceive("to-spring", "k", "one", { timeoutMs });
+      assert.equal(reply, "one, says Spring");
     });
     await check("Spring's ReplyingKafkaTemplate receives replies and detects errors", async () => {
       assert.equal(await spring.ask("one"), "one, says Naru");

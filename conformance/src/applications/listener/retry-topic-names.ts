@@ -9,22 +9,22 @@ import { librariesOf, springKafkaDirectory, type SpringBootVersion } from "./spr
  * Returns random retry topic settings. Unless `isBounded`, some have no maximum delay, which Spring
  * Boot 4 treats as unbounded.
  */
-export function randomSettings(dice: SeededRandom, isBounded: boolean): RetryableTopicOptions {
-  const delay = dice.between(1, dice.pick([3, 100, 5_000]));
-  const multiplier = dice.pick([0, 1, 1.1, 1.5, 2, 2.7, 3, 10]);
+export function randomSettings(random: SeededRandom, isBounded: boolean): RetryableTopicOptions {
+  const delay = random.between(1, random.pick([3, 100, 5_000]));
+  const multiplier = random.pick([0, 1, 1.1, 1.5, 2, 2.7, 3, 10]);
   const maxDelay =
-    multiplier === 0 || (!isBounded && dice.chance(0.5)) ? 0 : delay + dice.between(1, 60_000);
-  const attempts = dice.between(1, maxDelay === 0 ? 10 : 40);
-  const route = { suffix: dice.pick(["-state", ".x"]), exceptions: [TypeError] };
+    multiplier === 0 || (!isBounded && random.chance(0.5)) ? 0 : delay + random.between(1, 60_000);
+  const attempts = random.between(1, maxDelay === 0 ? 10 : 40);
+  const route = { suffix: random.pick(["-state", ".x"]), exceptions: [TypeError] };
   return {
     attempts,
     backoff: { delay, multiplier, maxDelay },
-    retryTopicSuffix: dice.pick(["", "-again", ".retry"]),
-    dltTopicSuffix: dice.pick(["", ".dlt", "-dead"]),
-    exceptionBasedDltRouting: dice.chance(0.2) ? [route] : [],
-    topicSuffixingStrategy: dice.pick(["SUFFIX_WITH_DELAY_VALUE", "SUFFIX_WITH_INDEX_VALUE"]),
-    sameIntervalTopicReuseStrategy: dice.pick(["SINGLE_TOPIC", "MULTIPLE_TOPICS"]),
-    dltStrategy: dice.pick(["ALWAYS_RETRY_ON_ERROR", "FAIL_ON_ERROR", "NO_DLT"]),
+    retryTopicSuffix: random.pick(["", "-again", ".retry"]),
+    dltTopicSuffix: random.pick(["", ".dlt", "-dead"]),
+    exceptionBasedDltRouting: random.chance(0.2) ? [route] : [],
+    topicSuffixingStrategy: random.pick(["SUFFIX_WITH_DELAY_VALUE", "SUFFIX_WITH_INDEX_VALUE"]),
+    sameIntervalTopicReuseStrategy: random.pick(["SINGLE_TOPIC", "MULTIPLE_TOPICS"]),
+    dltStrategy: random.pick(["ALWAYS_RETRY_ON_ERROR", "FAIL_ON_ERROR", "NO_DLT"]),
   };
 }
 
@@ -40,10 +40,10 @@ export async function springNamesOf(
   version: SpringBootVersion,
   settings: readonly RetryableTopicOptions[],
 ): Promise<string[]> {
-  const words = ["-XX:TieredStopAtLevel=1", "-cp", path.join(librariesOf(version), "*")];
+  const args = ["-XX:TieredStopAtLevel=1", "-cp", path.join(librariesOf(version), "*")];
   const program = path.join(springKafkaDirectory, "RetryTopicNames.java");
   const input = settings.map((each) => `${lineOf(each)}\n`).join("");
-  const { code, stdout, stderr } = await run("java", [...words, program], { input });
+  const { code, stdout, stderr } = await run("java", [...args, program], { input });
   if (code !== 0) throw new Error(`Spring named no topics: ${stderr}`);
   return stdout.trim().split("\n");
 }

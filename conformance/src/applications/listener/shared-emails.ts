@@ -47,10 +47,10 @@ export class SharedEmails implements AsyncDisposable {
     const onEvent = (event: EmailEvent): void => void this.#events.push(event);
     // A partition that was paused for a retry is not fetched until the in-flight fetch completes.
     const settings = ["--spring.kafka.consumer.fetch-max-wait=20ms"];
-    const named = [...settings, `--spring.kafka.consumer.client-id=${springBoot4Name}`];
+    const namedSettings = [...settings, `--spring.kafka.consumer.client-id=${springBoot4Name}`];
     this.#springs = [
       startEmailConsumer({ version: 3, bootstrap, directory, settings, onEvent }),
-      startEmailConsumer({ version: 4, bootstrap, directory, settings: named, onEvent }),
+      startEmailConsumer({ version: 4, bootstrap, directory, settings: namedSettings, onEvent }),
     ];
   }
 
@@ -114,7 +114,7 @@ export class SharedEmails implements AsyncDisposable {
   takenOver(): Set<string> {
     const taken = new Set<string>();
     const last = new Map<string, EmailEvent>();
-    for (const event of this.#tried.toSorted((a, b) => place(a) - place(b))) {
+    for (const event of this.#tried.toSorted((a, b) => chainIndex(a) - chainIndex(b))) {
       const before = last.get(event.email);
       if (before !== undefined && before.side !== event.side) taken.add(event.side);
       last.set(event.email, event);
@@ -134,12 +134,15 @@ export class SharedEmails implements AsyncDisposable {
   }
 
   /** Waits until all emails are processed, and checks the number of attempts for each. */
-  async #done(ofDead: { readonly tries: number; readonly deaths: number }): Promise<void> {
+  async #done(deadLetterCounts: {
+    readonly tries: number;
+    readonly deaths: number;
+  }): Promise<void> {
     const expected = new Map(
       emails.map((email) => {
         const failures = failuresOf(email);
         const isDead = failures === ATTEMPTS;
-        return [email, isDead ? { ...ofDead } : { tries: failures + 1, deaths: 0 }];
+        return [email, isDead ? { ...deadLetterCounts } : { tries: failures + 1, deaths: 0 }];
       }),
     );
     const total = [...expected.values()].reduce((sum, each) => sum + each.tries + each.deaths, 0);
@@ -155,6 +158,6 @@ function failuresOf(email: string): number {
   return Number(email.split(" ")[1]);
 }
 
-function place({ topic }: EmailEvent): number {
+function chainIndex({ topic }: EmailEvent): number {
   return chain.indexOf(topic.slice("email.send".length));
 }

@@ -6,12 +6,13 @@ import type { Need } from "@naru/harness/prerequisites";
 import { run } from "@naru/harness/processes";
 import type { Application } from "./application-files.ts";
 
-const here = path.join(import.meta.dirname, "../../../programs/spring-boot");
+const sourceDirectory = path.join(import.meta.dirname, "../../../programs/spring-boot");
 const libraries = path.join(cacheDirectory, "spring-boot", "libs");
 
 /** Spring Boot's jars. Maven downloads them if they are not cached. */
 export const springBoot: Need = {
-  missing: () => downloadJars({ name: "Spring Boot", pom: path.join(here, "pom.xml"), libraries }),
+  missing: () =>
+    downloadJars({ name: "Spring Boot", pom: path.join(sourceDirectory, "pom.xml"), libraries }),
 };
 
 /**
@@ -30,7 +31,7 @@ export async function runSpringBoot(
       fs.writeFileSync(target, text);
     }
   }
-  const program = path.join(here, "KafkaSettings.java");
+  const program = path.join(sourceDirectory, "KafkaSettings.java");
   const java = ["-XX:TieredStopAtLevel=1", "-cp", path.join(libraries, "*"), program, root];
   const { code, stderr } = await run("java", java, { limitMs: 300_000 });
   if (code !== 0) throw new Error(`Spring Boot could not read the files: ${stderr}`);

@@ -5,7 +5,7 @@ import { librariesOf, springKafkaDirectory } from "./spring-kafka.ts";
 /** A Spring application that both sends requests and replies to them. */
 export interface SpringSide extends AsyncDisposable {
   /** Sends a request to the topic to-naru. Requests are processed sequentially. */
-  ask(question: string): Promise<string>;
+  ask(request: string): Promise<string>;
 }
 
 /**
@@ -13,12 +13,12 @@ export interface SpringSide extends AsyncDisposable {
  */
 export function startSpring(bootstrap: string): SpringSide {
   const program = path.join(springKafkaDirectory, "RequestAndReply.java");
-  const words = ["-XX:TieredStopAtLevel=1", "-cp", path.join(librariesOf(4), "*"), program];
-  const java = new RunningProcess("java", [...words, bootstrap]);
+  const args = ["-XX:TieredStopAtLevel=1", "-cp", path.join(librariesOf(4), "*"), program];
+  const java = new RunningProcess("java", [...args, bootstrap]);
   let count = 0;
   return {
-    ask(question) {
-      java.write(`${question}\n`);
+    ask(request) {
+      java.write(`${request}\n`);
       count += 1;
       return java.line(count - 1);
     },

@@ -21,23 +21,23 @@ export const springRetryTopics: Suite = {
       await check(
         `retry topic names match Spring Boot ${version} for ${SETTING_COUNT} random settings`,
         async () => {
-          const dice = new SeededRandom(seed);
+          const random = new SeededRandom(seed);
           const settings = Array.from({ length: SETTING_COUNT }, () =>
-            randomSettings(dice, version === 3),
+            randomSettings(random, version === 3),
           );
-          const theirs = await springNamesOf(version, settings);
+          const expected = await springNamesOf(version, settings);
           for (const [index, each] of settings.entries()) {
-            assert.equal(namesOf(each), theirs[index], JSON.stringify(each));
+            assert.equal(namesOf(each), expected[index], JSON.stringify(each));
           }
         },
       );
     }
     await using broker = await target.start();
-    const beside: { emails?: SharedEmails } = {};
+    const shared: { emails?: SharedEmails } = {};
     await check("two Spring applications and a Naru listener share every group", async () => {
-      beside.emails = await SharedEmails.start(broker.bootstrap, directory);
+      shared.emails = await SharedEmails.start(broker.bootstrap, directory);
     });
-    await using emails = beside.emails;
+    await using emails = shared.emails;
     if (emails === undefined) return;
     await check("each of 600 emails succeeds, or is dead-lettered after five attempts", () =>
       emails.send(),

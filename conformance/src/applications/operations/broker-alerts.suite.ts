@@ -68,10 +68,12 @@ async function checkBrokerAlerts({ check, directory }: SuiteContext): Promise<vo
   await using prometheus = await servePrometheus(directory, {
     global: { scrape_interval: "1s", evaluation_interval: "1s" },
     rule_files: [writeRules(directory, 0)],
-    scrape_configs: Object.entries({ naru: targets, ...others.targets }).map(([job, ofJob]) => ({
-      job_name: job,
-      static_configs: [{ targets: ofJob }],
-    })),
+    scrape_configs: Object.entries({ naru: targets, ...others.targets }).map(
+      ([job, jobTargets]) => ({
+        job_name: job,
+        static_configs: [{ targets: jobTargets }],
+      }),
+    ),
   });
   await produce(first.bootstrap, 3);
   await produce(others.single.bootstrap, 1);
@@ -121,8 +123,8 @@ async function startOtherLayouts(running: AsyncDisposableStack, directory: strin
     quorum.configure(id, { set: { "naru.metrics.port": ports[id]! } });
   await Promise.all(quorum.brokerIds.map((id) => quorum.start(id, "naru")));
   await quorum.admin.createTopic({ name: "unreplicated", replicasAssignments: [[2]] });
-  const [ofSingle, ...ofQuorum] = ports.map((port) => `127.0.0.1:${port}`);
-  return { single, quorum, targets: { [SINGLE]: [ofSingle], [QUORUM]: ofQuorum } };
+  const [singleNodeTarget, ...quorumTargets] = ports.map((port) => `127.0.0.1:${port}`);
+  return { single, quorum, targets: { [SINGLE]: [singleNodeTarget], [QUORUM]: quorumTargets } };
 }
 
 async function checkHealthy(prometheus: Served, job: string, nodeCount: number): Promise<void> {

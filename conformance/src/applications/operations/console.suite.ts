@@ -88,12 +88,12 @@ export const consoleSuite: Suite = {
       await visitor.audit("outage");
     });
     const restart = { settings, directory: broker.directory, port: broker.port };
-    await using again = await target.start(restart);
+    await using restarted = await target.start(restart);
     await check("the console reconnects to its broker", () => visitor.sees(/^Connected/));
     await check("the search finds one topic among many", () =>
       findTopicAmongMany(visitor, kafka, isLong ? 10_000 : 120),
     );
-    await again.kill();
+    await restarted.kill();
     await check("there are no axe-core findings, script errors or external requests", () =>
       assert.deepEqual(visitor.faults, []),
     );

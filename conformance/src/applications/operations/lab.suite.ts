@@ -79,10 +79,10 @@ export const lab: Suite = {
       settings: { "group.initial.rebalance.delay.ms": "0", "offsets.topic.num.partitions": "1" },
     });
     fs.writeFileSync(workload!, WORKLOAD);
-    const there = `--bootstrap-server ${broker.bootstrap}`;
-    const running = `lab run ${workload} --output ${result} --set replication.factor=1 --yes ${there}`;
+    const serverArg = `--bootstrap-server ${broker.bootstrap}`;
+    const running = `lab run ${workload} --output ${result} --set replication.factor=1 --yes ${serverArg}`;
     const hasTopics = async (): Promise<boolean> =>
-      (await output(`topic list ${there}`)).includes("naru-lab-");
+      (await output(`topic list ${serverArg}`)).includes("naru-lab-");
     await check("lab run writes its result in OpenMessaging Benchmark's format", async () => {
       await output(`${running} --time 2s`);
       const { topics, publishErrorRate } = JSON.parse(fs.readFileSync(result!, "utf8"));

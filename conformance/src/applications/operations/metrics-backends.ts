@@ -34,12 +34,12 @@ export function startPrometheus(
 
 /** Starts Prometheus with the given configuration, and waits until it is ready. */
 export function servePrometheus(directory: string, config: object): Promise<Served> {
-  const words = [
+  const args = [
     configFlag(directory, "prometheus", config),
     `--storage.tsdb.path=${directory}/tsdb`,
     "--web.listen-address",
   ];
-  return serve("prometheus", words, "/-/ready");
+  return serve("prometheus", args, "/-/ready");
 }
 
 export function startAlertmanager(directory: string, webhook: string): Promise<Served> {
@@ -47,13 +47,13 @@ export function startAlertmanager(directory: string, webhook: string): Promise<S
     route: { receiver: "naru", group_by: ["cluster_name"], group_wait: "0s" },
     receivers: [{ name: "naru", webhook_configs: [{ url: webhook }] }],
   };
-  const words = [
+  const args = [
     configFlag(directory, "alertmanager", config),
     `--storage.path=${directory}/silences`,
     "--cluster.listen-address=",
     "--web.listen-address",
   ];
-  return serve("prometheus-alertmanager", words, "/-/ready");
+  return serve("prometheus-alertmanager", args, "/-/ready");
 }
 
 /** Builds statsd_exporter with Go, which takes about a minute, and starts it. */
@@ -62,12 +62,12 @@ export async function startStatsdExporter(udpPort: number): Promise<Served> {
     env: { GOBIN: cacheDirectory },
     limitMs: BUILD_MS,
   });
-  const words = [
+  const args = [
     `--statsd.listen-udp=127.0.0.1:${udpPort}`,
     "--statsd.listen-tcp=",
     "--web.listen-address",
   ];
-  return serve(path.join(cacheDirectory, "statsd_exporter"), words, "/metrics");
+  return serve(path.join(cacheDirectory, "statsd_exporter"), args, "/metrics");
 }
 
 const READ_OTLP = `

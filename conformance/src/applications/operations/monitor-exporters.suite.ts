@@ -62,12 +62,12 @@ export const monitorExporters: Suite = {
       otlp: inbox.url,
       datadog: `127.0.0.1:${udpPort}`,
     };
-    const words = [
+    const args = [
       "monitor",
       ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`),
       "--listen",
     ];
-    await using monitor = await serve(naruCommand, words, "/burrow/admin/ready");
+    await using monitor = await serve(naruCommand, args, "/burrow/admin/ready");
     await Promise.all([checkPrometheus(context, monitor.url), checkAlerts(context, inbox)]);
     await check("the OTLP export decodes with OpenTelemetry's definitions", async () => {
       assert.match(
@@ -162,16 +162,16 @@ async function checkAlerts({ check, directory }: SuiteContext, inbox: Inbox): Pr
             ? /^[\da-f]{16}$/.test(value)
             : value;
       });
-    const ours = await inbox.at("/ours");
-    assert.match(ours, /orders is losing records/);
+    const naruAlert = await inbox.at("/ours");
+    assert.match(naruAlert, /orders is losing records/);
     await using alertmanager = await startAlertmanager(directory, `${inbox.url}/theirs`);
-    const body = JSON.stringify(JSON.parse(ours).alerts);
+    const body = JSON.stringify(JSON.parse(naruAlert).alerts);
     await fetch(`${alertmanager.url}/api/v2/alerts`, {
       method: "POST",
       body,
       headers: { "content-type": "application/json" },
     });
-    assert.deepEqual(comparable(ours), comparable(await inbox.at("/theirs")));
+    assert.deepEqual(comparable(naruAlert), comparable(await inbox.at("/theirs")));
   });
   await check(
     "--test-alert calls each receiver, and reports a failure without its secret",

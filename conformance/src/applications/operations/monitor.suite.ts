@@ -26,8 +26,10 @@ export const monitor: Suite = {
     // Scenarios mostly wait, so they run concurrently. The Burrow scenarios run separately, because
     // they count commits, which an open transaction would hide.
     const scenarios = [...Object.entries(lagScenarios).entries()];
-    for (const some of Map.groupBy(scenarios, ([, [name]]) => name.startsWith("Burrow")).values()) {
-      const checks = some.map(([index, [name, scenario]]) =>
+    for (const batch of Map.groupBy(scenarios, ([, [name]]) =>
+      name.startsWith("Burrow"),
+    ).values()) {
+      const checks = batch.map(([index, [name, scenario]]) =>
         check(name, async () => {
           await using stage = new LagFixture(new Kafka(client), `stage-${index}`, {
             intervalMs: 400,
@@ -47,18 +49,18 @@ export const monitor: Suite = {
           "--describe",
           "--all-groups",
         ]);
-        const theirs = Array.from(
+        const expected = Array.from(
           stdout.matchAll(/^(stage-\d+) +\S+ +(\d+) +\d+ +\d+ +(-?\d+)/gm),
           ([, group, partition, lag]) => `${group} ${partition} ${Math.max(0, Number(lag))}`,
         );
         await using watching = await startMonitor(client);
-        const ours = watching
+        const actual = watching
           .groups()
           .flatMap(({ groupId, partitions }) =>
             partitions.map(({ partition, lag }) => `${groupId} ${partition} ${lag}`),
           );
-        assert.ok(theirs.length > 0, stdout);
-        assert.deepEqual(ours.sort(), theirs.sort());
+        assert.ok(expected.length > 0, stdout);
+        assert.deepEqual(actual.sort(), expected.sort());
       },
     );
   },

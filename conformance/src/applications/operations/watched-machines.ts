@@ -81,8 +81,11 @@ export class WatchedMachines {
 
     for (const id of ids) {
       const names = [machines.host(id)];
-      const made = await makeCertificate({ subject: "CN=naru", issuer, names, nowMs });
-      fs.writeFileSync(machines.file(id, "naru-secure/server.pem"), made.key + made.certificate);
+      const generated = await makeCertificate({ subject: "CN=naru", issuer, names, nowMs });
+      fs.writeFileSync(
+        machines.file(id, "naru-secure/server.pem"),
+        generated.key + generated.certificate,
+      );
     }
   }
 

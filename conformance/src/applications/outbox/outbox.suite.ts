@@ -47,9 +47,9 @@ export const postgresOutbox: Suite = {
     };
     await check("the example runs on PGlite and on PostgreSQL", async () => {
       const main = nodeArguments("../../../../examples/postgres-outbox/src/main.ts");
-      for (const words of [main, [...main, server.url]])
+      for (const args of [main, [...main, server.url]])
         assert.match(
-          await outputWithoutWarnings(process.execPath, words, { expected: /simulated failure/ }),
+          await outputWithoutWarnings(process.execPath, args, { expected: /simulated failure/ }),
           /Received tea.*Received tea.*Invoices: tea, book\./s,
         );
     });
@@ -99,8 +99,8 @@ async function withRig(url: string, body: (rig: Rig) => Promise<void>): Promise<
   await database.transaction((tx) =>
     tx.query([reset, outboxTable, inboxTable, ...ledgerTables].join(";")),
   );
-  const words = [...nodeArguments("relay-process.ts"), url, broker.bootstrapServers];
-  await body({ database, kafka, spawnRelay: () => new RunningProcess(process.execPath, words) });
+  const args = [...nodeArguments("relay-process.ts"), url, broker.bootstrapServers];
+  await body({ database, kafka, spawnRelay: () => new RunningProcess(process.execPath, args) });
 }
 
 /** Kills a relay between Kafka's acknowledgement and its DELETE, which a row lock blocks. */
@@ -169,7 +169,7 @@ async function relayWithCursor({ database, kafka }: Rig, writing: Promise<void>)
 /** Applies the whole topic to an empty table, and compares the result with the ledger. */
 async function consume(
   { database, kafka }: Rig,
-  apply: (...given: Parameters<typeof applyOnce>) => Promise<unknown>,
+  apply: (...args: Parameters<typeof applyOnce>) => Promise<unknown>,
 ): Promise<Audit> {
   await database.transaction((tx) => tx.query("TRUNCATE applied"));
   await using consumer = kafka.consumer({ topics: ["events"], autoOffsetReset: "earliest" });

@@ -40,7 +40,7 @@ export async function startPostgres(): Promise<{ url: string } & AsyncDisposable
  * Returns the command line. As root it switches user, because PostgreSQL refuses to run as root.
  */
 function commandOf(name: string, line: string): [string, string[]] {
-  const [program, words] = [path.join(directory, name), line.split(" ")];
+  const [program, args] = [path.join(directory, name), line.split(" ")];
   const asPostgres = ["--reuid=postgres", "--regid=postgres", "--clear-groups"];
-  return isRoot ? ["setpriv", [...asPostgres, program, ...words]] : [program, words];
+  return isRoot ? ["setpriv", [...asPostgres, program, ...args]] : [program, args];
 }

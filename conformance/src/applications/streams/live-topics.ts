@@ -31,20 +31,20 @@ const BROKER_CONFIG = {
  */
 export async function liveTopics(
   trial: Trial,
-  dice: SeededRandom,
+  random: SeededRandom,
   directory: string,
 ): Promise<Outcome["topics"]> {
   const topics: Record<string, string[]> = {};
   const files = new StoreFiles(directory);
   const options: StreamsOptions = {
     ...optionsOf(trial),
-    processingGuarantee: dice.pick(["at_least_once", "exactly_once_v2"] as const),
+    processingGuarantee: random.pick(["at_least_once", "exactly_once_v2"] as const),
     commitIntervalMs: 10,
     repartitionPurgeIntervalMs: 3_600_000,
     openStorage: files.open,
   };
   // A restart resets the schedule of a punctuator, as it does in Java.
-  const restartChance = trial.steps.some(({ operator }) => operator === "process") ? 0 : 0.2;
+  const restartProbability = trial.steps.some(({ operator }) => operator === "process") ? 0 : 0.2;
 
   const run = async (stage: Stage): Promise<void> => {
     const admin = stage.kafka.admin();
@@ -57,11 +57,11 @@ export async function liveTopics(
     for (const { header, ...record } of trial.inputs) {
       await producer.send({ ...record, headers: header === undefined ? {} : { h: header } });
       await Promise.race([stage.sim.clock.after(SETTLE_MS), streams.ended]);
-      if (!dice.chance(restartChance)) continue;
+      if (!random.chance(restartProbability)) continue;
 
-      if (dice.chance(0.5)) await streams.close();
+      if (random.chance(0.5)) await streams.close();
       else stage.kill();
-      files.close({ deletes: dice.chance(0.3) });
+      files.close({ deletes: random.chance(0.3) });
       streams = await stage.start(buildSteps(trial.steps), options);
     }
     await streams.close();

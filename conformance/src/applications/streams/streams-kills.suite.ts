@@ -30,19 +30,19 @@ export const streamsKills: Suite = {
           ? await RestartableCluster.start({ directory, settings: replicated })
           : await target.start({ settings });
       const size = isLong ? ["--orders", "200000", "--kills", "15"] : ["--kills", "3"];
-      const words = [
+      const args = [
         "--conditions=@naru/source",
         example,
         "--bootstrap-server",
         brokers.bootstrap,
         ...size,
       ];
-      const said = await outputWithoutWarnings(process.execPath, words, {
+      const stdout = await outputWithoutWarnings(process.execPath, args, {
         expected: REPORTS,
         limitMs: isLong ? LIMIT_MS : LIMIT_MS / 4,
       });
-      assert.match(said, /^Each of \d+ paid orders was shipped once\.$/m);
-      note(said.trim().split("\n").slice(-2).join("; "));
+      assert.match(stdout, /^Each of \d+ paid orders was shipped once\.$/m);
+      note(stdout.trim().split("\n").slice(-2).join("; "));
     });
   },
 };

@@ -36,12 +36,12 @@ export const streamsTakeOver: Suite = {
   checkLimitMs: 2 * LIMIT_MS,
   async run({ check, directory, isLong }) {
     const program = await compiledProgram("Shop", directory);
-    const few = {
+    const smallInternalTopics = {
       "offsets.topic.num.partitions": "1",
       "transaction.state.log.num.partitions": "1",
     };
     await using broker = await startKafka({
-      settings: { ...few, "group.initial.rebalance.delay.ms": "0" },
+      settings: { ...smallInternalTopics, "group.initial.rebalance.delay.ms": "0" },
     });
     await using kafka = new Kafka({ bootstrapServers: broker.bootstrap, logger: silentLogger });
     const admin = kafka.admin();
@@ -66,7 +66,7 @@ export const streamsTakeOver: Suite = {
       processingGuarantee: "exactly_once_v2",
       stateDir: `${directory}/ours`,
     } as const;
-    const runOurs = async (): Promise<void> => {
+    const runNaru = async (): Promise<void> => {
       await using streams = new KafkaStreams(kafka, wholeShop(), options);
       await streams.start();
       await Promise.race([caughtUp(admin), streams.ended]);
@@ -75,7 +75,7 @@ export const streamsTakeOver: Suite = {
       const phases = inputPhases(Date.now() - 600_000);
       for (const [index, records] of phases.entries()) {
         await kafka.producer().send(records);
-        await (index === 1 ? runOurs() : runJava(javaArgs, admin));
+        await (index === 1 ? runNaru() : runJava(javaArgs, admin));
       }
       await compareResults(kafka, phases.flat());
     });
@@ -119,8 +119,8 @@ function inputPhases(startMs: number): Input[][] {
   );
 }
 
-async function runJava(words: readonly string[], admin: Admin): Promise<void> {
-  const java = new RunningProcess("java", words, { limitMs: LIMIT_MS });
+async function runJava(args: readonly string[], admin: Admin): Promise<void> {
+  const java = new RunningProcess("java", args, { limitMs: LIMIT_MS });
   await caughtUp(admin, java);
   java.endInput();
   assert.equal((await java.exited).code, 0, java.output);
@@ -183,16 +183,16 @@ async function internalTopicsOf(admin: Admin, applicationId: string): Promise<ob
 
 async function compareResetTools(bootstrap: string): Promise<void> {
   using tools = new KafkaTools();
-  const words = [
+  const args = [
     "--bootstrap-server",
     bootstrap,
     ..."--application-id ours --input-topics lines --to-offset 3 --dry-run".split(" "),
   ];
-  const ofKafka = await tools.runClass("org.apache.kafka.tools.StreamsResetter", words);
-  const ours = await output(
+  const kafkaOutput = await tools.runClass("org.apache.kafka.tools.StreamsResetter", args);
+  const actual = await output(
     path.join(repository, "bin", "kafka-streams-application-reset.sh"),
-    words,
+    args,
   );
   const pieces = (text: string): string[] => text.split(/[\n[\]]|, /).sort();
-  assert.deepEqual(pieces(ours), pieces(ofKafka.stdout));
+  assert.deepEqual(pieces(actual), pieces(kafkaOutput.stdout));
 }

@@ -43,7 +43,7 @@ export const streamsTopologies: Suite = {
   limitMs: LIMIT_MS,
   checkLimitMs: LIMIT_MS,
   async run({ check, note, directory, isLong }) {
-    const words = [...QUICK_START, ...(await compiledProgram("Topologies", directory)), directory];
+    const args = [...QUICK_START, ...(await compiledProgram("Topologies", directory)), directory];
 
     const compare = async (
       count: number,
@@ -54,7 +54,7 @@ export const streamsTopologies: Suite = {
       while (seeds.length > 0) {
         const runs = seeds.splice(0, 500).flatMap(comparisonsOf);
         const input = runs.map(({ trial }) => JSON.stringify(trial)).join("\n");
-        const lines = (await output("java", words, { input, limitMs: LIMIT_MS })).split("\n");
+        const lines = (await output("java", args, { input, limitMs: LIMIT_MS })).split("\n");
         for (const [at, { seed, trial, verdict }] of runs.entries())
           verdicts.push([await verdict(JSON.parse(lines[at]!)), `${seed} ${trial.optimization}`]);
       }
@@ -76,8 +76,8 @@ export const streamsTopologies: Suite = {
     await check("they match with functions that throw, and in an instance that restarts", () =>
       compare(isLong ? 450 : 24, (seed) => {
         const trial = withFailures(seed);
-        const ours = ourOutcome(trial);
-        const run = { seed, trial, ours, none: ours };
+        const naruOutcome = ourOutcome(trial);
+        const run = { seed, trial, ours: naruOutcome, none: naruOutcome };
         return [inDriver(run), ...(seed % 3 === 0 ? inInstance(run, directory) : [])];
       }),
     );
@@ -116,15 +116,15 @@ function inDriver(run: Run): Comparison {
  * Compares a running instance with Java's driver, which runs all sub-topologies as one task and
  * commits after each record. Skips the trials whose results depend on that, or differ by design.
  */
-function inInstance({ seed, trial: given, ours }: Run, directory: string): Comparison[] {
-  const { steps } = given;
+function inInstance({ seed, trial: originalTrial, ours }: Run, directory: string): Comparison[] {
+  const { steps } = originalTrial;
   const repartitions = /-repartition|-topic/.test(ours.description);
   const dependsOnTasks = steps.some(
     ({ operator }, index) => operator === "process" || branchesMeet(steps, index),
   );
   if (repartitions && dependsOnTasks) return [];
 
-  const trial = { ...given, isInMemory: false, ...(repartitions && { cacheBytes: 0 }) };
+  const trial = { ...originalTrial, isInMemory: false, ...(repartitions && { cacheBytes: 0 }) };
   const asInJava = withCachedLookups(() => outcomeWithoutResubscribing(trial));
   if (!isDeepStrictEqual(ourOutcome(trial), asInJava)) return [];
 
@@ -149,11 +149,11 @@ function withoutOffsets(topics: Outcome["topics"]): object {
 
 /** Returns a trial in which the functions of about half of the steps sometimes throw. */
 function withFailures(seed: number): Trial {
-  const dice = new SeededRandom(seed);
-  const trial = randomTrial(dice, { allowsForeignKeys: true });
+  const random = new SeededRandom(seed);
+  const trial = randomTrial(random, { allowsForeignKeys: true });
   const steps = trial.steps.map((step) => ({
     ...step,
-    throws: dice.chance(0.5) && failsAsInJava(step),
+    throws: random.chance(0.5) && failsAsInJava(step),
   }));
   return { ...trial, steps };
 }
@@ -189,11 +189,11 @@ function runsOf(seed: number, plain: Trial, { isLong }: { isLong: boolean }): Ru
 /** If Naru has recovered a stale deletion, the run must match Java's without that recovery. */
 function verdictWithForeignKeys(run: Run, java: Outcome | { error: string }): string {
   if (!joinsOnForeignKey(run.trial)) return verdictOn(run, java);
-  const ours = outcomeWithoutResubscribing(run.trial);
-  const remark = isDeepStrictEqual(ours, run.ours)
+  const naruOutcome = outcomeWithoutResubscribing(run.trial);
+  const remark = isDeepStrictEqual(naruOutcome, run.ours)
     ? "with a foreign-key join"
     : "but Java's foreign-key join drops a stale deletion";
-  return `${verdictOn({ ...run, ours }, java)}, ${remark}`;
+  return `${verdictOn({ ...run, ours: naruOutcome }, java)}, ${remark}`;
 }
 
 /**

@@ -33,18 +33,18 @@ export const fromKafkajs: Suite = {
       const { records, calls } = await rollingMigration(broker.bootstrap);
       note(`${records} records in ${calls} calls of handlers`);
     });
-    const [kafkajs, ours] = await Promise.all([
+    const [kafkajs, naru] = await Promise.all([
       notesOf("kafkajs", broker.bootstrap),
       notesOf("ours", broker.bootstrap),
     ]);
     for (const title of new Set([
-      ...Object.keys(ours),
+      ...Object.keys(naru),
       ...differences.map((each) => each.program),
     ])) {
       await check(title, () => {
         assert.deepEqual(
-          unlisted(title, "ours", ours[title]),
-          unlisted(title, "kafkajs", kafkajs[title]),
+          withoutKnownDifferences(title, "ours", naru[title]),
+          withoutKnownDifferences(title, "kafkajs", kafkajs[title]),
         );
       });
     }
@@ -61,7 +61,7 @@ async function notesOf(side: Side, bootstrap: string): Promise<Record<string, No
 }
 
 /** Asserts the observations that are listed as known differences, and returns the others. */
-function unlisted(
+function withoutKnownDifferences(
   title: string,
   side: Side,
   notes: Notes | string = "there is no such program",

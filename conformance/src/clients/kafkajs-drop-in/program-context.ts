@@ -48,9 +48,9 @@ export class Stage {
     });
   }
 
-  /** Returns a `Kafka` whose sockets discard incoming data while `loses` returns true. */
+  /** Returns a `Kafka` whose sockets discard incoming data while `dropsResponse` returns true. */
   lossyKafka(
-    loses: (socket: net.Socket) => boolean,
+    dropsResponse: (socket: net.Socket) => boolean,
     config: Partial<KafkaJs.KafkaConfig> = {},
   ): KafkaJs.Kafka {
     return this.newKafka({
@@ -58,7 +58,7 @@ export class Stage {
       socketFactory(target) {
         const socket = socketFactory(target);
         const push = socket.push.bind(socket);
-        socket.push = (bytes: unknown) => loses(socket) || push(bytes);
+        socket.push = (bytes: unknown) => dropsResponse(socket) || push(bytes);
         return socket;
       },
     });

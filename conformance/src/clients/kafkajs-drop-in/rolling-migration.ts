@@ -37,9 +37,9 @@ export async function rollingMigration(
   );
   try {
     for (const kafkajs of [ours, real as never]) {
-      for (let seat = 0; seat < MEMBERS; seat += 1) {
-        [, members[seat]] = await Promise.all([
-          members[seat]!.consumer.disconnect(),
+      for (let slot = 0; slot < MEMBERS; slot += 1) {
+        [, members[slot]] = await Promise.all([
+          members[slot]!.consumer.disconnect(),
           group.join(kafkajs),
         ]);
         for (const member of members) member.handledCount = 0;
@@ -130,11 +130,11 @@ class Group {
     return member;
   }
 
-  #check(who: string, partition: number, offset: string): void {
+  #check(memberLabel: string, partition: number, offset: string): void {
     const next = this.next[partition]!;
     if (Number(offset) > next)
       this.faults.push(
-        `partition ${partition}: ${who} is at ${offset}, and ${next} was not handled.`,
+        `partition ${partition}: ${memberLabel} is at ${offset}, and ${next} was not handled.`,
       );
   }
 }

@@ -48,7 +48,7 @@ await Promise.all(
       try {
         await Promise.all([stage.admin.connect(), stage.producer.connect()]);
         notes[title] = JSON.parse(
-          JSON.stringify(await program(stage), plain).replaceAll(name, "NAME"),
+          JSON.stringify(await program(stage), jsonReplacer).replaceAll(name, "NAME"),
         );
         await stage.close();
       } catch (error) {
@@ -59,9 +59,9 @@ await Promise.all(
 );
 process.stdout.write(JSON.stringify(notes), () => process.exit(0));
 
-function plain(this: Record<string, unknown>, key: string, value: unknown): unknown {
-  const given = this[key];
-  if (Buffer.isBuffer(given)) return `bytes ${given.toString("latin1")}`;
-  if (!(given instanceof Error)) return value;
-  return Object.fromEntries(ERROR_FIELDS.map((field) => [field, Reflect.get(given, field)]));
+function jsonReplacer(this: Record<string, unknown>, key: string, value: unknown): unknown {
+  const original = this[key];
+  if (Buffer.isBuffer(original)) return `bytes ${original.toString("latin1")}`;
+  if (!(original instanceof Error)) return value;
+  return Object.fromEntries(ERROR_FIELDS.map((field) => [field, Reflect.get(original, field)]));
 }

@@ -5,7 +5,7 @@ import type { ClientScenario } from "./scenario.ts";
 /** Calls of `admin()` with valid and invalid arguments. */
 export const adminScenarios: readonly ClientScenario[] = [
   scenario("topics are created, described, extended and deleted", topics),
-  scenario("invalid topics fail, and the others of the request are created", partlyWrong),
+  scenario("invalid topics fail, and the others of the request are created", partialFailures),
   scenario("offsets are listed, and records are deleted up to an offset", offsets),
   scenario("single keys of a configuration are altered", configs),
   {
@@ -18,7 +18,7 @@ export const adminScenarios: readonly ClientScenario[] = [
   ),
   scenario("groups are listed and described, and members are removed", groups),
   scenario("transactions and producers are described, and fenced", transactions),
-  scenario("brokers, log directories, features and the quorum are described", theCluster),
+  scenario("brokers, log directories, features and the quorum are described", describesCluster),
   scenario("a call is aborted by its signal, and fails at its timeout", endings),
   scenario("ACLs are created, described and deleted if there is an authorizer", acls),
   scenario("quotas and credentials are set, described and removed", quotasAndCredentials),
@@ -39,8 +39,8 @@ function scenario(
 }
 
 async function topics(admin: Admin): Promise<void> {
-  const made = await admin.createTopic({ name: "admin-topic", numPartitions: 2 });
-  assert.equal(made.numPartitions, 2);
+  const created = await admin.createTopic({ name: "admin-topic", numPartitions: 2 });
+  assert.equal(created.numPartitions, 2);
   await admin.createTopics([{ name: "admin-checked" }], { validateOnly: true });
   await admin.createPartitions([{ name: "admin-topic", totalCount: 3 }]);
   await until(async () => (await admin.describeTopic("admin-topic")).partitions.length === 3);
@@ -48,7 +48,7 @@ async function topics(admin: Admin): Promise<void> {
   const names = listed.map(({ name }) => name).filter((name) => name.startsWith("admin-"));
   assert.ok(names.includes("admin-topic") && !names.includes("admin-checked"));
   const byName = await admin.describeTopic("admin-topic", { includeAuthorizedOperations: true });
-  assert.equal(byName.topicId, made.topicId);
+  assert.equal(byName.topicId, created.topicId);
   assert.deepEqual(
     byName.partitions.map(({ partition, leader, isr }) => [partition, leader, isr]),
     [0, 1, 2].map((partition) => {
@@ -57,13 +57,13 @@ async function topics(admin: Admin): Promise<void> {
     }),
   );
   assert.ok(byName.authorizedOperations?.includes("describeConfigs"));
-  const [byId] = await admin.describeTopics([{ topicId: made.topicId }]);
+  const [byId] = await admin.describeTopics([{ topicId: created.topicId }]);
   assert.equal(byId?.name, "admin-topic");
-  await admin.deleteTopics([{ topicId: made.topicId }]);
+  await admin.deleteTopics([{ topicId: created.topicId }]);
   await assert.rejects(admin.deleteTopic("admin-topic"), { code: "UNKNOWN_TOPIC_OR_PARTITION" });
 }
 
-async function partlyWrong(admin: Admin): Promise<void> {
+async function partialFailures(admin: Admin): Promise<void> {
   const names = ["admin-right", "admin wrong", "admin-also-right"];
   assert.deepEqual(
     await failuresOf(admin.createTopics(names.map((name) => ({ name, numPartitions: 1 })))),
@@ -211,15 +211,15 @@ async function transactions(admin: Admin, kafka: Kafka): Promise<void> {
   ]);
 }
 
-async function theCluster(admin: Admin, kafka: Kafka): Promise<void> {
+async function describesCluster(admin: Admin, kafka: Kafka): Promise<void> {
   await kafka.producer().send({ topic: "admin-cluster", value: "x" });
   const { clusterId, nodes, controller } = await admin.describeCluster();
   assert.ok(clusterId.length > 0 && controller !== undefined);
   const { nodeId: brokerId } = nodes[0]!;
   const [dirs] = await admin.describeLogDirs([brokerId]);
   const replica = { topic: "admin-cluster", partition: 0, brokerId };
-  const [place] = await admin.describeReplicaLogDirs([replica]);
-  assert.equal(place!.currentReplicaLogDir, dirs!.logDirs[0]!.logDir);
+  const [logDirs] = await admin.describeReplicaLogDirs([replica]);
+  assert.equal(logDirs!.currentReplicaLogDir, dirs!.logDirs[0]!.logDir);
   const { features } = await admin.describeFeatures({ nodeId: brokerId });
   const version = features.find(({ name }) => name === "metadata.version")!;
   const unknown = { name: "no.version", level: 1, type: "upgrade" } as const;
@@ -292,23 +292,23 @@ async function quotasAndCredentials(admin: Admin): Promise<void> {
 async function replicas(admin: Admin): Promise<void> {
   const { topicId } = await admin.createTopic({ name: "admin-replicas", numPartitions: 1 });
   assert.ok(topicId.length > 0);
-  const where = { topic: "admin-replicas", partition: 0 };
-  assert.deepEqual(await admin.electLeaders("preferred", [where]), [
-    { ...where, isElected: false },
+  const topicPartition = { topic: "admin-replicas", partition: 0 };
+  assert.deepEqual(await admin.electLeaders("preferred", [topicPartition]), [
+    { ...topicPartition, isElected: false },
   ]);
-  const [brokerId] = (await admin.describeTopic(where.topic)).partitions[0]!.replicas;
-  await admin.alterPartitionReassignments([{ ...where, targetReplicas: [brokerId!] }]);
-  assert.deepEqual(await admin.listPartitionReassignments([where]), []);
+  const [brokerId] = (await admin.describeTopic(topicPartition.topic)).partitions[0]!.replicas;
+  await admin.alterPartitionReassignments([{ ...topicPartition, targetReplicas: [brokerId!] }]);
+  assert.deepEqual(await admin.listPartitionReassignments([topicPartition]), []);
   assert.deepEqual(await admin.listPartitionReassignments(), []);
   const wrong = [
-    { ...where, targetReplicas: [999] },
-    { ...where, partition: 5, targetReplicas: null },
+    { ...topicPartition, targetReplicas: [999] },
+    { ...topicPartition, partition: 5, targetReplicas: null },
   ];
   assert.deepEqual(await failuresOf(admin.alterPartitionReassignments(wrong)), [
     [0, "INVALID_REPLICA_ASSIGNMENT"],
     [1, "UNKNOWN_TOPIC_OR_PARTITION"],
   ]);
-  const replica = { ...where, brokerId: brokerId!, logDir: "/nowhere" };
+  const replica = { ...topicPartition, brokerId: brokerId!, logDir: "/nowhere" };
   assert.deepEqual(await failuresOf(admin.alterReplicaLogDirs([replica])), [
     [0, "LOG_DIR_NOT_FOUND"],
   ]);

@@ -42,32 +42,32 @@ export const clientAssignors: Suite = {
 
 async function compareAssignments(name: string, seed: number): Promise<void> {
   const assignor = assignorNamed(name)!;
-  const dice = new SeededRandom(seed);
-  const questions: object[] = [];
+  const random = new SeededRandom(seed);
+  const requests: object[] = [];
   const groups: GroupToAssign[] = [];
-  const ours: PartitionsByMember[] = [];
+  const actual: PartitionsByMember[] = [];
   for (let count = GROUP_COUNT; count > 0; count -= 1) {
-    const random = new RandomClientGroup(dice, assignor);
+    const randomGroup = new RandomClientGroup(random, assignor);
     for (let turn = 0; turn < TURN_COUNT; turn += 1) {
-      const { group } = random;
+      const { group } = randomGroup;
       const assignment = assignor.assign(group);
       groups.push(group);
-      questions.push(question(name, group));
-      ours.push(plain(group, assignment));
-      random.advance(assignment);
+      requests.push(toRequest(name, group));
+      actual.push(normalize(group, assignment));
+      randomGroup.advance(assignment);
     }
   }
-  const theirs = (await askKafka(questions, clientAssignorsFile)) as PartitionsByMember[];
+  const expected = (await askKafka(requests, clientAssignorsFile)) as PartitionsByMember[];
   let invalidCount = 0;
-  for (const [index, answer] of theirs.entries()) {
-    if (assignsUnsubscribedTopic(groups[index]!, answer)) invalidCount += 1;
-    else assert.deepEqual(ours[index], answer, JSON.stringify(questions[index]));
+  for (const [index, assignment] of expected.entries()) {
+    if (assignsUnsubscribedTopic(groups[index]!, assignment)) invalidCount += 1;
+    else assert.deepEqual(actual[index], assignment, JSON.stringify(requests[index]));
     assert.ok(
-      !assignsUnsubscribedTopic(groups[index]!, ours[index]!),
-      JSON.stringify(questions[index]),
+      !assignsUnsubscribedTopic(groups[index]!, actual[index]!),
+      JSON.stringify(requests[index]),
     );
   }
-  assert.ok(invalidCount <= theirs.length / 100, `${invalidCount} of Kafka's are invalid`);
+  assert.ok(invalidCount <= expected.length / 100, `${invalidCount} of Kafka's are invalid`);
 }
 
 /** Assigned topic partitions by member id. */
@@ -84,7 +84,7 @@ function assignsUnsubscribedTopic({ members }: GroupToAssign, shares: Partitions
   );
 }
 
-function question(assignor: string, { members, topics }: GroupToAssign): object {
+function toRequest(assignor: string, { members, topics }: GroupToAssign): object {
   return {
     assignor,
     topics: Object.fromEntries(Array.from(topics, ([name, all]) => [name, all.map((r) => [...r])])),
@@ -96,7 +96,7 @@ function question(assignor: string, { members, topics }: GroupToAssign): object 
   };
 }
 
-function plain({ members }: GroupToAssign, assignment: GroupAssignment): PartitionsByMember {
+function normalize({ members }: GroupToAssign, assignment: GroupAssignment): PartitionsByMember {
   return Object.fromEntries(
     members.map(({ memberId }) => {
       const partitions = assignment.get(memberId) ?? [];

@@ -59,11 +59,12 @@ export const clientConfigs: Suite = {
         note(`${configs.size} keys of the ${name} compared`);
         assert.ok(configs.size > 80, `found ${configs.size} keys`);
         const differences = [...configs].flatMap(([key, { type, default: text }]) => {
-          const ours = table[key];
-          if (ours === undefined) return [`${key} is missing`];
-          if (ours.type !== type) return [`${key} is of type ${type}, here ${ours.type}`];
-          if (otherDefaults.has(key) || ours.default === text) return [];
-          return [`${key} is ${text} by default, here ${ours.default}`];
+          const definition = table[key];
+          if (definition === undefined) return [`${key} is missing`];
+          if (definition.type !== type)
+            return [`${key} is of type ${type}, here ${definition.type}`];
+          if (otherDefaults.has(key) || definition.default === text) return [];
+          return [`${key} is ${text} by default, here ${definition.default}`];
         });
         assert.deepEqual(differences, []);
       });

@@ -40,38 +40,42 @@ export const clientPartitioners: Suite = {
       `${KEY_COUNT} keys map as in Java, with ${PARTITION_COUNTS.join(", ")} partitions`,
       () => compareWithJava(),
     );
-    for (const [name, theirs] of librdkafkas) {
-      await check(`${name} partitions keys like librdkafka's ${theirs}`, () =>
-        compareWithLibrdkafka(name, theirs),
+    for (const [name, librdkafkaName] of librdkafkas) {
+      await check(`${name} partitions keys like librdkafka's ${librdkafkaName}`, () =>
+        compareWithLibrdkafka(name, librdkafkaName),
       );
     }
   },
 };
 
 async function compareWithJava(): Promise<void> {
-  const words = [partitionsFile, String(KEY_COUNT), ...PARTITION_COUNTS.map(String)];
-  const said = await output("java", javaArgs(words), { limitMs: LIMIT_MS });
+  const args = [partitionsFile, String(KEY_COUNT), ...PARTITION_COUNTS.map(String)];
+  const stdout = await output("java", javaArgs(args), { limitMs: LIMIT_MS });
   const keys = randomKeys(KEY_COUNT);
-  const ours = PARTITION_COUNTS.map((count) =>
+  const actual = PARTITION_COUNTS.map((count) =>
     createHash("sha256")
-      .update(Uint8Array.from(places("default", keys, count)))
+      .update(Uint8Array.from(partitionsFor("default", keys, count)))
       .digest("hex"),
   );
-  assert.deepEqual(ours, said.trimEnd().split("\n"));
+  assert.deepEqual(actual, stdout.trimEnd().split("\n"));
 }
 
-async function compareWithLibrdkafka(name: PartitionerName, theirs: string): Promise<void> {
+async function compareWithLibrdkafka(name: PartitionerName, librdkafkaName: string): Promise<void> {
   // Exclude empty keys. `consistent` treats them as null keys and sends them to partition 0.
   const keys = randomKeys(LIBRDKAFKA_KEY_COUNT).filter((key) => key.length > 0);
   const input = keys.map((key) => `${Buffer.from(key).toString("hex")}\n`).join("");
   const file = path.join(import.meta.dirname, "../../../programs/group-members/partitions.py");
-  const said = await output(pythonCommand, [file, theirs], { input, limitMs: LIMIT_MS });
-  const ours = places(name, keys, LIBRDKAFKA_PARTITION_COUNT);
-  assert.deepEqual(ours, said.trimEnd().split("\n").map(Number));
+  const stdout = await output(pythonCommand, [file, librdkafkaName], { input, limitMs: LIMIT_MS });
+  const actual = partitionsFor(name, keys, LIBRDKAFKA_PARTITION_COUNT);
+  assert.deepEqual(actual, stdout.trimEnd().split("\n").map(Number));
 }
 
 /** Returns the partition that the named Naru partitioner selects for each key. */
-function places(name: PartitionerName, keys: readonly Uint8Array[], count: number): number[] {
+function partitionsFor(
+  name: PartitionerName,
+  keys: readonly Uint8Array[],
+  count: number,
+): number[] {
   const settings = {
     batchSize: 16_384,
     partitionerIgnoreKeys: false,

@@ -57,8 +57,8 @@ export const clientShare: Suite = {
     await Promise.all(scenarios.map(([title, scenario]) => play(title, scenario)));
     if (target.name !== "naru") return;
     await check("examples/job-queue runs", async () => {
-      const words = ["--conditions=@naru/source", example];
-      const stdout = await outputWithoutWarnings(process.execPath, words, {
+      const args = ["--conditions=@naru/source", example];
+      const stdout = await outputWithoutWarnings(process.execPath, args, {
         limitMs: LIMIT_MS,
         expected: /failed on attempt|will be retried/,
       });
@@ -70,6 +70,6 @@ export const clientShare: Suite = {
 
 function spawn({ name, kafka }: ShareQueue, bootstrapServers: string) {
   const machine = clientMachine(kafka.runtime);
-  const own = new Kafka({ bootstrapServers, runtime: machine.runtime, logger: silentLogger });
-  return { ...machine, queue: new ShareQueue(name, own) };
+  const client = new Kafka({ bootstrapServers, runtime: machine.runtime, logger: silentLogger });
+  return { ...machine, queue: new ShareQueue(name, client) };
 }

@@ -58,14 +58,14 @@ export const clientSticky: Suite = {
         await sendWithJava(server, names[0], sending);
         await sendWithOurs(kafka, names[1], sending);
         using connection = await WireConnection.open({ host, port: Number(port) });
-        const theirs = await batchesOf(connection, names[0], PARTITION_COUNT);
-        const ours = await batchesOf(connection, names[1], PARTITION_COUNT);
-        const hasPlaces = sending.partitioner === "sticky" && sending.keyEvery !== NEVER;
-        for (const batches of [theirs, ours]) {
+        const expected = await batchesOf(connection, names[0], PARTITION_COUNT);
+        const actual = await batchesOf(connection, names[1], PARTITION_COUNT);
+        const comparesPartitions = sending.partitioner === "sticky" && sending.keyEvery !== NEVER;
+        for (const batches of [expected, actual]) {
           assertShares(batches);
-          if (!hasPlaces) assertOneAfterTheOther(batches);
+          if (!comparesPartitions) assertOneAfterTheOther(batches);
         }
-        assertNear(ours.length, theirs.length);
+        assertNear(actual.length, expected.length);
       });
     }
   },

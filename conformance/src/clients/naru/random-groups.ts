@@ -19,7 +19,7 @@ const RACKS = ["r1", "r2", "r3"];
 
 /** A random classic group whose members, subscriptions and topics change between generations. */
 export class RandomClientGroup {
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #assignor: PartitionAssignor;
   readonly #hasRacks: boolean;
   readonly #isMixed: boolean;
@@ -28,19 +28,24 @@ export class RandomClientGroup {
   #generationId = 0;
   #joined = 0;
 
-  constructor(dice: SeededRandom, assignor: PartitionAssignor) {
-    this.#dice = dice;
+  constructor(random: SeededRandom, assignor: PartitionAssignor) {
+    this.#random = random;
     this.#assignor = assignor;
-    this.#hasRacks = dice.chance(0.4);
-    this.#isMixed = dice.chance(0.5);
-    const names = dice.some(["orders", "payments", "t", "Z", "a.b-c", "t2"], dice.between(1, 4));
-    const count = dice.between(1, 9);
+    this.#hasRacks = random.chance(0.4);
+    this.#isMixed = random.chance(0.5);
+    const names = random.some(
+      ["orders", "payments", "t", "Z", "a.b-c", "t2"],
+      random.between(1, 4),
+    );
+    const count = random.between(1, 9);
     for (const name of names) {
-      const own = dice.chance(0.5) ? count : dice.between(1, dice.chance(0.2) ? 40 : 9);
+      const subscribedCount = random.chance(0.5)
+        ? count
+        : random.between(1, random.chance(0.2) ? 40 : 9);
       this.#topics.set(name, []);
-      this.#grow(name, own);
+      this.#grow(name, subscribedCount);
     }
-    for (let left = dice.between(1, 7); left > 0; left -= 1) this.#join();
+    for (let left = random.between(1, 7); left > 0; left -= 1) this.#join();
   }
 
   get group(): GroupToAssign {
@@ -70,35 +75,35 @@ export class RandomClientGroup {
   advance(assignment: GroupAssignment): void {
     this.#generationId += 1;
     for (const member of this.#members) {
-      if (this.#dice.chance(0.1)) continue;
+      if (this.#random.chance(0.1)) continue;
       const partitions = assignment.get(member.memberId) ?? [];
       member.last = {
         partitions: partitions.map(({ topic, partition }) => ({ topic, partition })),
         generationId: this.#generationId,
       };
     }
-    for (let count = this.#dice.between(0, 2); count > 0; count -= 1) this.#change();
+    for (let count = this.#random.between(0, 2); count > 0; count -= 1) this.#change();
   }
 
   #change(): void {
-    const dice = this.#dice;
-    switch (dice.pick(["join", "leave", "subscribe", "grow"] as const)) {
+    const random = this.#random;
+    switch (random.pick(["join", "leave", "subscribe", "grow"] as const)) {
       case "join":
         return this.#join();
       case "leave":
-        if (this.#members.length > 1) this.#members.splice(dice.below(this.#members.length), 1);
+        if (this.#members.length > 1) this.#members.splice(random.below(this.#members.length), 1);
         return;
       case "subscribe":
-        if (this.#isMixed) dice.pick(this.#members).topics = this.#subscription();
+        if (this.#isMixed) random.pick(this.#members).topics = this.#subscription();
         return;
       case "grow":
-        return this.#grow(dice.pick([...this.#topics.keys()]), dice.between(1, 3));
+        return this.#grow(random.pick([...this.#topics.keys()]), random.between(1, 3));
     }
   }
 
   #grow(topic: string, count: number): void {
     const partitions = Array.from({ length: count }, () => {
-      const racks = this.#hasRacks ? this.#dice.some(RACKS, this.#dice.between(1, 2)) : [];
+      const racks = this.#hasRacks ? this.#random.some(RACKS, this.#random.between(1, 2)) : [];
       return new Set(racks);
     });
     this.#topics.get(topic)!.push(...partitions);
@@ -106,12 +111,12 @@ export class RandomClientGroup {
 
   #join(): void {
     this.#joined += 1;
-    const dice = this.#dice;
-    const random = dice.below(2 ** 31).toString(36);
+    const random = this.#random;
+    const suffix = random.below(2 ** 31).toString(36);
     this.#members.push({
-      memberId: `consumer-${this.#joined}-${random}`,
-      groupInstanceId: dice.chance(0.2) ? `instance-${random}` : null,
-      rackId: this.#hasRacks && dice.chance(0.8) ? dice.pick(RACKS) : null,
+      memberId: `consumer-${this.#joined}-${suffix}`,
+      groupInstanceId: random.chance(0.2) ? `instance-${suffix}` : null,
+      rackId: this.#hasRacks && random.chance(0.8) ? random.pick(RACKS) : null,
       topics: this.#subscription(),
       last: { partitions: [], generationId: -1 },
     });
@@ -119,6 +124,6 @@ export class RandomClientGroup {
 
   #subscription(): string[] {
     const names = [...this.#topics.keys()];
-    return this.#isMixed ? this.#dice.some(names, this.#dice.between(1, names.length)) : names;
+    return this.#isMixed ? this.#random.some(names, this.#random.between(1, names.length)) : names;
   }
 }

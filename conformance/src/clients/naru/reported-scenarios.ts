@@ -13,14 +13,14 @@ export const reportedScenarios: readonly ClientScenario[] = [
     name: "a partition that is paused before its first record misses none when it is resumed",
     async run(bootstrapServers) {
       await using kafka = new Kafka({ bootstrapServers });
-      const place = { topic: "paused-early", partition: 0 };
-      await kafka.admin().createTopic({ name: place.topic, numPartitions: 1 });
-      const consumer = kafka.consumer({ groupId: place.topic });
-      await consumer.assign([place]);
-      consumer.pause(place);
-      await consumer.startingPositions([place]);
-      await kafka.producer().send({ ...place, value: "a" });
-      consumer.resume(place);
+      const topicPartition = { topic: "paused-early", partition: 0 };
+      await kafka.admin().createTopic({ name: topicPartition.topic, numPartitions: 1 });
+      const consumer = kafka.consumer({ groupId: topicPartition.topic });
+      await consumer.assign([topicPartition]);
+      consumer.pause(topicPartition);
+      await consumer.startingPositions([topicPartition]);
+      await kafka.producer().send({ ...topicPartition, value: "a" });
+      consumer.resume(topicPartition);
       assert.deepEqual(await nextValues(consumer), ["a"]);
     },
   },

@@ -38,10 +38,10 @@ export const clientScenarios: readonly ClientScenario[] = [
       await kafka.producer().send(values.map((value) => ({ topic: "left", value })));
       await using consumer = kafka.consumer({ topics: ["left"], autoOffsetReset: "earliest" });
       for await (const record of consumer) if (String(record.value) === "b") break;
-      const again: string[] = [];
+      const redelivered: string[] = [];
       for await (const record of consumer.records({ until: "end" }))
-        again.push(String(record.value));
-      assert.deepEqual(again, ["b", "c"]);
+        redelivered.push(String(record.value));
+      assert.deepEqual(redelivered, ["b", "c"]);
     },
   },
   {
@@ -88,11 +88,11 @@ async function roundTrip(bootstrapServers: string, options: ProducerOptions): Pr
   const topic = `round-${options.compressionType}`;
   const bytes = Uint8Array.from({ length: 256 }, (_, index) => index);
   // An auto-created topic may have several partitions.
-  const place = { topic, partition: 0 };
+  const topicPartition = { topic, partition: 0 };
   const sent = await kafka.producer(options).send([
-    { ...place, key: bytes, value: bytes, timestamp: 1_700_000_000_123 },
+    { ...topicPartition, key: bytes, value: bytes, timestamp: 1_700_000_000_123 },
     {
-      ...place,
+      ...topicPartition,
       key: "주문-1",
       value: null,
       headers: [
@@ -101,7 +101,7 @@ async function roundTrip(bootstrapServers: string, options: ProducerOptions): Pr
         ["none", null],
       ],
     },
-    { ...place, value: "x".repeat(100_000) },
+    { ...topicPartition, value: "x".repeat(100_000) },
   ]);
   assert.equal(sent.length, 3);
   const [first, second, third] = await readAll(kafka, topic);

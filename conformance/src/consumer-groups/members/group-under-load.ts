@@ -173,8 +173,8 @@ export class GroupUnderLoad implements AsyncDisposable {
     await until("every record is read", STABLE_MS, () => {
       const unread = this.#ledger.notRead(0, start, ends);
       if (unread.length === 0) return true;
-      const some = unread.slice(0, 20).join(", ");
-      throw new Error(`${unread.length} are not: ${some}\n${this.#recentErrors()}`);
+      const examples = unread.slice(0, 20).join(", ");
+      throw new Error(`${unread.length} are not: ${examples}\n${this.#recentErrors()}`);
     });
   }
 

@@ -3,10 +3,10 @@ import { test } from "node:test";
 import { GroupLedger } from "./ledger.ts";
 import type { MemberEvent } from "./member-program.ts";
 
-type Words = [member: string, event: string, ...numbers: number[]];
+type EventFields = [member: string, event: string, ...numbers: number[]];
 
 /** Builds a ledger for partition 0 from events that are one millisecond apart. */
-function ledgerOf(...lines: Words[]): GroupLedger {
+function ledgerOf(...lines: EventFields[]): GroupLedger {
   const ledger = new GroupLedger(1);
   for (const [at, [member, event, ...numbers]] of lines.entries()) {
     const rest = {
@@ -20,7 +20,7 @@ function ledgerOf(...lines: Words[]): GroupLedger {
   return ledger;
 }
 
-const begun: Words[] = [
+const begun: EventFields[] = [
   ["a", "assigned"],
   ["a", "records", 0, 1, 2],
   ["a", "committed", 2],

@@ -94,7 +94,7 @@ export class GroupLedger {
 }
 
 /** A member's position in one partition, from its assignment until the next revocation. */
-interface Reading {
+interface ReadPosition {
   readonly assignedAt: number;
   /** The next expected offset. Undefined until the member has consumed a record. */
   next: number | undefined;
@@ -103,7 +103,7 @@ interface Reading {
 class PartitionCheck {
   readonly #name: string;
   readonly #redelivers: boolean;
-  readonly #readings = new Map<string, Reading>();
+  readonly #readings = new Map<string, ReadPosition>();
   readonly #commits: { readonly at: number; readonly offset: number }[] = [];
   #highestRead = -1;
 
@@ -132,23 +132,30 @@ class PartitionCheck {
     this.#highestRead = Math.max(this.#highestRead, offsets.at(-1)!);
   }
 
-  #follow(member: string, reading: Reading, offsets: readonly number[]): void {
+  #follow(member: string, reading: ReadPosition, offsets: readonly number[]): void {
     const [first] = offsets as [number, ...number[]];
-    const who = `${this.#name}: ${member}`;
+    const memberLabel = `${this.#name}: ${member}`;
     if (reading.next === undefined) {
       const before = this.#commits.filter(({ at }) => at < reading.assignedAt);
       const committed = Math.max(0, ...before.map(({ offset }) => offset));
       assert.ok(
         this.#redelivers || first >= committed,
-        `${who} begins at ${first}, committed was ${committed}`,
+        `${memberLabel} begins at ${first}, committed was ${committed}`,
       );
       const end = this.#highestRead + 1;
-      assert.ok(first <= end, `${who} begins at ${first}, but no member has read beyond ${end}`);
+      assert.ok(
+        first <= end,
+        `${memberLabel} begins at ${first}, but no member has read beyond ${end}`,
+      );
     } else if (!this.#redelivers || first > reading.next) {
-      assert.equal(first, reading.next, `${who} continues at ${first}, after ${reading.next - 1}`);
+      assert.equal(
+        first,
+        reading.next,
+        `${memberLabel} continues at ${first}, after ${reading.next - 1}`,
+      );
     }
     const expected = offsets.map((_, index) => first + index);
-    assert.deepEqual(offsets, expected, `${who} reads without gaps`);
+    assert.deepEqual(offsets, expected, `${memberLabel} reads without gaps`);
     reading.next = first + offsets.length;
   }
 }

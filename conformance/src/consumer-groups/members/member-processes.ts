@@ -20,22 +20,22 @@ export class MemberProcesses {
       if (event.event === "refused") this.#refused.push(event.message);
       ledger.take(event);
     };
-    const [command = "", ...words] = client.program(options);
+    const [command = "", ...args] = client.program(options);
     if (client.isKcat !== true) {
       const onLine = (line: string): void => takeJson(line, take);
-      this.#processes = [new RunningProcess(command, words, { onLine })];
+      this.#processes = [new RunningProcess(command, args, { onLine })];
       return;
     }
     this.#processes = this.members.map((member) => {
       const onLine = (line: string): void => takeKcat(line, member, take);
-      return new RunningProcess(command, words, { onLine });
+      return new RunningProcess(command, args, { onLine });
     });
   }
 
   /** Recent errors and standard error output, for failure messages. */
   get recentErrors(): string {
-    const said = this.#processes.map(({ stderr }) => stderr.slice(-500)).join("");
-    return `${this.members[0]}...: ${[...new Set(this.#refused.slice(-20))].join("; ")} ${said}`;
+    const stderrTails = this.#processes.map(({ stderr }) => stderr.slice(-500)).join("");
+    return `${this.members[0]}...: ${[...new Set(this.#refused.slice(-20))].join("; ")} ${stderrTails}`;
   }
 
   /** Makes the members leave the group, and waits for their processes to exit. */
@@ -44,12 +44,12 @@ export class MemberProcesses {
       if (this.client.isKcat === true) one.signal("SIGTERM");
       else one.endInput();
     }
-    await this.#ended();
+    await this.#untilExited();
   }
 
   async kill(): Promise<void> {
     for (const one of this.#processes) one.signal("SIGKILL");
-    await this.#ended();
+    await this.#untilExited();
   }
 
   pause(): void {
@@ -60,7 +60,7 @@ export class MemberProcesses {
     for (const one of this.#processes) one.signal("SIGCONT");
   }
 
-  async #ended(): Promise<void> {
+  async #untilExited(): Promise<void> {
     await Promise.all(this.#processes.map(({ exited }) => exited));
   }
 }

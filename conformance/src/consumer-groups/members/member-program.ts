@@ -45,9 +45,9 @@ export function argsOf(options: MemberOptions): string[] {
 }
 
 /** Parses the options from command-line arguments. */
-export function optionsOf(words: readonly string[]): MemberOptions {
-  const given = new Map(words.map((word) => word.split(/=(.*)/s) as [string, string]));
-  const text = (key: string): string => given.get(key) ?? "";
+export function optionsOf(args: readonly string[]): MemberOptions {
+  const flags = new Map(args.map((arg) => arg.split(/=(.*)/s) as [string, string]));
+  const text = (key: string): string => flags.get(key) ?? "";
   return {
     bootstrap: text("bootstrap"),
     group: text("group"),

@@ -30,7 +30,7 @@ function newConsumer(printer: EventPrinter): Consumer {
     heartbeatIntervalMs: heartbeatMs,
     partitionAssignmentStrategy: assignor === "roundrobin" ? [asKafkaJs, assignor] : assignor,
   };
-  const given = (partitions: readonly { readonly partition: number }[]): void => {
+  const onAssigned = (partitions: readonly { readonly partition: number }[]): void => {
     for (const { partition } of partitions) owned.add(partition);
     printer.setAssignment([...owned]);
   };
@@ -44,7 +44,7 @@ function newConsumer(printer: EventPrinter): Consumer {
     autoOffsetReset: "earliest",
     enableAutoCommit: false,
     fetchMaxWaitMs: 200,
-    onPartitionsAssigned: given,
+    onPartitionsAssigned: onAssigned,
     onPartitionsRevoked: gone,
     onPartitionsLost: gone,
     ...(options.protocol === "consumer"

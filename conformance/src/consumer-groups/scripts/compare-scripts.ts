@@ -15,21 +15,21 @@ interface Script {
 export async function compareScripts<S extends Script>(
   { target, check }: Pick<SuiteContext, "target" | "check">,
   scripts: readonly S[],
-  how: {
+  options: {
     readonly settings: Readonly<Record<string, string>>;
     transcriptOf(broker: RunningBroker, script: S): Promise<string[]>;
   },
 ): Promise<void> {
   const bySettings = Map.groupBy(scripts, ({ settings }) => JSON.stringify(settings));
-  for (const alike of bySettings.values()) {
-    const settings = { ...how.settings, ...alike[0]!.settings };
-    await using ours = await target.start({ settings });
-    await using theirs = await kafkaTarget.start({ settings });
-    for (const script of alike) {
+  for (const group of bySettings.values()) {
+    const settings = { ...options.settings, ...group[0]!.settings };
+    await using actual = await target.start({ settings });
+    await using kafkaResult = await kafkaTarget.start({ settings });
+    for (const script of group) {
       await check(script.name, async () => {
         const [transcript, expected] = await Promise.all([
-          how.transcriptOf(ours, script),
-          how.transcriptOf(theirs, script),
+          options.transcriptOf(actual, script),
+          options.transcriptOf(kafkaResult, script),
         ]);
         assert.equal(differences(transcript, expected), "");
       });

@@ -151,12 +151,12 @@ export class ConsumerGroupSession {
   }
 
   /** Sends a regular heartbeat with the member epoch and, by default, the owned partitions. */
-  beat(name: string, how: { says?: "owned" | "nothing"; epoch?: number } = {}): Promise<void> {
+  beat(name: string, options: { says?: "owned" | "nothing"; epoch?: number } = {}): Promise<void> {
     const member = this.#members.get(name);
     return this.sendHeartbeat(name, {
-      memberEpoch: how.epoch ?? member?.epoch ?? -7,
+      memberEpoch: options.epoch ?? member?.epoch ?? -7,
       instanceId: member?.options.instanceId ?? null,
-      topicPartitions: how.says === "nothing" ? null : (member?.owned ?? []),
+      topicPartitions: options.says === "nothing" ? null : (member?.owned ?? []),
     });
   }
 
@@ -204,7 +204,7 @@ export class ConsumerGroupSession {
   async commit(
     name: string,
     offsets: Readonly<Record<string, number>>,
-    how: { epoch?: number; version?: number } = {},
+    options: { epoch?: number; version?: number } = {},
   ): Promise<void> {
     const topics = Object.entries(offsets).map(([at, committedOffset]) => {
       const [topic = "", index] = at.split("-");
@@ -215,11 +215,11 @@ export class ConsumerGroupSession {
     });
     const response = await this.#connection.response(
       groupCalls.commit,
-      how.version ?? COMMIT_VERSION,
+      options.version ?? COMMIT_VERSION,
       {
         groupId: this.groupId,
         memberId: name,
-        generationIdOrMemberEpoch: how.epoch ?? this.#members.get(name)?.epoch ?? -1,
+        generationIdOrMemberEpoch: options.epoch ?? this.#members.get(name)?.epoch ?? -1,
         groupInstanceId: null,
         topics,
       },
@@ -363,9 +363,9 @@ export class ConsumerGroupSession {
 
   /** Replaces ids and addresses with stable placeholders. */
   protected normalize(text: string): string {
-    let plain = text;
-    for (const [id, name] of this.#topicNames) plain = plain.replaceAll(id, name);
+    let normalized = text;
+    for (const [id, name] of this.#topicNames) normalized = normalized.replaceAll(id, name);
     // Any remaining 22-character id is a member id that the broker generated.
-    return plain.replaceAll("/127.0.0.1", "/host").replaceAll(/"[\w-]{22}"/g, '"some id"');
+    return normalized.replaceAll("/127.0.0.1", "/host").replaceAll(/"[\w-]{22}"/g, '"some id"');
   }
 }

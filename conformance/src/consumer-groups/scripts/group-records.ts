@@ -26,8 +26,8 @@ export async function groupRecords(
     .map((batch) =>
       readRecords(batch)
         .map(({ key, value }) => decodeGroupRecord(key!, value))
-        .filter(({ key }) => isOf(key, groupId))
-        .map(({ type, key, version, value }) => ({ type, key, version, value: plain(value) })),
+        .filter(({ key }) => belongsToGroup(key, groupId))
+        .map(({ type, key, version, value }) => ({ type, key, version, value: normalize(value) })),
     )
     .filter((records) => records.length > 0);
 }
@@ -43,11 +43,11 @@ function epochsByPartition(value: unknown): unknown {
   }));
 }
 
-function isOf(key: object, groupId: string): boolean {
+function belongsToGroup(key: object, groupId: string): boolean {
   return ("groupId" in key ? key.groupId : "group" in key ? key.group : undefined) === groupId;
 }
 
-function plain(value: object | null): unknown {
+function normalize(value: object | null): unknown {
   if (value === null) return null;
   return Object.fromEntries(
     Object.entries(value).map(([name, field]: [string, unknown]) => [

@@ -62,11 +62,11 @@ export class MixedProtocolSession extends ConsumerGroupSession {
   /** Sends JoinGroup, and repeats it with the new member id after MEMBER_ID_REQUIRED. */
   async joinClassicAs(name: string, options: ClassicJoinOptions = {}): Promise<void> {
     const { topics, protocols, owned, version, ...times } = { ...defaultJoinOptions, ...options };
-    const named = topics.map((topic) => this.topic(topic));
-    const metadata = subscriptionBytes(named, this.#named(owned));
+    const topicNames = topics.map((topic) => this.topic(topic));
+    const metadata = subscriptionBytes(topicNames, this.#parsePartitions(owned));
     if (options.instanceId !== undefined) this.#instances.set(name, options.instanceId);
     const connection = options.waits === true ? this.#blockingConnection : this.#connection;
-    const { groupId, memberId, groupInstanceId } = this.#who(name);
+    const { groupId, memberId, groupInstanceId } = this.#identityOf(name);
     const response = await connection.response(groupCalls.join, version, {
       groupId,
       sessionTimeoutMs: times.sessionTimeoutMs,
@@ -106,25 +106,25 @@ export class MixedProtocolSession extends ConsumerGroupSession {
     protocolName = "range",
   ): Promise<void> {
     const response = await this.#connection.response(syncGroupCall, SYNC_VERSION, {
-      ...this.#who(name),
+      ...this.#identityOf(name),
       protocolType: "consumer",
       protocolName,
       assignments: Object.entries(assignments).map(([other, text]) => {
         const [partitions = "", userData] = text.split("+");
-        const assignment = assignmentBytes(this.#named(partitions), userData);
+        const assignment = assignmentBytes(this.#parsePartitions(partitions), userData);
         return { memberId: this.#ids.get(other) ?? "", assignment };
       }),
     });
     const error = nameOf(response.errorCode);
-    const what = error === "NONE" ? assignmentText(response.assignment) : "";
-    this.transcript.push(`${name} syncs <- ${error} ${response.protocolName} ${what}`);
+    const assigned = error === "NONE" ? assignmentText(response.assignment) : "";
+    this.transcript.push(`${name} syncs <- ${error} ${response.protocolName} ${assigned}`);
   }
 
   async heartbeat(name: string, generationId?: number): Promise<void> {
-    const who = this.#who(name);
+    const identity = this.#identityOf(name);
     const response = await this.#connection.response(heartbeatCall, HEARTBEAT_VERSION, {
-      ...who,
-      generationId: generationId ?? who.generationId,
+      ...identity,
+      generationId: generationId ?? identity.generationId,
     });
     this.transcript.push(`${name} beats <- ${nameOf(response.errorCode)}`);
   }
@@ -140,7 +140,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
   }
 
   async commitAs(name: string, offset: number, generationId?: number): Promise<void> {
-    const { memberId, groupInstanceId, generationId: current } = this.#who(name);
+    const { memberId, groupInstanceId, generationId: current } = this.#identityOf(name);
     const partitions = [{ partitionIndex: 0, committedOffset: offset, committedMetadata: "" }];
     const response = await this.#connection.response(groupCalls.commit, COMMIT_VERSION, {
       groupId: this.groupId,
@@ -174,12 +174,12 @@ export class MixedProtocolSession extends ConsumerGroupSession {
   }
 
   protected override normalize(text: string): string {
-    let plain = text;
-    for (const [name, id] of this.#ids) plain = plain.replaceAll(id, name);
-    return super.normalize(plain);
+    let normalized = text;
+    for (const [name, id] of this.#ids) normalized = normalized.replaceAll(id, name);
+    return super.normalize(normalized);
   }
 
-  #who(name: string) {
+  #identityOf(name: string) {
     return {
       groupId: this.groupId,
       memberId: this.#ids.get(name) ?? name,
@@ -189,7 +189,7 @@ export class MixedProtocolSession extends ConsumerGroupSession {
   }
 
   /** Parses `orders:0,1`, using the session's prefixed topic name. Returns no topics for "". */
-  #named(text: string): { topic: string; partitions: number[] }[] {
+  #parsePartitions(text: string): { topic: string; partitions: number[] }[] {
     if (text === "") return [];
     const [topic = "", partitions = ""] = text.split(":");
     return [{ topic: this.topic(topic), partitions: partitions.split(",").map(Number) }];

@@ -112,13 +112,19 @@ export const configQuestions: readonly Question[] = [
   `--alter ${group} --delete-config consumer.session.timeout.ms`,
   `--describe ${group}`,
   "--describe --entity-type groups",
-].map((words) => ["kafka-configs", words, words.includes("--all") ? part : { plain: sortLines }]);
-
-export const transactionQuestionsOfBoth: readonly Question[] = transactionQuestions.map((words) => [
-  "kafka-transactions",
-  words,
-  { plain: (text) => sortLines(withDurationInHours(text)), isKafkaToolOnly: true },
+].map((argLine) => [
+  "kafka-configs",
+  argLine,
+  argLine.includes("--all") ? part : { plain: sortLines },
 ]);
+
+export const transactionQuestionsOfBoth: readonly Question[] = transactionQuestions.map(
+  (argLine) => [
+    "kafka-transactions",
+    argLine,
+    { plain: (text) => sortLines(withDurationInHours(text)), isKafkaToolOnly: true },
+  ],
+);
 
 export const clusterQuestions: readonly Question[] = [
   ["kafka-features", "describe", { plain: commonFeatures }],
@@ -161,7 +167,7 @@ export const listedGroups: readonly Question[] = [
   "--list --share",
   "--list --streams",
   "--list --consumer --share",
-].map((words) => ["kafka-groups", words, { plain: sortLines }]);
+].map((argLine) => ["kafka-groups", argLine, { plain: sortLines }]);
 
 function withoutDirectory(text: string): string {
   return text.replaceAll(/"logDir":"[^"]*"/g, '"logDir":"<folder>"');
@@ -190,9 +196,9 @@ export const endingQuestions: readonly Question[] = [
   "forceTerminateTransaction --transactionalId open",
   "describe --transactional-id open",
   "list",
-].map((words) => [
+].map((argLine) => [
   "kafka-transactions",
-  words,
+  argLine,
   {
     plain: (text) => sortLines(text.replace(/^(.*\t0 *\t)[\d<>a-z]*( *\t\t)$/m, "$1$2")),
     isKafkaToolOnly: true,

@@ -43,26 +43,26 @@ export class OutputComparison implements Disposable {
     this.#kafka = new BothTools(kafka);
   }
 
-  async ask(tool: ToolName, words: readonly string[], options: CommandOptions = {}): Promise<void> {
+  async ask(tool: ToolName, args: readonly string[], options: CommandOptions = {}): Promise<void> {
     const input = options.input ?? "";
-    const theirWords = words.map((word) => word.replaceAll("%", "k"));
-    const [expected, theirs] = await Promise.all(
+    const kafkaArgs = args.map((arg) => arg.replaceAll("%", "k"));
+    const [expected, javaResult] = await Promise.all(
       [this.#kafka, this.#naru].map((both) =>
         options.endsProcess === true
-          ? both.theirsAlone(tool, theirWords)
-          : both.theirs(tool, theirWords, input),
+          ? both.theirsAlone(tool, kafkaArgs)
+          : both.theirs(tool, kafkaArgs, input),
       ),
     );
     const fromKafka = normalizeResult(expected!, options);
-    const fromNaru = normalizeResult(theirs!, options);
+    const fromNaru = normalizeResult(javaResult!, options);
     if (options.isSubset === true) assertSubset(fromNaru, fromKafka);
     else assert.deepEqual(fromNaru, fromKafka, `Kafka's ${tool}: Naru (actual), Kafka (expected)`);
     const script = path.join(repository, "bin", `${tool}.sh`);
     if (options.isKafkaToolOnly === true || !existsSync(script)) return;
-    const ourWords = words.map((word) => word.replaceAll("%", "n"));
+    const naruArgs = args.map((arg) => arg.replaceAll("%", "n"));
     const [againstKafka, againstNaru] = await Promise.all([
-      this.#kafka.ours(tool, ourWords, input),
-      this.#naru.ours(tool, ourWords, input),
+      this.#kafka.ours(tool, naruArgs, input),
+      this.#naru.ours(tool, naruArgs, input),
     ]);
     assert.deepEqual(
       normalizeResult(againstKafka, options),
@@ -83,10 +83,13 @@ function normalizeResult(
   { plain = (text) => text }: CommandOptions,
 ): ToolOutput {
   // The driver intercepts exits by throwing an exception, which some tools catch and report.
-  const said = stdout.replace("\nError: Executing consumer group command failed due to null\n", "");
+  const printed = stdout.replace(
+    "\nError: Executing consumer group command failed due to null\n",
+    "",
+  );
   return {
     code,
-    stdout: plain(maskVariableText(said)),
+    stdout: plain(maskVariableText(printed)),
     stderr: maskVariableText(withoutNoise(stderr)),
   };
 }

@@ -32,11 +32,11 @@ export async function checkDumps(
       return tools.output("kafka-dump-log", [decoder, "--files", log]);
     };
     await check(`kafka-dump-log ${decoder}`, async () => {
-      const [ours, theirs] = [await dump(naru), await dump(kafka)];
+      const [actual, kafkaResult] = [await dump(naru), await dump(kafka)];
       for (const name of names) {
-        const expected = recordsOf(name, theirs);
+        const expected = recordsOf(name, kafkaResult);
         assert.ok(expected.length > 0, name);
-        assert.deepEqual(recordsOf(name, ours), expected, name);
+        assert.deepEqual(recordsOf(name, actual), expected, name);
       }
     });
   }

@@ -20,7 +20,7 @@ export function maskVariableText(text: string): string {
 }
 
 function masked(text: string): string {
-  return masks.reduce((plain, [pattern, mask]) => plain.replaceAll(pattern, mask), text);
+  return masks.reduce((normalized, [pattern, mask]) => normalized.replaceAll(pattern, mask), text);
 }
 
 /** Sorts the lines of output that is in hash table order. */

@@ -27,41 +27,41 @@ export class BothTools implements Disposable {
     this.#server = ["--bootstrap-server", broker.bootstrap];
   }
 
-  ours(tool: ToolName, words: readonly string[], input = ""): Promise<Finished> {
+  ours(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
     const script = path.join(repository, "bin", `${tool}.sh`);
-    return run(script, this.#addressed(tool, words), { limitMs: LIMIT_MS, input });
+    return run(script, this.#withBootstrapServer(tool, args), { limitMs: LIMIT_MS, input });
   }
 
-  theirs(tool: ToolName, words: readonly string[], input = ""): Promise<Finished> {
-    return this.#tools.run(tool, this.#addressed(tool, words), input);
+  theirs(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
+    return this.#tools.run(tool, this.#withBootstrapServer(tool, args), input);
   }
 
   /** Like `theirs`, but in a separate JVM, for a tool that exits the process. */
-  theirsAlone(tool: ToolName, words: readonly string[]): Promise<Finished> {
-    return this.#tools.runAlone(tool, this.#addressed(tool, words));
+  theirsAlone(tool: ToolName, args: readonly string[]): Promise<Finished> {
+    return this.#tools.runAlone(tool, this.#withBootstrapServer(tool, args));
   }
 
   /** Adds --bootstrap-server, which kafka-cluster expects after the subcommand. */
-  #addressed(tool: ToolName, words: readonly string[]): readonly string[] {
-    return tool === "kafka-cluster" ? [...words, ...this.#server] : [...this.#server, ...words];
+  #withBootstrapServer(tool: ToolName, args: readonly string[]): readonly string[] {
+    return tool === "kafka-cluster" ? [...args, ...this.#server] : [...this.#server, ...args];
   }
 
   /** Asserts that both tools have the same exit code and standard output. */
   async same(
     tool: ToolName,
-    words: readonly string[],
+    args: readonly string[],
     { input, code, plain = (stdout) => stdout }: Question = {},
   ): Promise<void> {
-    const [theirs, ours] = await Promise.all([
-      this.theirs(tool, words, input),
-      this.ours(tool, words, input),
+    const [expected, actual] = await Promise.all([
+      this.theirs(tool, args, input),
+      this.ours(tool, args, input),
     ]);
     assert.deepEqual(
-      { code: ours.code, stdout: plain(ours.stdout) },
-      { code: theirs.code, stdout: plain(theirs.stdout) },
-      ours.stderr,
+      { code: actual.code, stdout: plain(actual.stdout) },
+      { code: expected.code, stdout: plain(expected.stdout) },
+      actual.stderr,
     );
-    if (code !== undefined) assert.equal(ours.code, code, ours.stderr);
+    if (code !== undefined) assert.equal(actual.code, code, actual.stderr);
   }
 
   [Symbol.dispose](): void {

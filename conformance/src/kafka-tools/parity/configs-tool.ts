@@ -10,7 +10,7 @@ import type { Check } from "../../runner/suite.ts";
 const script = path.join(repository, "bin", "kafka-configs.sh");
 
 /** Ordered commands. Each runs with Kafka's tool and then Naru's, so changes must be idempotent. */
-const questions: readonly string[] = [
+const cases: readonly string[] = [
   // Invalid arguments.
   "--nonsense",
   "--topic first",
@@ -100,13 +100,13 @@ export async function checkConfigs(
   server: readonly string[],
   { tools, check }: { readonly tools: KafkaTools; readonly check: Check },
 ): Promise<void> {
-  const ours = (words: readonly string[]): Promise<Finished> =>
-    run(script, [...server, ...words], { limitMs: 20_000 });
-  for (const question of questions) {
-    await check(`kafka-configs ${question}`, async () => {
-      const words = question.split(" ");
-      const theirs = await tools.run("kafka-configs", [...server, ...words]);
-      assert.deepEqual(comparable(await ours(words)), comparable(theirs));
+  const runNaruTool = (args: readonly string[]): Promise<Finished> =>
+    run(script, [...server, ...args], { limitMs: 20_000 });
+  for (const argLine of cases) {
+    await check(`kafka-configs ${argLine}`, async () => {
+      const args = argLine.split(" ");
+      const expected = await tools.run("kafka-configs", [...server, ...args]);
+      assert.deepEqual(comparable(await runNaruTool(args)), comparable(expected));
     });
   }
   await check("kafka-configs reads --add-config-file, and needs no server flag", async () => {
@@ -115,7 +115,7 @@ export async function checkConfigs(
       "added.properties",
     );
     fs.writeFileSync(file, "# two\nflush.ms : 8\nretention.ms=7777\n");
-    const altered = await ours(["--alter", "--topic", "second", "--add-config-file", file]);
+    const altered = await runNaruTool(["--alter", "--topic", "second", "--add-config-file", file]);
     fs.rmSync(path.dirname(file), { recursive: true });
     assert.deepEqual(comparable(altered).code, 0, altered.stderr);
     const described = await tools.output("kafka-configs", [
@@ -126,8 +126,8 @@ export async function checkConfigs(
     ]);
     assert.match(described, /\n {2}flush\.ms=8 .*\n {2}retention\.ms=7777 /);
     const serverless = ["--describe", "--topic", "second"];
-    const mine = await run(script, serverless, { limitMs: 20_000 });
-    assert.deepEqual(comparable(mine), comparable(await tools.run("kafka-configs", serverless)));
+    const actual = await run(script, serverless, { limitMs: 20_000 });
+    assert.deepEqual(comparable(actual), comparable(await tools.run("kafka-configs", serverless)));
   });
 }
 

@@ -9,7 +9,7 @@ const FORMATTERS = "org.apache.kafka.tools.consumer";
 /** Producer input for the topic `read`: six records with headers, keys and nulls. */
 const INPUT =
   "h1:v1,h2:NUL|k1;one\nNUL|NUL;two\nh:|k;\nNUL|1234;5678\nNUL|k2;NUL\nNUL|k3;last word\n";
-const INPUT_WORDS =
+const INPUT_ARGS =
   "--reader-property parse.key=true --reader-property key.separator=; --reader-property parse.headers=true " +
   "--reader-property headers.delimiter=| --reader-property null.marker=NUL";
 
@@ -47,7 +47,7 @@ const readings: readonly string[] = [
   `--from-beginning --max-messages 1 --value-deserializer ${TYPES}.VoidDeserializer`,
 ];
 
-const mistakes: readonly string[] = [
+const invalidArgs: readonly string[] = [
   "",
   "--topic read --include read",
   "--topic read --offset 3",
@@ -75,18 +75,18 @@ export async function compareConsoleConsumers(both: BothTools, check: Check): Pr
   await check("six records are written for the following checks", async () => {
     const topic = "--create --topic read --partitions 1".split(" ");
     assert.equal((await both.theirs("kafka-topics", topic)).code, 0);
-    const words = `--topic read ${INPUT_WORDS}`.split(" ");
-    const { code, stderr } = await both.theirs("kafka-console-producer", words, INPUT);
+    const args = `--topic read ${INPUT_ARGS}`.split(" ");
+    const { code, stderr } = await both.theirs("kafka-console-producer", args, INPUT);
     assert.equal(code, 0, stderr);
   });
-  for (const words of readings) {
-    await check(`${TOOL} ${words}`, () =>
-      both.same(TOOL, `--topic read --partition 0 ${words}`.split(" ")),
+  for (const argLine of readings) {
+    await check(`${TOOL} ${argLine}`, () =>
+      both.same(TOOL, `--topic read --partition 0 ${argLine}`.split(" ")),
     );
   }
-  for (const words of mistakes) {
-    await check(`${TOOL} ${words}: rejected`, () =>
-      both.same(TOOL, words === "" ? [] : words.split(" ")),
+  for (const argLine of invalidArgs) {
+    await check(`${TOOL} ${argLine}: rejected`, () =>
+      both.same(TOOL, argLine === "" ? [] : argLine.split(" ")),
     );
   }
   await compareGroups(both, check);
@@ -94,25 +94,29 @@ export async function compareConsoleConsumers(both: BothTools, check: Check): Pr
 
 /** Consumes with each tool in its own group, then compares the offsets and coordinator records. */
 async function compareGroups(both: BothTools, check: Check): Promise<void> {
-  const groupWords = (group: string, words: string): string[] =>
-    `--topic read --group ${group} ${words}`.split(" ");
-  for (const words of [
+  const groupArgs = (group: string, argLine: string): string[] =>
+    `--topic read --group ${group} ${argLine}`.split(" ");
+  for (const argLine of [
     "--from-beginning --max-messages 4",
     "--from-beginning --max-messages 2 --timeout-ms 30000",
     "--timeout-ms 3000",
   ]) {
-    await check(`${TOOL} --group ${words}`, async () => {
-      const [theirs, ours] = await Promise.all([
-        both.theirs(TOOL, groupWords("theirs", words)),
-        both.ours(TOOL, groupWords("ours", words)),
+    await check(`${TOOL} --group ${argLine}`, async () => {
+      const [expected, actual] = await Promise.all([
+        both.theirs(TOOL, groupArgs("theirs", argLine)),
+        both.ours(TOOL, groupArgs("ours", argLine)),
       ]);
-      assert.deepEqual([ours.code, ours.stdout], [theirs.code, theirs.stdout], ours.stderr);
+      assert.deepEqual(
+        [actual.code, actual.stdout],
+        [expected.code, expected.stdout],
+        actual.stderr,
+      );
     });
   }
   await check("both groups are at the same offset, and empty", async () => {
     const offsets = async (group: string): Promise<string> => {
-      const words = `--describe --group ${group} --offsets`.split(" ");
-      const { stdout } = await both.theirs("kafka-consumer-groups", words);
+      const args = `--describe --group ${group} --offsets`.split(" ");
+      const { stdout } = await both.theirs("kafka-consumer-groups", args);
       return stdout.replaceAll(/^(GROUP|ours|theirs) */gm, "");
     };
     assert.equal(await offsets("ours"), await offsets("theirs"));
@@ -124,12 +128,12 @@ async function compareGroups(both: BothTools, check: Check): Promise<void> {
       both.same(TOOL, `${read} ${FORMATTERS}.${name}`.split(" "), { code: 0 }),
     );
   }
-  for (const words of [
+  for (const args of [
     "--include rea.|nothing --from-beginning --max-messages 6 --timeout-ms 30000",
     "--topic read --from-beginning --max-messages 6 --timeout-ms 30000",
   ]) {
-    await check(`${TOOL} ${words}, with a generated group id`, () =>
-      both.same(TOOL, words.split(" ")),
+    await check(`${TOOL} ${args}, with a generated group id`, () =>
+      both.same(TOOL, args.split(" ")),
     );
   }
 }

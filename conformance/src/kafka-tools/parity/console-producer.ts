@@ -43,7 +43,7 @@ const writings: readonly (readonly [words: string, input: string])[] = [
   ["--metadata-expiry-ms 1000 --max-block-ms 5000 --socket-buffer-size 1000", "a\n"],
 ];
 
-const mistakes: readonly string[] = [
+const invalidArgs: readonly string[] = [
   "",
   "--topic t --request-required-acks 5",
   "--topic t --compression-codec foo",
@@ -62,27 +62,31 @@ const mistakes: readonly string[] = [
 /** Compares bin/kafka-console-producer.sh with Kafka's tool. Each writes to a separate topic. */
 export async function compareConsoleProducers(both: BothTools, check: Check): Promise<void> {
   using connection = await WireConnection.open(both.broker);
-  for (const [index, [words, input]] of writings.entries()) {
-    await check(`${TOOL} ${words}: ${JSON.stringify(input)}`, async () => {
-      const wordsOf = (topic: string): string[] => `--topic ${topic} ${words}`.trim().split(" ");
+  for (const [index, [argLine, input]] of writings.entries()) {
+    await check(`${TOOL} ${argLine}: ${JSON.stringify(input)}`, async () => {
+      const argsFor = (topic: string): string[] => `--topic ${topic} ${argLine}`.trim().split(" ");
       const topics = { theirs: `theirs-${index}`, ours: `ours-${index}` };
       for (const topic of Object.values(topics)) await createTopic(connection, topic);
-      const [theirs, ours] = await Promise.all([
-        both.theirs(TOOL, wordsOf(topics.theirs), input),
-        both.ours(TOOL, wordsOf(topics.ours), input),
+      const [expected, actual] = await Promise.all([
+        both.theirs(TOOL, argsFor(topics.theirs), input),
+        both.ours(TOOL, argsFor(topics.ours), input),
       ]);
-      assert.deepEqual([ours.code, ours.stdout], [theirs.code, theirs.stdout], ours.stderr);
+      assert.deepEqual(
+        [actual.code, actual.stdout],
+        [expected.code, expected.stdout],
+        actual.stderr,
+      );
       // With acks=0, a tool may exit before its records are appended.
       await until("the same records", APPENDED_MS, async () => {
-        const written = await writtenTo(connection, topics.ours);
-        assert.deepEqual(written, await writtenTo(connection, topics.theirs));
+        const written = await dumpTopic(connection, topics.ours);
+        assert.deepEqual(written, await dumpTopic(connection, topics.theirs));
         return true;
       });
     });
   }
-  for (const words of mistakes) {
-    await check(`${TOOL} ${words}: rejected`, () =>
-      both.same(TOOL, words === "" ? [] : words.split(" "), { input: "x\n" }),
+  for (const argLine of invalidArgs) {
+    await check(`${TOOL} ${argLine}: rejected`, () =>
+      both.same(TOOL, argLine === "" ? [] : argLine.split(" "), { input: "x\n" }),
     );
   }
   await check(`${TOOL} reports keyless records on a compacted topic as Kafka does`, async () => {
@@ -94,7 +98,7 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
 }
 
 /** Returns the records of a topic as text, with their timestamps zeroed. */
-async function writtenTo(connection: WireConnection, topic: string): Promise<string[]> {
+async function dumpTopic(connection: WireConnection, topic: string): Promise<string[]> {
   const records = await readAll(connection, { topic, partition: 0 });
   return records.map((record) => lineOf({ ...record, timestamp: 0 }));
 }

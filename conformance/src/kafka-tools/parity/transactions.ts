@@ -24,7 +24,7 @@ export const questions: readonly string[] = [
 ];
 
 /** Commands that exit with code 1. */
-const mistakes: readonly string[] = [
+const invalidArgs: readonly string[] = [
   "describe --transactional-id nobody",
   "find-hanging --topic nowhere",
   "abort --topic hung --partition 0 --start-offset 99",
@@ -45,14 +45,14 @@ const mistakes: readonly string[] = [
 
 /** Compares bin/kafka-transactions.sh with Kafka's tool, on a hanging and an open transaction. */
 export async function compareTransactions(both: BothTools, check: Check): Promise<void> {
-  for (const words of questions) {
-    await check(`${TOOL} ${words}`, () =>
-      both.same(TOOL, words.split(" "), { code: 0, plain: withDurationInHours }),
+  for (const argLine of questions) {
+    await check(`${TOOL} ${argLine}`, () =>
+      both.same(TOOL, argLine.split(" "), { code: 0, plain: withDurationInHours }),
     );
   }
-  for (const words of mistakes) {
-    await check(`${TOOL} ${words}: rejected`, () =>
-      both.same(TOOL, words === "" ? [] : words.split(" "), { code: 1 }),
+  for (const argLine of invalidArgs) {
+    await check(`${TOOL} ${argLine}: rejected`, () =>
+      both.same(TOOL, argLine === "" ? [] : argLine.split(" "), { code: 1 }),
     );
   }
   await check(`${TOOL} describes an open transaction`, () =>
@@ -68,8 +68,8 @@ export async function compareTransactions(both: BothTools, check: Check): Promis
     assert.equal(found.stdout.trimEnd().split("\n").length, 1, found.stdout);
   });
   await check(`${TOOL} forceTerminateTransaction ends an open transaction`, async () => {
-    const words = "forceTerminateTransaction --transactionalId open".split(" ");
-    const ended = await both.ours(TOOL, words);
+    const args = "forceTerminateTransaction --transactionalId open".split(" ");
+    const ended = await both.ours(TOOL, args);
     assert.deepEqual([ended.code, ended.stdout], [0, ""], ended.stderr);
     const { stdout } = await both.theirs(TOOL, "describe --transactional-id open".split(" "));
     assert.match(stdout, /\tEmpty *\t/);

@@ -47,13 +47,13 @@ export const bugReports: Suite = {
 async function acrossRestart(
   { target, check }: SuiteContext,
   broker: RunningBroker,
-  ending: RestartReproduction["ending"],
+  shutdown: RestartReproduction["ending"],
 ): Promise<RunningBroker> {
   const reproductions = restartReproductions.filter(
-    (reproduction) => reproduction.ending === ending,
+    (reproduction) => reproduction.ending === shutdown,
   );
   for (const reproduction of reproductions) await onStage(broker, reproduction.before);
-  await broker[ending]();
+  await broker[shutdown]();
   const { directory, port } = broker;
   for (const reproduction of reproductions) reproduction.meanwhile?.(directory);
   const restarted = await target.start({ directory, port, settings: restartSettings });

@@ -93,7 +93,9 @@ export const cleaningReproductions: readonly Reproduction[] = [
     behaviour: "a topic keeps its own settings when the brokers' defaults change twice",
     report: "apache/kafka#7870",
     async run({ connection }) {
-      const own = await newPartition(connection, "own-limit", { "max.message.bytes": "5000" });
+      const limitedPartition = await newPartition(connection, "own-limit", {
+        "max.message.bytes": "5000",
+      });
       const plain = await newPartition(connection, "default-limit");
       const large = batchOf([textRecord(null, "v".repeat(1_100_000))]);
       for (const [value, error] of [
@@ -105,7 +107,11 @@ export const cleaningReproductions: readonly Reproduction[] = [
           return (await produce(connection, plain, large))?.error === error || undefined;
         });
       }
-      const refused = await produce(connection, own, batchOf([textRecord(null, "v".repeat(5000))]));
+      const refused = await produce(
+        connection,
+        limitedPartition,
+        batchOf([textRecord(null, "v".repeat(5000))]),
+      );
       assert.equal(refused?.error, "MESSAGE_TOO_LARGE");
     },
   },

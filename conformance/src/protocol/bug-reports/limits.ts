@@ -62,8 +62,8 @@ export const limitReproductions: readonly Reproduction[] = [
       const replicasOf = (brokerId: number): string =>
         Array.from({ length: 200 }, (_, index) => `${"1".repeat(90)}${index}:${brokerId}`).join();
       await setConfig(connection, resource, { name, value: replicasOf(1) });
-      const more = { name, value: replicasOf(2), operation: "append" } as const;
-      assert.equal(await alterConfig(connection, resource, more), "INVALID_CONFIG");
+      const appendChange = { name, value: replicasOf(2), operation: "append" } as const;
+      assert.equal(await alterConfig(connection, resource, appendChange), "INVALID_CONFIG");
       assert.equal(await configValue(connection, resource, name), replicasOf(1));
     },
   },
@@ -81,15 +81,15 @@ export const limitReproductions: readonly Reproduction[] = [
         connection,
         transactionalId,
       );
-      const who = { transactionalId, producerId, producerEpoch };
+      const identity = { transactionalId, producerId, producerEpoch };
       const partitions = [4096, 4097].map((length, partitionIndex) => {
         return { partitionIndex, committedOffset: 7, committedMetadata: "m".repeat(length) };
       });
-      const request = { ...who, groupId, topics: [{ name, partitions }] };
+      const request = { ...identity, groupId, topics: [{ name, partitions }] };
       const { topics } = await connection.response(transactionCalls.commitOffsets, 5, request);
       const errors = topics[0]!.partitions.map(({ errorCode }) => nameOf(errorCode));
       assert.deepEqual(errors, ["NONE", "OFFSET_METADATA_TOO_LARGE"]);
-      await connection.response(transactionCalls.end, 5, { ...who, committed: true });
+      await connection.response(transactionCalls.end, 5, { ...identity, committed: true });
       assert.deepEqual([await offsetOf(0), await offsetOf(1)], [7, -1]);
     },
   },

@@ -7,7 +7,7 @@ export interface Stage {
   readonly connection: WireConnection;
 }
 
-interface Reported {
+interface ReportedBug {
   /** A sentence that states the correct behaviour. */
   readonly behaviour: string;
   /** The issue or pull request on GitHub: `owner/repository#number`. */
@@ -15,12 +15,12 @@ interface Reported {
 }
 
 /** A bug reproduction that runs against a running broker. */
-export interface Reproduction extends Reported {
+export interface Reproduction extends ReportedBug {
   readonly run: (stage: Stage) => Promise<void>;
 }
 
 /** A bug reproduction that needs a restart. Those with the same `ending` share one restart. */
-export interface RestartReproduction extends Reported {
+export interface RestartReproduction extends ReportedBug {
   readonly ending: "stop" | "kill";
   readonly before: (stage: Stage) => Promise<void>;
   /** Modifies the data directory while the broker is stopped. */

@@ -13,8 +13,8 @@ const FIRST_DELETION_BY_ID = 6;
 /** Creates, alters and deletes topics and configurations with valid and invalid arguments. */
 export const administration: Scenario = {
   name: "admin",
-  async run(pair, dice, place) {
-    await new Operator(pair, dice, place).run();
+  async run(pair, random, scope) {
+    await new Operator(pair, random, scope).run();
   },
 };
 
@@ -43,22 +43,22 @@ const configValues: Readonly<Record<string, readonly (string | null)[]>> = {
 
 class Operator {
   readonly #pair: BrokerPair;
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #prefix: string;
   /** The valid topic names that the sequence uses. */
   readonly #names: readonly string[];
 
-  constructor(pair: BrokerPair, dice: SeededRandom, place: TopicScope) {
+  constructor(pair: BrokerPair, random: SeededRandom, scope: TopicScope) {
     this.#pair = pair;
-    this.#dice = dice;
-    this.#prefix = place.topic;
-    this.#names = ["a", "b", "c.d", "c_d", "e"].map((name) => `${place.topic}${name}`);
+    this.#random = random;
+    this.#prefix = scope.topic;
+    this.#names = ["a", "b", "c.d", "c_d", "e"].map((name) => `${scope.topic}${name}`);
   }
 
   async run(): Promise<void> {
-    const dice = this.#dice;
+    const random = this.#random;
     for (let step = 0; step < STEPS; step += 1) {
-      const kind = dice.next();
+      const kind = random.next();
       if (kind < 0.3) await this.#createTopics();
       else if (kind < 0.4) await this.#deleteTopics();
       else if (kind < 0.55) await this.#createPartitions();
@@ -69,21 +69,21 @@ class Operator {
   }
 
   #name(): string {
-    const dice = this.#dice;
-    if (dice.chance(0.88)) return dice.pick(this.#names);
-    return dice.pick(["", ".", "..", "a b", "y".repeat(250), `${this.#prefix}/`, "__x y"]);
+    const random = this.#random;
+    if (random.chance(0.88)) return random.pick(this.#names);
+    return random.pick(["", ".", "..", "a b", "y".repeat(250), `${this.#prefix}/`, "__x y"]);
   }
 
   #someNames(): string[] {
-    const dice = this.#dice;
-    const names = Array.from({ length: dice.between(1, 3) }, () => this.#name());
-    if (dice.chance(0.06)) names.push(names[0]!);
+    const random = this.#random;
+    const names = Array.from({ length: random.between(1, 3) }, () => this.#name());
+    if (random.chance(0.06)) names.push(names[0]!);
     return names;
   }
 
   async #createTopics(): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(2, 7);
+    const random = this.#random;
+    const version = random.between(2, 7);
     // Which of two colliding names Kafka creates depends on its hash table order.
     const names = this.#someNames().filter((name, _, all) => !isSecondOfPair(name, all));
     const topics = names.map((name) => this.#newTopic(name, version));
@@ -91,46 +91,47 @@ class Operator {
     await this.#pair.ask(calls.createTopics, version, {
       topics,
       timeoutMs: TIMEOUT_MS,
-      validateOnly: dice.chance(0.2),
+      validateOnly: random.chance(0.2),
     });
-    await this.#learn();
+    await this.#refreshTopicIds();
   }
 
   #newTopic(
     name: string,
     version: number,
   ): Parameters<typeof calls.createTopics.encode>[1]["topics"][number] {
-    const dice = this.#dice;
-    const isAssigned = dice.chance(0.2);
+    const random = this.#random;
+    const isAssigned = random.chance(0.2);
     const least = version >= 4 ? [-1] : [1];
     return {
       name,
-      numPartitions: isAssigned && dice.chance(0.8) ? -1 : dice.pick([1, 2, 3, 0, -2, ...least]),
+      numPartitions:
+        isAssigned && random.chance(0.8) ? -1 : random.pick([1, 2, 3, 0, -2, ...least]),
       replicationFactor:
-        isAssigned && dice.chance(0.8) ? -1 : dice.pick([1, 1, 1, 1, 0, 2, -2, ...least]),
+        isAssigned && random.chance(0.8) ? -1 : random.pick([1, 1, 1, 1, 0, 2, -2, ...least]),
       assignments: isAssigned ? this.#assignments() : [],
-      configs: dice.chance(0.4) ? this.#settings(1) : [],
+      configs: random.chance(0.4) ? this.#settings(1) : [],
     };
   }
 
   #assignments(): { partitionIndex: number; brokerIds: number[] }[] {
-    const dice = this.#dice;
-    return Array.from({ length: dice.between(1, 3) }, (_, partitionIndex) => ({
-      partitionIndex: dice.chance(0.1) ? partitionIndex + 1 : partitionIndex,
-      brokerIds: dice.chance(0.85) ? [1] : dice.pick([[], [2], [1, 1], [1, 2]]),
+    const random = this.#random;
+    return Array.from({ length: random.between(1, 3) }, (_, partitionIndex) => ({
+      partitionIndex: random.chance(0.1) ? partitionIndex + 1 : partitionIndex,
+      brokerIds: random.chance(0.85) ? [1] : random.pick([[], [2], [1, 1], [1, 2]]),
     }));
   }
 
   #settings(count: number): { name: string; value: string | null }[] {
-    const dice = this.#dice;
-    return dice
+    const random = this.#random;
+    return random
       .some(Object.keys(configValues), count)
-      .map((name) => ({ name, value: dice.pick(configValues[name]!) }));
+      .map((name) => ({ name, value: random.pick(configValues[name]!) }));
   }
 
   async #deleteTopics(): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(1, 6);
+    const random = this.#random;
+    const version = random.between(1, 6);
     const names = this.#someNames();
     this.#pair.step("delete topics");
     if (version < FIRST_DELETION_BY_ID) {
@@ -140,7 +141,7 @@ class Operator {
       });
       return;
     }
-    const kinds = names.map(() => dice.next());
+    const kinds = names.map(() => random.next());
     await this.#pair.ask(calls.deleteTopics, version, (side) => ({
       topics: names.map((name, index) => {
         const kind = kinds[index]!;
@@ -155,28 +156,28 @@ class Operator {
   }
 
   async #createPartitions(): Promise<void> {
-    const dice = this.#dice;
+    const random = this.#random;
     const topics = this.#someNames().map((name) => ({
       name,
-      count: dice.pick([1, 2, 3, 4, 5, 0, -1]),
-      assignments: dice.chance(0.8)
+      count: random.pick([1, 2, 3, 4, 5, 0, -1]),
+      assignments: random.chance(0.8)
         ? null
-        : Array.from({ length: dice.between(0, 2) }, () => ({
-            brokerIds: dice.chance(0.8) ? [1] : dice.pick([[], [2], [1, 1]]),
+        : Array.from({ length: random.between(0, 2) }, () => ({
+            brokerIds: random.chance(0.8) ? [1] : random.pick([[], [2], [1, 1]]),
           })),
     }));
     this.#pair.step("create partitions");
-    await this.#pair.ask(calls.createPartitions, dice.between(0, 3), {
+    await this.#pair.ask(calls.createPartitions, random.between(0, 3), {
       topics,
       timeoutMs: TIMEOUT_MS,
-      validateOnly: dice.chance(0.2),
+      validateOnly: random.chance(0.2),
     });
   }
 
   #resource(): { resourceType: number; resourceName: string } {
-    const dice = this.#dice;
-    if (dice.chance(0.85)) return { resourceType: TOPIC, resourceName: this.#name() };
-    return dice.pick([
+    const random = this.#random;
+    if (random.chance(0.85)) return { resourceType: TOPIC, resourceName: this.#name() };
+    return random.pick([
       { resourceType: 4, resourceName: "1" },
       { resourceType: 4, resourceName: "2" },
       { resourceType: 4, resourceName: "x" },
@@ -187,48 +188,48 @@ class Operator {
   }
 
   async #incrementalAlterConfigs(): Promise<void> {
-    const dice = this.#dice;
-    const wanted = [this.#resource(), ...(dice.chance(0.3) ? [this.#resource()] : [])];
+    const random = this.#random;
+    const wanted = [this.#resource(), ...(random.chance(0.3) ? [this.#resource()] : [])];
     const resources = withoutDuplicates(wanted).map(({ resourceType, resourceName }) => {
       const configs = this.#settings(1).map(({ name, value }) => ({
         name,
         value,
-        configOperation: dice.pick([0, 0, 0, 1, 2, 3]),
+        configOperation: random.pick([0, 0, 0, 1, 2, 3]),
       }));
-      if (dice.chance(0.05)) configs.push(configs[0]!);
+      if (random.chance(0.05)) configs.push(configs[0]!);
       // Changing a broker setting would affect all other sequences.
       return { resourceType, resourceName, configs: resourceType === 4 ? [] : configs };
     });
     this.#pair.step("alter configurations");
-    await this.#pair.ask(calls.alterConfigs, dice.between(0, 1), {
+    await this.#pair.ask(calls.alterConfigs, random.between(0, 1), {
       resources,
-      validateOnly: dice.chance(0.2),
+      validateOnly: random.chance(0.2),
     });
   }
 
   async #alterConfigs(): Promise<void> {
-    const dice = this.#dice;
+    const random = this.#random;
     const { resourceType, resourceName } = this.#resource();
-    const configs = this.#settings(dice.between(0, 1));
+    const configs = this.#settings(random.between(0, 1));
     this.#pair.step("alter all configurations");
-    await this.#pair.ask(adminCalls.alterConfigs, dice.between(0, 2), {
+    await this.#pair.ask(adminCalls.alterConfigs, random.between(0, 2), {
       resources: [{ resourceType, resourceName, configs: resourceType === 4 ? [] : configs }],
-      validateOnly: dice.chance(0.2),
+      validateOnly: random.chance(0.2),
     });
   }
 
   async #describeConfigs(): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(1, 4);
+    const random = this.#random;
+    const version = random.between(1, 4);
     const { resourceType, resourceName } = this.#resource();
     const configurationKeys =
-      resourceType === TOPIC && dice.chance(0.5)
+      resourceType === TOPIC && random.chance(0.5)
         ? null
-        : dice.some([...Object.keys(configValues), "log.dirs"], 3);
+        : random.some([...Object.keys(configValues), "log.dirs"], 3);
     this.#pair.step("describe configurations");
     await this.#pair.ask(calls.describeConfigs, version, {
       resources: [{ resourceType, resourceName, configurationKeys }],
-      includeSynonyms: dice.chance(0.5),
+      includeSynonyms: random.chance(0.5),
       ...(version >= 3 ? { includeDocumentation: false } : {}),
     });
   }
@@ -236,7 +237,7 @@ class Operator {
   /**
    * Refreshes the topic ids, which differ between the brokers and change when a topic is recreated.
    */
-  async #learn(): Promise<void> {
+  async #refreshTopicIds(): Promise<void> {
     for (const side of this.#pair.sides) await side.learnTopics(this.#names);
   }
 }

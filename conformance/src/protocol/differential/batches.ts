@@ -28,16 +28,16 @@ export interface RecordChoices {
 }
 
 /** Returns random records with unordered timestamps. */
-export function randomRecords(dice: SeededRandom, choices: RecordChoices): RecordToWrite[] {
+export function randomRecords(random: SeededRandom, choices: RecordChoices): RecordToWrite[] {
   const { count, timeMs, spreadMs = 1_000, valueBytesMax = 60 } = choices;
   return Array.from({ length: count }, (_, index) => ({
-    timestamp: timeMs + dice.between(-spreadMs, spreadMs),
-    key: dice.chance(0.3) ? null : textEncoder.encode(`key ${dice.below(5)}`),
-    value: dice.chance(0.1)
+    timestamp: timeMs + random.between(-spreadMs, spreadMs),
+    key: random.chance(0.3) ? null : textEncoder.encode(`key ${random.below(5)}`),
+    value: random.chance(0.1)
       ? null
-      : textEncoder.encode(`${index} `.padEnd(dice.below(valueBytesMax) + 2, "abc")),
-    headers: dice.chance(0.2)
-      ? [{ key: `h${dice.below(3)}`, value: dice.chance(0.3) ? null : textEncoder.encode("v") }]
+      : textEncoder.encode(`${index} `.padEnd(random.below(valueBytesMax) + 2, "abc")),
+    headers: random.chance(0.2)
+      ? [{ key: `h${random.below(3)}`, value: random.chance(0.3) ? null : textEncoder.encode("v") }]
       : [],
   }));
 }

@@ -65,14 +65,14 @@ export class BrokerPair implements AsyncDisposable {
   }
 
   /** Sets the position that is reported with subsequent differences. */
-  at(place: string): void {
-    this.#at = place;
+  at(label: string): void {
+    this.#at = label;
     this.#step = "";
   }
 
   /** Labels the next requests, so that rules for accepted differences can match them. */
-  step(what: string): void {
-    this.#step = `, ${what}`;
+  step(description: string): void {
+    this.#step = `, ${description}`;
   }
 
   /**
@@ -87,12 +87,12 @@ export class BrokerPair implements AsyncDisposable {
     this.asked += 1;
     const draftFor = (side: BrokerSide): Draft =>
       typeof draft === "function" ? (draft as (side: BrokerSide) => Draft)(side) : draft;
-    const [ours, theirs] = await Promise.all([
+    const [naruResponse, kafkaResponse] = await Promise.all([
       this.naru.ask(call, version, draftFor(this.naru)),
       this.kafka.ask(call, version, draftFor(this.kafka)),
     ]);
     if (metadataWrites.has(call.api.name)) await this.kafka.untilMetadataApplied();
-    const found = differencesOf(this.naru.leaves(ours), this.kafka.leaves(theirs));
+    const found = differencesOf(this.naru.leaves(naruResponse), this.kafka.leaves(kafkaResponse));
     for (const { path, naru, kafka } of found) {
       this.differences.push({
         at: `${this.#at}${this.#step}`,
@@ -104,7 +104,7 @@ export class BrokerPair implements AsyncDisposable {
         request: draftFor(this.kafka),
       });
     }
-    return [answered(ours), answered(theirs)];
+    return [responseOrUndefined(naruResponse), responseOrUndefined(kafkaResponse)];
   }
 
   /** Compares results that do not come from a single response. */
@@ -126,11 +126,11 @@ export class BrokerPair implements AsyncDisposable {
   }
 
   /** Stops or kills both brokers, and keeps their data directories. */
-  async end(how: "stop" | "kill"): Promise<void> {
+  async end(method: "stop" | "kill"): Promise<void> {
     await Promise.all(
       this.sides.map(async (side) => {
         side.close();
-        await side.broker[how]();
+        await side.broker[method]();
       }),
     );
   }
@@ -143,7 +143,9 @@ export class BrokerPair implements AsyncDisposable {
   }
 }
 
-function answered<Response>(response: Response | undefined | "no answer"): Response | undefined {
+function responseOrUndefined<Response>(
+  response: Response | undefined | "no answer",
+): Response | undefined {
   return response === "no answer" ? undefined : response;
 }
 

@@ -8,7 +8,7 @@ import { type Leaves, leavesOf, type OwnNames } from "./normalize-response.ts";
 
 const METADATA_WITH_IDS = 12;
 const LATEST = -1;
-const ANSWER_LIMIT_MS = 3_000;
+const RESPONSE_TIMEOUT_MS = 3_000;
 const LED_LIMIT_MS = 10_000;
 const UNANSWERED = 0x7fff_0000;
 
@@ -49,7 +49,11 @@ export class BrokerSide implements OwnNames {
   ): Promise<Response | undefined | "no answer"> {
     if (this.#connection.isClosed) await this.reconnect();
     try {
-      return await within("an answer", ANSWER_LIMIT_MS, this.#connection.ask(call, version, draft));
+      return await within(
+        "an answer",
+        RESPONSE_TIMEOUT_MS,
+        this.#connection.ask(call, version, draft),
+      );
     } catch {
       if (this.#connection.isClosed) return undefined;
       await this.reconnect();
@@ -106,12 +110,12 @@ export class BrokerSide implements OwnNames {
    * Waits for ListOffsets to succeed, because Kafka's metadata lists a leader before it is ready.
    */
   async #untilServed(name: string, partitions: number): Promise<void> {
-    const asked = Array.from({ length: partitions }, (_, partitionIndex) => ({
+    const requested = Array.from({ length: partitions }, (_, partitionIndex) => ({
       partitionIndex,
       timestamp: LATEST,
     }));
     await until(`${name} is served`, LED_LIMIT_MS, async () => {
-      const topics = [{ name, partitions: asked }];
+      const topics = [{ name, partitions: requested }];
       const response = await this.#connection.response(calls.listOffsets, 5, {
         replicaId: -1,
         topics,

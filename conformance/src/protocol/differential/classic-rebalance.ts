@@ -69,7 +69,7 @@ export async function rebalanceClassic(
   };
 }
 
-interface Joined {
+interface JoinResult {
   readonly error: string;
   readonly text: string;
 }
@@ -79,16 +79,16 @@ async function joinInOrder(
   members: readonly GroupMember[],
   side: BrokerSide,
   topics: readonly string[],
-): Promise<Joined[]> {
-  const joins: Promise<Joined>[] = [];
+): Promise<JoinResult[]> {
+  const joins: Promise<JoinResult>[] = [];
   /** The original members that have not sent their request yet. */
   let absent: string[] | undefined;
   for (const member of members) {
     const before = await describe(side, member.groupId);
     const { memberId } = member.state(side);
     absent = (absent ?? before.memberIds).filter((id) => id !== memberId);
-    let isAnswered = false;
-    joins.push(join(member, side, topics).finally(() => (isAnswered = true)));
+    let hasResponse = false;
+    joins.push(join(member, side, topics).finally(() => (hasResponse = true)));
     await until("the JoinGroup request", JOIN_LIMIT_MS, async () => {
       const { isRebalancing, memberIds } = await describe(side, member.groupId);
       // The request of a known member is not visible, but its order does not matter while the
@@ -96,7 +96,7 @@ async function joinInOrder(
       const isWaiting = before.memberIds.includes(memberId)
         ? isRebalancing && memberIds.some((id) => absent!.includes(id))
         : memberIds.some((id) => !before.memberIds.includes(id)) && isRebalancing;
-      return isAnswered || isWaiting || undefined;
+      return hasResponse || isWaiting || undefined;
     });
   }
   return Promise.all(joins);
@@ -120,15 +120,15 @@ async function join(
   member: GroupMember,
   side: BrokerSide,
   topics: readonly string[],
-): Promise<Joined> {
+): Promise<JoinResult> {
   const connection = await member.connection(side);
   const state = member.state(side);
   for (;;) {
     const request = joinRequest(member, side, topics);
     let response;
     try {
-      const asked = connection.ask(groupCalls.join, JOIN_VERSION, request);
-      response = await within("the others", WAIT_LIMIT_MS, asked);
+      const pending = connection.ask(groupCalls.join, JOIN_VERSION, request);
+      response = await within("the others", WAIT_LIMIT_MS, pending);
     } catch {
       connection[Symbol.dispose]();
       return { error: "waits", text: "waits" };
@@ -145,8 +145,8 @@ async function join(
     }
     const error = errorByCode(errorCode);
     if (errorCode === 0) Object.assign(state, { memberId, epoch: generationId });
-    const who = leader === "" ? "no leader" : leader === memberId ? "leads" : "follows";
-    return { error, text: `${error} ${generationId} ${protocolName} ${who}` };
+    const role = leader === "" ? "no leader" : leader === memberId ? "leads" : "follows";
+    return { error, text: `${error} ${generationId} ${protocolName} ${role}` };
   }
 }
 
@@ -170,8 +170,8 @@ async function sync(
     })),
   };
   try {
-    const asked = connection.response(groupCalls.sync, SYNC_VERSION, request);
-    const response = await within("the leader", WAIT_LIMIT_MS, asked);
+    const pending = connection.response(groupCalls.sync, SYNC_VERSION, request);
+    const response = await within("the leader", WAIT_LIMIT_MS, pending);
     const assignment = Buffer.from(response.assignment).toString("hex");
     return `${errorByCode(response.errorCode)} ${response.protocolName} ${assignment}`;
   } catch {

@@ -21,8 +21,8 @@ const SETTLED_LIMIT_MS = 5_000;
  */
 export const consumerProtocol: Scenario = {
   name: "consumer-protocol",
-  async run(pair, dice, place) {
-    const run = new GroupRun(pair, dice, place.topic);
+  async run(pair, random, scope) {
+    const run = new GroupRun(pair, random, scope.topic);
     try {
       await run.begin();
       for (let step = 0; step < STEPS && !run.isStuck; step += 1) await run.step();
@@ -34,16 +34,16 @@ export const consumerProtocol: Scenario = {
 
 class GroupRun {
   readonly #pair: BrokerPair;
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #topics: readonly string[];
   readonly #groups: readonly string[];
   #members: GroupMember[] = [];
   /** Whether a classic member is blocked on other members, which makes results timing-dependent. */
   isStuck = false;
 
-  constructor(pair: BrokerPair, dice: SeededRandom, name: string) {
+  constructor(pair: BrokerPair, random: SeededRandom, name: string) {
     this.#pair = pair;
-    this.#dice = dice;
+    this.#random = random;
     this.#topics = [`${name}-t0`, `${name}-t1`];
     this.#groups = [`${name}-g0`, `${name}-g1`];
   }
@@ -62,22 +62,22 @@ class GroupRun {
   }
 
   async step(): Promise<void> {
-    const dice = this.#dice;
-    const member = this.#members.length === 0 ? undefined : dice.pick(this.#members);
-    const what = dice.next();
-    if (member === undefined || (what < 0.16 && this.#members.length < MEMBERS_MAX)) {
+    const random = this.#random;
+    const member = this.#members.length === 0 ? undefined : random.pick(this.#members);
+    const roll = random.next();
+    if (member === undefined || (roll < 0.16 && this.#members.length < MEMBERS_MAX)) {
       await this.#addMember();
-    } else if (what < 0.5) {
+    } else if (roll < 0.5) {
       await this.#act(member);
-    } else if (what < 0.6) {
+    } else if (roll < 0.6) {
       await this.#leave(member);
-    } else if (what < 0.76) {
+    } else if (roll < 0.76) {
       await this.#commit(member);
-    } else if (what < 0.84) {
+    } else if (roll < 0.84) {
       await this.#fetch(member);
-    } else if (what < 0.9) {
+    } else if (roll < 0.9) {
       await this.#sendInvalidHeartbeat(member);
-    } else if (what < 0.96) {
+    } else if (roll < 0.96) {
       await this.#delete();
     } else {
       await this.#list();
@@ -87,18 +87,18 @@ class GroupRun {
 
   /** Adds a new member of either protocol. */
   async #addMember(): Promise<void> {
-    const dice = this.#dice;
-    const protocol = dice.chance(0.65) ? "consumer" : "classic";
+    const random = this.#random;
+    const protocol = random.chance(0.65) ? "consumer" : "classic";
     // Classic members are static, because only instance ids sort the same way on both brokers.
-    const isStatic = protocol === "classic" || dice.chance(0.3);
-    const groupId = dice.pick(this.#groups);
-    const ofGroup = this.#members.filter((each) => each.groupId === groupId);
-    const taken = new Set(ofGroup.map((each) => protocol === "classic" && each.instanceId));
+    const isStatic = protocol === "classic" || random.chance(0.3);
+    const groupId = random.pick(this.#groups);
+    const groupMembers = this.#members.filter((each) => each.groupId === groupId);
+    const taken = new Set(groupMembers.map((each) => protocol === "classic" && each.instanceId));
     const free = ["i0", "i1", "i2", "i3", "i4"].filter((each) => !taken.has(each));
-    const instanceId = isStatic ? dice.pick(free) : null;
+    const instanceId = isStatic ? random.pick(free) : null;
     // Tie the member id to the instance id. If a member changed its instance id, Kafka would keep
     // the old one and fail on a later lookup.
-    const memberId = `${groupId}-${instanceId ?? "m"}${dice.below(3)}`;
+    const memberId = `${groupId}-${instanceId ?? "m"}${random.below(3)}`;
     const member = new GroupMember({
       groupId,
       memberId: protocol === "classic" ? "" : memberId,
@@ -112,7 +112,7 @@ class GroupRun {
 
   async #act(member: GroupMember): Promise<void> {
     if (member.protocol === "classic") return this.#actClassic(member);
-    if (this.#dice.chance(0.15)) return this.#join(member);
+    if (this.#random.chance(0.15)) return this.#join(member);
     await this.#beat(member);
   }
 
@@ -129,12 +129,12 @@ class GroupRun {
   }
 
   async #beat(member: GroupMember): Promise<void> {
-    const dice = this.#dice;
-    const off = dice.pick([0, 0, 0, 0, 0, 0, 0, -1, -1, 1]);
-    const kind = dice.next();
-    const isFull = dice.chance(0.1);
-    const changes = dice.chance(0.15) ? { subscribedTopicNames: this.#someTopics() } : {};
-    const optionalFields = dice.chance(0.15) ? this.#optionalFields() : {};
+    const random = this.#random;
+    const off = random.pick([0, 0, 0, 0, 0, 0, 0, -1, -1, 1]);
+    const kind = random.next();
+    const isFull = random.chance(0.1);
+    const changes = random.chance(0.15) ? { subscribedTopicNames: this.#someTopics() } : {};
+    const optionalFields = random.chance(0.15) ? this.#optionalFields() : {};
     await this.#heartbeat(member, "beat", (side) => {
       const { epoch, owned } = member.state(side);
       return {
@@ -161,18 +161,18 @@ class GroupRun {
   }
 
   #someTopics(): string[] {
-    return this.#dice.some([...this.#topics, "nowhere"], this.#dice.between(1, 2));
+    return this.#random.some([...this.#topics, "nowhere"], this.#random.between(1, 2));
   }
 
   /** Returns random values for the optional heartbeat fields. */
   #optionalFields(): Partial<HeartbeatDraft> {
-    const dice = this.#dice;
-    const kind = dice.next();
+    const random = this.#random;
+    const kind = random.next();
     if (kind < 0.5) return {};
-    if (kind < 0.6) return { serverAssignor: dice.pick(["range", "range", "uniform", "nope"]) };
-    if (kind < 0.7) return { rackId: dice.pick(["r1", "", " "]) };
+    if (kind < 0.6) return { serverAssignor: random.pick(["range", "range", "uniform", "nope"]) };
+    if (kind < 0.7) return { rackId: random.pick(["r1", "", " "]) };
     if (kind < 0.92) {
-      const subscribedTopicRegex = dice.pick([
+      const subscribedTopicRegex = random.pick([
         `${this.#topics[0]}`,
         `${this.#topics[0]!.slice(0, -1)}.*`,
         `${this.#topics[0]!.slice(0, -1)}.*`,
@@ -181,20 +181,20 @@ class GroupRun {
         "",
         "[z-a]",
       ]);
-      return dice.chance(0.5)
+      return random.chance(0.5)
         ? { subscribedTopicRegex }
         : { subscribedTopicRegex, subscribedTopicNames: null };
     }
-    if (kind < 0.96) return { rebalanceTimeoutMs: dice.pick([-1, LONG_MS]) };
+    if (kind < 0.96) return { rebalanceTimeoutMs: random.pick([-1, LONG_MS]) };
     // Avoid an empty list, which Kafka treats as the group's common subscription for a new member.
     return { subscribedTopicNames: null };
   }
 
   async #leave(member: GroupMember): Promise<void> {
-    const dice = this.#dice;
-    if (member.protocol === "classic" || dice.chance(0.2)) return this.#leaveClassic(member);
-    const memberEpoch = dice.pick([-1, -1, -1, -2, -2, -3]);
-    const isNamed = dice.chance(0.85);
+    const random = this.#random;
+    if (member.protocol === "classic" || random.chance(0.2)) return this.#leaveClassic(member);
+    const memberEpoch = random.pick([-1, -1, -1, -2, -2, -3]);
+    const isNamed = random.chance(0.85);
     await this.#heartbeat(member, `leave ${memberEpoch}`, () => ({
       memberEpoch,
       ...(isNamed ? {} : { instanceId: null }),
@@ -203,10 +203,10 @@ class GroupRun {
 
   async #heartbeat(
     member: GroupMember,
-    what: string,
+    description: string,
     draftOf: (side: BrokerSide) => Partial<HeartbeatDraft>,
   ): Promise<void> {
-    const version = this.#dice.chance(0.8) ? 1 : 0;
+    const version = this.#random.chance(0.8) ? 1 : 0;
     const { groupId, instanceId } = member;
     const drafts = this.#pair.sides.map((side) => ({
       groupId,
@@ -215,7 +215,7 @@ class GroupRun {
       ...draftOf(side),
     }));
     if (version === 0) for (const draft of drafts) delete draft.subscribedTopicRegex;
-    this.#pair.step(`${what} of ${member.state(this.#pair.kafka).memberId} ${instanceId}`);
+    this.#pair.step(`${description} of ${member.state(this.#pair.kafka).memberId} ${instanceId}`);
     const responses = await this.#pair.ask(groupCalls.heartbeat, version, (side) => {
       return drafts[this.#pair.sides.indexOf(side)]! as HeartbeatDraft;
     });
@@ -243,8 +243,8 @@ class GroupRun {
       return response.groups[0]!.groupEpoch;
     };
     await until("patterns are looked up", SETTLED_LIMIT_MS, async () => {
-      const [ours, theirs] = await Promise.all(this.#pair.sides.map(epochOf));
-      return ours === theirs ? true : undefined;
+      const [naruEpoch, kafkaEpoch] = await Promise.all(this.#pair.sides.map(epochOf));
+      return naruEpoch === kafkaEpoch ? true : undefined;
     }).catch(() => undefined);
   }
 
@@ -294,34 +294,34 @@ class GroupRun {
   }
 
   async #actClassic(member: GroupMember): Promise<void> {
-    const dice = this.#dice;
-    const off = dice.pick([0, 0, 0, 0, -1, 1]);
-    const what = dice.next();
+    const random = this.#random;
+    const off = random.pick([0, 0, 0, 0, -1, 1]);
+    const roll = random.next();
     const { groupId, instanceId: groupInstanceId } = member;
-    const who = (side: BrokerSide): ClassicDraft => {
+    const identityOn = (side: BrokerSide): ClassicDraft => {
       const { memberId, epoch } = member.state(side);
       return { groupId, groupInstanceId, memberId, generationId: epoch + off };
     };
-    if (what < 0.4) {
+    if (roll < 0.4) {
       this.#pair.step(`classic heartbeat of ${groupInstanceId}`);
-      await this.#pair.ask(groupCalls.classicHeartbeat, 4, who);
+      await this.#pair.ask(groupCalls.classicHeartbeat, 4, identityOn);
       return;
     }
-    if (what < 0.7) return this.#joinClassic(member);
+    if (roll < 0.7) return this.#joinClassic(member);
     if ((await this.#stateOf(groupId)) !== "consumer") return;
-    const protocolName = dice.pick(["range", "range", null, "roundrobin"]);
-    const protocolType = dice.pick(["consumer", "consumer", null, "connect"]);
+    const protocolName = random.pick(["range", "range", null, "roundrobin"]);
+    const protocolType = random.pick(["consumer", "consumer", null, "connect"]);
     this.#pair.step(`classic sync of ${groupInstanceId}`);
     await this.#pair.ask(groupCalls.sync, 5, (side) => {
-      return { ...who(side), protocolName, protocolType, assignments: [] };
+      return { ...identityOn(side), protocolName, protocolType, assignments: [] };
     });
   }
 
   async #leaveClassic(member: GroupMember): Promise<void> {
-    const dice = this.#dice;
+    const random = this.#random;
     const { groupId, instanceId } = member;
-    const isByInstance = instanceId !== null && dice.chance(0.4);
-    const groupInstanceId = dice.chance(0.9) ? instanceId : null;
+    const isByInstance = instanceId !== null && random.chance(0.4);
+    const groupInstanceId = random.chance(0.9) ? instanceId : null;
     this.#pair.step(`classic leave of ${instanceId}`);
     await this.#pair.ask(groupCalls.leave, 5, (side) => ({
       groupId,
@@ -336,25 +336,25 @@ class GroupRun {
   }
 
   async #commit(member: GroupMember): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(2, 10);
-    const off = dice.pick([0, 0, 0, 0, -1, -1, -2, 1]);
-    const isNobody = dice.chance(0.15);
-    const name = dice.pick(this.#topics);
-    const partitions = dice.some([0, 1, 2], dice.between(1, 2)).map((partitionIndex) => ({
+    const random = this.#random;
+    const version = random.between(2, 10);
+    const off = random.pick([0, 0, 0, 0, -1, -1, -2, 1]);
+    const isAnonymous = random.chance(0.15);
+    const name = random.pick(this.#topics);
+    const partitions = random.some([0, 1, 2], random.between(1, 2)).map((partitionIndex) => ({
       partitionIndex,
-      committedOffset: dice.below(1_000),
-      committedMetadata: dice.pick(["", null, "m"]),
+      committedOffset: random.below(1_000),
+      committedMetadata: random.pick(["", null, "m"]),
     }));
-    const isStatic = version >= 7 && dice.chance(0.7);
+    const isStatic = version >= 7 && random.chance(0.7);
     this.#pair.step(`commit of ${member.state(this.#pair.kafka).memberId} ${member.instanceId}`);
     await this.#pair.ask(groupCalls.commit, version, (side) => {
       const { memberId, epoch } = member.state(side);
       const topic = version >= 10 ? { topicId: side.topicId(name) } : { name };
       return {
         groupId: member.groupId,
-        memberId: isNobody ? "" : memberId,
-        generationIdOrMemberEpoch: isNobody ? -1 : epoch + off,
+        memberId: isAnonymous ? "" : memberId,
+        generationIdOrMemberEpoch: isAnonymous ? -1 : epoch + off,
         ...(isStatic ? { groupInstanceId: member.instanceId } : {}),
         topics: [{ ...topic, partitions }],
       };
@@ -362,27 +362,27 @@ class GroupRun {
   }
 
   async #fetch(member: GroupMember): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(1, 10);
-    const off = dice.pick([0, 0, -1, 1]);
-    const isMember = version >= 9 && dice.chance(0.7);
-    const name = dice.pick(this.#topics);
+    const random = this.#random;
+    const version = random.between(1, 10);
+    const off = random.pick([0, 0, -1, 1]);
+    const isMember = version >= 9 && random.chance(0.7);
+    const name = random.pick(this.#topics);
     const partitionIndexes = [0, 1, 2];
     const { groupId } = member;
     this.#pair.step(`fetch of ${groupId}`);
     await this.#pair.ask(groupCalls.fetchOffsets, version, (side) => {
       if (version < 8) return { groupId, topics: [{ name, partitionIndexes }] };
       const { memberId, epoch } = member.state(side);
-      const who = isMember ? { memberId, memberEpoch: epoch + off } : {};
+      const identity = isMember ? { memberId, memberEpoch: epoch + off } : {};
       const topic = version >= 10 ? { topicId: side.topicId(name) } : { name };
-      return { groups: [{ groupId, ...who, topics: [{ ...topic, partitionIndexes }] }] };
+      return { groups: [{ groupId, ...identity, topics: [{ ...topic, partitionIndexes }] }] };
     });
   }
 
   /** Sends an invalid heartbeat that no real client would send. */
   async #sendInvalidHeartbeat(member: GroupMember): Promise<void> {
-    const dice = this.#dice;
-    const odd: Partial<HeartbeatDraft> = dice.pick<Partial<HeartbeatDraft>>([
+    const random = this.#random;
+    const odd: Partial<HeartbeatDraft> = random.pick<Partial<HeartbeatDraft>>([
       { groupId: "" },
       { groupId: " " },
       { memberId: "" },
@@ -399,7 +399,7 @@ class GroupRun {
       { memberEpoch: 0, rebalanceTimeoutMs: 5, topicPartitions: null },
       { memberEpoch: 0, rebalanceTimeoutMs: 5, topicPartitions: [] },
     ]);
-    const version = dice.below(2);
+    const version = random.below(2);
     const { groupId, instanceId } = member;
     this.#pair.step(`strange ${JSON.stringify(odd)}`);
     await this.#pair.ask(groupCalls.heartbeat, version, (side) => {
@@ -409,10 +409,10 @@ class GroupRun {
   }
 
   async #delete(): Promise<void> {
-    const dice = this.#dice;
-    const groupId = dice.pick(this.#groups);
+    const random = this.#random;
+    const groupId = random.pick(this.#groups);
     this.#pair.step(`delete of ${groupId}`);
-    if (dice.chance(0.5)) {
+    if (random.chance(0.5)) {
       await this.#pair.ask(groupCalls.delete, 2, { groupsNames: [groupId, "no such group"] });
       return;
     }
@@ -422,12 +422,12 @@ class GroupRun {
 
   /** Compares the ListGroups responses, restricted to the groups of this run. */
   async #list(): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(4, 5);
+    const random = this.#random;
+    const version = random.between(4, 5);
     const states = ["Stable", "stable", "Empty", "Assigning", "Reconciling", "Dead", "nothing"];
-    const statesFilter = dice.chance(0.5) ? [] : dice.some(states, dice.between(1, 3));
+    const statesFilter = random.chance(0.5) ? [] : random.some(states, random.between(1, 3));
     const types = ["consumer", "Classic", "share", "nothing"];
-    const typesFilter = dice.chance(0.5) ? [] : dice.some(types, dice.between(1, 2));
+    const typesFilter = random.chance(0.5) ? [] : random.some(types, random.between(1, 2));
     this.#pair.step(`list ${[...statesFilter, ...typesFilter].join()}`);
     const seen: unknown[] = [];
     for (const side of this.#pair.sides) {
@@ -443,13 +443,13 @@ class GroupRun {
 
   async #compareState(): Promise<void> {
     const groupIds = [...this.#groups];
-    const version = this.#dice.below(2);
+    const version = this.#random.below(2);
     await this.#pair.ask(groupCalls.describeConsumer, version, {
       groupIds,
       includeAuthorizedOperations: true,
     });
     const groups = [...groupIds, "no such group"];
-    await this.#pair.ask(groupCalls.describeClassic, this.#dice.between(4, 6), { groups });
+    await this.#pair.ask(groupCalls.describeClassic, this.#random.between(4, 6), { groups });
     for (const groupId of groupIds) {
       await this.#pair.ask(groupCalls.fetchOffsets, 9, { groups: [{ groupId, topics: null }] });
     }

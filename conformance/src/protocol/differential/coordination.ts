@@ -21,11 +21,11 @@ const NO_PRODUCER = { producerId: -1, producerEpoch: -1 };
 /** Sends valid and invalid transaction coordinator requests at a random transaction.version. */
 export const coordination: Scenario = {
   name: "coordination",
-  async run(pair, dice, place) {
-    const level = dice.below(NEWEST_LEVEL + 1);
+  async run(pair, random, scope) {
+    const level = random.below(NEWEST_LEVEL + 1);
     await setTransactionLevel(pair, level);
     try {
-      const run = new CoordinationRun(pair, dice, { topic: place.topic, level });
+      const run = new CoordinationRun(pair, random, { topic: scope.topic, level });
       await run.begin();
       for (let step = 0; step < STEPS; step += 1) await run.step();
     } finally {
@@ -35,7 +35,7 @@ export const coordination: Scenario = {
 };
 
 /** A transactional id and its current producer, as an index into each side's `producers`. */
-interface Owned {
+interface TrackedTransaction {
   readonly transactionalId: string;
   producer: number;
   /** Indexes of its previous producers. */
@@ -49,19 +49,19 @@ interface Identity {
 
 class CoordinationRun {
   readonly #pair: BrokerPair;
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #topic: string;
   /** The finalized transaction.version. */
   readonly #level: number;
-  readonly #ids: Owned[];
+  readonly #ids: TrackedTransaction[];
 
   constructor(
     pair: BrokerPair,
-    dice: SeededRandom,
+    random: SeededRandom,
     { topic, level }: { topic: string; level: number },
   ) {
     this.#pair = pair;
-    this.#dice = dice;
+    this.#random = random;
     this.#topic = topic;
     this.#level = level;
     this.#ids = ["a", "b", "c"].map((name) => ({
@@ -87,30 +87,30 @@ class CoordinationRun {
   }
 
   async step(): Promise<void> {
-    const dice = this.#dice;
-    const id = dice.pick(this.#ids);
+    const random = this.#random;
+    const id = random.pick(this.#ids);
     await untilSettled(this.#pair, id.transactionalId);
-    const what = dice.next();
-    if (what < 0.28) await this.#init(id);
-    else if (what < 0.42) await this.#addPartitions(id);
-    else if (what < 0.54) await this.#addAsBroker();
-    else if (what < 0.6) await this.#addOffsets(id);
-    else if (what < 0.84) await this.#end(id);
-    else if (what < 0.9) await this.#describe();
-    else if (what < 0.96) await this.#list();
+    const roll = random.next();
+    if (roll < 0.28) await this.#init(id);
+    else if (roll < 0.42) await this.#addPartitions(id);
+    else if (roll < 0.54) await this.#addAsBroker();
+    else if (roll < 0.6) await this.#addOffsets(id);
+    else if (roll < 0.84) await this.#end(id);
+    else if (roll < 0.9) await this.#describe();
+    else if (roll < 0.96) await this.#list();
     else await this.#find();
     for (const { transactionalId } of this.#ids) await untilSettled(this.#pair, transactionalId);
     await this.#compareDescriptions(this.#ids.map(({ transactionalId }) => transactionalId));
   }
 
-  async #init(id: Owned): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(0, 5);
-    const isOdd = dice.chance(0.12);
-    const transactionalId = isOdd ? dice.pick([null, "", "x".repeat(300)]) : id.transactionalId;
-    const isBadTime = dice.chance(0.1);
+  async #init(id: TrackedTransaction): Promise<void> {
+    const random = this.#random;
+    const version = random.between(0, 5);
+    const isOdd = random.chance(0.12);
+    const transactionalId = isOdd ? random.pick([null, "", "x".repeat(300)]) : id.transactionalId;
+    const isBadTime = random.chance(0.1);
     const transactionTimeoutMs = isBadTime
-      ? dice.pick([0, -1, TOO_LONG_MS, 2 ** 31 - 1])
+      ? random.pick([0, -1, TOO_LONG_MS, 2 ** 31 - 1])
       : TIMEOUT_MS;
     const claim = version >= 3 ? this.#claim(id) : undefined;
     this.#pair.step(`init of ${id.transactionalId}`);
@@ -119,48 +119,48 @@ class CoordinationRun {
       transactionTimeoutMs,
       ...claim?.(side),
     }));
-    this.#learn(transactionalId === id.transactionalId ? id : undefined, responses);
+    this.#adoptIdentity(transactionalId === id.transactionalId ? id : undefined, responses);
   }
 
   /** Picks the producer id and epoch for InitProducerId: absent, current, stale or invalid. */
-  #claim(id: Owned): (side: BrokerSide) => Identity {
-    const dice = this.#dice;
-    const kind = dice.next();
+  #claim(id: TrackedTransaction): (side: BrokerSide) => Identity {
+    const random = this.#random;
+    const kind = random.next();
     if (kind < 0.3) return () => NO_PRODUCER;
     if (kind < 0.35) return (side) => ({ ...identity(side, id), producerEpoch: -1 });
     if (kind < 0.4) return () => ({ producerId: -1, producerEpoch: 3 });
     if (kind < 0.5) return this.#foreignIdentity(id);
-    const epochs = dice.pick([0, 0, 0, -1, -1, 1]);
+    const epochs = random.pick([0, 0, 0, -1, -1, 1]);
     return (side) => identity(side, id, epochs);
   }
 
   /** Picks a producer id of any transactional id, a previous one of this id, or an unknown one. */
-  #foreignIdentity(id: Owned): (side: BrokerSide) => Identity {
-    const dice = this.#dice;
+  #foreignIdentity(id: TrackedTransaction): (side: BrokerSide) => Identity {
+    const random = this.#random;
     const others = [...id.earlier, ...this.#ids.map(({ producer }) => producer)];
-    const other = dice.pick(others);
-    const epochs = dice.pick([0, 0, 1, -1]);
-    if (other < 0 || dice.chance(0.2)) {
-      return () => ({ producerId: 4_000_000, producerEpoch: dice.pick([0]) });
+    const other = random.pick(others);
+    const epochs = random.pick([0, 0, 1, -1]);
+    if (other < 0 || random.chance(0.2)) {
+      return () => ({ producerId: 4_000_000, producerEpoch: random.pick([0]) });
     }
     return (side) => identity(side, { producer: other }, epochs);
   }
 
   /** Picks the producer id and epoch for a request, which are usually the correct ones. */
-  #who(id: Owned): (side: BrokerSide) => Identity {
-    const kind = this.#dice.next();
+  #identityOf(id: TrackedTransaction): (side: BrokerSide) => Identity {
+    const kind = this.#random.next();
     if (kind < 0.12) return this.#foreignIdentity(id);
-    const epochs = kind < 0.3 ? this.#dice.pick([-1, -1, 1, 2]) : 0;
+    const epochs = kind < 0.3 ? this.#random.pick([-1, -1, 1, 2]) : 0;
     return (side) => identity(side, id, epochs);
   }
 
   #topics(): { name: string; partitions: number[] }[] {
-    const dice = this.#dice;
-    const partitions = dice.some([0, 1, 2], dice.between(1, 3));
+    const random = this.#random;
+    const partitions = random.some([0, 1, 2], random.between(1, 3));
     const topics = [{ name: this.#topic, partitions }];
-    const odd = dice.next();
+    const odd = random.next();
     if (odd < 0.08) topics.push({ name: "not there", partitions: [0] });
-    else if (odd < 0.14) topics[0]!.partitions.push(dice.pick([-1, 7]));
+    else if (odd < 0.14) topics[0]!.partitions.push(random.pick([-1, 7]));
     else if (odd < 0.18) return [];
     else if (odd < 0.22) topics[0]!.partitions.push(0);
     else if (odd < 0.26) topics[0]!.partitions.length = 0;
@@ -176,14 +176,14 @@ class CoordinationRun {
     return this.#level === 0;
   }
 
-  async #addPartitions(id: Owned): Promise<void> {
-    const version = this.#dice.between(0, 3);
-    const who = this.#who(id);
+  async #addPartitions(id: TrackedTransaction): Promise<void> {
+    const version = this.#random.between(0, 3);
+    const identityOn = this.#identityOf(id);
     const topics = this.#topics();
     const transactionalId = this.#nameOf(id);
     this.#pair.step(`add partitions of ${transactionalId}`);
     await this.#pair.ask(transactionCalls.addPartitions, version, (side: BrokerSide) => {
-      const { producerId, producerEpoch } = who(side);
+      const { producerId, producerEpoch } = identityOn(side);
       return {
         v3AndBelowTransactionalId: transactionalId,
         v3AndBelowProducerId: producerId,
@@ -195,53 +195,56 @@ class CoordinationRun {
 
   /** Sends the batched AddPartitionsToTxn request (versions 4 and 5) that brokers use. */
   async #addAsBroker(): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(4, 5);
-    const ids = dice.some(this.#ids, dice.between(1, 2));
-    const asked = ids.map((id) => ({
+    const random = this.#random;
+    const version = random.between(4, 5);
+    const ids = random.some(this.#ids, random.between(1, 2));
+    const transactions = ids.map((id) => ({
       transactionalId: this.#nameOf(id),
-      verifyOnly: this.#avoidsVersionField || dice.chance(0.5),
+      verifyOnly: this.#avoidsVersionField || random.chance(0.5),
       topics: this.#topics(),
-      who: this.#who(id),
+      who: this.#identityOf(id),
     }));
     this.#pair.step(`add as a broker to ${ids.map((each) => each.transactionalId).join()}`);
     await this.#pair.ask(transactionCalls.addPartitions, version, (side: BrokerSide) => ({
-      transactions: asked.map(({ who, ...transaction }) => ({ ...transaction, ...who(side) })),
+      transactions: transactions.map(({ who, ...transaction }) => ({
+        ...transaction,
+        ...who(side),
+      })),
     }));
   }
 
-  async #addOffsets(id: Owned): Promise<void> {
-    const version = this.#dice.between(0, 4);
-    const who = this.#who(id);
+  async #addOffsets(id: TrackedTransaction): Promise<void> {
+    const version = this.#random.between(0, 4);
+    const identityOn = this.#identityOf(id);
     const transactionalId = this.#nameOf(id);
-    const groupId = this.#dice.chance(0.1) ? "" : this.#topic;
+    const groupId = this.#random.chance(0.1) ? "" : this.#topic;
     this.#pair.step(`add offsets of ${transactionalId}`);
     await this.#pair.ask(transactionCalls.addOffsets, version, (side: BrokerSide) => ({
       transactionalId,
-      ...who(side),
+      ...identityOn(side),
       groupId,
     }));
   }
 
-  async #end(id: Owned): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.chance(0.5) && !this.#avoidsVersionField ? 5 : dice.between(0, 4);
-    const committed = dice.chance(0.5);
-    const who = this.#who(id);
+  async #end(id: TrackedTransaction): Promise<void> {
+    const random = this.#random;
+    const version = random.chance(0.5) && !this.#avoidsVersionField ? 5 : random.between(0, 4);
+    const committed = random.chance(0.5);
+    const identityOn = this.#identityOf(id);
     const transactionalId = this.#nameOf(id);
     this.#pair.step(`${committed ? "commit" : "abort"} of ${transactionalId}`);
     const responses = await this.#pair.ask(transactionCalls.end, version, (side: BrokerSide) => ({
       transactionalId,
-      ...who(side),
+      ...identityOn(side),
       committed,
     }));
-    this.#learn(transactionalId === id.transactionalId ? id : undefined, responses);
+    this.#adoptIdentity(transactionalId === id.transactionalId ? id : undefined, responses);
   }
 
   async #describe(): Promise<void> {
-    const dice = this.#dice;
+    const random = this.#random;
     const known = this.#ids.map(({ transactionalId }) => transactionalId);
-    const transactionalIds = dice.some([...known, known[0]!, "", "nobody's"], dice.below(5));
+    const transactionalIds = random.some([...known, known[0]!, "", "nobody's"], random.below(5));
     await this.#compareDescriptions(transactionalIds);
   }
 
@@ -264,14 +267,14 @@ class CoordinationRun {
 
   /** Compares ListTransactions for this run's ids only, because others may still be changing. */
   async #list(): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(0, 2);
+    const random = this.#random;
+    const version = random.between(0, 2);
     const states = ["Empty", "Ongoing", "CompleteCommit", "CompleteAbort", "Dead", "ongoing", ""];
-    const stateFilters = dice.chance(0.5) ? [] : dice.some(states, dice.between(1, 3));
-    const isByProducer = dice.chance(0.4);
-    const producer = dice.pick(this.#ids);
-    const durationFilter = dice.pick([-1, -1, 0, 500_000, -7]);
-    const pattern = dice.pick([null, "", ...this.#patterns()]);
+    const stateFilters = random.chance(0.5) ? [] : random.some(states, random.between(1, 3));
+    const isByProducer = random.chance(0.4);
+    const producer = random.pick(this.#ids);
+    const durationFilter = random.pick([-1, -1, 0, 500_000, -7]);
+    const pattern = random.pick([null, "", ...this.#patterns()]);
     this.#pair.step("list");
     const seen: unknown[] = [];
     for (const side of this.#pair.sides) {
@@ -282,10 +285,10 @@ class CoordinationRun {
         ...(version >= 1 ? { durationFilter } : {}),
         ...(version >= 2 ? { transactionalIdPattern: pattern } : {}),
       });
-      const own = response.transactionStates.filter((each) =>
+      const ownTransactions = response.transactionStates.filter((each) =>
         each.transactionalId.startsWith(this.#topic),
       );
-      const leaves = side.leaves({ ...response, transactionStates: own });
+      const leaves = side.leaves({ ...response, transactionStates: ownTransactions });
       seen.push(Object.fromEntries(leaves));
     }
     this.#pair.compare(`ListTransactions ${pattern}`, seen[0], seen[1]);
@@ -297,47 +300,54 @@ class CoordinationRun {
   }
 
   async #find(): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(0, 6);
+    const random = this.#random;
+    const version = random.between(0, 6);
     const keys = [this.#ids[0]!.transactionalId, "", this.#ids[1]!.transactionalId, "new"];
-    const keyType = dice.chance(0.8) ? TRANSACTION : dice.pick([7, -1]);
+    const keyType = random.chance(0.8) ? TRANSACTION : random.pick([7, -1]);
     this.#pair.step("find");
     await this.#pair.ask(
       transactionCalls.findCoordinator,
       version,
       version >= 4
-        ? { keyType, coordinatorKeys: dice.some(keys, dice.below(4)) }
-        : { key: dice.pick(keys), ...(version >= 1 ? { keyType } : {}) },
+        ? { keyType, coordinatorKeys: random.some(keys, random.below(4)) }
+        : { key: random.pick(keys), ...(version >= 1 ? { keyType } : {}) },
     );
   }
 
   /** Returns the transactional id, or occasionally an empty or unknown one. */
-  #nameOf({ transactionalId }: Owned): string {
-    return this.#dice.chance(0.05) ? this.#dice.pick(["", "nobody's"]) : transactionalId;
+  #nameOf({ transactionalId }: TrackedTransaction): string {
+    return this.#random.chance(0.05) ? this.#random.pick(["", "nobody's"]) : transactionalId;
   }
 
   /** Makes the producer id and epoch in the responses current, if both brokers returned one. */
-  #learn(id: Owned | undefined, responses: readonly (Answered | undefined)[]): void {
-    const [ours, theirs] = responses;
-    if (ours === undefined || theirs === undefined) return;
-    if (ours.producerId < 0 || theirs.producerId < 0) return;
-    const place = this.#pair.naru.producers.length;
+  #adoptIdentity(
+    id: TrackedTransaction | undefined,
+    responses: readonly (ProducerIdentity | undefined)[],
+  ): void {
+    const [naruResponse, kafkaResponse] = responses;
+    if (naruResponse === undefined || kafkaResponse === undefined) return;
+    if (naruResponse.producerId < 0 || kafkaResponse.producerId < 0) return;
+    const producerIndex = this.#pair.naru.producers.length;
     for (const [index, side] of this.#pair.sides.entries()) {
       const { producerId, producerEpoch } = responses[index]!;
       side.producers.push({ id: producerId, epoch: producerEpoch });
     }
     if (id === undefined) return;
     if (id.producer >= 0) id.earlier.push(id.producer);
-    id.producer = place;
+    id.producer = producerIndex;
   }
 }
 
-interface Answered {
+interface ProducerIdentity {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
-function identity(side: BrokerSide, { producer }: Pick<Owned, "producer">, epochs = 0): Identity {
+function identity(
+  side: BrokerSide,
+  { producer }: Pick<TrackedTransaction, "producer">,
+  epochs = 0,
+): Identity {
   const known = side.producers[producer];
   if (known === undefined) return { producerId: 5_000_000, producerEpoch: 0 };
   return { producerId: known.id, producerEpoch: Math.max(0, known.epoch + epochs) };

@@ -36,9 +36,9 @@ const ERROR_CODE = "errorCode";
 function allDifferences(naru: Leaves, kafka: Leaves): LeafDifference[] {
   const found: LeafDifference[] = [];
   for (const path of new Set([...naru.keys(), ...kafka.keys()])) {
-    const ours = naru.get(path) ?? "missing";
-    const theirs = kafka.get(path) ?? "missing";
-    if (ours !== theirs) found.push({ path, naru: ours, kafka: theirs });
+    const naruValue = naru.get(path) ?? "missing";
+    const kafkaValue = kafka.get(path) ?? "missing";
+    if (naruValue !== kafkaValue) found.push({ path, naru: naruValue, kafka: kafkaValue });
   }
   return found;
 }
@@ -48,8 +48,8 @@ const REQUEST_CHARACTERS_MAX = 700;
 /** Formats a difference for a report. */
 export function describe(difference: Difference): string {
   const { at, api, version, path, naru, kafka, request } = difference;
-  const asked = requestText(request);
-  return `${at}: ${api} ${version} ${path}\n  naru:  ${naru}\n  kafka: ${kafka}\n  asked: ${asked}`;
+  const requestSummary = requestText(request);
+  return `${at}: ${api} ${version} ${path}\n  naru:  ${naru}\n  kafka: ${kafka}\n  asked: ${requestSummary}`;
 }
 
 function requestText(request: unknown): string {

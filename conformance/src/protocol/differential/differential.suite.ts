@@ -54,7 +54,7 @@ async function compareResponses({ check, isLong, note }: SuiteContext): Promise<
     await check(`${count} sequences of ${scenario.name} match Kafka`, async () => {
       const before = pair.differences.length;
       for (let seed = 1; seed <= count; seed += 1) await runSeed(pair, scenario, seed);
-      judge(pair.differences.slice(before));
+      assertAccepted(pair.differences.slice(before));
     });
   }
   note(`${pair.asked} requests to each`);
@@ -75,7 +75,7 @@ async function compareOtherSettings(context: SuiteContext): Promise<void> {
       `2 group sequences match Kafka with migration policy ${policy}`,
       async () => {
         for (const each of [seed, seed + 1]) await runSeed(pair, consumerProtocol, each);
-        judge(pair.differences);
+        assertAccepted(pair.differences);
       },
     );
     await next?.(pair, context);
@@ -87,7 +87,7 @@ async function compareUnverified(pair: BrokerPair, { check }: SuiteContext): Pro
   await check("3 sequences of transactions without verification match Kafka", async () => {
     const before = pair.differences.length;
     for (let seed = 101; seed <= 103; seed += 1) await runSeed(pair, transactions, seed);
-    judge(pair.differences.slice(before));
+    assertAccepted(pair.differences.slice(before));
   });
 }
 
@@ -105,12 +105,12 @@ async function compareRestarts({ check, directory }: SuiteContext): Promise<void
       if (end === "kill") await run.again(end, "own folders");
       await run.again(end, "each other's");
       await run.end();
-      judge(run.differences);
+      assertAccepted(run.differences);
     });
   }
 }
 
-function judge(differences: readonly Difference[]): void {
+function assertAccepted(differences: readonly Difference[]): void {
   const failures = differences.filter((each) => acceptedBy(each) === undefined);
   const shown = failures.slice(0, FAILURES_SHOWN_MAX).map(describe).join("\n");
   assert.equal(failures.length, 0, `${failures.length} differences\n${shown}`);

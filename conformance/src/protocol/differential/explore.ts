@@ -26,7 +26,7 @@ async function main(): Promise<void> {
       set: { type: "string", multiple: true, default: [] },
     },
   });
-  if (values.restart) return report(await restarted(Number(values.first)), values);
+  if (values.restart) return report(await compareAfterRestart(Number(values.first)), values);
   const set = values.set.map((each) => each.split("=") as [string, string]);
   const settings = { ...brokerSettings, ...Object.fromEntries(set) };
   await using pair = await BrokerPair.start({ settings });
@@ -49,7 +49,7 @@ async function main(): Promise<void> {
   report(pair.differences, values);
 }
 
-async function restarted(seed: number): Promise<readonly Difference[]> {
+async function compareAfterRestart(seed: number): Promise<readonly Difference[]> {
   const directories = { naru: newDirectory("naru"), kafka: newDirectory("kafka") };
   const end = seed % 2 === 0 ? "stop" : "kill";
   const run = await RestartRun.begin(directories, seed, end);

@@ -19,8 +19,8 @@ const SESSIONS = ["one", "two"] as const;
 /** Fetches with random offsets, limits and sessions while records are appended and deleted. */
 export const fetching: Scenario = {
   name: "fetch",
-  async run(pair, dice, place) {
-    await new Readers(pair, dice, place).run();
+  async run(pair, random, scope) {
+    await new Readers(pair, random, scope).run();
   },
 };
 
@@ -32,16 +32,16 @@ interface Session {
 
 class Readers {
   readonly #pair: BrokerPair;
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #topics: readonly string[];
   readonly #sessions = new Map<string, Session>();
   /** The approximate end offset of each partition. */
   readonly #ends = new Map<string, number>();
 
-  constructor(pair: BrokerPair, dice: SeededRandom, place: TopicScope) {
+  constructor(pair: BrokerPair, random: SeededRandom, scope: TopicScope) {
     this.#pair = pair;
-    this.#dice = dice;
-    this.#topics = [`${place.topic}-a`, `${place.topic}-b`];
+    this.#random = random;
+    this.#topics = [`${scope.topic}-a`, `${scope.topic}-b`];
   }
 
   async run(): Promise<void> {
@@ -51,21 +51,21 @@ class Readers {
     }
     for (let i = 0; i < 12; i += 1) await this.#append();
     for (let step = 0; step < STEPS; step += 1) {
-      if (this.#dice.chance(0.15)) await this.#append();
-      if (this.#dice.chance(0.05)) await this.#deleteRecords();
-      if (this.#dice.chance(0.5)) await this.#fetch();
+      if (this.#random.chance(0.15)) await this.#append();
+      if (this.#random.chance(0.05)) await this.#deleteRecords();
+      if (this.#random.chance(0.5)) await this.#fetch();
       else await this.#fetchInSession();
     }
   }
 
   async #append(): Promise<void> {
-    const dice = this.#dice;
-    const topic = dice.pick(this.#topics);
-    const index = dice.below(PARTITIONS);
-    const count = dice.between(1, 6);
+    const random = this.#random;
+    const topic = random.pick(this.#topics);
+    const index = random.below(PARTITIONS);
+    const count = random.between(1, 6);
     const records = build({
-      records: randomRecords(dice, { count, timeMs: Date.now(), valueBytesMax: 300 }),
-      options: { compression: dice.chance(0.3) ? dice.pick(codecs) : "none" },
+      records: randomRecords(random, { count, timeMs: Date.now(), valueBytesMax: 300 }),
+      options: { compression: random.chance(0.3) ? random.pick(codecs) : "none" },
     });
     const key = `${topic}/${index}`;
     this.#ends.set(key, (this.#ends.get(key) ?? 0) + count);
@@ -78,86 +78,93 @@ class Readers {
   }
 
   async #deleteRecords(): Promise<void> {
-    const dice = this.#dice;
-    const name = dice.chance(0.1) ? "nowhere" : dice.pick(this.#topics);
-    const partitionIndex = dice.below(PARTITIONS + 1);
+    const random = this.#random;
+    const name = random.chance(0.1) ? "nowhere" : random.pick(this.#topics);
+    const partitionIndex = random.below(PARTITIONS + 1);
     const end = this.#ends.get(`${name}/${partitionIndex}`) ?? 0;
-    const offset = dice.pick([-1, -2, dice.between(0, end), end, end + 1, dice.between(0, end)]);
+    const offset = random.pick([
+      -1,
+      -2,
+      random.between(0, end),
+      end,
+      end + 1,
+      random.between(0, end),
+    ]);
     this.#pair.step("delete records");
-    await this.#pair.ask(calls.deleteRecords, dice.between(0, 2), {
+    await this.#pair.ask(calls.deleteRecords, random.between(0, 2), {
       topics: [{ name, partitions: [{ partitionIndex, offset }] }],
       timeoutMs: TIMEOUT_MS,
     });
   }
 
   async #fetch(): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(4, 18);
-    const topics = dice.some(this.#topics, dice.between(1, 2));
-    if (dice.chance(0.05)) topics.push("not there");
-    const asked = this.#partitions(topics, version);
-    const limits = this.#limits(asked);
+    const random = this.#random;
+    const version = random.between(4, 18);
+    const topics = random.some(this.#topics, random.between(1, 2));
+    if (random.chance(0.05)) topics.push("not there");
+    const requested = this.#partitions(topics, version);
+    const limits = this.#limits(requested);
     this.#pair.step("no session");
     await this.#pair.ask(calls.fetch, version, (side) => ({
       ...limits,
       ...(version >= FIRST_VERSION_WITH_SESSIONS ? { sessionId: 0, sessionEpoch: -1 } : {}),
-      topics: withIds(asked, version, side),
+      topics: withIds(requested, version, side),
     }));
   }
 
   async #fetchInSession(): Promise<void> {
-    const dice = this.#dice;
-    const name = dice.pick(SESSIONS);
+    const random = this.#random;
+    const name = random.pick(SESSIONS);
     const session = this.#sessions.get(name);
-    if (session === undefined || dice.chance(0.1)) return this.#beginSession(name);
+    if (session === undefined || random.chance(0.1)) return this.#beginSession(name);
     const { epoch, version, isForeign } = this.#perturb(session);
-    const topics = dice.chance(0.5) ? [] : dice.some(this.#topics, 1);
-    const asked = this.#partitions(topics, version);
-    const forgotten = dice.chance(0.25) ? [dice.pick(this.#topics)] : [];
-    const gone = forgotten.map((topic) => ({ topic, partitions: dice.some([0, 1, 2], 2) }));
+    const topics = random.chance(0.5) ? [] : random.some(this.#topics, 1);
+    const requested = this.#partitions(topics, version);
+    const forgotten = random.chance(0.25) ? [random.pick(this.#topics)] : [];
+    const gone = forgotten.map((topic) => ({ topic, partitions: random.some([0, 1, 2], 2) }));
     const limits = this.#largeLimits();
     this.#pair.step(`session ${name} epoch ${epoch} of ${session.epoch} (version ${version})`);
-    const [, theirs] = await this.#pair.ask(calls.fetch, version, (side) => ({
+    const [, kafkaResponse] = await this.#pair.ask(calls.fetch, version, (side) => ({
       ...limits,
       sessionId: isForeign ? 77 : side.sessions.get(name)!,
       sessionEpoch: epoch,
-      topics: withIds(asked, version, side),
+      topics: withIds(requested, version, side),
       forgottenTopicsData: withIds(gone, version, side),
     }));
-    if (epoch === -1 || theirs === undefined || theirs.sessionId === 0) {
-      if (!isForeign && theirs?.errorCode === 0) this.#sessions.delete(name);
-    } else if (theirs.errorCode === 0) session.epoch += 1;
+    if (epoch === -1 || kafkaResponse === undefined || kafkaResponse.sessionId === 0) {
+      if (!isForeign && kafkaResponse?.errorCode === 0) this.#sessions.delete(name);
+    } else if (kafkaResponse.errorCode === 0) session.epoch += 1;
   }
 
   /**
    * Returns the session's epoch and version, or occasionally a wrong epoch, version or session id.
    */
   #perturb({ epoch, version }: Session): Session & { isForeign: boolean } {
-    const dice = this.#dice;
-    const what = dice.next();
-    if (what < 0.05) return { epoch: epoch + dice.pick([1, -1, 5]), version, isForeign: false };
-    if (what < 0.1) {
+    const random = this.#random;
+    const roll = random.next();
+    if (roll < 0.05) return { epoch: epoch + random.pick([1, -1, 5]), version, isForeign: false };
+    if (roll < 0.1) {
       const other = version >= FIRST_VERSION_WITH_IDS ? 12 : 15;
       return { epoch, version: other, isForeign: false };
     }
-    if (what < 0.14) return { epoch, version, isForeign: true };
-    return { epoch: what < 0.18 ? -1 : epoch, version, isForeign: false };
+    if (roll < 0.14) return { epoch, version, isForeign: true };
+    return { epoch: roll < 0.18 ? -1 : epoch, version, isForeign: false };
   }
 
   async #beginSession(name: string): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(FIRST_VERSION_WITH_SESSIONS, 18);
-    const asked = this.#partitions(this.#topics, version);
+    const random = this.#random;
+    const version = random.between(FIRST_VERSION_WITH_SESSIONS, 18);
+    const requested = this.#partitions(this.#topics, version);
     const limits = this.#largeLimits();
     this.#pair.step(`begin session ${name} (version ${version})`);
-    const [ours, theirs] = await this.#pair.ask(calls.fetch, version, (side) => ({
+    const [naruResponse, kafkaResponse] = await this.#pair.ask(calls.fetch, version, (side) => ({
       ...limits,
       sessionId: 0,
       sessionEpoch: 0,
-      topics: withIds(asked, version, side),
+      topics: withIds(requested, version, side),
     }));
-    this.#pair.naru.sessions.set(name, ours?.sessionId ?? 0);
-    this.#pair.kafka.sessions.set(name, theirs?.sessionId ?? 0);
+    this.#pair.naru.sessions.set(name, naruResponse?.sessionId ?? 0);
+    this.#pair.kafka.sessions.set(name, kafkaResponse?.sessionId ?? 0);
     this.#sessions.set(name, { epoch: 1, version });
   }
 
@@ -165,51 +172,51 @@ class Readers {
    * Picks fetch limits, and reduces the request to one partition if they are small. With several,
    * the result would depend on their order and on the partial batches that only Kafka sends.
    */
-  #limits(asked: AskedTopic[]): Limits {
-    const dice = this.#dice;
-    const first = asked[0]!.partitions[0]!;
-    if (dice.chance(0.5)) return this.#largeLimits();
-    asked.splice(0, asked.length, { ...asked[0]!, partitions: [first] });
-    first.partitionMaxBytes = dice.pick([0, 1, 100, 300, 1_000, MEBIBYTE]);
-    return { ...this.#largeLimits(), maxBytes: dice.pick([0, 1, 100, 500, 2_000, MEBIBYTE]) };
+  #limits(requested: RequestedTopic[]): Limits {
+    const random = this.#random;
+    const first = requested[0]!.partitions[0]!;
+    if (random.chance(0.5)) return this.#largeLimits();
+    requested.splice(0, requested.length, { ...requested[0]!, partitions: [first] });
+    first.partitionMaxBytes = random.pick([0, 1, 100, 300, 1_000, MEBIBYTE]);
+    return { ...this.#largeLimits(), maxBytes: random.pick([0, 1, 100, 500, 2_000, MEBIBYTE]) };
   }
 
   #largeLimits(): Limits {
-    const dice = this.#dice;
+    const random = this.#random;
     return {
-      maxWaitMs: dice.pick([0, 0, 5, 20]),
-      minBytes: dice.pick([0, 1, 1, 100, 100_000]),
+      maxWaitMs: random.pick([0, 0, 5, 20]),
+      minBytes: random.pick([0, 1, 1, 100, 100_000]),
       maxBytes: MEBIBYTE,
-      isolationLevel: dice.below(2),
+      isolationLevel: random.below(2),
     };
   }
 
-  #partitions(topics: readonly string[], version: number): AskedTopic[] {
-    const dice = this.#dice;
+  #partitions(topics: readonly string[], version: number): RequestedTopic[] {
+    const random = this.#random;
     return topics.map((topic) => {
-      const indexes = dice.some(
-        [0, 1, 2, ...(dice.chance(0.1) ? [3, -1] : [])],
-        dice.between(1, 3),
+      const indexes = random.some(
+        [0, 1, 2, ...(random.chance(0.1) ? [3, -1] : [])],
+        random.between(1, 3),
       );
       return { topic, partitions: indexes.map((index) => this.#partition(topic, index, version)) };
     });
   }
 
-  #partition(topic: string, partition: number, version: number): AskedPartition {
-    const dice = this.#dice;
+  #partition(topic: string, partition: number, version: number): RequestedPartition {
+    const random = this.#random;
     const end = this.#ends.get(`${topic}/${partition}`) ?? 0;
     const epochs: { currentLeaderEpoch?: number; lastFetchedEpoch?: number } = {};
-    if (version >= FIRST_VERSION_WITH_EPOCHS && dice.chance(0.1)) {
-      epochs.currentLeaderEpoch = dice.pick([0, 0, 1, -1]);
+    if (version >= FIRST_VERSION_WITH_EPOCHS && random.chance(0.1)) {
+      epochs.currentLeaderEpoch = random.pick([0, 0, 1, -1]);
     }
-    if (version >= FIRST_VERSION_WITH_FETCHED_EPOCHS && dice.chance(0.1)) {
-      epochs.lastFetchedEpoch = dice.pick([0, 0, 1, 3]);
+    if (version >= FIRST_VERSION_WITH_FETCHED_EPOCHS && random.chance(0.1)) {
+      epochs.lastFetchedEpoch = random.pick([0, 0, 1, 3]);
     }
     return {
       partition,
-      fetchOffset: dice.chance(0.1)
-        ? dice.pick([-1, -2, end + 1, end + 100, 2 ** 40])
-        : dice.between(0, end),
+      fetchOffset: random.chance(0.1)
+        ? random.pick([-1, -2, end + 1, end + 100, 2 ** 40])
+        : random.between(0, end),
       partitionMaxBytes: MEBIBYTE,
       ...epochs,
     };
@@ -223,7 +230,7 @@ interface Limits {
   readonly isolationLevel: number;
 }
 
-interface AskedPartition {
+interface RequestedPartition {
   readonly partition: number;
   readonly fetchOffset: number;
   partitionMaxBytes: number;
@@ -231,9 +238,9 @@ interface AskedPartition {
   readonly lastFetchedEpoch?: number;
 }
 
-interface AskedTopic {
+interface RequestedTopic {
   readonly topic: string;
-  readonly partitions: AskedPartition[];
+  readonly partitions: RequestedPartition[];
 }
 
 function withIds<Topic extends { readonly topic: string }>(

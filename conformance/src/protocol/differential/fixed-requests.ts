@@ -36,15 +36,18 @@ export async function compareFixedRequests(
   { check }: SuiteContext,
 ): Promise<void> {
   await check("each supported API has the same versions as in Kafka", async () => {
-    const [ours, theirs] = await Promise.all([versionsOf(naru), versionsOf(kafka)]);
-    assertSame({ ours, theirs });
+    const [actual, expected] = await Promise.all([versionsOf(naru), versionsOf(kafka)]);
+    assertSame({ ours: actual, theirs: expected });
   });
 
-  for (const [name, ask] of Object.entries(scenarios)) {
+  for (const [name, probe] of Object.entries(scenarios)) {
     await check(`fixed ${name} requests match Kafka`, async () => {
-      const [ours, theirs] = await Promise.all([responsesOf(naru, ask), responsesOf(kafka, ask)]);
-      assert.deepEqual(new Set(ours.keys()), new Set(theirs.keys()));
-      assertSame({ ours, theirs });
+      const [actual, expected] = await Promise.all([
+        responsesOf(naru, probe),
+        responsesOf(kafka, probe),
+      ]);
+      assert.deepEqual(new Set(actual.keys()), new Set(expected.keys()));
+      assertSame({ ours: actual, theirs: expected });
     });
   }
 }
@@ -58,11 +61,11 @@ function assertSame({ ours, theirs }: { ours: Responses; theirs: Responses }): v
 
 async function responsesOf(
   { broker }: BrokerSide,
-  ask: (scenario: Scenario) => Promise<void>,
+  probe: (scenario: Scenario) => Promise<void>,
 ): Promise<Responses> {
   using connection = await WireConnection.open(broker);
   const scenario = new Scenario(connection, () => WireConnection.open(broker));
-  await ask(scenario);
+  await probe(scenario);
   return scenario.responses;
 }
 

@@ -22,17 +22,17 @@ export class GroupMember {
   readonly #states = new Map<BrokerSide["name"], MemberState>();
   readonly #connections = new Map<BrokerSide["name"], WireConnection>();
 
-  constructor(what: {
+  constructor(options: {
     readonly groupId: string;
     readonly memberId: string;
     readonly instanceId: string | null;
     readonly protocol: "consumer" | "classic";
   }) {
-    this.groupId = what.groupId;
-    this.instanceId = what.instanceId;
-    this.protocol = what.protocol;
+    this.groupId = options.groupId;
+    this.instanceId = options.instanceId;
+    this.protocol = options.protocol;
     for (const name of ["naru", "kafka"] as const) {
-      this.#states.set(name, { memberId: what.memberId, epoch: 0, owned: [] });
+      this.#states.set(name, { memberId: options.memberId, epoch: 0, owned: [] });
     }
   }
 

@@ -14,7 +14,7 @@ const SEQUENCE_MAX = 0x7fff_ffff;
 const SEQUENCES = 0x8000_0000;
 
 /** A sent batch that may be resent. `producer` is -1 if the batch is not idempotent. */
-interface Sent extends BatchPlan {
+interface SentBatch extends BatchPlan {
   readonly producer: number;
   readonly partition: number;
 }
@@ -28,8 +28,8 @@ interface Track {
 /** Sends idempotent batches with valid and invalid epochs and sequence numbers. */
 export const idempotence: Scenario = {
   name: "idempotence",
-  async run(pair, dice, place) {
-    const sequence = new ProducerSequence(pair, dice, place);
+  async run(pair, random, scope) {
+    const sequence = new ProducerSequence(pair, random, scope);
     await sequence.begin();
     await sequence.runSteps(STEPS);
   },
@@ -39,17 +39,17 @@ export const idempotence: Scenario = {
 export class ProducerSequence {
   /** The current brokers. A replacement pair must have the same producers and topics. */
   pair: BrokerPair;
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #topic: string;
   readonly #tracks = new Map<string, Track>();
-  readonly #sent: Sent[] = [];
+  readonly #sent: SentBatch[] = [];
   readonly #timeMs = Date.now();
   #firstProducer = 0;
 
-  constructor(pair: BrokerPair, dice: SeededRandom, place: TopicScope) {
+  constructor(pair: BrokerPair, random: SeededRandom, scope: TopicScope) {
     this.pair = pair;
-    this.#dice = dice;
-    this.#topic = place.topic;
+    this.#random = random;
+    this.#topic = scope.topic;
   }
 
   async begin(): Promise<void> {
@@ -67,18 +67,18 @@ export class ProducerSequence {
 
   async runSteps(steps: number): Promise<void> {
     for (let step = 0; step < steps; step += 1) {
-      if (this.#dice.chance(0.05)) await this.pair.reconnect();
+      if (this.#random.chance(0.05)) await this.pair.reconnect();
       await this.#produce();
       await describeProducers(this.pair, this.#topic);
     }
   }
 
   async #produce(): Promise<void> {
-    const dice = this.#dice;
-    const partitions = dice.some([0, 1, 2], dice.chance(0.7) ? 1 : dice.between(2, 3));
+    const random = this.#random;
+    const partitions = random.some([0, 1, 2], random.chance(0.7) ? 1 : random.between(2, 3));
     const chosen = partitions.map((partition) => this.#choose(partition));
-    const acks = dice.pick([-1, -1, 1, 1, 0]);
-    const version = dice.between(3, 13);
+    const acks = random.pick([-1, -1, 1, 1, 0]);
+    const version = random.between(3, 13);
     const usable =
       version < 7 ? chosen.filter((sent) => sent.options.compression !== "zstd") : chosen;
     if (usable.length === 0) return;
@@ -115,27 +115,29 @@ export class ProducerSequence {
     await describeProducers(this.pair, this.#topic);
   }
 
-  #choose(partition: number): Sent {
-    const dice = this.#dice;
+  #choose(partition: number): SentBatch {
+    const random = this.#random;
     const before = this.#sent.filter((sent) => sent.partition === partition);
-    if (before.length > 0 && dice.chance(0.3)) return before.at(-dice.between(1, 7)) ?? before[0]!;
-    if (before.length > 0 && dice.chance(0.05)) return { ...dice.pick(this.#sent), partition };
-    if (dice.chance(0.15)) return this.#fresh(partition, -1, {});
-    return this.#numbered(partition);
+    if (before.length > 0 && random.chance(0.3))
+      return before.at(-random.between(1, 7)) ?? before[0]!;
+    if (before.length > 0 && random.chance(0.05)) return { ...random.pick(this.#sent), partition };
+    if (random.chance(0.15)) return this.#newBatch(partition, -1, {});
+    return this.#nextIdempotentBatch(partition);
   }
 
-  #numbered(partition: number): Sent {
-    const dice = this.#dice;
-    const producer = this.#firstProducer + dice.below(3);
+  #nextIdempotentBatch(partition: number): SentBatch {
+    const random = this.#random;
+    const producer = this.#firstProducer + random.below(3);
     const key = `${producer}/${partition}`;
     const isFirst = !this.#tracks.has(key);
     const track = this.#tracks.get(key) ?? { epoch: 0, next: 0 };
     this.#tracks.set(key, track);
-    if (isFirst && dice.chance(0.3)) track.next = dice.pick([7, SEQUENCE_MAX - 2, SEQUENCE_MAX, 1]);
-    const what = dice.next();
-    const { epoch, next } = this.#perturb(track, what);
-    const sent = this.#fresh(partition, producer, { producerEpoch: epoch, baseSequence: next });
-    if (next === track.next || what >= 0.2) {
+    if (isFirst && random.chance(0.3))
+      track.next = random.pick([7, SEQUENCE_MAX - 2, SEQUENCE_MAX, 1]);
+    const roll = random.next();
+    const { epoch, next } = this.#perturb(track, roll);
+    const sent = this.#newBatch(partition, producer, { producerEpoch: epoch, baseSequence: next });
+    if (next === track.next || roll >= 0.2) {
       track.epoch = epoch;
       track.next = (next + sent.records.length) % SEQUENCES;
     }
@@ -143,22 +145,22 @@ export class ProducerSequence {
   }
 
   /** Returns the expected epoch and sequence number, or one of several kinds of wrong ones. */
-  #perturb({ epoch, next }: Track, what: number): Track {
-    const dice = this.#dice;
-    if (what < 0.1) return { epoch, next: (next + dice.between(1, 3)) % SEQUENCES };
-    if (what < 0.15) return { epoch, next: Math.max(0, next - dice.between(1, 3)) };
-    if (what < 0.22) return { epoch: epoch + 1, next };
-    if (what < 0.27) return { epoch: epoch + 1, next: 0 };
-    if (what < 0.31) return { epoch: Math.max(0, epoch - 1), next };
-    if (what < 0.33) return { epoch, next: 0 };
-    if (what < 0.35) return { epoch, next: SEQUENCE_MAX - dice.below(3) };
+  #perturb({ epoch, next }: Track, roll: number): Track {
+    const random = this.#random;
+    if (roll < 0.1) return { epoch, next: (next + random.between(1, 3)) % SEQUENCES };
+    if (roll < 0.15) return { epoch, next: Math.max(0, next - random.between(1, 3)) };
+    if (roll < 0.22) return { epoch: epoch + 1, next };
+    if (roll < 0.27) return { epoch: epoch + 1, next: 0 };
+    if (roll < 0.31) return { epoch: Math.max(0, epoch - 1), next };
+    if (roll < 0.33) return { epoch, next: 0 };
+    if (roll < 0.35) return { epoch, next: SEQUENCE_MAX - random.below(3) };
     return { epoch, next };
   }
 
-  #fresh(partition: number, producer: number, options: BatchPlan["options"]): Sent {
-    const dice = this.#dice;
-    const records = randomRecords(dice, { count: dice.between(1, 5), timeMs: this.#timeMs });
-    const compression = dice.chance(0.3) ? dice.pick(codecs) : "none";
+  #newBatch(partition: number, producer: number, options: BatchPlan["options"]): SentBatch {
+    const random = this.#random;
+    const records = randomRecords(random, { count: random.between(1, 5), timeMs: this.#timeMs });
+    const compression = random.chance(0.3) ? random.pick(codecs) : "none";
     return { partition, producer, records, options: { ...options, compression } };
   }
 }

@@ -21,8 +21,8 @@ const text = new TextEncoder();
 /** Commits offsets in transactions, with valid and invalid group member metadata. */
 export const memberOffsets: Scenario = {
   name: "member-offsets",
-  async run(pair, dice, place) {
-    const run = new MemberRun(pair, dice, place.topic);
+  async run(pair, random, scope) {
+    const run = new MemberRun(pair, random, scope.topic);
     await run.begin();
     for (let step = 0; step < STEPS; step += 1) await run.step();
   },
@@ -38,13 +38,13 @@ interface Member {
 
 class MemberRun {
   readonly #pair: BrokerPair;
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #topic: string;
   readonly #members: Member[] = [];
 
-  constructor(pair: BrokerPair, dice: SeededRandom, topic: string) {
+  constructor(pair: BrokerPair, random: SeededRandom, topic: string) {
     this.#pair = pair;
-    this.#dice = dice;
+    this.#random = random;
     this.#topic = topic;
   }
 
@@ -62,13 +62,13 @@ class MemberRun {
   }
 
   async step(): Promise<void> {
-    const dice = this.#dice;
+    const random = this.#random;
     await untilSettled(this.#pair, this.#topic);
-    const what = dice.next();
-    if (what < 0.6) await this.#commit(dice.pick(this.#members));
-    else if (what < 0.75) await this.#end();
-    else if (what < 0.85) await this.#commitOutside(dice.pick(this.#members));
-    else if (what < 0.9) await this.#deleteOffsets(dice.pick(this.#members));
+    const roll = random.next();
+    if (roll < 0.6) await this.#commit(random.pick(this.#members));
+    else if (roll < 0.75) await this.#end();
+    else if (roll < 0.85) await this.#commitOutside(random.pick(this.#members));
+    else if (roll < 0.9) await this.#deleteOffsets(random.pick(this.#members));
     else await this.#init();
     await this.#compareState();
   }
@@ -85,11 +85,11 @@ class MemberRun {
         protocols: [{ name: "range", metadata: text.encode("m") }],
       };
       const { connection } = side;
-      const named = await connection.response(groupCalls.join, JOIN_VERSION, {
+      const firstJoin = await connection.response(groupCalls.join, JOIN_VERSION, {
         ...request,
         memberId: "",
       });
-      const { memberId } = named;
+      const { memberId } = firstJoin;
       const joined = await connection.response(groupCalls.join, JOIN_VERSION, {
         ...request,
         memberId,
@@ -131,19 +131,19 @@ class MemberRun {
   }
 
   async #commit(member: Member): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.chance(0.6) ? ADDS_SINCE_VERSION : dice.between(0, 4);
-    const epochs = dice.chance(0.1) ? -1 : 0;
-    const partitions = dice.some([0, 1], dice.between(1, 2)).map((partitionIndex) => ({
+    const random = this.#random;
+    const version = random.chance(0.6) ? ADDS_SINCE_VERSION : random.between(0, 4);
+    const epochs = random.chance(0.1) ? -1 : 0;
+    const partitions = random.some([0, 1], random.between(1, 2)).map((partitionIndex) => ({
       partitionIndex,
-      committedOffset: dice.below(1_000),
-      ...(version >= 2 && dice.chance(0.3) ? { committedLeaderEpoch: dice.below(3) } : {}),
-      committedMetadata: dice.pick([null, "", "m", "x".repeat(dice.pick([4_096, 4_097]))]),
+      committedOffset: random.below(1_000),
+      ...(version >= 2 && random.chance(0.3) ? { committedLeaderEpoch: random.below(3) } : {}),
+      committedMetadata: random.pick([null, "", "m", "x".repeat(random.pick([4_096, 4_097]))]),
     }));
     const claim = version >= 3 ? this.#claim(member) : undefined;
     const { groupId } = member;
     this.#pair.step(`offsets of ${groupId}`);
-    if (version < ADDS_SINCE_VERSION && dice.chance(0.7)) await this.#addOffsets(groupId);
+    if (version < ADDS_SINCE_VERSION && random.chance(0.7)) await this.#addOffsets(groupId);
     await this.#pair.ask(transactionCalls.commitOffsets, version, (side: BrokerSide) => ({
       transactionalId: this.#topic,
       groupId,
@@ -159,11 +159,11 @@ class MemberRun {
     generationId: number;
     groupInstanceId?: string | null;
   } {
-    const dice = this.#dice;
-    const kind = dice.next();
-    const generationId = kind < 0.6 ? member.epoch : dice.pick([-1, 0, member.epoch - 1, 9]);
-    const odd = dice.chance(0.2) ? dice.pick(["", "nobody"]) : undefined;
-    const groupInstanceId = dice.chance(0.1) ? "static" : null;
+    const random = this.#random;
+    const kind = random.next();
+    const generationId = kind < 0.6 ? member.epoch : random.pick([-1, 0, member.epoch - 1, 9]);
+    const odd = random.chance(0.2) ? random.pick(["", "nobody"]) : undefined;
+    const groupInstanceId = random.chance(0.1) ? "static" : null;
     return ({ name }) => ({
       memberId: odd ?? member.ids.get(name)!,
       generationId,
@@ -181,7 +181,7 @@ class MemberRun {
 
   async #commitOutside(member: Member): Promise<void> {
     const { groupId, epoch, ids } = member;
-    const committedOffset = this.#dice.below(1_000);
+    const committedOffset = this.#random.below(1_000);
     const partitions = [{ partitionIndex: 0, committedOffset, committedMetadata: "outside" }];
     this.#pair.step(`offsets outside of ${groupId}`);
     await this.#pair.ask(calls.offsetCommit, 9, ({ name }: BrokerSide) => ({
@@ -193,7 +193,7 @@ class MemberRun {
   }
 
   async #deleteOffsets({ groupId }: Member): Promise<void> {
-    const partitions = [{ partitionIndex: this.#dice.below(2) }];
+    const partitions = [{ partitionIndex: this.#random.below(2) }];
     this.#pair.step(`offsets of ${groupId} deleted`);
     await this.#pair.ask(groupCalls.deleteOffsets, 0, {
       groupId,
@@ -202,7 +202,7 @@ class MemberRun {
   }
 
   async #end(): Promise<void> {
-    const committed = this.#dice.chance(0.6);
+    const committed = this.#random.chance(0.6);
     this.#pair.step(committed ? "commit" : "abort");
     const responses = await this.#pair.ask(transactionCalls.end, 5, (side: BrokerSide) => ({
       transactionalId: this.#topic,
@@ -221,7 +221,7 @@ class MemberRun {
     for (const { groupId } of this.#members) {
       for (const requireStable of [false, true]) {
         const topics = [{ name: this.#topic, partitionIndexes: [0, 1] }];
-        const groups = [{ groupId, topics: this.#dice.chance(0.5) ? topics : null }];
+        const groups = [{ groupId, topics: this.#random.chance(0.5) ? topics : null }];
         await this.#pair.ask(transactionCalls.fetchOffsets, 9, { requireStable, groups });
       }
     }

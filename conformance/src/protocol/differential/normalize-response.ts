@@ -24,7 +24,7 @@ const BY_SIGN = new Set([
 ]);
 const TOPIC_IDS = new Set(["topicId"]);
 /** Matches broker-generated member ids, which are UUIDs in canonical or 22-character form. */
-const MADE_IDS = /(?<![\w-])[\w-]{22}(?![\w-])|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g;
+const GENERATED_IDS = /(?<![\w-])[\w-]{22}(?![\w-])|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/g;
 /** Arrays that are sorted before comparison, if their items are numbers or strings. */
 const UNORDERED = new Set(["subscribedTopicNames", "partitions"]);
 const WITH_MEMBER_IDS = new Set(["memberId", "leader", "errorMessage"]);
@@ -36,14 +36,14 @@ export function leavesOf(response: unknown, names: OwnNames): Leaves {
   return leaves;
 }
 
-interface Place {
+interface Field {
   readonly path: string;
   readonly key: string;
   readonly value: unknown;
 }
 
-function walk(place: Place, names: OwnNames, leaves: Leaves): void {
-  const { path, key, value } = place;
+function walk(field: Field, names: OwnNames, leaves: Leaves): void {
+  const { path, key, value } = field;
   if (LEFT_OUT.has(key)) return;
   if (value instanceof Uint8Array) {
     for (const [index, line] of bytesLines(key, value, names).entries()) {
@@ -51,7 +51,7 @@ function walk(place: Place, names: OwnNames, leaves: Leaves): void {
     }
   } else if (Array.isArray(value)) {
     const items = UNORDERED.has(key) ? value.toSorted(inOrder) : value;
-    walkItems(place, items, { names, leaves });
+    walkItems(field, items, { names, leaves });
   } else if (typeof value === "object" && value !== null) {
     for (const [name, item] of Object.entries(value)) {
       walk({ path: path === "" ? name : `${path}.${name}`, key: name, value: item }, names, leaves);
@@ -88,14 +88,14 @@ function inOrder(a: unknown, b: unknown): number {
   return (a as string) < (b as string) ? -1 : 1;
 }
 
-interface Found {
+interface Collected {
   readonly names: OwnNames;
   readonly leaves: Leaves;
 }
 
 /** Keys array items by name instead of index, because Kafka often uses hash table order. */
-function walkItems(place: Place, items: readonly unknown[], { names, leaves }: Found): void {
-  const { path, key } = place;
+function walkItems(field: Field, items: readonly unknown[], { names, leaves }: Collected): void {
+  const { path, key } = field;
   const seen = new Map<string, number>();
   for (const [index, item] of items.entries()) {
     const name = itemName(item, names) ?? String(index);
@@ -126,7 +126,7 @@ function memberName(
   fields: Readonly<Record<string, string | number | undefined>>,
 ): string {
   const instanceId = fields["groupInstanceId"] ?? fields["instanceId"] ?? "";
-  return `member ${memberId.replaceAll(MADE_IDS, "made")} ${instanceId}`.trimEnd();
+  return `member ${memberId.replaceAll(GENERATED_IDS, "made")} ${instanceId}`.trimEnd();
 }
 
 function topicName(
@@ -151,7 +151,7 @@ function leafText(key: string, value: unknown, names: OwnNames): string {
   if (BY_SIGN.has(key)) return signOf(value as number);
   if (TOPIC_IDS.has(key)) return value === ZERO_UUID ? "none" : names.topicNameOf(String(value));
   if (key === "producerId") return names.producerNameOf(value as number);
-  if (WITH_MEMBER_IDS.has(key)) return String(value).replaceAll(MADE_IDS, "made");
+  if (WITH_MEMBER_IDS.has(key)) return String(value).replaceAll(GENERATED_IDS, "made");
   return String(value);
 }
 

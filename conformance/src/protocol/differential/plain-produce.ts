@@ -23,8 +23,8 @@ const topicConfigs: readonly Readonly<Record<string, string>>[] = [
 /** Produces valid and corrupted batches to topics with different limits. */
 export const plainProduce: Scenario = {
   name: "produce",
-  async run(pair, dice, place) {
-    const names = topicConfigs.map((_, index) => `${place.topic}-${index}`);
+  async run(pair, random, scope) {
+    const names = topicConfigs.map((_, index) => `${scope.topic}-${index}`);
     for (const [index, name] of names.entries()) {
       await createCommonTopic(pair, {
         name,
@@ -33,8 +33,8 @@ export const plainProduce: Scenario = {
     }
     const diverged = new Set<string>();
     for (let step = 0; step < STEPS; step += 1) {
-      const together = names.filter((name) => !diverged.has(name));
-      if (together.length > 0) await produceOnce(pair, { dice, names: together, diverged });
+      const inSync = names.filter((name) => !diverged.has(name));
+      if (inSync.length > 0) await produceOnce(pair, { dice: random, names: inSync, diverged });
     }
     for (const name of names) {
       if (!diverged.has(name)) await compareBatches(pair, { topic: name, partition: 0 });
@@ -42,7 +42,7 @@ export const plainProduce: Scenario = {
   },
 };
 
-interface Piece {
+interface PartitionBatch {
   readonly topic: string;
   readonly partition: number;
   readonly records: Uint8Array | null;
@@ -61,25 +61,29 @@ async function produceOnce(pair: BrokerPair, { dice, names, diverged }: Run): Pr
   const pieces = piecesFor(dice, names);
   pair.step(pieces.map(({ topic, what }) => `${topic} ${what}`).join(", "));
   const acks = dice.chance(0.05) ? dice.pick([2, -2, 100]) : dice.pick([-1, 1]);
-  const [ours, theirs] = await pair.ask(calls.produce, version, (side: BrokerSide) => ({
-    transactionalId: null,
-    acks,
-    timeoutMs: TIMEOUT_MS,
-    topicData: pieces.map(({ topic, partition, records }) => ({
-      ...(version >= 13 ? { topicId: side.topicId(topic) } : { name: topic }),
-      partitionData: [{ index: partition, records }],
-    })),
-  }));
+  const [naruResponse, kafkaResponse] = await pair.ask(
+    calls.produce,
+    version,
+    (side: BrokerSide) => ({
+      transactionalId: null,
+      acks,
+      timeoutMs: TIMEOUT_MS,
+      topicData: pieces.map(({ topic, partition, records }) => ({
+        ...(version >= 13 ? { topicId: side.topicId(topic) } : { name: topic }),
+        partitionData: [{ index: partition, records }],
+      })),
+    }),
+  );
   for (const { topic } of pieces) {
-    const [here, there] = pair.sides.map((side, index) => {
-      const response = index === 0 ? ours : theirs;
+    const [naruResult, kafkaResult] = pair.sides.map((side, index) => {
+      const response = index === 0 ? naruResponse : kafkaResponse;
       return response?.responses.some(
         ({ name, topicId, partitionResponses }) =>
           (name === topic || topicId === side.topicId(topic)) &&
           partitionResponses[0]?.errorCode === 0,
       );
     });
-    if (here !== there) diverged.add(topic);
+    if (naruResult !== kafkaResult) diverged.add(topic);
   }
 }
 
@@ -87,56 +91,57 @@ async function produceOnce(pair: BrokerPair, { dice, names, diverged }: Run): Pr
  * Returns batches for one or two topics. A batch with a bad magic byte, length or codec is sent
  * alone, because it makes Apache Kafka fail the whole request.
  */
-function piecesFor(dice: SeededRandom, names: readonly string[]): Piece[] {
-  if (dice.chance(0.8)) return [pieceFor(dice, dice.pick(names))];
-  const pieces = dice.some(names, 2).map((topic) => pieceFor(dice, topic));
+function piecesFor(random: SeededRandom, names: readonly string[]): PartitionBatch[] {
+  if (random.chance(0.8)) return [pieceFor(random, random.pick(names))];
+  const pieces = random.some(names, 2).map((topic) => pieceFor(random, topic));
   const alone = pieces.find(({ what }) => /field at (8|16) |codec/.test(what));
   if (alone !== undefined) return [alone];
   return pieces[0]!.topic === pieces[1]?.topic ? [pieces[0]!] : pieces;
 }
 
-function pieceFor(dice: SeededRandom, name: string): Piece {
-  const topic = dice.chance(0.03) ? dice.pick(["no such topic", "not-there", ""]) : name;
-  const partition = dice.chance(0.03) ? dice.pick([1, -1, 7]) : 0;
-  return { topic, partition, ...recordsFor(dice) };
+function pieceFor(random: SeededRandom, name: string): PartitionBatch {
+  const topic = random.chance(0.03) ? random.pick(["no such topic", "not-there", ""]) : name;
+  const partition = random.chance(0.03) ? random.pick([1, -1, 7]) : 0;
+  return { topic, partition, ...recordsFor(random) };
 }
 
 /**
  * Returns valid or corrupted records. They are never null, because Kafka 4.3.1 would not respond.
  */
-function recordsFor(dice: SeededRandom): { records: Uint8Array; what: string } {
-  if (dice.chance(0.03)) return { records: new Uint8Array(dice.pick([0, 5])), what: "nothing" };
-  const plan = planFor(dice);
+function recordsFor(random: SeededRandom): { records: Uint8Array; what: string } {
+  if (random.chance(0.03)) return { records: new Uint8Array(random.pick([0, 5])), what: "nothing" };
+  const plan = planFor(random);
   const records = build(plan);
   const { compression, timestampType } = plan.options;
   const name = `${compression} ${timestampType} at ${plan.records[0]!.timestamp}`;
-  const kind = dice.next();
+  const kind = random.next();
   if (kind < 0.35) return { records, what: name };
   if (kind < 0.75) {
-    const bad = damaged(dice, records);
-    const hasValidCrc = dice.chance(0.7);
+    const bad = corrupt(random, records);
+    const hasValidCrc = random.chance(0.7);
     if (hasValidCrc) withCrc(bad.records);
     return { ...bad, what: `${name}: ${bad.what}${hasValidCrc ? ", CRC right" : ""}` };
   }
   if (kind < 0.82) {
-    const bytes = dice.below(records.length);
+    const bytes = random.below(records.length);
     return { records: records.slice(0, bytes), what: `${name}: cut to ${bytes}` };
   }
-  if (kind < 0.9) return { records: joined(records, build(planFor(dice))), what: `${name} twice` };
+  if (kind < 0.9)
+    return { records: concatBytes(records, build(planFor(random))), what: `${name} twice` };
   if (kind < 0.94) {
-    const bytes = dice.below(records.length);
+    const bytes = random.below(records.length);
     return {
-      records: joined(records, records.slice(0, bytes)),
+      records: concatBytes(records, records.slice(0, bytes)),
       what: `${name} and ${bytes} bytes`,
     };
   }
-  const codec = dice.pick([5, 6, 7]);
+  const codec = random.pick([5, 6, 7]);
   return { records: withCrc(withCodec(records, codec)), what: `${name} as codec ${codec}` };
 }
 
-function planFor(dice: SeededRandom): BatchPlan {
+function planFor(random: SeededRandom): BatchPlan {
   const nowMs = Date.now();
-  const timeMs = dice.pick([
+  const timeMs = random.pick([
     nowMs,
     nowMs,
     nowMs,
@@ -148,14 +153,14 @@ function planFor(dice: SeededRandom): BatchPlan {
     -1,
   ]);
   const spreadMs = timeMs <= 0 ? 0 : 1_000;
-  const count = dice.between(1, 4);
-  const valueBytesMax = dice.chance(0.2) ? 500 : 40;
+  const count = random.between(1, 4);
+  const valueBytesMax = random.chance(0.2) ? 500 : 40;
   return {
-    records: randomRecords(dice, { count, timeMs, spreadMs, valueBytesMax }),
+    records: randomRecords(random, { count, timeMs, spreadMs, valueBytesMax }),
     options: {
-      compression: dice.chance(0.25) ? dice.pick(codecs) : "none",
-      timestampType: dice.chance(0.06) ? "LogAppendTime" : "CreateTime",
-      ...(dice.chance(0.05) ? { isControl: true } : {}),
+      compression: random.chance(0.25) ? random.pick(codecs) : "none",
+      timestampType: random.chance(0.06) ? "LogAppendTime" : "CreateTime",
+      ...(random.chance(0.05) ? { isControl: true } : {}),
     },
   };
 }
@@ -178,18 +183,18 @@ const fields = [
 ] as const;
 const ATTRIBUTES_AT = 21;
 
-function damaged(dice: SeededRandom, bytes: Uint8Array): { records: Uint8Array; what: string } {
+function corrupt(random: SeededRandom, bytes: Uint8Array): { records: Uint8Array; what: string } {
   const records = bytes.slice();
-  if (dice.chance(0.4) && !isCompressed(records)) {
+  if (random.chance(0.4) && !isCompressed(records)) {
     // Corrupt one byte of the records, such as a length, a delta or a key.
-    const at = HEADER_BYTES + dice.below(records.length - HEADER_BYTES);
-    const value = dice.pick([0, 1, 2, 0x7f, 0x80, 0xff, (records[at]! + 2) % 256]);
-    const what = `byte ${at} ${records[at]} is ${value}`;
+    const at = HEADER_BYTES + random.below(records.length - HEADER_BYTES);
+    const value = random.pick([0, 1, 2, 0x7f, 0x80, 0xff, (records[at]! + 2) % 256]);
+    const description = `byte ${at} ${records[at]} is ${value}`;
     records[at] = value;
-    return { records, what };
+    return { records, what: description };
   }
-  const field = dice.pick(fields);
-  const value = dice.pick<number>(field.values);
+  const field = random.pick(fields);
+  const value = random.pick<number>(field.values);
   put(records, { at: field.at, bytes: field.bytes, value });
   return { records, what: `field at ${field.at} is ${value}` };
 }
@@ -213,6 +218,6 @@ function withCodec(bytes: Uint8Array, codec: number): Uint8Array {
   return copy;
 }
 
-function joined(...parts: readonly Uint8Array[]): Uint8Array {
+function concatBytes(...parts: readonly Uint8Array[]): Uint8Array {
   return new Uint8Array(Buffer.concat(parts));
 }

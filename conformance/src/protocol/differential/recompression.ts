@@ -26,21 +26,21 @@ const topicConfigs: readonly Readonly<Record<string, string>>[] = [
   { "compression.type": "lz4", "max.message.bytes": "400" },
 ];
 
-interface Sent extends BatchPlan {
+interface SentBatch extends BatchPlan {
   readonly hasProducer: boolean;
 }
 
 /** Produces batches of every codec to topics whose `compression.type` forces recompression. */
 export const recompression: Scenario = {
   name: "recompression",
-  async run(pair, dice, place) {
+  async run(pair, random, scope) {
     const producer = pair.naru.producers.length;
     for (const side of pair.sides) await side.addProducer();
-    for (const [index, given] of topicConfigs.entries()) {
-      const topic = `${place.topic}-${index}`;
-      const words = Object.entries(given).map(([key, value]) => `${key}=${value}`);
-      await createCommonTopic(pair, { name: topic, configs: { "retention.ms": "-1", ...given } });
-      await produceSome(pair, { dice, topic, producer, words: words.join(" ") });
+    for (const [index, configs] of topicConfigs.entries()) {
+      const topic = `${scope.topic}-${index}`;
+      const settingTexts = Object.entries(configs).map(([key, value]) => `${key}=${value}`);
+      await createCommonTopic(pair, { name: topic, configs: { "retention.ms": "-1", ...configs } });
+      await produceSome(pair, { dice: random, topic, producer, words: settingTexts.join(" ") });
       await endTransaction(pair, { topic, producer });
       await compareBatches(pair, { topic, partition: 0 }, { decompresses: true });
     }
@@ -57,36 +57,36 @@ interface Run {
 
 async function produceSome(pair: BrokerPair, { dice, topic, producer, words }: Run): Promise<void> {
   let nextSequence = 0;
-  let last: Sent | undefined;
+  let last: SentBatch | undefined;
   for (let step = 0; step < STEPS / topicConfigs.length; step += 1) {
     const isRepeated = last?.hasProducer === true && dice.chance(0.2);
     const sent = isRepeated ? last! : planFor(dice, nextSequence);
     pair.step(`${words} gets ${sent.options.compression}`);
-    const [ours] = await pair.ask(calls.produce, PRODUCE_VERSION, (side: BrokerSide) => ({
+    const [naruResponse] = await pair.ask(calls.produce, PRODUCE_VERSION, (side: BrokerSide) => ({
       transactionalId: null,
       acks: -1,
       timeoutMs: TIMEOUT_MS,
       topicData: [{ name: topic, partitionData: [{ index: 0, records: bytesOf(sent, side) }] }],
     }));
-    const isTaken = ours?.responses[0]?.partitionResponses[0]?.errorCode === 0;
+    const isTaken = naruResponse?.responses[0]?.partitionResponses[0]?.errorCode === 0;
     if (isTaken && sent.hasProducer && !isRepeated) nextSequence += sent.records.length;
     if (isTaken) last = sent;
   }
 
-  function bytesOf(sent: Sent, side: BrokerSide): Uint8Array {
+  function bytesOf(sent: SentBatch, side: BrokerSide): Uint8Array {
     const { id, epoch } = side.producers[producer]!;
     return build(sent, sent.hasProducer ? { producerId: id, producerEpoch: epoch } : {});
   }
 }
 
-function planFor(dice: SeededRandom, baseSequence: number): Sent {
-  const hasProducer = dice.chance(0.5);
-  const valueBytesMax = dice.chance(0.3) ? 20_000 : 100;
-  const count = dice.between(1, 30);
+function planFor(random: SeededRandom, baseSequence: number): SentBatch {
+  const hasProducer = random.chance(0.5);
+  const valueBytesMax = random.chance(0.3) ? 20_000 : 100;
+  const count = random.between(1, 30);
   return {
     hasProducer,
-    records: randomRecords(dice, { count, timeMs: Date.now(), valueBytesMax }),
-    options: { compression: dice.pick(codecs), ...(hasProducer ? { baseSequence } : {}) },
+    records: randomRecords(random, { count, timeMs: Date.now(), valueBytesMax }),
+    options: { compression: random.pick(codecs), ...(hasProducer ? { baseSequence } : {}) },
   };
 }
 

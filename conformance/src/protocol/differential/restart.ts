@@ -25,7 +25,7 @@ export interface Directories {
  */
 export class RestartRun {
   readonly differences: Difference[] = [];
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #directories: Directories;
   readonly #topic: string;
   #pair: BrokerPair;
@@ -36,7 +36,7 @@ export class RestartRun {
     options: { dice: SeededRandom; directories: Directories; topic: string },
   ) {
     this.#pair = pair;
-    this.#dice = options.dice;
+    this.#random = options.dice;
     this.#directories = options.directories;
     this.#topic = options.topic;
     this.#sequence = new ProducerSequence(pair, options.dice, { topic: options.topic });
@@ -63,15 +63,15 @@ export class RestartRun {
   }
 
   /** Restarts both brokers, on their own data directories or on each other's. */
-  async again(end: "stop" | "kill", where: "own folders" | "each other's"): Promise<void> {
+  async again(end: "stop" | "kill", mode: "own folders" | "each other's"): Promise<void> {
     const before = this.#pair;
     await before.end(end);
     this.differences.push(...before.differences);
     const { naru, kafka } = this.#directories;
-    const directories = where === "own folders" ? { naru, kafka } : { naru: kafka, kafka: naru };
+    const directories = mode === "own folders" ? { naru, kafka } : { naru: kafka, kafka: naru };
     const pair = await BrokerPair.start({ directories });
-    pair.at(`after ${end}, ${where}`);
-    const isSwapped = where !== "own folders";
+    pair.at(`after ${end}, ${mode}`);
+    const isSwapped = mode !== "own folders";
     pair.naru.takeOver(isSwapped ? before.kafka : before.naru);
     pair.kafka.takeOver(isSwapped ? before.naru : before.kafka);
     this.#pair = pair;
@@ -100,7 +100,7 @@ export class RestartRun {
     await describeProducers(pair, this.#topic);
     const nowMs = Date.now();
     const times = [LATEST, EARLIEST, LARGEST, 0, nowMs];
-    for (let i = 0; i < 5; i += 1) times.push(nowMs - this.#dice.below(60_000));
+    for (let i = 0; i < 5; i += 1) times.push(nowMs - this.#random.below(60_000));
     for (const timestamp of times) {
       const partitions = PARTITIONS.map((partitionIndex) => ({ partitionIndex, timestamp }));
       const topics = [{ name: this.#topic, partitions }];

@@ -5,7 +5,7 @@ import type { BrokerPair } from "./broker-pair.ts";
 export interface Scenario {
   readonly name: string;
   /** Generates one sequence from the random source, and sends it to both brokers. */
-  run(pair: BrokerPair, dice: SeededRandom, place: TopicScope): Promise<void>;
+  run(pair: BrokerPair, random: SeededRandom, scope: TopicScope): Promise<void>;
 }
 
 /** The topic name prefix of a sequence, which isolates it from other seeds. */

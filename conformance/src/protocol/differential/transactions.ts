@@ -22,8 +22,8 @@ const LATEST = -1;
 /** Simulates old and new transactional producers that send valid and invalid requests. */
 export const transactions: Scenario = {
   name: "transactions",
-  async run(pair, dice, place) {
-    const run = new TransactionRun(pair, dice, place.topic);
+  async run(pair, random, scope) {
+    const run = new TransactionRun(pair, random, scope.topic);
     await run.begin();
     for (let step = 0; step < STEPS; step += 1) await run.step();
     // These steps come last, because the coordinator cannot recover from stray markers.
@@ -42,14 +42,14 @@ interface Writer {
 
 class TransactionRun {
   readonly #pair: BrokerPair;
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #topic: string;
   readonly #writers: Writer[];
   readonly #timeMs = Date.now();
 
-  constructor(pair: BrokerPair, dice: SeededRandom, topic: string) {
+  constructor(pair: BrokerPair, random: SeededRandom, topic: string) {
     this.#pair = pair;
-    this.#dice = dice;
+    this.#random = random;
     this.#topic = topic;
     this.#writers = [true, false].map((isNew) => ({
       transactionalId: `${topic}-${isNew ? "new" : "old"}`,
@@ -76,20 +76,20 @@ class TransactionRun {
   }
 
   async step(): Promise<void> {
-    const dice = this.#dice;
-    const writer = dice.pick(this.#writers);
-    const what = dice.next();
-    if (what < 0.4) await this.#produce(writer);
-    else if (what < 0.52) await this.#commitOffsets(writer);
-    else if (what < 0.6 && !writer.isNew) await this.#addPartitions(writer);
-    else if (what < 0.64 && !writer.isNew) await this.#addOffsets(writer);
-    else if (what < 0.82) await this.#end(writer);
-    else if (what < 0.88) await this.#init(writer);
+    const random = this.#random;
+    const writer = random.pick(this.#writers);
+    const roll = random.next();
+    if (roll < 0.4) await this.#produce(writer);
+    else if (roll < 0.52) await this.#commitOffsets(writer);
+    else if (roll < 0.6 && !writer.isNew) await this.#addPartitions(writer);
+    else if (roll < 0.64 && !writer.isNew) await this.#addOffsets(writer);
+    else if (roll < 0.82) await this.#end(writer);
+    else if (roll < 0.88) await this.#init(writer);
     await this.#compareState();
   }
 
   async strayMarkers(): Promise<void> {
-    await this.#writeMarkers(this.#dice.pick(this.#writers));
+    await this.#writeMarkers(this.#random.pick(this.#writers));
     await this.#compareState();
   }
 
@@ -97,8 +97,8 @@ class TransactionRun {
     const { transactionalId, isNew } = writer;
     this.#pair.step(`init of ${transactionalId}`);
     const request = { transactionalId, transactionTimeoutMs: 60_000 };
-    await this.#settled(writer);
-    const told: string[] = [];
+    await this.#untilMarkersWritten(writer);
+    const lines: string[] = [];
     const producer = this.#pair.naru.producers.length;
     for (const side of this.#pair.sides) {
       const before = side.producers[writer.producer]?.id;
@@ -107,29 +107,29 @@ class TransactionRun {
         throw new Error("InitProducerId failed.");
       const { errorCode, producerId: id, producerEpoch: epoch } = response;
       side.producers.push({ id, epoch });
-      told.push(`error ${errorCode}, epoch ${epoch}, ${id === before ? "same" : "new"} id`);
+      lines.push(`error ${errorCode}, epoch ${epoch}, ${id === before ? "same" : "new"} id`);
     }
-    this.#pair.compare("InitProducerId", told[0], told[1]);
-    await this.#settled(writer);
+    this.#pair.compare("InitProducerId", lines[0], lines[1]);
+    await this.#untilMarkersWritten(writer);
     writer.producer = producer;
     writer.sequences.clear();
   }
 
   async #produce(writer: Writer): Promise<void> {
-    const dice = this.#dice;
-    const version = writer.isNew ? dice.between(12, 13) : dice.between(3, 11);
-    const partitions = dice.some([0, 1, 2], dice.chance(0.7) ? 1 : 2);
-    const isTransactional = !dice.chance(0.04);
-    const epochs = dice.chance(0.08) ? dice.pick([-1, 1]) : 0;
-    const stray = dice.chance(0.1) ? dice.pick([-1, 1, 2]) : 0;
-    const transactionalId = dice.chance(0.03) ? null : writer.transactionalId;
+    const random = this.#random;
+    const version = writer.isNew ? random.between(12, 13) : random.between(3, 11);
+    const partitions = random.some([0, 1, 2], random.chance(0.7) ? 1 : 2);
+    const isTransactional = !random.chance(0.04);
+    const epochs = random.chance(0.08) ? random.pick([-1, 1]) : 0;
+    const stray = random.chance(0.1) ? random.pick([-1, 1, 2]) : 0;
+    const transactionalId = random.chance(0.03) ? null : writer.transactionalId;
     const pieces = partitions.map((index) => {
       const sequence = Math.max(0, (writer.sequences.get(index) ?? 0) + stray);
-      const records = randomRecords(dice, { count: dice.between(1, 3), timeMs: this.#timeMs });
+      const records = randomRecords(random, { count: random.between(1, 3), timeMs: this.#timeMs });
       return { index, sequence, records };
     });
     this.#pair.step(`produce of ${writer.transactionalId}`);
-    const [ours] = await this.#pair.ask(calls.produce, version, (side: BrokerSide) => ({
+    const [naruResponse] = await this.#pair.ask(calls.produce, version, (side: BrokerSide) => ({
       transactionalId,
       acks: -1,
       timeoutMs: TIMEOUT_MS,
@@ -146,26 +146,28 @@ class TransactionRun {
       ],
     }));
     for (const { index, sequence, records } of pieces) {
-      const response = ours?.responses[0]?.partitionResponses.find((each) => each.index === index);
+      const response = naruResponse?.responses[0]?.partitionResponses.find(
+        (each) => each.index === index,
+      );
       if (response?.errorCode === 0) writer.sequences.set(index, sequence + records.length);
     }
   }
 
   async #commitOffsets(writer: Writer): Promise<void> {
-    const dice = this.#dice;
-    const version = writer.isNew ? 5 : dice.between(0, 4);
-    const epochs = dice.chance(0.1) ? dice.pick([-1, 1]) : 0;
-    const topic = dice.chance(0.05) ? "not there" : this.#topic;
+    const random = this.#random;
+    const version = writer.isNew ? 5 : random.between(0, 4);
+    const epochs = random.chance(0.1) ? random.pick([-1, 1]) : 0;
+    const topic = random.chance(0.05) ? "not there" : this.#topic;
     const member =
-      version >= 3 && dice.chance(0.15)
-        ? { memberId: dice.pick(["", "m"]), generationId: dice.pick([-1, 0, 3]) }
+      version >= 3 && random.chance(0.15)
+        ? { memberId: random.pick(["", "m"]), generationId: random.pick([-1, 0, 3]) }
         : {};
-    const partitions = dice.some([0, 1, 2, 3], dice.between(1, 2)).map((partitionIndex) => ({
+    const partitions = random.some([0, 1, 2, 3], random.between(1, 2)).map((partitionIndex) => ({
       partitionIndex,
-      committedOffset: dice.below(1_000),
-      committedMetadata: dice.chance(0.2) ? null : "m",
+      committedOffset: random.below(1_000),
+      committedMetadata: random.chance(0.2) ? null : "m",
     }));
-    const groupId = dice.chance(0.05) ? "" : this.#topic;
+    const groupId = random.chance(0.05) ? "" : this.#topic;
     this.#pair.step(`offsets of ${writer.transactionalId}`);
     await this.#pair.ask(transactionCalls.commitOffsets, version, (side: BrokerSide) => ({
       transactionalId: writer.transactionalId,
@@ -177,11 +179,11 @@ class TransactionRun {
   }
 
   async #addPartitions(writer: Writer): Promise<void> {
-    const dice = this.#dice;
-    const partitions = dice.some([0, 1, 2], dice.between(1, 3));
+    const random = this.#random;
+    const partitions = random.some([0, 1, 2], random.between(1, 3));
     this.#pair.step(`add partitions of ${writer.transactionalId}`);
-    await this.#settled(writer);
-    const version = dice.between(0, 3);
+    await this.#untilMarkersWritten(writer);
+    const version = random.between(0, 3);
     await this.#pair.ask(transactionCalls.addPartitions, version, (side: BrokerSide) => {
       const { producerId, producerEpoch } = identity(side, writer, 0);
       return {
@@ -195,8 +197,8 @@ class TransactionRun {
 
   async #addOffsets(writer: Writer): Promise<void> {
     this.#pair.step(`add offsets of ${writer.transactionalId}`);
-    await this.#settled(writer);
-    const version = this.#dice.between(0, 3);
+    await this.#untilMarkersWritten(writer);
+    const version = this.#random.between(0, 3);
     await this.#pair.ask(transactionCalls.addOffsets, version, (side: BrokerSide) => ({
       transactionalId: writer.transactionalId,
       ...identity(side, writer, 0),
@@ -205,17 +207,17 @@ class TransactionRun {
   }
 
   async #end(writer: Writer): Promise<void> {
-    const dice = this.#dice;
-    const committed = dice.chance(0.6);
-    const version = writer.isNew ? 5 : dice.between(0, 4);
-    const epochs = dice.chance(0.05) ? dice.pick([-1, 1]) : 0;
+    const random = this.#random;
+    const committed = random.chance(0.6);
+    const version = writer.isNew ? 5 : random.between(0, 4);
+    const epochs = random.chance(0.05) ? random.pick([-1, 1]) : 0;
     this.#pair.step(`end of ${writer.transactionalId}`);
     const responses = await this.#pair.ask(transactionCalls.end, version, (side: BrokerSide) => ({
       transactionalId: writer.transactionalId,
       ...identity(side, writer, epochs),
       committed,
     }));
-    await this.#settled(writer);
+    await this.#untilMarkersWritten(writer);
     // Kafka returns no producer id if there was no transaction to end.
     const isNamed = responses.every(
       (response) => response?.errorCode === 0 && response.producerId >= 0,
@@ -230,14 +232,14 @@ class TransactionRun {
 
   /** Sends WriteTxnMarkers directly, as an operator or a buggy coordinator would. */
   async #writeMarkers(writer: Writer): Promise<void> {
-    const dice = this.#dice;
-    const version = dice.between(1, 2);
-    const epochs = dice.pick([-1, 0, 0, 1]);
+    const random = this.#random;
+    const version = random.between(1, 2);
+    const epochs = random.pick([-1, 0, 0, 1]);
     const marker = {
-      transactionResult: dice.chance(0.5),
-      coordinatorEpoch: dice.pick([0, 0, 0, 1, -1]),
-      ...(version >= 2 ? { transactionVersion: dice.pick([0, 1, 2]) } : {}),
-      topics: [{ name: this.#topic, partitionIndexes: dice.some([0, 1, 2, 3], 2) }],
+      transactionResult: random.chance(0.5),
+      coordinatorEpoch: random.pick([0, 0, 0, 1, -1]),
+      ...(version >= 2 ? { transactionVersion: random.pick([0, 1, 2]) } : {}),
+      topics: [{ name: this.#topic, partitionIndexes: random.some([0, 1, 2, 3], 2) }],
     };
     this.#pair.step(`markers for ${writer.transactionalId}`);
     await this.#pair.ask(transactionCalls.writeMarkers, version, (side: BrokerSide) => ({
@@ -248,16 +250,16 @@ class TransactionRun {
   async #compareState(): Promise<void> {
     const name = this.#topic;
     await describeProducers(this.#pair, name);
-    const asked = [0, 1, 2].map((partitionIndex) => ({ partitionIndex, timestamp: LATEST }));
+    const requested = [0, 1, 2].map((partitionIndex) => ({ partitionIndex, timestamp: LATEST }));
     await this.#pair.ask(calls.listOffsets, 9, {
       replicaId: -1,
       isolationLevel: READ_COMMITTED,
-      topics: [{ name, partitions: asked }],
+      topics: [{ name, partitions: requested }],
     });
     await this.#fetch();
     for (const requireStable of [false, true]) {
       const topics = [{ name, partitionIndexes: [0, 1, 2] }];
-      const groups = [{ groupId: name, topics: this.#dice.chance(0.5) ? topics : null }];
+      const groups = [{ groupId: name, topics: this.#random.chance(0.5) ? topics : null }];
       await this.#pair.ask(transactionCalls.fetchOffsets, 9, { requireStable, groups });
     }
   }
@@ -269,7 +271,7 @@ class TransactionRun {
   async #fetch(): Promise<void> {
     const partitions = [0, 1, 2].map((partition) => ({
       partition,
-      fetchOffset: this.#dice.chance(0.7) ? 0 : this.#dice.below(4),
+      fetchOffset: this.#random.chance(0.7) ? 0 : this.#random.below(4),
       partitionMaxBytes: 1_048_576,
     }));
     const topics = [{ topic: this.#topic, partitions }];
@@ -289,7 +291,7 @@ class TransactionRun {
   }
 
   /** Waits for the markers, which Kafka writes after it responds. */
-  async #settled({ transactionalId }: Writer): Promise<void> {
+  async #untilMarkersWritten({ transactionalId }: Writer): Promise<void> {
     await untilSettled(this.#pair, transactionalId);
   }
 }

@@ -20,11 +20,11 @@ export async function compareBatches(
 ): Promise<void> {
   const lineOf = (batch: RecordBatch, side: BrokerSide): string =>
     batchLine(batch, side, decompresses ? openRecords(batch) : batch.recordsBytes);
-  const ours = await batchesOf(pair.naru, at, lineOf);
-  const theirs = await batchesOf(pair.kafka, at, lineOf);
-  const count = Math.max(ours.length, theirs.length);
+  const actual = await batchesOf(pair.naru, at, lineOf);
+  const expected = await batchesOf(pair.kafka, at, lineOf);
+  const count = Math.max(actual.length, expected.length);
   for (let index = 0; index < count; index += 1) {
-    pair.compare(`batches of ${at.topic}-${at.partition}`, ours[index], theirs[index]);
+    pair.compare(`batches of ${at.topic}-${at.partition}`, actual[index], expected[index]);
   }
   for (const timestamp of [EARLIEST, LATEST]) {
     const partitions = [{ partitionIndex: at.partition, timestamp }];

@@ -82,12 +82,12 @@ const quotaFilters: readonly (readonly [string, readonly ReturnType<typeof match
 /** Sets, removes and describes client quotas with valid and invalid requests. */
 export async function askQuotas(scenario: Scenario): Promise<void> {
   const alter = async (
-    question: string,
+    label: string,
     version: number,
     entries: { entity: Entity[]; ops: Change[] }[],
     validateOnly = false,
   ): Promise<void> =>
-    scenario.ask(`AlterClientQuotas ${version}: ${question}`, async (connection) => {
+    scenario.ask(`AlterClientQuotas ${version}: ${label}`, async (connection) => {
       const draft = { entries, validateOnly };
       const response = await connection.response(admin.alterClientQuotas, version, draft);
       return response.entries
@@ -98,8 +98,8 @@ export async function askQuotas(scenario: Scenario): Promise<void> {
     });
   await alter("only looked at", 1, [{ entity: [user("v")], ops: [set(RATE, 5)] }], true);
   await alter("wrong, and only looked at", 1, [{ entity: [user("v")], ops: [set(RATE, 0)] }], true);
-  for (const [question, entity, ops] of quotas) {
-    await alter(question, 1, [{ entity: [...entity], ops: [...ops] }]);
+  for (const [label, entity, ops] of quotas) {
+    await alter(label, 1, [{ entity: [...entity], ops: [...ops] }]);
   }
   await alter("a good one beside a bad one", 1, [
     { entity: [user("bad")], ops: [set(RATE, 0)] },
@@ -116,10 +116,10 @@ export async function askQuotas(scenario: Scenario): Promise<void> {
       return entries?.map(plainQuota)[0];
     }),
   );
-  for (const [question, components] of quotaFilters) {
+  for (const [label, components] of quotaFilters) {
     for (const strict of [false, true]) {
       await scenario.ask(
-        `DescribeClientQuotas ${strict ? "1, strictly" : 0}: ${question}`,
+        `DescribeClientQuotas ${strict ? "1, strictly" : 0}: ${label}`,
         async (connection) => {
           const draft = { components: [...components], strict };
           const version = strict ? 1 : 0;

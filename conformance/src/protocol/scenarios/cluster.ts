@@ -9,11 +9,11 @@ const TIMEOUT_MS = 10_000;
 
 /** Sends valid and invalid requests for topics, configurations, metadata and producer ids. */
 export async function askCluster(scenario: Scenario): Promise<void> {
-  await askCreating(scenario);
-  await askChanging(scenario);
-  await askConfigs(scenario);
-  await askMetadata(scenario);
-  await askProducerIds(scenario);
+  await probeTopicCreation(scenario);
+  await probeConfigChanges(scenario);
+  await probeConfigs(scenario);
+  await probeMetadata(scenario);
+  await probeProducerIds(scenario);
 }
 
 type Draft = Partial<CreateTopicsRequestCreatableTopicDraft>;
@@ -100,7 +100,7 @@ const topics: readonly (readonly [string, Draft])[] = [
   ],
 ];
 
-async function askCreating(scenario: Scenario): Promise<void> {
+async function probeTopicCreation(scenario: Scenario): Promise<void> {
   for (const validateOnly of [true, false]) {
     for (const [name, draft] of topics) {
       // The duplicate case needs the topic, which `validateOnly` does not create.
@@ -123,7 +123,7 @@ async function askCreating(scenario: Scenario): Promise<void> {
           });
           const { errorCode, errorMessage, numPartitions, replicationFactor, configs } =
             response.topics[0]!;
-          const told = configs?.map(
+          const lines = configs?.map(
             (one) =>
               `${one.name}=${one.value} ${one.configSource} ${one.readOnly} ${one.isSensitive}`,
           );
@@ -132,7 +132,7 @@ async function askCreating(scenario: Scenario): Promise<void> {
             errorMessage,
             numPartitions,
             replicationFactor,
-            configs: told,
+            configs: lines,
           };
         },
       );
@@ -158,7 +158,7 @@ async function askCreating(scenario: Scenario): Promise<void> {
   });
 }
 
-async function askChanging(scenario: Scenario): Promise<void> {
+async function probeConfigChanges(scenario: Scenario): Promise<void> {
   await createTopic(scenario.connection, "changing", { partitions: 2 });
   const counts: readonly (readonly [string, number, null | { brokerIds: number[] }[]])[] = [
     ["changing", 2, null],
@@ -222,7 +222,7 @@ async function askChanging(scenario: Scenario): Promise<void> {
   }
 }
 
-async function askConfigs(scenario: Scenario): Promise<void> {
+async function probeConfigs(scenario: Scenario): Promise<void> {
   await createTopic(scenario.connection, "configured", { configs: { "retention.ms": "5000" } });
   const resources: readonly (readonly [string, number, string, string[] | null])[] = [
     ["all of a topic", TOPIC, "configured", null],
@@ -273,7 +273,7 @@ async function askConfigs(scenario: Scenario): Promise<void> {
   }
 }
 
-async function askMetadata(scenario: Scenario): Promise<void> {
+async function probeMetadata(scenario: Scenario): Promise<void> {
   await scenario.ask("Metadata: created by asking", async (connection) => {
     const response = await connection.response(calls.metadata, 9, {
       topics: [{ name: "asked.for" }],
@@ -291,7 +291,7 @@ async function askMetadata(scenario: Scenario): Promise<void> {
   });
 }
 
-async function askProducerIds(scenario: Scenario): Promise<void> {
+async function probeProducerIds(scenario: Scenario): Promise<void> {
   for (const version of [0, 2, 3, 4, 5]) {
     await scenario.ask(`InitProducerId ${version}: a new one`, async (connection) => {
       const response = await connection.response(calls.initProducerId, version, {

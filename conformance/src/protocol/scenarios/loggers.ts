@@ -43,16 +43,16 @@ const changes: readonly (readonly [string, string, readonly Change[]])[] = [
 
 /** Changes and describes the level of `root`, the logger that both brokers have. */
 export async function askLoggers(scenario: Scenario): Promise<void> {
-  const describe = async (question: string, resourceName: string): Promise<void> =>
-    scenario.ask(`DescribeConfigs of loggers: ${question}`, async (connection) => {
+  const describe = async (label: string, resourceName: string): Promise<void> =>
+    scenario.ask(`DescribeConfigs of loggers: ${label}`, async (connection) => {
       const resource = { resourceType: BROKER_LOGGER, resourceName };
       const configurationKeys = ["root", "nobody"];
       const draft = { resources: [{ ...resource, configurationKeys }], includeSynonyms: true };
       const { results } = await connection.response(calls.describeConfigs, 4, draft);
       return results;
     });
-  for (const [question, resourceName, drafts] of changes) {
-    await scenario.ask(`IncrementalAlterConfigs of loggers: ${question}`, async (connection) => {
+  for (const [label, resourceName, drafts] of changes) {
+    await scenario.ask(`IncrementalAlterConfigs of loggers: ${label}`, async (connection) => {
       const configs = drafts.map(([name, configOperation, value]) => ({
         name,
         configOperation,
@@ -63,7 +63,7 @@ export async function askLoggers(scenario: Scenario): Promise<void> {
       const { responses } = await connection.response(calls.alterConfigs, 1, draft);
       return responses.map(({ errorCode, errorMessage }) => [nameOf(errorCode), errorMessage]);
     });
-    await describe(`after ${question}`, "1");
+    await describe(`after ${label}`, "1");
   }
   for (const name of ["2", "", "x"]) await describe(`broker '${name}'`, name);
 }

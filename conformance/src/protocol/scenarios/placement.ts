@@ -5,9 +5,9 @@ import type { Scenario } from "./scenario.ts";
 /** Sends leader election, reassignment and log directory requests to a single-broker cluster. */
 export async function askPlacement(scenario: Scenario): Promise<void> {
   await createTopic(scenario.connection, "placed", { partitions: 2 });
-  await askElections(scenario);
-  await askReassignments(scenario);
-  await askLogDirs(scenario);
+  await probeElections(scenario);
+  await probeReassignments(scenario);
+  await probeLogDirs(scenario);
   await scenario.ask("UnregisterBroker: one that is not there", (connection) =>
     connection.response(admin.unregisterBroker, 0, { brokerId: 7 }),
   );
@@ -16,14 +16,14 @@ export async function askPlacement(scenario: Scenario): Promise<void> {
 const PREFERRED = 0;
 const UNCLEAN = 1;
 
-async function askElections(scenario: Scenario): Promise<void> {
-  const ask = async (
-    question: string,
+async function probeElections(scenario: Scenario): Promise<void> {
+  const elect = async (
+    label: string,
     version: number,
     topicPartitions: { topic: string; partitions: number[] }[] | null,
     electionType = PREFERRED,
   ): Promise<void> =>
-    scenario.ask(`ElectLeaders ${version}: ${question}`, async (connection) => {
+    scenario.ask(`ElectLeaders ${version}: ${label}`, async (connection) => {
       const draft = {
         topicPartitions,
         timeoutMs: 5_000,
@@ -36,23 +36,23 @@ async function askElections(scenario: Scenario): Promise<void> {
       return { ...response, replicaElectionResults };
     });
   for (const version of [0, 1, 2]) {
-    await ask("two partitions", version, [{ topic: "placed", partitions: [0, 1] }]);
-    await ask("all", version, null);
-    await ask("none", version, []);
-    await ask("what is not there", version, [
+    await elect("two partitions", version, [{ topic: "placed", partitions: [0, 1] }]);
+    await elect("all", version, null);
+    await elect("none", version, []);
+    await elect("what is not there", version, [
       { topic: "nowhere", partitions: [0] },
       { topic: "placed", partitions: [0, 7] },
     ]);
   }
-  await ask("any leader", 2, [{ topic: "placed", partitions: [1] }], UNCLEAN);
-  await ask("any leader of all", 2, null, UNCLEAN);
-  await ask("an unknown election", 2, [{ topic: "placed", partitions: [1] }], 5);
-  await ask("an unknown election of all", 2, null, 5);
-  await ask("a partition twice", 2, [{ topic: "placed", partitions: [0, 0] }]);
-  await ask("no partitions of a topic", 2, [{ topic: "placed", partitions: [] }]);
+  await elect("any leader", 2, [{ topic: "placed", partitions: [1] }], UNCLEAN);
+  await elect("any leader of all", 2, null, UNCLEAN);
+  await elect("an unknown election", 2, [{ topic: "placed", partitions: [1] }], 5);
+  await elect("an unknown election of all", 2, null, 5);
+  await elect("a partition twice", 2, [{ topic: "placed", partitions: [0, 0] }]);
+  await elect("no partitions of a topic", 2, [{ topic: "placed", partitions: [] }]);
 }
 
-async function askReassignments(scenario: Scenario): Promise<void> {
+async function probeReassignments(scenario: Scenario): Promise<void> {
   const moves: readonly (readonly [string, string, number, number[] | null])[] = [
     ["where it is", "placed", 0, [1]],
     ["to another broker", "placed", 0, [2]],
@@ -67,8 +67,8 @@ async function askReassignments(scenario: Scenario): Promise<void> {
     ["an unknown topic cancelled", "nowhere", 0, null],
   ];
   for (const version of [0, 1]) {
-    for (const [question, name, partitionIndex, replicas] of moves) {
-      await scenario.ask(`AlterPartitionReassignments ${version}: ${question}`, (connection) =>
+    for (const [label, name, partitionIndex, replicas] of moves) {
+      await scenario.ask(`AlterPartitionReassignments ${version}: ${label}`, (connection) =>
         connection.response(admin.alterPartitionReassignments, version, {
           topics: [{ name, partitions: [{ partitionIndex, replicas }] }],
         }),
@@ -96,18 +96,18 @@ async function askReassignments(scenario: Scenario): Promise<void> {
   );
 }
 
-async function askLogDirs(scenario: Scenario): Promise<void> {
+async function probeLogDirs(scenario: Scenario): Promise<void> {
   const logDir = await logDirOf(scenario);
   const directories = { "its own": logDir, another: "/no/such/folder", relative: "data", none: "" };
   for (const version of [1, 2]) {
-    for (const [question, path] of Object.entries(directories)) {
+    for (const [label, path] of Object.entries(directories)) {
       for (const [name, partitions] of [
         ["placed", [0, 1]],
         ["placed", [7]],
         ["nowhere", [0]],
       ] as const) {
         await scenario.ask(
-          `AlterReplicaLogDirs ${version}: ${question}, ${name}-${partitions.join()}`,
+          `AlterReplicaLogDirs ${version}: ${label}, ${name}-${partitions.join()}`,
           async (connection) => {
             const dirs = [{ path, topics: [{ name, partitions: [...partitions] }] }];
             const { results } = await connection.response(admin.alterReplicaLogDirs, version, {

@@ -18,14 +18,16 @@ const at = { topic: "judged", partition: 0 };
 const good = (): Buffer => Buffer.from(batchOf([textRecord("a", "one"), textRecord("b", "two")]));
 
 /** Modifies a batch in place and recomputes its CRC. */
-function changed(change: (bytes: Buffer) => void, batch: Buffer = good()): Buffer {
+function modifyBatch(change: (bytes: Buffer) => void, batch: Buffer = good()): Buffer {
   change(batch);
   batch.writeUInt32BE(crc32c(batch.subarray(ATTRIBUTES_AT)), CRC_AT);
   return batch;
 }
 
 const attributes = (bits: number): Buffer =>
-  changed((bytes) => bytes.writeInt16BE(bytes.readInt16BE(ATTRIBUTES_AT) | bits, ATTRIBUTES_AT));
+  modifyBatch((bytes) =>
+    bytes.writeInt16BE(bytes.readInt16BE(ATTRIBUTES_AT) | bits, ATTRIBUTES_AT),
+  );
 
 /** Invalid batches, each with a description of its defect. */
 const wrongBatches: readonly (readonly [string, Uint8Array | null])[] = [
@@ -35,29 +37,29 @@ const wrongBatches: readonly (readonly [string, Uint8Array | null])[] = [
   ["one byte", Uint8Array.of(0)],
   ["two batches", Buffer.concat([good(), good()])],
   ["bytes after the batch", Buffer.concat([good(), Buffer.from([1, 2, 3])])],
-  ["magic 1", changed((bytes) => bytes.writeInt8(1, MAGIC_AT))],
-  ["magic 3", changed((bytes) => bytes.writeInt8(3, MAGIC_AT))],
-  ["a length that is too small", changed((bytes) => bytes.writeInt32BE(20, LENGTH_AT))],
-  ["a negative length", changed((bytes) => bytes.writeInt32BE(-1, LENGTH_AT))],
-  ["a wrong CRC", flipped(good(), CRC_AT)],
-  ["a flipped bit in a value", flipped(good(), 70)],
-  ["a base offset", changed((bytes) => bytes.writeBigInt64BE(7n, BASE_OFFSET_AT))],
-  ["a count of 0", changed((bytes) => bytes.writeInt32BE(0, RECORD_COUNT_AT))],
-  ["a count of -1", changed((bytes) => bytes.writeInt32BE(-1, RECORD_COUNT_AT))],
-  ["a count that is too large", changed((bytes) => bytes.writeInt32BE(3, RECORD_COUNT_AT))],
+  ["magic 1", modifyBatch((bytes) => bytes.writeInt8(1, MAGIC_AT))],
+  ["magic 3", modifyBatch((bytes) => bytes.writeInt8(3, MAGIC_AT))],
+  ["a length that is too small", modifyBatch((bytes) => bytes.writeInt32BE(20, LENGTH_AT))],
+  ["a negative length", modifyBatch((bytes) => bytes.writeInt32BE(-1, LENGTH_AT))],
+  ["a wrong CRC", flipBit(good(), CRC_AT)],
+  ["a flipped bit in a value", flipBit(good(), 70)],
+  ["a base offset", modifyBatch((bytes) => bytes.writeBigInt64BE(7n, BASE_OFFSET_AT))],
+  ["a count of 0", modifyBatch((bytes) => bytes.writeInt32BE(0, RECORD_COUNT_AT))],
+  ["a count of -1", modifyBatch((bytes) => bytes.writeInt32BE(-1, RECORD_COUNT_AT))],
+  ["a count that is too large", modifyBatch((bytes) => bytes.writeInt32BE(3, RECORD_COUNT_AT))],
   [
     "a last offset delta that is too large",
-    changed((bytes) => bytes.writeInt32BE(5, LAST_OFFSET_DELTA_AT)),
+    modifyBatch((bytes) => bytes.writeInt32BE(5, LAST_OFFSET_DELTA_AT)),
   ],
   [
     "count and last offset delta of three records, where there are two",
-    changed((bytes) => {
+    modifyBatch((bytes) => {
       bytes.writeInt32BE(2, LAST_OFFSET_DELTA_AT);
       bytes.writeInt32BE(3, RECORD_COUNT_AT);
     }),
   ],
-  ["a record length that is too large", changed((bytes) => bytes.writeInt8(0x7e, 61))],
-  ["a negative record length", changed((bytes) => bytes.writeInt8(0x01, 61))],
+  ["a record length that is too large", modifyBatch((bytes) => bytes.writeInt8(0x7e, 61))],
+  ["a negative record length", modifyBatch((bytes) => bytes.writeInt8(0x01, 61))],
   ["the control bit", attributes(0x20)],
   ["the transactional bit without a transactional id", attributes(0x10)],
   ["log append time set by the producer", attributes(0x08)],
@@ -65,7 +67,7 @@ const wrongBatches: readonly (readonly [string, Uint8Array | null])[] = [
   ["gzip that is none", attributes(1)],
   [
     "a max timestamp that is not the largest",
-    changed((bytes) => bytes.writeBigInt64BE(99n, MAX_TIMESTAMP_AT)),
+    modifyBatch((bytes) => bytes.writeBigInt64BE(99n, MAX_TIMESTAMP_AT)),
   ],
   ["a record far in the future", batchOf([textRecord("k", "v", 4_000_000_000_000_000)])],
   ["a negative timestamp", batchOf([textRecord("k", "v", -5)])],
@@ -76,7 +78,7 @@ const wrongBatches: readonly (readonly [string, Uint8Array | null])[] = [
   ],
 ];
 
-function flipped(batch: Buffer, at: number): Buffer {
+function flipBit(batch: Buffer, at: number): Buffer {
   batch[at] = batch[at]! ^ 1;
   return batch;
 }
@@ -106,7 +108,7 @@ export async function askProduce(scenario: Scenario): Promise<void> {
     );
   }
   await scenario.askApart("produce: acks 0, a wrong CRC", (connection) =>
-    produce(connection, at, flipped(good(), CRC_AT), { acks: 0 }),
+    produce(connection, at, flipBit(good(), CRC_AT), { acks: 0 }),
   );
   await scenario.ask("produce: an unknown topic", (connection) =>
     produce(connection, { topic: "nowhere", partition: 0 }, good()),
@@ -119,7 +121,7 @@ export async function askProduce(scenario: Scenario): Promise<void> {
       return appended?.error;
     });
   }
-  await askSequences(scenario);
+  await probeSequences(scenario);
   await scenario.ask("produce: all fields of the newest answer that names topics", (connection) =>
     connection.ask(calls.produce, 12, {
       transactionalId: null,
@@ -130,7 +132,7 @@ export async function askProduce(scenario: Scenario): Promise<void> {
   );
 }
 
-async function askSequences(scenario: Scenario): Promise<void> {
+async function probeSequences(scenario: Scenario): Promise<void> {
   const { connection } = scenario;
   await createTopic(connection, "sequenced");
   const to = { topic: "sequenced", partition: 0 };

@@ -6,7 +6,7 @@ import { batchOf, createTopic, nameOf, produce, textRecord } from "@naru/harness
 import type { Scenario } from "./scenario.ts";
 
 const topic = "read";
-const STRANGE_UUID = "AAAAAAAAAAAAAAAAAAAAFQ";
+const UNKNOWN_UUID = "AAAAAAAAAAAAAAAAAAAAFQ";
 
 /** Sends valid and invalid ListOffsets and Fetch requests. */
 export async function askReading(scenario: Scenario): Promise<void> {
@@ -20,12 +20,12 @@ export async function askReading(scenario: Scenario): Promise<void> {
     topics: [{ name: topic, partitions: [{ partitionIndex: 0, offset: 4 }] }],
     timeoutMs: 5_000,
   });
-  await askOffsets(scenario);
-  await askFetch(scenario);
-  await askSessions(scenario);
+  await probeOffsets(scenario);
+  await probeFetch(scenario);
+  await probeSessions(scenario);
 }
 
-async function askOffsets(scenario: Scenario): Promise<void> {
+async function probeOffsets(scenario: Scenario): Promise<void> {
   const times = [-1, -2, -3, -4, -5, -6, -7, 0, 1000, 1103, 1250, 1302, 1303, 9_999_999_999_999];
   for (const version of [1, 4, 6, 7, 8, 9, 11]) {
     for (const timestamp of times) {
@@ -70,19 +70,22 @@ function summary(response: FetchResponse | undefined): unknown {
   return { error: nameOf(response.errorCode), hasSession: response.sessionId !== 0, responses };
 }
 
-function draftOf(fetchOffset: number, more: Partial<FetchRequestDraft> = {}): FetchRequestDraft {
+function draftOf(
+  fetchOffset: number,
+  overrides: Partial<FetchRequestDraft> = {},
+): FetchRequestDraft {
   const partitions = [{ partition: 0, fetchOffset, partitionMaxBytes: 1_000_000 }];
   return {
     maxWaitMs: 0,
     minBytes: 1,
     maxBytes: 1_000_000,
     topics: [{ topic, partitions }],
-    ...more,
+    ...overrides,
   };
 }
 
 /** Named Fetch cases, each with the partitions that it requests. */
-const places: readonly (readonly [string, FetchRequestDraft["topics"]])[] = [
+const cases: readonly (readonly [string, FetchRequestDraft["topics"]])[] = [
   [
     "no such topic",
     [
@@ -150,7 +153,7 @@ const places: readonly (readonly [string, FetchRequestDraft["topics"]])[] = [
   ],
 ];
 
-async function askFetch(scenario: Scenario): Promise<void> {
+async function probeFetch(scenario: Scenario): Promise<void> {
   const fetch = (version: number, draft: FetchRequestDraft) => async (connection: WireConnection) =>
     summary(await connection.ask(calls.fetch, version, draft));
   for (const offset of [-1, 0, 3, 4, 5, 11, 12, 13]) {
@@ -160,13 +163,13 @@ async function askFetch(scenario: Scenario): Promise<void> {
     await scenario.ask(`Fetch ${version}: offset 4`, fetch(version, draftOf(4)));
     await scenario.ask(`Fetch ${version}: offset 99`, fetch(version, draftOf(99)));
   }
-  for (const [name, topics] of places) {
+  for (const [name, topics] of cases) {
     await scenario.ask(`Fetch: ${name}`, fetch(12, draftOf(0, { topics })));
   }
   await scenario.ask("Fetch: read_committed", fetch(12, draftOf(4, { isolationLevel: 1 })));
   await scenario.ask("Fetch: max bytes of 1", fetch(12, draftOf(4, { maxBytes: 1 })));
   await scenario.ask("Fetch: nothing asked", fetch(12, draftOf(0, { topics: [] })));
-  for (const topicId of [STRANGE_UUID, ZERO_UUID]) {
+  for (const topicId of [UNKNOWN_UUID, ZERO_UUID]) {
     const topics = [
       { topicId, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 100 }] },
     ];
@@ -174,34 +177,34 @@ async function askFetch(scenario: Scenario): Promise<void> {
   }
 }
 
-async function askSessions(scenario: Scenario): Promise<void> {
+async function probeSessions(scenario: Scenario): Promise<void> {
   let sessionId = 0;
-  const ask = (name: string, more: Partial<FetchRequestDraft>): Promise<void> =>
+  const fetchInSession = (name: string, overrides: Partial<FetchRequestDraft>): Promise<void> =>
     scenario.ask(`sessions: ${name}`, async (connection) => {
       const response = await connection.response(
         calls.fetch,
         12,
-        draftOf(12, { sessionId, ...more }),
+        draftOf(12, { sessionId, ...overrides }),
       );
       if (sessionId === 0) sessionId = response.sessionId;
       return summary(response);
     });
-  await ask("a new one", { sessionEpoch: 0 });
-  await ask("nothing new", { sessionEpoch: 1, topics: [] });
-  await ask("nothing new again", { sessionEpoch: 2, topics: [] });
+  await fetchInSession("a new one", { sessionEpoch: 0 });
+  await fetchInSession("nothing new", { sessionEpoch: 1, topics: [] });
+  await fetchInSession("nothing new again", { sessionEpoch: 2, topics: [] });
   await produce(scenario.connection, { topic, partition: 0 }, batchOf([textRecord("k", "new")]));
-  await ask("something new", { sessionEpoch: 3, topics: [] });
-  await ask("a wrong epoch", { sessionEpoch: 9, topics: [] });
-  await ask("a partition more", {
+  await fetchInSession("something new", { sessionEpoch: 3, topics: [] });
+  await fetchInSession("a wrong epoch", { sessionEpoch: 9, topics: [] });
+  await fetchInSession("a partition more", {
     sessionEpoch: 4,
     topics: [{ topic, partitions: [{ partition: 1, fetchOffset: 0, partitionMaxBytes: 100 }] }],
   });
-  await ask("one forgotten", {
+  await fetchInSession("one forgotten", {
     sessionEpoch: 5,
     topics: [],
     forgottenTopicsData: [{ topic, partitions: [0] }],
   });
-  await ask("an unknown id", { sessionId: 12_345, sessionEpoch: 1, topics: [] });
-  await ask("the end of it", { sessionEpoch: -1 });
-  await ask("after its end", { sessionEpoch: 6, topics: [] });
+  await fetchInSession("an unknown id", { sessionId: 12_345, sessionEpoch: 1, topics: [] });
+  await fetchInSession("the end of it", { sessionEpoch: -1 });
+  await fetchInSession("after its end", { sessionEpoch: 6, topics: [] });
 }

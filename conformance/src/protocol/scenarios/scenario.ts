@@ -1,7 +1,7 @@
 import { within } from "@naru/harness/waiting";
 import type { WireConnection } from "@naru/harness/wire/connection";
 
-const ANSWER_LIMIT_MS = 4_000;
+const RESPONSE_TIMEOUT_MS = 4_000;
 
 /** The responses of a scenario as text, keyed by request description, in request order. */
 export type Responses = Map<string, string>;
@@ -19,11 +19,11 @@ export class Scenario {
 
   /** Sends a request on the shared connection, and records the response. */
   async ask(
-    question: string,
+    label: string,
     response: (connection: WireConnection) => Promise<unknown>,
   ): Promise<void> {
     if (this.#connection.isClosed) this.#connection = await this.#open();
-    await this.#record(question, this.#connection, response);
+    await this.#record(label, this.#connection, response);
   }
 
   /** The shared connection. `ask` reopens it after the broker has closed it. */
@@ -33,26 +33,26 @@ export class Scenario {
 
   /** Like `ask`, but on a separate connection, for requests that may make the broker close it. */
   async askApart(
-    question: string,
+    label: string,
     response: (connection: WireConnection) => Promise<unknown>,
   ): Promise<void> {
     using connection = await this.#open();
-    await this.#record(question, connection, response);
+    await this.#record(label, connection, response);
   }
 
   async #record(
-    question: string,
+    label: string,
     connection: WireConnection,
     response: (connection: WireConnection) => Promise<unknown>,
   ): Promise<void> {
-    if (this.responses.has(question)) throw new Error(`'${question}' is asked twice.`);
-    const told = await within(question, ANSWER_LIMIT_MS, response(connection)).catch(
+    if (this.responses.has(label)) throw new Error(`'${label}' is asked twice.`);
+    const summary = await within(label, RESPONSE_TIMEOUT_MS, response(connection)).catch(
       (error: unknown) => {
         if (connection.isClosed) return undefined;
         return error instanceof Error ? error.message : String(error);
       },
     );
-    this.responses.set(question, told === undefined ? "closed" : textOf(told));
+    this.responses.set(label, summary === undefined ? "closed" : textOf(summary));
   }
 }
 

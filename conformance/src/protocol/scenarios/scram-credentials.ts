@@ -62,8 +62,8 @@ const credentialChanges: readonly (readonly [
 
 /** Sets, deletes and describes SCRAM credentials with valid and invalid requests. */
 export async function askCredentials(scenario: Scenario): Promise<void> {
-  const describe = async (question: string, users: string[] | null): Promise<void> =>
-    scenario.ask(`DescribeUserScramCredentials: ${question}`, async (connection) => {
+  const describe = async (label: string, users: string[] | null): Promise<void> =>
+    scenario.ask(`DescribeUserScramCredentials: ${label}`, async (connection) => {
       const draft = { users: users?.map((name) => ({ name })) ?? null };
       const response = await connection.response(admin.describeUserScramCredentials, 0, draft);
       // Kafka returns users and mechanisms in hash table order.
@@ -76,8 +76,8 @@ export async function askCredentials(scenario: Scenario): Promise<void> {
       return { ...response, results };
     });
   await describe("all users, before any exists", null);
-  for (const [question, { deletions = [], upsertions = [] }] of credentialChanges) {
-    await scenario.ask(`AlterUserScramCredentials: ${question}`, async (connection) => {
+  for (const [label, { deletions = [], upsertions = [] }] of credentialChanges) {
+    await scenario.ask(`AlterUserScramCredentials: ${label}`, async (connection) => {
       const draft = { deletions, upsertions };
       const { results } = await connection.response(admin.alterUserScramCredentials, 0, draft);
       return results

@@ -3,8 +3,8 @@ import type { Scenario } from "./scenario.ts";
 
 /** Sends ACL and delegation token requests to a broker that has authentication disabled. */
 export async function askSecurity(scenario: Scenario): Promise<void> {
-  await askAcls(scenario);
-  await askTokens(scenario);
+  await probeAcls(scenario);
+  await probeTokens(scenario);
 }
 
 const anyAcl = {
@@ -24,7 +24,7 @@ const acl = {
   permissionType: 3,
 };
 
-async function askAcls(scenario: Scenario): Promise<void> {
+async function probeAcls(scenario: Scenario): Promise<void> {
   for (const version of [1, 2, 3]) {
     await scenario.ask(`DescribeAcls ${version}`, (connection) =>
       connection.response(admin.describeAcls, version, anyAcl),
@@ -51,7 +51,7 @@ async function askAcls(scenario: Scenario): Promise<void> {
   );
 }
 
-async function askTokens(scenario: Scenario): Promise<void> {
+async function probeTokens(scenario: Scenario): Promise<void> {
   const hmac = new Uint8Array([1, 2]);
   for (const version of [1, 2, 3]) {
     await scenario.ask(`CreateDelegationToken ${version}`, (connection) =>

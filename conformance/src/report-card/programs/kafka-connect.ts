@@ -14,17 +14,18 @@ const CONNECT = "org.apache.kafka.connect";
 export const kafkaConnect: Program = {
   name: `Kafka Connect ${kafkaVersion}: a file goes into a topic exactly once across a kill -9 of the worker, and into another file`,
   needs: [jars],
-  async run(scene) {
+  async run(context) {
     const [source, sink] = ["source.txt", "sink.txt"].map((name) =>
-      path.join(scene.brokers.directory, name),
+      path.join(context.brokers.directory, name),
     ) as [string, string];
-    const append = (more: string[]): void => fs.appendFileSync(source, `${more.join("\n")}\n`);
+    const append = (newLines: string[]): void =>
+      fs.appendFileSync(source, `${newLines.join("\n")}\n`);
     const url = `http://127.0.0.1:${await freePort()}`;
-    const main = [`${CONNECT}.cli.ConnectDistributed`, workerProperties(scene, url)];
+    const main = [`${CONNECT}.cli.ConnectDistributed`, workerProperties(context, url)];
     const classes = path.join(jars.directory, `connect-file-${kafkaVersion}.jar`);
     const worker = (): RunningProcess => new RunningProcess("java", javaArgs(main, { classes }));
     const addConnector = (name: string, config: object): Promise<true> =>
-      scene.until(`the connector ${name}`, async () => {
+      context.until(`the connector ${name}`, async () => {
         const { ok } = await fetch(`${url}/connectors/${name}/config`, {
           method: "PUT",
           headers: { "content-type": "application/json" },
@@ -33,16 +34,16 @@ export const kafkaConnect: Program = {
         return ok || undefined;
       });
 
-    await scene.createTopics({ name: "file", numPartitions: 1 });
+    await context.createTopics({ name: "file", numPartitions: 1 });
     append(lines(0, 1_000));
-    await scene.start(worker);
+    await context.start(worker);
     await addConnector("FileStreamSourceConnector", { file: source, topic: "file" });
-    await scene.committed("file", 1_000);
+    await context.committed("file", 1_000);
     append(lines(1_000, 2_000));
-    await scene.start(worker);
+    await context.start(worker);
     append(lines(2_000, 3_000));
     await addConnector("FileStreamSinkConnector", { file: sink, topics: "file" });
-    const copy = await scene.until("the last line", () => {
+    const copy = await context.until("the last line", () => {
       const text = fs.readFileSync(sink, "utf8");
       return text.endsWith("line 2999\n") ? text : undefined;
     });

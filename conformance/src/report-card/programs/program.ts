@@ -7,14 +7,14 @@ import type { Suite } from "../../runner/suite.ts";
 import type { ArrangedBrokers } from "../arranged-brokers.ts";
 import { runChecks } from "../own-checks.ts";
 
-const PATIENCE_MS = 150_000;
+const TIMEOUT_MS = 150_000;
 
 /** A small end-to-end scenario for a third-party application. `run` throws on failure. */
 export interface Program {
   /** The application's name and version, and the behaviour under test. */
   readonly name: string;
   readonly needs: readonly Need[];
-  run(scene: Scene): Promise<void>;
+  run(context: Scene): Promise<void>;
 }
 
 /** Wraps a conformance suite as a `Program`. The suite starts its own brokers. */
@@ -51,14 +51,17 @@ export class Scene implements AsyncDisposable {
   }
 
   /** Polls until a value is available. Fails immediately if the application exits. */
-  async until<T>(what: string, look: () => Promise<T | undefined> | T | undefined): Promise<T> {
+  async until<T>(
+    description: string,
+    probe: () => Promise<T | undefined> | T | undefined,
+  ): Promise<T> {
     try {
-      return await until(what, PATIENCE_MS, () => {
+      return await until(description, TIMEOUT_MS, () => {
         if (this.#program?.isRunning !== true) throw new HopelessError("the program has ended.");
-        return look();
+        return probe();
       });
     } catch (cause) {
-      throw new Error(`${what}:\n${lastLines(this.#program?.output ?? "")}`, { cause });
+      throw new Error(`${description}:\n${lastLines(this.#program?.output ?? "")}`, { cause });
     }
   }
 

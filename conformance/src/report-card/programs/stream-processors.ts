@@ -22,12 +22,12 @@ const ROUNDS = 100;
 export const flink: Program = {
   name: "Apache Flink 2.2.1: a job copies a topic exactly once across a failure and its restart",
   needs: [flinkJars],
-  async run(scene) {
+  async run(context) {
     const send = (values: string[]) =>
-      scene.kafka.producer().send(values.map((value) => ({ topic: "lines", key: value, value })));
-    await scene.createTopics({ name: "lines", numPartitions: 3 }, { name: "shouted" });
+      context.kafka.producer().send(values.map((value) => ({ topic: "lines", key: value, value })));
+    await context.createTopics({ name: "lines", numPartitions: 3 }, { name: "shouted" });
     await send(lines(0, 400));
-    const { directory } = scene.brokers;
+    const { directory } = context.brokers;
     const classPath = [
       "-cp",
       [directory, path.join(flinkJars.directory, "*")].join(path.delimiter),
@@ -38,11 +38,11 @@ export const flink: Program = {
       directory,
       path.join(cardDirectory, "flink", "Shout.java"),
     ]);
-    const words = [...classPath, "Shout", scene.brokers.bootstrap()];
-    await scene.start(() => new RunningProcess("java", [...QUICK_START, ...words]));
-    await scene.committed("shouted", 400);
+    const args = [...classPath, "Shout", context.brokers.bootstrap()];
+    await context.start(() => new RunningProcess("java", [...QUICK_START, ...args]));
+    await context.committed("shouted", 400);
     await send(lines(400, 1_000));
-    const shouted = (await scene.committed("shouted", 1_000)).map(({ value }) => String(value));
+    const shouted = (await context.committed("shouted", 1_000)).map(({ value }) => String(value));
     assert.deepEqual(
       shouted.toSorted(),
       lines(0, 1_000)
@@ -55,9 +55,9 @@ export const flink: Program = {
 export const kafkaStreams: Program = {
   name: `Kafka Streams ${kafkaVersion}: a word count stays exact across a kill -9 and the loss of its state`,
   needs: [javaStreams],
-  async run(scene) {
-    const { directory } = scene.brokers;
-    const words = [
+  async run(context) {
+    const { directory } = context.brokers;
+    const args = [
       ...QUICK_START,
       ...(await compiledProgram("Shop", directory)),
       "words",
@@ -65,11 +65,11 @@ export const kafkaStreams: Program = {
       "processing.guarantee=exactly_once_v2",
       "statestore.cache.max.bytes=0",
       "session.timeout.ms=6000",
-      `bootstrap.servers=${scene.brokers.bootstrap()}`,
+      `bootstrap.servers=${context.brokers.bootstrap()}`,
     ];
-    await countTwice(scene, {
+    await countTwice(context, {
       topics: ["lines", "word-counts"],
-      start: (state) => new RunningProcess("java", [...words, `state.dir=${state}`]),
+      start: (state) => new RunningProcess("java", [...args, `state.dir=${state}`]),
       countIn: (value) => Number(Buffer.from(value).readBigInt64BE()),
     });
   },
@@ -78,11 +78,14 @@ export const kafkaStreams: Program = {
 export const quixStreams: Program = {
   name: `Quix Streams ${QUIX_VERSION}: a count by key stays exact across a kill -9 and the loss of its state`,
   needs: [quix],
-  run(scene) {
-    const words = [path.join(cardDirectory, "quix-streams", "count.py"), scene.brokers.bootstrap()];
-    return countTwice(scene, {
+  run(context) {
+    const args = [
+      path.join(cardDirectory, "quix-streams", "count.py"),
+      context.brokers.bootstrap(),
+    ];
+    return countTwice(context, {
       topics: ["clicks", "click-counts"],
-      start: (state) => new RunningProcess(pythonIn(quix.directory), [...words, state]),
+      start: (state) => new RunningProcess(pythonIn(quix.directory), [...args, state]),
       countIn: (value) => Number(Buffer.from(value).toString()),
     });
   },
@@ -97,18 +100,18 @@ interface Counter {
 /**
  * Kills the counter and restarts it with no local state, so that it restores from the changelog.
  */
-async function countTwice(scene: Scene, { topics, start, countIn }: Counter): Promise<void> {
+async function countTwice(context: Scene, { topics, start, countIn }: Counter): Promise<void> {
   const [input, output] = topics;
-  await scene.createTopics(...topics.map((name) => ({ name, numPartitions: 3 })));
+  await context.createTopics(...topics.map((name) => ({ name, numPartitions: 3 })));
   const records = Array.from({ length: ROUNDS }, () =>
     KEYS.map((key) => ({ topic: input, key, value: key })),
   ).flat();
-  await scene.kafka.producer().send(records);
-  await scene.start(() => start(path.join(scene.brokers.directory, "first")));
-  await scene.committed(output, records.length);
-  await scene.kafka.producer().send(records);
-  await scene.start(() => start(path.join(scene.brokers.directory, "second")));
-  const counts = await scene.committed(output, 2 * records.length);
+  await context.kafka.producer().send(records);
+  await context.start(() => start(path.join(context.brokers.directory, "first")));
+  await context.committed(output, records.length);
+  await context.kafka.producer().send(records);
+  await context.start(() => start(path.join(context.brokers.directory, "second")));
+  const counts = await context.committed(output, 2 * records.length);
   for (const key of KEYS) {
     assert.deepEqual(
       counts.filter((each) => String(each.key) === key).map(({ value }) => countIn(value!)),

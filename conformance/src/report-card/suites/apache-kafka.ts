@@ -45,13 +45,13 @@ const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
   "VerifiableProducer, VerifiableConsumer (consumer)": (stage) => verify(stage, "consumer"),
   async EndToEndLatency({ bootstrap, topic }) {
     const load = ["--num-records", "300", "--producer-acks", "all", "--record-size", "100"];
-    const words = ["--bootstrap-server", bootstrap, "--topic", topic, ...load];
-    assert.match(await runJava([`${TOOLS}.EndToEndLatency`, ...words]), /Percentiles/);
+    const args = ["--bootstrap-server", bootstrap, "--topic", topic, ...load];
+    assert.match(await runJava([`${TOOLS}.EndToEndLatency`, ...args]), /Percentiles/);
   },
   async ReplicaVerificationTool({ bootstrap, topic }) {
     await produce({ bootstrap, topic });
-    const words = [`--broker-list=${bootstrap}`, `--topics-include=${topic}`, "--time=-2"];
-    const main = [`${TOOLS}.ReplicaVerificationTool`, ...words, "--report-interval-ms=500"];
+    const args = [`--broker-list=${bootstrap}`, `--topics-include=${topic}`, "--time=-2"];
+    const main = [`${TOOLS}.ReplicaVerificationTool`, ...args, "--report-interval-ms=500"];
     const tool = new RunningProcess("java", javaArgs(main));
     try {
       await until("no lag", TEST_LIMIT_MS / 2, () => /max lag is 0/.exec(tool.stdout) ?? undefined);
@@ -63,17 +63,23 @@ const tests: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
 };
 
 async function produce({ bootstrap, topic }: Omit<Stage, "brokerCount">): Promise<void> {
-  const words = ["--bootstrap-server", bootstrap, "--topic", topic, "--repeating-keys", "100"];
+  const args = ["--bootstrap-server", bootstrap, "--topic", topic, "--repeating-keys", "100"];
   const limit = ["--max-messages", `${RECORD_COUNT}`];
-  const printed = await runJava([`${TOOLS}.VerifiableProducer`, ...words, ...limit]);
+  const printed = await runJava([`${TOOLS}.VerifiableProducer`, ...args, ...limit]);
   assert.match(printed, new RegExp(`"acked":${RECORD_COUNT}\\b`));
 }
 
 async function verify({ bootstrap, topic }: Stage, protocol: string): Promise<void> {
   await produce({ bootstrap, topic });
-  const words = ["--bootstrap-server", bootstrap, "--topic", topic, "--group-id", topic];
-  const more = ["--group-protocol", protocol, "--max-messages", `${RECORD_COUNT}`, "--verbose"];
-  const printed = await runJava([`${TOOLS}.VerifiableConsumer`, ...words, ...more]);
+  const args = ["--bootstrap-server", bootstrap, "--topic", topic, "--group-id", topic];
+  const extraFlags = [
+    "--group-protocol",
+    protocol,
+    "--max-messages",
+    `${RECORD_COUNT}`,
+    "--verbose",
+  ];
+  const printed = await runJava([`${TOOLS}.VerifiableConsumer`, ...args, ...extraFlags]);
   const values = [...printed.matchAll(/"value":"(\d+)"/g)].map(([, value]) => Number(value));
   assert.deepEqual([values.length, new Set(values).size], [RECORD_COUNT, RECORD_COUNT]);
   assert.doesNotMatch(printed, /"success":false/);

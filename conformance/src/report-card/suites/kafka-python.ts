@@ -56,9 +56,9 @@ export const kafkaPython: ForeignSuite = {
     };
     return {
       async run(test) {
-        const words = [...pytest, "-v", "--show-capture=no", TESTS + test];
+        const args = [...pytest, "-v", "--show-capture=no", TESTS + test];
         const options = { cwd, env, limitMs: TEST_LIMIT_MS };
-        const { stdout, stderr, code } = await run(pythonIn(sources.directory), words, options);
+        const { stdout, stderr, code } = await run(pythonIn(sources.directory), args, options);
         const cases = pytestCases(stdout);
         if (code !== 0 && !Object.values(cases).includes("failed")) cases[test] = "failed";
         return { cases, output: stdout + stderr };
@@ -71,9 +71,9 @@ export const kafkaPython: ForeignSuite = {
 function pytestCases(stdout: string): Record<string, Outcome> {
   const lines = stdout.matchAll(/^test\/integration\/(.+?) (PASSED|FAILED|ERROR|SKIPPED)\b/gm);
   return Object.fromEntries(
-    [...lines].map(([, name, word]) => [
+    [...lines].map(([, name, status]) => [
       name!,
-      word === "ERROR" ? "failed" : (word!.toLowerCase() as Outcome),
+      status === "ERROR" ? "failed" : (status!.toLowerCase() as Outcome),
     ]),
   );
 }

@@ -39,8 +39,8 @@ export const programs: ForeignSuite = {
     run: (name) =>
       runCase(name, async () => {
         await using brokers = await ArrangedBrokers.start(kind, programs.arrangement);
-        await using scene = new Scene(brokers);
-        await all.find((each) => each.name === name)!.run(scene);
+        await using context = new Scene(brokers);
+        await all.find((each) => each.name === name)!.run(context);
       }),
   }),
 };

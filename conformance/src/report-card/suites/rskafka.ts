@@ -16,8 +16,8 @@ const programs = brought(`rskafka-${version}`, "cargo", async (cwd) => {
   const crate = path.dirname(packages.find(({ name }) => name === "rskafka")!.manifest_path);
   fs.cpSync(path.join(crate, "tests"), path.join(cwd, "tests"), { recursive: true });
   for (const file of files) {
-    const words = ["test", "--no-run", "--message-format=json-render-diagnostics", "--test", file];
-    const [, program] = /"executable":"(.+?)"/.exec(await build("cargo", words, { cwd }))!;
+    const args = ["test", "--no-run", "--message-format=json-render-diagnostics", "--test", file];
+    const [, program] = /"executable":"(.+?)"/.exec(await build("cargo", args, { cwd }))!;
     fs.copyFileSync(program!, path.join(cwd, file));
   }
   fs.rmSync(path.join(cwd, "target"), { recursive: true, force: true });

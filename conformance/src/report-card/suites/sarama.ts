@@ -79,9 +79,9 @@ async function startToxiproxy(brokers: ArrangedBrokers) {
   }));
   fs.writeFileSync(file, JSON.stringify(proxies));
   const port = await freePort();
-  const words = ["-host", "127.0.0.1", "-port", `${port}`, "-config", file];
+  const args = ["-host", "127.0.0.1", "-port", `${port}`, "-config", file];
   const env = { LOG_LEVEL: "fatal" };
-  const child = new RunningProcess(path.join(toxiproxy.directory, "server"), words, { env });
+  const child = new RunningProcess(path.join(toxiproxy.directory, "server"), args, { env });
   const url = `http://127.0.0.1:${port}`;
   await until("Toxiproxy", PROXY_LIMIT_MS, async () => (await fetch(`${url}/version`)).text());
   return { child, url };

@@ -87,12 +87,12 @@ async function handleBrokers(
     return { throttleTimeMs: 0, errorCode: codeOf("CLUSTER_AUTHORIZATION_FAILED") };
   }
   const results = transactions.map(async (transaction) => {
-    const asked = {
+    const call = {
       ...transaction,
       client: undefined,
       clientTransactionVersion: VERSION_OF_BROKERS,
     };
-    const topicResults = await addOrVerify(broker, asked);
+    const topicResults = await addOrVerify(broker, call);
     return { transactionalId: transaction.transactionalId, topicResults };
   });
   const resultsByTransaction = await Promise.all(results);
@@ -108,7 +108,7 @@ async function handleClient(
   request: AddPartitionsToTxnRequest,
   context: RequestContext,
 ): Promise<AddPartitionsToTxnResponseDraft> {
-  const asked = {
+  const call = {
     transactionalId: request.v3AndBelowTransactionalId,
     producerId: request.v3AndBelowProducerId,
     producerEpoch: request.v3AndBelowProducerEpoch,
@@ -118,27 +118,27 @@ async function handleClient(
     clientTransactionVersion: 0,
   };
   const hasFenced = context.apiVersion >= PRODUCER_FENCED_SINCE_VERSION;
-  const results = await addOrVerify(broker, asked, (error) => fencedInVersion(error, hasFenced));
+  const results = await addOrVerify(broker, call, (error) => fencedInVersion(error, hasFenced));
   return { throttleTimeMs: 0, resultsByTopicV3AndBelow: results };
 }
 
 async function addOrVerify(
   broker: Broker,
-  asked: AddPartitionsCall,
+  addCall: AddPartitionsCall,
   mapError: (error: ErrorName) => ErrorName = (error) => error,
 ): Promise<TopicResult[]> {
-  const { transactionalId, verifyOnly, client } = asked;
+  const { transactionalId, verifyOnly, client } = addCall;
   if (client !== undefined && !may(client, "WRITE", "TRANSACTIONAL_ID", transactionalId)) {
-    return resultsOf(asked.topics, () => "TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
+    return resultsOf(addCall.topics, () => "TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
   }
-  const topics = verifyOnly ? withoutRepetition(asked.topics) : asked.topics;
+  const topics = verifyOnly ? withoutRepetition(addCall.topics) : addCall.topics;
   const partitions = partitionsIn(topics);
-  const refusals = partitions.map((partition) => refusalOf(broker, asked, partition));
+  const refusals = partitions.map((partition) => refusalOf(broker, addCall, partition));
   if (refusals.some((refusal) => refusal !== undefined)) {
     return resultsOf(topics, (_partition, index) => refusals[index] ?? "OPERATION_NOT_ATTEMPTED");
   }
   if (transactionalId === "") return resultsOf(topics, () => "INVALID_REQUEST");
-  const call = { ...asked, partitions };
+  const call = { ...addCall, partitions };
   const all = (error: ErrorName): readonly ErrorName[] => partitions.map(() => mapError(error));
   const errors = await sendTransactionRequest<readonly ErrorName[]>(broker, transactionalId, {
     run: (context, to) => {

@@ -68,13 +68,13 @@ function retry(
   attempt: () => void,
 ): void {
   let cancel = (): void => {};
-  const again = (): void => {
+  const retryNow = (): void => {
     timer.cancel();
     cancel();
     attempt();
   };
-  const timer = clock.schedule(wait.retryBackoffMs, again);
-  cancel = transactions.onceEnded(wait.transactionalId, again);
+  const timer = clock.schedule(wait.retryBackoffMs, retryNow);
+  cancel = transactions.onceEnded(wait.transactionalId, retryNow);
 }
 
 function addOrVerify(

@@ -55,7 +55,7 @@ export interface OwnResources<Resource> {
 export function checkAltered<Resource extends AlteredResource>(
   broker: Broker,
   resources: readonly Resource[],
-  own: OwnResources<Resource>,
+  local: OwnResources<Resource>,
 ): ReadonlyMap<Resource, ApiError> {
   const counts = new Map<string, number>();
   for (const resource of resources) {
@@ -64,7 +64,7 @@ export function checkAltered<Resource extends AlteredResource>(
   const refusals = new Map<Resource, ApiError>();
   for (const resource of resources) {
     const isRepeated = (counts.get(keyOf(resource)) ?? 0) > 1;
-    const refusal = isRepeated ? repeated : refuse(broker, resource, own);
+    const refusal = isRepeated ? repeated : refuse(broker, resource, local);
     if (refusal !== undefined) refusals.set(resource, refusal);
   }
   return refusals;
@@ -78,17 +78,17 @@ const repeated: ApiError = {
 function refuse<Resource extends AlteredResource>(
   broker: Broker,
   resource: Resource,
-  own: OwnResources<Resource>,
+  local: OwnResources<Resource>,
 ): ApiError | undefined {
   const { resourceType, resourceName } = resource;
   if (resourceType === TOPIC) return resourceName === "" ? topicWithoutName : undefined;
   if (resourceType === GROUP || resourceType === CLIENT_METRICS) return undefined;
-  const refusal = configRefusal(own.caller, "ALTER_CONFIGS", resource);
+  const refusal = configRefusal(local.caller, "ALTER_CONFIGS", resource);
   if (refusal !== undefined) return refusal;
-  if (resourceType === BROKER_LOGGER && own.logger !== undefined) return own.logger(resource);
+  if (resourceType === BROKER_LOGGER && local.logger !== undefined) return local.logger(resource);
   if (resourceType !== BROKER)
     return { error: "INVALID_REQUEST", message: `Unknown resource type ${resourceType}` };
-  return refuseBroker(broker, resource, own.broker);
+  return refuseBroker(broker, resource, local.broker);
 }
 
 function refuseBroker<Resource extends AlteredResource>(

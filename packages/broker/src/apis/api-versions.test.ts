@@ -98,9 +98,9 @@ test("an unsupported version gets a version 0 UNSUPPORTED_VERSION response that 
 test("a client that expects another cluster id or node id gets REBOOTSTRAP_REQUIRED", async () => {
   const { api, broker } = rig();
   const { clusterId, nodeId } = broker;
-  const errorOf = async (expected: { clusterId?: string; nodeId?: number }, asked = api) => {
+  const errorOf = async (expected: { clusterId?: string; nodeId?: number }, targetApi = api) => {
     const request = { ...software, ...expected };
-    return errorByCode((await call(asked, apiVersionsCall, { version: 5, request })).errorCode);
+    return errorByCode((await call(targetApi, apiVersionsCall, { version: 5, request })).errorCode);
   };
   assert.equal(await errorOf({ clusterId, nodeId }), "NONE");
   assert.equal(await errorOf({ clusterId, nodeId: nodeId + 1 }), "REBOOTSTRAP_REQUIRED");

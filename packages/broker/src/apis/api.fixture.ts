@@ -50,12 +50,12 @@ export interface TestBroker extends ClusterBroker {
  * replies from `responses`.
  */
 export function testBroker(responses: ScriptedResponses = {}): TestBroker {
-  const asked: string[] = [];
+  const calls: string[] = [];
   const scripted = scriptedController(responses);
   const controller: ControllerChannel = {
     ...scripted,
     request: (call, draft) => {
-      asked.push(`${call.api.name} ${JSON.stringify(draft)}`);
+      calls.push(`${call.api.name} ${JSON.stringify(draft)}`);
       return scripted.request(call, draft);
     },
   };
@@ -67,7 +67,7 @@ export function testBroker(responses: ScriptedResponses = {}): TestBroker {
     controller,
     metadata: withBroker(emptyImage, { id: 1 }),
     settings: new Map(),
-    asked,
+    asked: calls,
     image: () => broker.metadata,
     advertisedImage: () => broker.metadata,
     kraftVersion: () => 1,

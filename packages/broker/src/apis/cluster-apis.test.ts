@@ -127,7 +127,7 @@ for (const version of [1, 2, 3, 4, 5]) {
     ];
     const dir = { path: "/data", error: "NONE", totalBytes: 1_000, usableBytes: 400 } as const;
     const broker = { ...testBroker(), logDirs: () => [{ ...dir, replicas }] };
-    const ask = async (topics: { topic: string; partitions: number[] }[] | null) => {
+    const send = async (topics: { topic: string; partitions: number[] }[] | null) => {
       const request = { topics };
       const response = await call(describeLogDirsApi(broker), describeLogDirsCall, {
         version,
@@ -140,8 +140,8 @@ for (const version of [1, 2, 3, 4, 5]) {
         partitions.map((p) => `${name}-${p.partitionIndex} ${p.partitionSize} ${p.offsetLag}`),
       );
     };
-    assert.deepEqual(await ask(null), ["a-0 100 0", "a-1 100 0", "b-0 100 0"]);
-    assert.deepEqual(await ask([{ topic: "a", partitions: [1, 9] }]), ["a-1 100 0"]);
-    assert.deepEqual(await ask([]), []);
+    assert.deepEqual(await send(null), ["a-0 100 0", "a-1 100 0", "b-0 100 0"]);
+    assert.deepEqual(await send([{ topic: "a", partitions: [1, 9] }]), ["a-1 100 0"]);
+    assert.deepEqual(await send([]), []);
   });
 }

@@ -28,12 +28,12 @@ ${rows.join("\n")}
 }
 
 function row(kafka: ApiDefinition, api: AnyApi | undefined): string {
-  const theirs = range(kafka.minVersion, kafka.maxStableVersion);
+  const kafkaRange = range(kafka.minVersion, kafka.maxStableVersion);
   if (api === undefined)
-    return `| ${kafka.key} | ${kafka.name} | ${theirs} | no | Not supported. |`;
+    return `| ${kafka.key} | ${kafka.name} | ${kafkaRange} | no | Not supported. |`;
   const gaps = [...versionGaps(kafka, api), ...(api.gaps ?? [])];
-  const ours = range(api.minVersion, api.maxVersion);
-  return `| ${kafka.key} | ${kafka.name} | ${theirs} | ${ours} | ${gaps.join(" ")} |`;
+  const naruRange = range(api.minVersion, api.maxVersion);
+  return `| ${kafka.key} | ${kafka.name} | ${kafkaRange} | ${naruRange} | ${gaps.join(" ")} |`;
 }
 
 function versionGaps(kafka: ApiDefinition, api: AnyApi): string[] {

@@ -37,7 +37,7 @@ export function consumerGroupDescribeApi(
     ],
     decode: decodeConsumerGroupDescribeRequest,
     handle: async ({ groupIds, includeAuthorizedOperations }, context) => {
-      if (!isConsumerProtocolServed(broker)) return allWith(groupIds, "UNSUPPORTED_VERSION");
+      if (!isConsumerProtocolServed(broker)) return errorResponse(groupIds, "UNSUPPORTED_VERSION");
       const groups = await Promise.all(
         groupIds.map((groupId) => describeOne(broker, groupId, context)),
       );
@@ -53,7 +53,7 @@ export function consumerGroupDescribeApi(
       };
     },
     encode: encodeConsumerGroupDescribeResponse,
-    failed: ({ groupIds }, error) => allWith(groupIds, error),
+    failed: ({ groupIds }, error) => errorResponse(groupIds, error),
   };
 }
 
@@ -82,7 +82,7 @@ async function describeOne(
   return { ...failed("TOPIC_AUTHORIZATION_FAILED"), errorMessage };
 }
 
-function allWith(
+function errorResponse(
   groupIds: readonly string[],
   error: ErrorName,
 ): ConsumerGroupDescribeResponseDraft {

@@ -60,8 +60,8 @@ function handleHeartbeat(
     return withError("TOPIC_AUTHORIZATION_FAILED");
   const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);
   const { groupConsumerAssignors: assignors } = broker.config();
-  const wrong = checkHeartbeat(request, { apiVersion, assignors });
-  if (wrong !== undefined) return failedHeartbeat(wrong);
+  const problem = checkHeartbeat(request, { apiVersion, assignors });
+  if (problem !== undefined) return failedHeartbeat(problem);
 
   const { groupId, memberId, memberEpoch } = request;
   const member = { groupId, memberId, isJoin: memberEpoch === JOIN_EPOCH, connection: caller };

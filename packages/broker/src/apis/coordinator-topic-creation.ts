@@ -72,13 +72,13 @@ export class CoordinatorTopicCreation {
     }
   }
 
-  #logFailure(why: string): void {
+  #logFailure(reason: string): void {
     // Log each reason once, because clients retry ten times a second.
-    if (why === this.#lastFailure) return;
-    this.#lastFailure = why;
+    if (reason === this.#lastFailure) return;
+    this.#lastFailure = reason;
     const { name, uses } = this.#topic;
     this.#broker.logger.error(
-      `${name} could not be created: ${why} Until the topic exists, clients cannot use ` +
+      `${name} could not be created: ${reason} Until the topic exists, clients cannot use ` +
         `${uses}. They receive COORDINATOR_NOT_AVAILABLE and retry.`,
     );
   }

@@ -39,8 +39,8 @@ export function deleteRecordsApi(
     handle: async (request, caller) => {
       const deadlineMs = broker.clock.monotonicMs() + request.timeoutMs;
       const topics = request.topics.map(async ({ name, partitions }) => {
-        const deleted = partitions.map((asked) =>
-          deleteFrom(broker, name, asked, { caller, deadlineMs }),
+        const deleted = partitions.map((requested) =>
+          deleteFrom(broker, name, requested, { caller, deadlineMs }),
         );
         return { name, partitions: await Promise.all(deleted) };
       });
@@ -53,17 +53,20 @@ export function deleteRecordsApi(
 async function deleteFrom(
   broker: Broker,
   topic: string,
-  asked: AskedPartition,
+  requested: AskedPartition,
   { caller, deadlineMs }: { readonly caller: RequestContext; readonly deadlineMs: number },
 ): Promise<PartitionResponse> {
-  if (!may(caller, "DELETE", "TOPIC", topic)) return failed(asked, "TOPIC_AUTHORIZATION_FAILED");
-  if (isInternalTopic(topic)) return failed(asked, "INVALID_TOPIC_EXCEPTION");
-  const found = findLeader(broker, { name: topic }, asked.partitionIndex);
-  if (found.partition === undefined) return failed(asked, found.error);
+  if (!may(caller, "DELETE", "TOPIC", topic))
+    return partitionError(requested, "TOPIC_AUTHORIZATION_FAILED");
+  if (isInternalTopic(topic)) return partitionError(requested, "INVALID_TOPIC_EXCEPTION");
+  const found = findLeader(broker, { name: topic }, requested.partitionIndex);
+  if (found.partition === undefined) return partitionError(requested, found.error);
   const { partition } = found;
-  if (!partition.log.config.cleanupDelete) return failed(asked, "POLICY_VIOLATION");
-  const offset = asked.offset === UP_TO_HIGH_WATERMARK ? partition.highWatermark : asked.offset;
-  if (offset < 0 || offset > partition.highWatermark) return failed(asked, "OFFSET_OUT_OF_RANGE");
+  if (!partition.log.config.cleanupDelete) return partitionError(requested, "POLICY_VIOLATION");
+  const offset =
+    requested.offset === UP_TO_HIGH_WATERMARK ? partition.highWatermark : requested.offset;
+  if (offset < 0 || offset > partition.highWatermark)
+    return partitionError(requested, "OFFSET_OUT_OF_RANGE");
   const before = partition.log.logStartOffset;
   partition.log.raiseLogStartOffset(offset);
   const change = {
@@ -74,26 +77,26 @@ async function deleteFrom(
   caller.guard.changed(caller, [{ what: "log start offset", ...change }]);
   // The error can be ignored here, because a disk failure already stops the broker.
   const isDurable = await partition.log.syncLogStartOffset().catch(() => false);
-  if (!isDurable && partition.isLeader) return failed(asked, "KAFKA_STORAGE_ERROR");
-  return awaitFollowers(broker, partition, { ...asked, offset }, deadlineMs);
+  if (!isDurable && partition.isLeader) return partitionError(requested, "KAFKA_STORAGE_ERROR");
+  return awaitFollowers(broker, partition, { ...requested, offset }, deadlineMs);
 }
 
 async function awaitFollowers(
   broker: Broker,
   partition: Partition,
-  asked: AskedPartition,
+  requested: AskedPartition,
   deadlineMs: number,
 ): Promise<PartitionResponse> {
-  const { partitionIndex, offset } = asked;
+  const { partitionIndex, offset } = requested;
   while (partition.isLeader) {
     const lowWatermark = lowWatermarkOf(broker, partition);
     if (lowWatermark >= offset) return { partitionIndex, lowWatermark, errorCode: 0 };
     if (broker.clock.monotonicMs() >= deadlineMs) {
-      return { ...failed(asked, "REQUEST_TIMED_OUT"), lowWatermark };
+      return { ...partitionError(requested, "REQUEST_TIMED_OUT"), lowWatermark };
     }
     await broker.clock.after(POLL_INTERVAL_MS);
   }
-  return failed(asked, "NOT_LEADER_OR_FOLLOWER");
+  return partitionError(requested, "NOT_LEADER_OR_FOLLOWER");
 }
 
 /** Returns the lowest log start offset among the replicas on unfenced brokers. */
@@ -103,9 +106,9 @@ function lowWatermarkOf(broker: Broker, { replicas, inSync, log }: Partition): n
   return Math.min(log.logStartOffset, ...alive.map((id) => inSync.startOffsetOf(id)));
 }
 
-function failed(asked: AskedPartition, error: ErrorName): PartitionResponse {
+function partitionError(requested: AskedPartition, error: ErrorName): PartitionResponse {
   return {
-    partitionIndex: asked.partitionIndex,
+    partitionIndex: requested.partitionIndex,
     lowWatermark: -1,
     errorCode: codeOf(error),
   };

@@ -30,7 +30,7 @@ export function describeAclsApi(
     decode: decodeDescribeAclsRequest,
     handle: (filter, { guard }) => {
       if (!guard.hasAuthorizer)
-        return failed("SECURITY_DISABLED", "No Authorizer is configured on the broker");
+        return errorResponse("SECURITY_DISABLED", "No Authorizer is configured on the broker");
       const byPattern = groupBy(filterAcls(broker.image().acls, filter), patternKey);
       const resources = Array.from(byPattern.values(), (acls) => {
         const { resourceType, resourceName, patternType } = acls[0]!;
@@ -39,10 +39,10 @@ export function describeAclsApi(
       return { throttleTimeMs: 0, errorCode: 0, errorMessage: "", resources };
     },
     encode: encodeDescribeAclsResponse,
-    failed: (_request, error, message) => failed(error, message),
+    failed: (_request, error, message) => errorResponse(error, message),
   };
 }
 
-function failed(error: ErrorName, errorMessage: string | null): DescribeAclsResponseDraft {
+function errorResponse(error: ErrorName, errorMessage: string | null): DescribeAclsResponseDraft {
   return { throttleTimeMs: 0, errorCode: codeOf(error), errorMessage, resources: [] };
 }

@@ -73,7 +73,7 @@ export function describeConfigsUsing(
     encode: encodeDescribeConfigsResponse,
     failed: (request, error, message) => ({
       throttleTimeMs: 0,
-      results: request.resources.map((resource) => refused(resource, { error, message })),
+      results: request.resources.map((resource) => resourceError(resource, { error, message })),
     }),
   };
 }
@@ -83,7 +83,7 @@ function describeResource(
   resource: Resource,
   found: DescribedConfig[] | ApiError,
 ): ResourceResponse {
-  if (!Array.isArray(found)) return refused(resource, found);
+  if (!Array.isArray(found)) return resourceError(resource, found);
   return {
     errorCode: 0,
     errorMessage: "",
@@ -159,7 +159,7 @@ function clientMetrics(broker: Broker, name: string): DescribedConfig[] | ApiErr
   };
 }
 
-function refused(
+function resourceError(
   { resourceType, resourceName }: Resource,
   { error, message }: ApiError,
 ): ResourceResponse {

@@ -46,11 +46,11 @@ type PartitionFilter = (topic: string, partition: number) => boolean;
 /** Returns a filter for the requested partitions. A null topic list matches all partitions. */
 function filterOf({ topics }: DescribeLogDirsRequest): PartitionFilter {
   if (topics === null) return () => true;
-  const asked = new Map<string, Set<number>>();
+  const requested = new Map<string, Set<number>>();
   for (const { topic, partitions } of topics) {
-    asked.set(topic, new Set([...(asked.get(topic) ?? []), ...partitions]));
+    requested.set(topic, new Set([...(requested.get(topic) ?? []), ...partitions]));
   }
-  return (topic, partition) => asked.get(topic)?.has(partition) ?? false;
+  return (topic, partition) => requested.get(topic)?.has(partition) ?? false;
 }
 
 function describeDir(dir: LogDirView, isRequested: PartitionFilter): DirResponse {

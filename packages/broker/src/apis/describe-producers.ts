@@ -50,15 +50,15 @@ function describeTopic(
   const invalid = invalidTopicName(topic);
   if (invalid !== undefined) {
     const failure = { error: "INVALID_TOPIC_EXCEPTION", message: invalid } as const;
-    return partitionIndexes.map((index) => failed(index, failure));
+    return partitionIndexes.map((index) => partitionError(index, failure));
   }
   if (!may(caller, "READ", "TOPIC", topic)) {
-    return partitionIndexes.map((index) => failed(index, authorizationErrors.TOPIC));
+    return partitionIndexes.map((index) => partitionError(index, authorizationErrors.TOPIC));
   }
   if (broker.image().topics.byName(topic) === undefined) {
     const message = "This server does not host this topic-partition.";
     const failure = { error: "UNKNOWN_TOPIC_OR_PARTITION", message } as const;
-    return partitionIndexes.map((index) => failed(index, failure));
+    return partitionIndexes.map((index) => partitionError(index, failure));
   }
   return partitionIndexes.map((index) => describeOne(broker, topic, index));
 }
@@ -66,7 +66,7 @@ function describeTopic(
 function describeOne(broker: Broker, topic: string, partitionIndex: number): PartitionResponse {
   const found = findLeader(broker, { name: topic }, partitionIndex);
   if (found.partition === undefined) {
-    return failed(partitionIndex, { error: found.error, message: null });
+    return partitionError(partitionIndex, { error: found.error, message: null });
   }
   return {
     partitionIndex,
@@ -83,7 +83,7 @@ function describeOne(broker: Broker, topic: string, partitionIndex: number): Par
   };
 }
 
-function failed(
+function partitionError(
   partitionIndex: number,
   { error, message }: { readonly error: ErrorName; readonly message: string | null },
 ): PartitionResponse {

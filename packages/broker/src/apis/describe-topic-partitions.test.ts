@@ -9,7 +9,7 @@ import {
 import { call, testBroker, withTopic } from "./api.fixture.ts";
 import { describeTopicPartitionsApi } from "./describe-topic-partitions.ts";
 
-function ask(request: DescribeTopicPartitionsRequestDraft) {
+function send(request: DescribeTopicPartitionsRequestDraft) {
   const broker = testBroker();
   for (const [name, count] of [
     ["apples", 3],
@@ -30,14 +30,14 @@ function names(...topics: string[]) {
 }
 
 /** Formats each topic with its partition indexes, such as `apples 0 1 2`. */
-function shown(response: Awaited<ReturnType<typeof ask>>): string[] {
+function shown(response: Awaited<ReturnType<typeof send>>): string[] {
   return response.topics.map(({ name, partitions }) =>
     [name, ...partitions.map(({ partitionIndex }) => partitionIndex)].join(" "),
   );
 }
 
 test("an empty topic list describes all topics, sorted by name, with their eligible leader replicas", async () => {
-  const response = await ask({ topics: [] });
+  const response = await send({ topics: [] });
   assert.deepEqual(shown(response), ["apples 0 1 2", "bananas", "cherries 0 1"]);
   assert.equal(response.nextCursor, null);
   const [partition] = response.topics[0]!.partitions;
@@ -50,7 +50,7 @@ test("following the cursor with a limit of 1 returns every partition once", asyn
   const pages: string[] = [];
   let cursor: DescribeTopicPartitionsRequestDraft["cursor"] = null;
   for (let page = 0; page < 10; page += 1) {
-    const response = await ask({ topics: [], responsePartitionLimit: 1, cursor });
+    const response = await send({ topics: [], responsePartitionLimit: 1, cursor });
     pages.push(shown(response).join(", "));
     cursor = response.nextCursor;
     if (cursor === null) break;
@@ -65,12 +65,12 @@ test("following the cursor with a limit of 1 returns every partition once", asyn
 });
 
 test("the cursor points to the next topic when the limit is reached at the end of a topic", async () => {
-  const response = await ask({ topics: [], responsePartitionLimit: 3 });
+  const response = await send({ topics: [], responsePartitionLimit: 3 });
   assert.deepEqual(response.nextCursor, { topicName: "bananas", partitionIndex: 0 });
 });
 
 test("returns errors for unknown topics and invalid topic names", async () => {
-  const response = await ask({ topics: names("dates", "cherries", "no/name") });
+  const response = await send({ topics: names("dates", "cherries", "no/name") });
   assert.deepEqual(
     response.topics.map(({ name, errorCode }) => [name, errorCode]),
     [
@@ -82,13 +82,13 @@ test("returns errors for unknown topics and invalid topic names", async () => {
 });
 
 test("a request for all topics accepts a cursor on a topic that no longer exists", async () => {
-  const response = await ask({ topics: [], cursor: { topicName: "bb", partitionIndex: 7 } });
+  const response = await send({ topics: [], cursor: { topicName: "bb", partitionIndex: 7 } });
   assert.deepEqual(shown(response), ["cherries 0 1"]);
 });
 
 test("rejects a cursor on a topic that is not in the request", async () => {
   const cursor = { topicName: "bananas", partitionIndex: 0 };
-  const response = await ask({ topics: names("cherries"), cursor });
+  const response = await send({ topics: names("cherries"), cursor });
   assert.deepEqual(
     response.topics.map(({ errorCode }) => errorCode),
     [42],

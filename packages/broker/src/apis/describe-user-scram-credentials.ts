@@ -29,11 +29,11 @@ export function describeUserScramCredentialsApi(
     decode: decodeDescribeUserScramCredentialsRequest,
     handle: ({ users }) => {
       const { scramCredentials } = broker.image();
-      const named = users?.map(({ name }) => name) ?? [];
-      const asked = named.length === 0 ? scramCredentials.users() : new Set(named);
-      const results = [...asked].map((user) => {
-        const isRepeated = named.indexOf(user) !== named.lastIndexOf(user);
-        return isRepeated ? repeated(user) : describeUser(user, scramCredentials);
+      const userNames = users?.map(({ name }) => name) ?? [];
+      const requested = userNames.length === 0 ? scramCredentials.users() : new Set(userNames);
+      const results = [...requested].map((user) => {
+        const isRepeated = userNames.indexOf(user) !== userNames.lastIndexOf(user);
+        return isRepeated ? duplicateUserError(user) : describeUser(user, scramCredentials);
       });
       return { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: "", results };
     },
@@ -62,7 +62,7 @@ function describeUser(user: string, credentials: ScramCredentialsImage): Describ
   return { user, errorCode: codeOf("NONE"), errorMessage: "", credentialInfos };
 }
 
-function repeated(user: string): Described {
+function duplicateUserError(user: string): Described {
   const errorMessage = `Cannot describe SCRAM credentials for the same user twice in a single request: ${user}`;
   return { user, errorCode: codeOf("DUPLICATE_RESOURCE"), errorMessage, credentialInfos: [] };
 }

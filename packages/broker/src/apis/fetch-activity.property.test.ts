@@ -24,8 +24,8 @@ const STEPS = 200;
 const PARTITIONS = 4;
 
 class FullScanCache extends FetchSessionCache {
-  override create(...given: Parameters<FetchSessionCache["create"]>) {
-    const session = super.create(...given);
+  override create(...args: Parameters<FetchSessionCache["create"]>) {
+    const session = super.create(...args);
     if (session) session.activity.markIdle = () => {};
     return session;
   }

@@ -143,8 +143,8 @@ describe("fetch sessions", () => {
   test("a partition is included only if it has records, an error or a changed high watermark", () => {
     const { cache } = setUp(10);
     const { session, partitions } = open(cache, 1);
-    const [asked] = partitions.values();
-    assert.ok(session !== undefined && asked !== undefined);
+    const [requested] = partitions.values();
+    assert.ok(session !== undefined && requested !== undefined);
     const quiet = {
       partitionIndex: 0,
       errorCode: 0,
@@ -153,15 +153,15 @@ describe("fetch sessions", () => {
       abortedTransactions: null,
       records: null,
     };
-    assert.equal(session.shouldInclude(asked, quiet), true);
-    assert.equal(session.shouldInclude(asked, quiet), false);
-    assert.equal(session.shouldInclude(asked, { ...quiet, highWatermark: 6 }), true);
+    assert.equal(session.shouldInclude(requested, quiet), true);
+    assert.equal(session.shouldInclude(requested, quiet), false);
+    assert.equal(session.shouldInclude(requested, { ...quiet, highWatermark: 6 }), true);
     assert.equal(
-      session.shouldInclude(asked, { ...quiet, highWatermark: 6, records: new Uint8Array(9) }),
+      session.shouldInclude(requested, { ...quiet, highWatermark: 6, records: new Uint8Array(9) }),
       true,
     );
-    assert.equal(session.shouldInclude(asked, { ...quiet, errorCode: 1 }), true);
-    assert.equal(session.shouldInclude(asked, { ...quiet, highWatermark: 6 }), true);
+    assert.equal(session.shouldInclude(requested, { ...quiet, errorCode: 1 }), true);
+    assert.equal(session.shouldInclude(requested, { ...quiet, highWatermark: 6 }), true);
   });
 
   test("a partition that returned records is read last next time, so that none starves", () => {

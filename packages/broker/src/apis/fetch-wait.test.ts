@@ -88,8 +88,8 @@ describe("a delayed Fetch", () => {
 
   test("completes as soon as records become readable", async () => {
     const rig = await recordRig({ orders: 2 });
-    const asked = [{}, { partition: 1 }];
-    const waiting = new Client(rig).start(requestOf(asked, { maxWaitMs: 60_000 }));
+    const requested = [{}, { partition: 1 }];
+    const waiting = new Client(rig).start(requestOf(requested, { maxWaitMs: 60_000 }));
     await rig.append("orders", batch(), { partition: 1, acks: 1 });
     const { responses } = await waiting.response;
     assert.deepEqual(
@@ -115,8 +115,8 @@ describe("a delayed Fetch", () => {
     const rig = await recordRig({ orders: 2 });
     const bytes = batch({ valueBytes: 100 });
     const minBytes = 2 * bytes.length;
-    const asked = [{}, { partition: 1 }];
-    const waiting = new Client(rig).start(requestOf(asked, { maxWaitMs: 60_000, minBytes }));
+    const requested = [{}, { partition: 1 }];
+    const waiting = new Client(rig).start(requestOf(requested, { maxWaitMs: 60_000, minBytes }));
     await rig.append("orders", bytes);
     assert.equal(waiting.answeredAtMs(), undefined);
     await rig.append("orders", bytes, { partition: 1 });
@@ -155,8 +155,8 @@ describe("a delayed Fetch", () => {
 
   test("does not wait when any of its partitions has an error", async () => {
     const rig = await recordRig({ orders: 1 });
-    const asked = [{}, { partition: 9 }];
-    const waiting = new Client(rig).start(requestOf(asked, { maxWaitMs: 60_000 }));
+    const requested = [{}, { partition: 9 }];
+    const waiting = new Client(rig).start(requestOf(requested, { maxWaitMs: 60_000 }));
     await rig.clock.settle();
     assert.ok(waiting.answeredAtMs() !== undefined);
   });
@@ -172,8 +172,11 @@ describe("a fetch session (KIP-227)", () => {
     const { sessionId } = first;
     assert.notEqual(sessionId, 0);
     assert.equal(first.responses.flatMap(({ partitions }) => partitions).length, 3);
-    const next = (epoch: number, asked: readonly Asked[], more: Partial<FetchRequestDraft> = {}) =>
-      client.fetch(requestOf(asked, { sessionId, sessionEpoch: epoch, ...more }), NEWEST);
+    const next = (
+      epoch: number,
+      requested: readonly Asked[],
+      more: Partial<FetchRequestDraft> = {},
+    ) => client.fetch(requestOf(requested, { sessionId, sessionEpoch: epoch, ...more }), NEWEST);
 
     // The client has read everything, so the response is empty.
     assert.deepEqual((await next(1, [{ offset: 1 }])).responses, []);
@@ -245,8 +248,8 @@ describe("a delayed Fetch that fails", () => {
     fetch: ReturnType<Client["start"]>;
   }> {
     const rig = await recordRig({ orders: 1 });
-    const asked = requestOf([{}], { maxWaitMs: 500, isolationLevel: READ_COMMITTED });
-    const fetch = new Client(rig).start(asked);
+    const request = requestOf([{}], { maxWaitMs: 500, isolationLevel: READ_COMMITTED });
+    const fetch = new Client(rig).start(request);
     await rig.clock.advance(1);
     return { rig, fetch };
   }

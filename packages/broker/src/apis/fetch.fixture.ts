@@ -29,13 +29,13 @@ export interface Asked {
 }
 
 export function requestOf(
-  asked: readonly Asked[],
+  requested: readonly Asked[],
   more: Partial<FetchRequestDraft> = {},
 ): FetchRequestDraft {
   return {
     maxWaitMs: 0,
     minBytes: 1,
-    topics: asked.map(({ topic = "orders", partition = 0, offset = 0, ...rest }) => ({
+    topics: requested.map(({ topic = "orders", partition = 0, offset = 0, ...rest }) => ({
       topic,
       topicId: topicId(topic[0]!),
       partitions: [
@@ -99,8 +99,8 @@ export class Client {
     return this.#rig.clock.run(this.start(draft, version).response);
   }
 
-  async one(asked: Asked, more?: Partial<FetchRequestDraft>): Promise<PartitionResponse> {
-    return onlyOf(await this.fetch(requestOf([asked], more)));
+  async one(requested: Asked, more?: Partial<FetchRequestDraft>): Promise<PartitionResponse> {
+    return onlyOf(await this.fetch(requestOf([requested], more)));
   }
 }
 

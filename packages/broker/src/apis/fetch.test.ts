@@ -43,8 +43,8 @@ describe("Fetch", () => {
       await rig.append("orders", bytes, { partition });
     }
     const client = new Client(rig);
-    const asked = [{ maxBytes: 10 }, { partition: 1, maxBytes: 10 }];
-    const { responses } = await client.fetch(requestOf(asked, { maxBytes: 10 }));
+    const requested = [{ maxBytes: 10 }, { partition: 1, maxBytes: 10 }];
+    const { responses } = await client.fetch(requestOf(requested, { maxBytes: 10 }));
     assert.deepEqual(
       responses.flatMap(({ partitions }) => partitions.map(offsetsOf)),
       [[0], []],
@@ -56,9 +56,9 @@ describe("Fetch", () => {
     const bytes = batch({ valueBytes: 1_000 });
     for (const partition of [0, 1, 2]) await rig.append("orders", bytes, { partition });
     const client = new Client(rig);
-    const asked = [0, 1, 2].map((partition) => ({ partition }));
+    const requested = [0, 1, 2].map((partition) => ({ partition }));
     const count = async (more: Partial<FetchRequestDraft>): Promise<number> => {
-      const { responses } = await client.fetch(requestOf(asked, more));
+      const { responses } = await client.fetch(requestOf(requested, more));
       const all = responses.flatMap(({ partitions }) => partitions);
       return all.filter((response) => offsetsOf(response).length > 0).length;
     };
@@ -101,8 +101,8 @@ describe("Fetch rejects", () => {
   test("unknown partitions, and partitions that another broker leads", async () => {
     const rig = await recordRig({ orders: 1 });
     const client = new Client(rig);
-    const errorOf = async (asked: Asked, version = NEWEST_WITH_NAMES): Promise<string> =>
-      errorByCode(onlyOf(await client.fetch(requestOf([asked]), version)).errorCode);
+    const errorOf = async (requested: Asked, version = NEWEST_WITH_NAMES): Promise<string> =>
+      errorByCode(onlyOf(await client.fetch(requestOf([requested]), version)).errorCode);
     assert.equal(await errorOf({ topic: "nowhere" }), "UNKNOWN_TOPIC_OR_PARTITION");
     assert.equal(await errorOf({ partition: 4 }), "UNKNOWN_TOPIC_OR_PARTITION");
     assert.equal(await errorOf({ topic: "nowhere" }, NEWEST), "UNKNOWN_TOPIC_ID");
@@ -186,11 +186,11 @@ describe("a reader whose log diverges (KIP-320)", () => {
         { epoch: LEADER_EPOCH, endOffset: 2 },
       ],
     ];
-    for (const [asked, expected] of cases) {
-      const response = await client.one(asked);
+    for (const [requested, expected] of cases) {
+      const response = await client.one(requested);
       const { epoch, endOffset } = response.divergingEpoch;
       const found = epoch === -1 ? undefined : { epoch, endOffset };
-      assert.deepEqual(found, expected, JSON.stringify(asked));
+      assert.deepEqual(found, expected, JSON.stringify(requested));
       assert.equal(response.errorCode, 0);
       if (expected !== undefined) assert.deepEqual(offsetsOf(response), []);
     }

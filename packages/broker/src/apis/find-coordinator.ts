@@ -80,7 +80,7 @@ export function findCoordinatorApi(
         (request.keyType === SHARE && context.apiVersion < SHARE_SINCE_VERSION)
       ) {
         const refused = (key: string): Coordinator =>
-          failed(key, "INVALID_REQUEST", MALFORMED_REQUEST);
+          coordinatorError(key, "INVALID_REQUEST", MALFORMED_REQUEST);
         return inVersion(request, context, refused);
       }
       const find = (): FindCoordinatorResponseDraft => response(broker, kind, { request, context });
@@ -95,7 +95,7 @@ export function findCoordinatorApi(
     encode: encodeFindCoordinatorResponse,
     failed: (request, error, message) => {
       const apiVersion = request.coordinatorKeys.length > 0 ? KEYS_SINCE_VERSION : 0;
-      return inVersion(request, { apiVersion }, (key) => failed(key, error, message));
+      return inVersion(request, { apiVersion }, (key) => coordinatorError(key, error, message));
     },
   };
 }
@@ -142,7 +142,11 @@ function response(
   return inVersion(call.request, call.context, (key) => {
     if (may(call.context, ...permissionFor(kind, key))) return coordinatorOf(view, kind, key);
     const { error, message } = authorizationErrors[kind.resourceType];
-    return failed(key, error, call.context.apiVersion < KEYS_SINCE_VERSION ? message : "");
+    return coordinatorError(
+      key,
+      error,
+      call.context.apiVersion < KEYS_SINCE_VERSION ? message : "",
+    );
   });
 }
 
@@ -157,21 +161,25 @@ function permissionFor(
 
 function coordinatorOf(view: ClusterView, kind: Coordination, key: string): Coordinator {
   if (kind.keyPattern?.test(key) === false)
-    return failed(key, "INVALID_REQUEST", MALFORMED_REQUEST);
+    return coordinatorError(key, "INVALID_REQUEST", MALFORMED_REQUEST);
   const topic = view.image.topics.byName(kind.topic);
   const partition = kind.partitionFor(key);
   const leader = partition === undefined ? undefined : topic?.partitions.get(partition)?.leader;
   const found = view
     .brokers({ withFenced: false })
     .find(({ broker: candidate }) => candidate.id === leader);
-  if (found === undefined) return failed(key, "COORDINATOR_NOT_AVAILABLE");
+  if (found === undefined) return coordinatorError(key, "COORDINATOR_NOT_AVAILABLE");
   const { host, port } = found.endpoint;
   return { key, nodeId: found.broker.id, host, port, errorCode: 0, errorMessage: "" };
 }
 
-function failed(key: string, error: ErrorName, message: string | null = null): Coordinator {
-  const nowhere = { nodeId: -1, host: "", port: -1 };
-  return { key, ...nowhere, errorCode: codeOf(error), errorMessage: message };
+function coordinatorError(
+  key: string,
+  error: ErrorName,
+  message: string | null = null,
+): Coordinator {
+  const noNode = { nodeId: -1, host: "", port: -1 };
+  return { key, ...noNode, errorCode: codeOf(error), errorMessage: message };
 }
 
 /** Builds the response. Before version 4, the single result is in the top-level fields. */

@@ -193,17 +193,17 @@ const forwarded: readonly Forwarded[] = [
 for (const { call: codec, api, request, response, errorIn } of forwarded) {
   const { name, minVersion, maxVersion } = api(testBroker());
   for (let version = minVersion; version <= maxVersion; version += 1) {
-    const asked = { version, request: request(version) as never };
+    const requestDraft = { version, request: request(version) as never };
 
     test(`${name} version ${version} is forwarded to the controller`, async () => {
       const broker = testBroker({ [name]: () => response });
-      const received = await call(api(broker), codec, asked);
+      const received = await call(api(broker), codec, requestDraft);
       assert.equal(errorIn(received as never), 0);
       assert.equal(broker.asked.length, 1);
     });
 
     test(`${name} version ${version} returns UNKNOWN_SERVER_ERROR when forwarding fails`, async () => {
-      const received = await call(api(testBroker()), codec, asked);
+      const received = await call(api(testBroker()), codec, requestDraft);
       assert.equal(errorIn(received as never), -1);
     });
   }

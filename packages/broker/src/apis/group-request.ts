@@ -11,9 +11,12 @@ export function sendGroupRequest<Response>(
   groupId: string,
   request: Omit<GroupRequest<Response>, "done">,
 ): DeferredResponse<Response> {
-  const later = new DeferredResponse<Response>();
-  groups.shards.run(groupId, { ...request, done: (response) => later.resolve(response) });
-  return later;
+  const deferredResponse = new DeferredResponse<Response>();
+  groups.shards.run(groupId, {
+    ...request,
+    done: (response) => deferredResponse.resolve(response),
+  });
+  return deferredResponse;
 }
 
 /** Like `sendGroupRequest`, for a handler that awaits the result. */
@@ -36,7 +39,10 @@ export function sendMemberRequest<Response>(
   if (!broker.config().naruGroupRemoveDisconnectedMembers)
     return sendGroupRequest(broker, member.groupId, request);
 
-  const later = new DeferredResponse<Response>();
-  broker.groups.runTracked(member, { ...request, done: (response) => later.resolve(response) });
-  return later;
+  const deferredResponse = new DeferredResponse<Response>();
+  broker.groups.runTracked(member, {
+    ...request,
+    done: (response) => deferredResponse.resolve(response),
+  });
+  return deferredResponse;
 }

@@ -28,7 +28,7 @@ export function heartbeatApi(
     decode: decodeHeartbeatRequest,
     handle: (request, connection) => {
       const { groupId, memberId } = request;
-      if (groupId === "") return failed("INVALID_GROUP_ID");
+      if (groupId === "") return errorResponse("INVALID_GROUP_ID");
 
       const member = { groupId, memberId, isJoin: false, connection };
       return sendMemberRequest<HeartbeatResponseDraft>(broker, member, {
@@ -36,14 +36,14 @@ export function heartbeatApi(
         dependsOn: (record) => isAboutMembers(record, request.groupId),
         // Heartbeats succeed while the coordinator is loading, because session timers start
         // only after the load.
-        failed: (error) => failed(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "NONE" : error),
+        failed: (error) => errorResponse(error === "COORDINATOR_LOAD_IN_PROGRESS" ? "NONE" : error),
       });
     },
     encode: encodeHeartbeatResponse,
-    failed: (_request, error) => failed(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
-function failed(error: ErrorName): HeartbeatResponseDraft {
+function errorResponse(error: ErrorName): HeartbeatResponseDraft {
   return { errorCode: codeOf(error) };
 }

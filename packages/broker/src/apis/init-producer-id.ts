@@ -51,7 +51,7 @@ export function initProducerIdApi(
     decode: decodeInitProducerIdRequest,
     handle: async (request, context) => response(await identify(broker, request, context), context),
     encode: encodeInitProducerIdResponse,
-    failed: (_request, error) => failed(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
@@ -116,6 +116,6 @@ function response(
   return { throttleTimeMs: 0, errorCode: codeOf(reported), producerId, producerEpoch };
 }
 
-function failed(error: ErrorName): InitProducerIdResponseDraft {
+function errorResponse(error: ErrorName): InitProducerIdResponseDraft {
   return { throttleTimeMs: 0, errorCode: codeOf(error), producerId: NONE, producerEpoch: NONE };
 }

@@ -53,9 +53,9 @@ function handleJoinGroup(
   const member = { ...request, isJoin: true, connection };
   return sendMemberRequest<JoinGroupResponseDraft>(broker, member, {
     run: (context, to) => {
-      const who = { clientId: clientId ?? "", clientHost: `/${clientHost}` };
+      const client = { clientId: clientId ?? "", clientHost: `/${clientHost}` };
       const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);
-      joinGroup(context, { request, apiVersion, ...who, mayDescribe, to });
+      joinGroup(context, { request, apiVersion, ...client, mayDescribe, to });
     },
     failed: (failure) => failedJoin(request.memberId, failure),
   });

@@ -30,12 +30,12 @@ export function leaveGroupApi(
     needs: [onGroup("READ")],
     decode: decodeLeaveGroupRequest,
     handle: ({ groupId, memberId, members }, caller) => {
-      if (groupId === "") return failed("INVALID_GROUP_ID");
+      if (groupId === "") return errorResponse("INVALID_GROUP_ID");
       const leavers =
         caller.apiVersion < MEMBERS_SINCE_VERSION ? [{ memberId, groupInstanceId: null }] : members;
       const left = sendGroupRequest<LeaveGroupResponseDraft>(broker, groupId, {
         run: (context, to) => leaveGroup(context, { groupId, leavers, to }),
-        failed,
+        failed: errorResponse,
       });
       if (!caller.guard.hasAuditFile || !members.some(isNamedByAdmin)) return left;
       return left.then((response) => {
@@ -45,7 +45,7 @@ export function leaveGroupApi(
     },
     encode: (writer, response, version) =>
       encodeLeaveGroupResponse(writer, inVersion(response, version), version),
-    failed: (_request, error) => failed(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
@@ -68,7 +68,7 @@ function removedMembers(
     }));
 }
 
-function failed(error: ErrorName): LeaveGroupResponseDraft {
+function errorResponse(error: ErrorName): LeaveGroupResponseDraft {
   return { errorCode: codeOf(error), members: [] };
 }
 

@@ -33,9 +33,9 @@ export function listGroupsApi(
     ],
     decode: decodeListGroupsRequest,
     handle: ({ statesFilter, typesFilter }, { access }) => {
-      const seesAll = access.allows("DESCRIBE", "CLUSTER", CLUSTER_NAME);
+      const canDescribeAll = access.allows("DESCRIBE", "CLUSTER", CLUSTER_NAME);
       const isSeen = ({ groupId }: ListedGroup): boolean =>
-        seesAll || access.allows("DESCRIBE", "GROUP", groupId);
+        canDescribeAll || access.allows("DESCRIBE", "GROUP", groupId);
       const filter = { states: lowerCase(statesFilter), types: lowerCase(typesFilter) };
       const response = new DeferredResponse<ListGroupsResponseDraft>();
       broker.groups.shards.runOnAll<ListedGroup[] | ErrorName>({
@@ -46,16 +46,16 @@ export function listGroupsApi(
       return response;
     },
     encode: encodeListGroupsResponse,
-    failed: (_request, error) => failed(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
 function mergeShards(shards: readonly (ListedGroup[] | ErrorName)[]): ListGroupsResponseDraft {
   const groups = listedByAll(shards);
-  return typeof groups === "string" ? failed(groups) : { errorCode: 0, groups };
+  return typeof groups === "string" ? errorResponse(groups) : { errorCode: 0, groups };
 }
 
-function failed(error: ErrorName): ListGroupsResponseDraft {
+function errorResponse(error: ErrorName): ListGroupsResponseDraft {
   return { errorCode: codeOf(error), groups: [] };
 }
 

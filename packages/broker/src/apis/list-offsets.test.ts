@@ -18,7 +18,7 @@ const EARLIEST_LOCAL = -4;
 const LATEST_TIERED = -5;
 const EARLIEST_PENDING_UPLOAD = -6;
 
-interface Asked {
+interface RequestOptions {
   readonly topic?: string;
   readonly partition?: number;
   readonly version?: number;
@@ -27,24 +27,28 @@ interface Asked {
   readonly replicaId?: number;
 }
 
-async function ask(
+async function send(
   rig: RecordRig,
   timestamp: number,
-  asked: Asked = {},
+  options: RequestOptions = {},
 ): Promise<PartitionResponse> {
-  const { topic = "orders", partition = 0, version = NEWEST, epoch = -1 } = asked;
+  const { topic = "orders", partition = 0, version = NEWEST, epoch = -1 } = options;
   const one = { partitionIndex: partition, timestamp, currentLeaderEpoch: epoch };
   const request = {
-    replicaId: asked.replicaId ?? -1,
-    isolationLevel: asked.isolationLevel ?? 0,
+    replicaId: options.replicaId ?? -1,
+    isolationLevel: options.isolationLevel ?? 0,
     topics: [{ name: topic, partitions: [one] }],
   };
   const response = await rig.call(listOffsetsApi(rig), listOffsetsCall, { version, request });
   return response.topics[0]!.partitions[0]!;
 }
 
-async function errorOf(rig: RecordRig, timestamp: number, asked?: Asked): Promise<string> {
-  return errorByCode((await ask(rig, timestamp, asked)).errorCode);
+async function errorOf(
+  rig: RecordRig,
+  timestamp: number,
+  options?: RequestOptions,
+): Promise<string> {
+  return errorByCode((await send(rig, timestamp, options)).errorCode);
 }
 
 /** Creates a log with offsets 0-4 at times 1000, 1001, 3000, 3001 and 2000, and log start 1. */
@@ -61,11 +65,11 @@ describe("ListOffsets", () => {
   test("returns the earliest and latest offsets in every version", async () => {
     const rig = await filled();
     for (let version = 1; version <= NEWEST; version += 1) {
-      assert.equal((await ask(rig, LATEST, { version })).offset, 5, `version ${version}`);
-      assert.equal((await ask(rig, EARLIEST, { version })).offset, 1, `version ${version}`);
+      assert.equal((await send(rig, LATEST, { version })).offset, 5, `version ${version}`);
+      assert.equal((await send(rig, EARLIEST, { version })).offset, 1, `version ${version}`);
     }
-    assert.equal((await ask(rig, LATEST)).leaderEpoch, LEADER_EPOCH);
-    assert.equal((await ask(rig, EARLIEST_LOCAL)).offset, 1);
+    assert.equal((await send(rig, LATEST)).leaderEpoch, LEADER_EPOCH);
+    assert.equal((await send(rig, EARLIEST_LOCAL)).offset, 1);
   });
 
   test("finds the first record at or after a timestamp", async () => {
@@ -77,14 +81,14 @@ describe("ListOffsets", () => {
       [3_002, -1, -1],
     ] as const;
     for (const [timestamp, offset, found] of cases) {
-      const response = await ask(rig, timestamp);
+      const response = await send(rig, timestamp);
       assert.deepEqual([response.offset, response.timestamp], [offset, found], String(timestamp));
     }
   });
 
   test("finds the record with the maximum timestamp, even if it is not the last record", async () => {
     const rig = await filled();
-    const response = await ask(rig, MAX_TIMESTAMP);
+    const response = await send(rig, MAX_TIMESTAMP);
     assert.deepEqual(
       [response.offset, response.timestamp, response.leaderEpoch],
       [3, 3_001, LEADER_EPOCH],
@@ -94,7 +98,7 @@ describe("ListOffsets", () => {
   test("returns offset -1 for the tiered storage timestamps", async () => {
     const rig = await filled();
     for (const timestamp of [LATEST_TIERED, EARLIEST_PENDING_UPLOAD]) {
-      const response = await ask(rig, timestamp);
+      const response = await send(rig, timestamp);
       assert.deepEqual([response.errorCode, response.offset], [0, -1]);
     }
   });
@@ -132,12 +136,12 @@ describe("ListOffsets", () => {
     const open = batch({ producerId: 1, sequence: 0, isTransactional: true, timestamp: 2_000 });
     await rig.append("orders", open, { origin });
     const isolationLevel = 1;
-    assert.equal((await ask(rig, LATEST)).offset, 2);
-    assert.equal((await ask(rig, LATEST, { isolationLevel })).offset, 1);
-    assert.equal((await ask(rig, 1_500)).offset, 1);
-    assert.equal((await ask(rig, 1_500, { isolationLevel })).offset, -1);
+    assert.equal((await send(rig, LATEST)).offset, 2);
+    assert.equal((await send(rig, LATEST, { isolationLevel })).offset, 1);
+    assert.equal((await send(rig, 1_500)).offset, 1);
+    assert.equal((await send(rig, 1_500, { isolationLevel })).offset, -1);
     await rig.append("orders", marker("COMMIT", { producerId: 1 }), { origin });
-    assert.equal((await ask(rig, LATEST, { isolationLevel })).offset, 3);
+    assert.equal((await send(rig, LATEST, { isolationLevel })).offset, 3);
   });
 
   test("hides records above the high watermark from consumers only", async () => {
@@ -155,7 +159,7 @@ describe("ListOffsets", () => {
     assert.equal(partition.readableEndOffset("read_uncommitted"), 5);
     // Only consumers have the replica id -1. kafka-python 3.0.0 to 3.0.11 sent 0.
     for (const replicaId of [-2, 0, 1, 5]) {
-      assert.equal((await ask(rig, LATEST, { replicaId })).offset, 6, `replica id ${replicaId}`);
+      assert.equal((await send(rig, LATEST, { replicaId })).offset, 6, `replica id ${replicaId}`);
     }
   });
 
@@ -185,6 +189,6 @@ describe("ListOffsets", () => {
     rig.disk.failAt(({ kind }) => kind === "readAt" || kind === "readCold", "EIO");
     assert.equal(await errorOf(rig, 1_001), "KAFKA_STORAGE_ERROR");
     assert.ok(rig.failures.length > 0);
-    assert.equal((await ask(rig, LATEST)).offset, 5);
+    assert.equal((await send(rig, LATEST)).offset, 5);
   });
 });

@@ -61,7 +61,7 @@ export function listOffsetsApi(broker: Broker): Api<ListOffsetsRequest, ListOffs
       throttleTimeMs: 0,
       topics: topics.map(({ name, partitions }) => ({
         name,
-        partitions: partitions.map((asked) => failed(asked, error)),
+        partitions: partitions.map((requested) => partitionError(requested, error)),
       })),
     }),
   };
@@ -76,17 +76,24 @@ async function respondToAll(
   const topics = [];
   for (const { name, partitions } of request.topics) {
     if (!may(context, "DESCRIBE", "TOPIC", name)) {
-      const refused = partitions.map((asked) => failed(asked, "TOPIC_AUTHORIZATION_FAILED"));
+      const refused = partitions.map((requested) =>
+        partitionError(requested, "TOPIC_AUTHORIZATION_FAILED"),
+      );
       topics.push({ name, partitions: refused });
       continue;
     }
     const responses: PartitionResponse[] = [];
-    for (const asked of partitions) {
-      const isDuplicate = duplicates.has(`${name}/${asked.partitionIndex}`);
+    for (const requested of partitions) {
+      const isDuplicate = duplicates.has(`${name}/${requested.partitionIndex}`);
       responses.push(
         isDuplicate
-          ? failed(asked, "INVALID_REQUEST")
-          : await respondToOne(broker, { request, name, asked, version: context.apiVersion }),
+          ? partitionError(requested, "INVALID_REQUEST")
+          : await respondToOne(broker, {
+              request,
+              name,
+              asked: requested,
+              version: context.apiVersion,
+            }),
       );
     }
     topics.push({ name, partitions: responses });
@@ -105,13 +112,13 @@ async function respondToOne(broker: Broker, query: OffsetQuery): Promise<Partiti
   const { request, name, asked, version } = query;
   const isKnown = asked.timestamp >= EARLIEST_PENDING_UPLOAD;
   if (!isKnown || version < (SINCE.get(asked.timestamp) ?? 0)) {
-    return failed(asked, "UNSUPPORTED_VERSION");
+    return partitionError(asked, "UNSUPPORTED_VERSION");
   }
   const found = findReplica(broker, query);
-  if (found.partition === undefined) return failed(asked, found.error);
+  if (found.partition === undefined) return partitionError(asked, found.error);
   const { partition } = found;
   const epochError = checkLeaderEpoch(partition, asked.currentLeaderEpoch);
-  if (epochError !== "NONE") return failed(asked, epochError);
+  if (epochError !== "NONE") return partitionError(asked, epochError);
   // As in Kafka, only consumers are limited to the high watermark. Followers, debugging tools and
   // clients that leave the replica id at 0 can see the whole log.
   const end =
@@ -123,13 +130,13 @@ async function respondToOne(broker: Broker, query: OffsetQuery): Promise<Partiti
   const endError = endErrorOf(partition, query);
   try {
     const { timestamp, offset, leaderEpoch } = await findOffset(partition, asked.timestamp, end);
-    if (endError !== "NONE" && dependsOnEnd(asked, offset)) return failed(asked, endError);
+    if (endError !== "NONE" && dependsOnEnd(asked, offset)) return partitionError(asked, endError);
     const response = { partitionIndex: asked.partitionIndex, errorCode: 0, timestamp, offset };
     return version >= LEADER_EPOCH_SINCE_VERSION ? { ...response, leaderEpoch } : response;
   } catch (error) {
     // An unreadable batch fails only its own partition.
     broker.logger.warn(`ListOffsets of ${name}-${asked.partitionIndex} failed: ${String(error)}`);
-    return failed(asked, partition.errorOf(error));
+    return partitionError(asked, partition.errorOf(error));
   }
 }
 
@@ -202,8 +209,8 @@ async function findOffset(
   }
 }
 
-function failed(asked: AskedPartition, error: ErrorName): PartitionResponse {
-  return { partitionIndex: asked.partitionIndex, errorCode: codeOf(error), ...NOTHING };
+function partitionError(requested: AskedPartition, error: ErrorName): PartitionResponse {
+  return { partitionIndex: requested.partitionIndex, errorCode: codeOf(error), ...NOTHING };
 }
 
 function duplicatePartitions(request: ListOffsetsRequest): Set<string> {

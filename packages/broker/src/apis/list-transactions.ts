@@ -35,7 +35,7 @@ export function listTransactionsApi(
     decode: decodeListTransactionsRequest,
     handle: (request, context) => handleListTransactions(broker, request, context),
     encode: encodeListTransactionsResponse,
-    failed: (_request, error) => failed(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
@@ -46,7 +46,7 @@ function handleListTransactions(
 ): EventualResponse<ListTransactionsResponseDraft> {
   const pattern = request.transactionalIdPattern ?? "";
   const ids = pattern === "" ? undefined : compilePattern(pattern);
-  if (ids !== undefined && "problem" in ids) return failed("INVALID_REGULAR_EXPRESSION");
+  if (ids !== undefined && "problem" in ids) return errorResponse("INVALID_REGULAR_EXPRESSION");
   const filter: TransactionFilter = {
     producerIds: new Set(request.producerIdFilters),
     states: new Set(request.stateFilters),
@@ -70,11 +70,11 @@ function mergeShards(
   shards: readonly (ListedTransaction[] | ErrorName)[],
 ): ListTransactionsResponseDraft {
   const listed = listedByAll(shards);
-  if (typeof listed === "string") return failed(listed);
+  if (typeof listed === "string") return errorResponse(listed);
   return { throttleTimeMs: 0, errorCode: 0, unknownStateFilters: [], transactionStates: listed };
 }
 
-function failed(error: ErrorName): ListTransactionsResponseDraft {
+function errorResponse(error: ErrorName): ListTransactionsResponseDraft {
   const none = { unknownStateFilters: [], transactionStates: [] };
   return { throttleTimeMs: 0, errorCode: codeOf(error), ...none };
 }

@@ -29,14 +29,14 @@ function named(...names: string[]) {
   return names.map((name) => ({ topicId: ZERO_UUID, name }));
 }
 
-async function ask(broker: TestBroker, version: number, request: MetadataRequestDraft) {
+async function send(broker: TestBroker, version: number, request: MetadataRequestDraft) {
   // allowAutoTopicCreation defaults to true in versions below 4, which lack the field.
   return call(metadataApi(broker), metadataCall, { version, request });
 }
 
 for (const version of versions) {
   test(`version ${version} returns brokers, topics and leaders`, async () => {
-    const response = await ask(brokerWithTopics(), version, { topics: named("orders") });
+    const response = await send(brokerWithTopics(), version, { topics: named("orders") });
     assert.deepEqual(
       response.brokers.map(({ nodeId, host, port }) => [nodeId, host, port]),
       [[1, "host1", 9_091]],
@@ -64,7 +64,7 @@ test("all topics are selected by an empty topic list in version 0, and by null i
   const broker = brokerWithTopics();
   const all = ["__consumer_offsets", "orders"];
   const names = async (version: number, topics: [] | null) =>
-    (await ask(broker, version, { topics })).topics.map(({ name }) => name);
+    (await send(broker, version, { topics })).topics.map(({ name }) => name);
   assert.deepEqual(await names(0, []), all);
   assert.deepEqual(await names(1, []), []);
   assert.deepEqual(await names(1, null), all);
@@ -72,7 +72,7 @@ test("all topics are selected by an empty topic list in version 0, and by null i
 });
 
 test("internal topics are marked", async () => {
-  const response = await ask(brokerWithTopics(), 12, { topics: null });
+  const response = await send(brokerWithTopics(), 12, { topics: null });
   assert.deepEqual(
     response.topics.map(({ isInternal }) => isInternal),
     [true, false],
@@ -81,7 +81,7 @@ test("internal topics are marked", async () => {
 
 test("topics can be requested by id", async () => {
   const topics = [topicId("o"), topicId("u")].map((id) => ({ topicId: id, name: null }));
-  const response = await ask(brokerWithTopics(), 12, { topics });
+  const response = await send(brokerWithTopics(), 12, { topics });
   assert.deepEqual(
     response.topics.map(({ name, errorCode }) => [name, errorCode]),
     [
@@ -93,7 +93,7 @@ test("topics can be requested by id", async () => {
 
 test("a topic id in the request is rejected before version 12", async () => {
   const topics = [{ topicId: topicId("o"), name: "orders" }];
-  const response = await ask(brokerWithTopics(), 10, { topics });
+  const response = await send(brokerWithTopics(), 10, { topics });
   assert.deepEqual(
     response.topics.map(({ errorCode }) => errorCode),
     [42],
@@ -103,7 +103,7 @@ test("a topic id in the request is rejected before version 12", async () => {
 for (const name of ["", ".", "..", "a/b", "a b", "ü", "x".repeat(250)]) {
   test(`a topic cannot be named ${JSON.stringify(name.slice(0, 9))}`, async () => {
     const broker = brokerWithTopics();
-    const response = await ask(broker, 9, { topics: named(name), allowAutoTopicCreation: true });
+    const response = await send(broker, 9, { topics: named(name), allowAutoTopicCreation: true });
     assert.equal(response.topics[0]?.errorCode, 17);
     assert.deepEqual(broker.asked, []);
   });
@@ -137,7 +137,7 @@ test("the offsets and transaction state topics are auto-created with their own s
   const broker = testBroker({ createTopics: () => ({ topics: [{}] }) });
   broker.settings.set("offsets.topic.num.partitions", "7");
   const topics = [...named("__consumer_offsets"), ...named("__transaction_state")];
-  await ask(broker, 12, { topics, allowAutoTopicCreation: true });
+  await send(broker, 12, { topics, allowAutoTopicCreation: true });
   const [offsets = "", transactions = ""] = broker.asked;
   assert.match(
     offsets,
@@ -148,10 +148,10 @@ test("the offsets and transaction state topics are auto-created with their own s
 
 test("auto-creation is skipped if the client or the config disables it, and for __share_group_state", async () => {
   const broker = brokerWithTopics();
-  await ask(broker, 12, { topics: named("new"), allowAutoTopicCreation: false });
-  await ask(broker, 12, { topics: named("__share_group_state"), allowAutoTopicCreation: true });
+  await send(broker, 12, { topics: named("new"), allowAutoTopicCreation: false });
+  await send(broker, 12, { topics: named("__share_group_state"), allowAutoTopicCreation: true });
   broker.settings.set("auto.create.topics.enable", "false");
-  const response = await ask(broker, 12, { topics: named("new"), allowAutoTopicCreation: true });
+  const response = await send(broker, 12, { topics: named("new"), allowAutoTopicCreation: true });
   assert.equal(response.topics[0]?.errorCode, 3);
   assert.deepEqual(broker.asked, []);
 });
@@ -160,14 +160,14 @@ test("a fenced broker is omitted, and its replicas are offline", async () => {
   const broker = testBroker();
   broker.metadata = withBroker(broker.metadata, { id: 2, fenced: true });
   broker.metadata = withTopic(broker.metadata, "orders", [{ replicas: [1, 2], isr: [1] }]);
-  const response = await ask(broker, 9, { topics: null });
+  const response = await send(broker, 9, { topics: null });
   assert.equal(response.brokers.length, 1);
   const [partition] = response.topics[0]!.partitions;
   assert.deepEqual(partition?.replicaNodes, [1, 2]);
   assert.deepEqual(partition.offlineReplicas, [2]);
   assert.equal(partition.errorCode, 0);
 
-  const old = await ask(broker, 0, { topics: [] });
+  const old = await send(broker, 0, { topics: [] });
   assert.deepEqual(old.topics[0]!.partitions[0]?.replicaNodes, [1]);
   assert.equal(old.topics[0]!.partitions[0]?.errorCode, 9, "REPLICA_NOT_AVAILABLE");
 });
@@ -175,21 +175,21 @@ test("a fenced broker is omitted, and its replicas are offline", async () => {
 test("a partition without a leader has the error LEADER_NOT_AVAILABLE", async () => {
   const broker = testBroker();
   broker.metadata = withTopic(broker.metadata, "orders", [{ leader: -1 }]);
-  const response = await ask(broker, 9, { topics: null });
+  const response = await send(broker, 9, { topics: null });
   assert.equal(response.topics[0]!.partitions[0]?.errorCode, 5);
   assert.equal(response.topics[0]!.partitions[0]?.leaderId, -1);
 });
 
 test("authorized operations are returned on request", async () => {
   const broker = brokerWithTopics();
-  const response = await ask(broker, 9, {
+  const response = await send(broker, 9, {
     topics: named("orders"),
     includeClusterAuthorizedOperations: true,
     includeTopicAuthorizedOperations: true,
   });
   assert.equal(response.clusterAuthorizedOperations, 8_096);
   assert.equal(response.topics[0]?.topicAuthorizedOperations, 3_576);
-  const plain = await ask(broker, 9, { topics: named("orders") });
+  const plain = await send(broker, 9, { topics: named("orders") });
   assert.equal(plain.clusterAuthorizedOperations, -2_147_483_648);
   assert.equal(plain.topics[0]?.topicAuthorizedOperations, -2_147_483_648);
 });

@@ -152,7 +152,7 @@ class TopicResponses {
     if (topics === null || (this.#version === 0 && topics.length === 0)) {
       return [...this.#view.image.topics.all()]
         .filter(({ name }) => this.#context.access.allows("DESCRIBE", "TOPIC", name))
-        .map((topic) => this.#known(topic));
+        .map((topic) => this.#describeKnownTopic(topic));
     }
     // As in Kafka, if a request contains any topic id, its topic names are ignored.
     const ids = new Set(topics.map(({ topicId }) => topicId).filter((id) => id !== ZERO_UUID));
@@ -163,7 +163,7 @@ class TopicResponses {
   #byId(id: string): TopicResponse {
     const topic = this.#view.image.topics.byId(id);
     if (topic !== undefined && may(this.#context, "DESCRIBE", "TOPIC", topic.name)) {
-      return this.#known(topic);
+      return this.#describeKnownTopic(topic);
     }
     return {
       errorCode: topic === undefined ? codeOf("UNKNOWN_TOPIC_ID") : REFUSED,
@@ -175,11 +175,11 @@ class TopicResponses {
   }
 
   #byName(name: string): TopicResponse {
-    if (!may(this.#context, "DESCRIBE", "TOPIC", name)) return refused(name);
+    if (!may(this.#context, "DESCRIBE", "TOPIC", name)) return unauthorizedTopic(name);
     const topic = this.#view.image.topics.byName(name);
-    if (topic !== undefined) return this.#known(topic);
+    if (topic !== undefined) return this.#describeKnownTopic(topic);
     if (this.#creation !== undefined && !mayOnClusterOrTopic(this.#context, "CREATE", name)) {
-      return { ...refused(name), isInternal: isInternalTopic(name) };
+      return { ...unauthorizedTopic(name), isInternal: isInternalTopic(name) };
     }
     const isLegal = invalidTopicName(name) === undefined;
     if (isLegal) this.#creation?.begin(name, this.#context);
@@ -192,7 +192,7 @@ class TopicResponses {
     };
   }
 
-  #known(topic: TopicImage): TopicResponse {
+  #describeKnownTopic(topic: TopicImage): TopicResponse {
     const { name, id, partitions } = topic;
     return {
       errorCode: 0,
@@ -209,12 +209,12 @@ class TopicResponses {
     const isVisible = (id: number): boolean => this.#version > 0 || view.isReachable(id);
     const replicaNodes = partition.replicas.filter(isVisible);
     const isrNodes = partition.isr.filter(isVisible);
-    const isWhole =
+    const hasAllReplicas =
       replicaNodes.length === partition.replicas.length && isrNodes.length === partition.isr.length;
     const hasLeader = view.isReachable(partition.leader);
     const error = hasLeader ? "NONE" : this.#leaderError(partition.leader);
     return {
-      errorCode: codeOf(hasLeader && !isWhole ? "REPLICA_NOT_AVAILABLE" : error),
+      errorCode: codeOf(hasLeader && !hasAllReplicas ? "REPLICA_NOT_AVAILABLE" : error),
       partitionIndex,
       leaderId: hasLeader ? partition.leader : -1,
       leaderEpoch: partition.leaderEpoch,
@@ -232,7 +232,7 @@ class TopicResponses {
   }
 }
 
-function refused(name: string): TopicResponse {
+function unauthorizedTopic(name: string): TopicResponse {
   return { errorCode: REFUSED, name, topicId: ZERO_UUID, isInternal: false, partitions: [] };
 }
 

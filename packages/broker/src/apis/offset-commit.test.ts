@@ -27,14 +27,14 @@ for (const [version, unknownTopic] of [
   test(`OffsetCommit v${version} maps each result to its partition when some partitions are unknown`, async () => {
     const image = withTopic(withTopic(testBroker().metadata, "orders", [{}, {}]), "bills", [{}]);
     const groups = { shards: { run } } as unknown as ApiBroker["groups"];
-    const asked = [
+    const requested = [
       ["gone", 0],
       ["bills", 7],
       ["orders", 1, 9, 0],
       ["bills", 0],
       ["orders", 1],
     ] as const;
-    const topics = asked.map(([name, ...indexes]) => ({
+    const topics = requested.map(([name, ...indexes]) => ({
       name,
       topicId: topicId(name[0]!),
       partitions: indexes.map((partitionIndex) => ({

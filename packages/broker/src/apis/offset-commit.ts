@@ -54,7 +54,7 @@ function handleOffsetCommit(
   const found = request.topics.map((topic) => find(broker, topic, caller));
   const known = { ...request, topics: knownTopics(found) };
   if (known.topics.length === 0) return responseOf(found, []);
-  const later = new DeferredResponse<OffsetCommitResponseDraft>();
+  const deferredResponse = new DeferredResponse<OffsetCommitResponseDraft>();
   // Admin tools reset offsets with a commit that has no member id.
   const isAudited = request.memberId === "" && caller.guard.hasAuditFile;
   let audited: AuditedOffsets | undefined;
@@ -66,16 +66,16 @@ function handleOffsetCommit(
     failed: (error) => failedCommit(known, error),
     done: ({ topics }) => {
       if (audited !== undefined) caller.guard.changed(caller, audited.changes(topics));
-      later.resolve(responseOf(found, topics));
+      deferredResponse.resolve(responseOf(found, topics));
     },
     isAhead: (state) => isMemberAhead(state, request.groupId, request.generationIdOrMemberEpoch),
     onlyWrites: true,
   });
-  return later;
+  return deferredResponse;
 }
 
 /** A requested topic, resolved against the metadata image. */
-interface Found {
+interface ResolvedTopic {
   readonly topic: TopicToCommit;
   /** undefined when the topic does not exist, or the caller may not read it. */
   readonly image: TopicImage | undefined;
@@ -83,7 +83,7 @@ interface Found {
   readonly error: ErrorName;
 }
 
-function find(broker: Broker, topic: TopicToCommit, caller: RequestContext): Found {
+function find(broker: Broker, topic: TopicToCommit, caller: RequestContext): ResolvedTopic {
   const { topics } = broker.image();
   const isById = caller.apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const image = isById ? topics.byId(topic.topicId) : topics.byName(topic.name);
@@ -95,11 +95,13 @@ function find(broker: Broker, topic: TopicToCommit, caller: RequestContext): Fou
 }
 
 /** Returns the existing partitions, with both the name and the id of each topic filled in. */
-function knownTopics(found: readonly Found[]): TopicToCommit[] {
+function knownTopics(found: readonly ResolvedTopic[]): TopicToCommit[] {
   const known: TopicToCommit[] = [];
   for (const { topic, image } of found) {
     if (image === undefined) continue;
-    const partitions = topic.partitions.filter((one) => image.partitions.has(one.partitionIndex));
+    const partitions = topic.partitions.filter((partition) =>
+      image.partitions.has(partition.partitionIndex),
+    );
     if (partitions.length > 0) known.push({ name: image.name, topicId: image.id, partitions });
   }
   return known;
@@ -107,7 +109,7 @@ function knownTopics(found: readonly Found[]): TopicToCommit[] {
 
 /** Merges in the coordinator's `results`, ordered like `knownTopics`. A topic may repeat. */
 function responseOf(
-  found: readonly Found[],
+  found: readonly ResolvedTopic[],
   results: readonly TopicResponse[],
 ): OffsetCommitResponseDraft {
   let topicAt = 0;

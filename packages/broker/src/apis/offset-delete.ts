@@ -36,12 +36,15 @@ export function offsetDeleteApi(
         name,
         partitions: partitions.filter(({ partitionIndex }) => exists(name, partitionIndex)),
       }));
-      const asked = { ...request, topics: known.filter(({ partitions }) => partitions.length > 0) };
+      const requested = {
+        ...request,
+        topics: known.filter(({ partitions }) => partitions.length > 0),
+      };
       let audited: AuditedOffsets | undefined;
       const response = await sendGroupRequest<OffsetDeleteResponseDraft>(broker, request.groupId, {
         run: (context, to) => {
-          audited = new AuditedOffsets(context.state, asked);
-          deleteOffsets(context, asked, to);
+          audited = new AuditedOffsets(context.state, requested);
+          deleteOffsets(context, requested, to);
         },
         failed: failedOffsetDelete,
       });

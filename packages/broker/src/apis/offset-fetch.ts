@@ -94,11 +94,11 @@ function single(
 
 async function fetchGroup(
   broker: Broker,
-  asked: AskedGroup,
-  how: { readonly caller: RequestContext; readonly requireStable: boolean },
+  requestedGroup: AskedGroup,
+  options: { readonly caller: RequestContext; readonly requireStable: boolean },
 ): Promise<GroupResponse> {
-  const { groupId } = asked;
-  const { caller, requireStable } = how;
+  const { groupId } = requestedGroup;
+  const { caller, requireStable } = options;
   if (!may(caller, "DESCRIBE", "GROUP", groupId))
     return failedGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
   const isById = caller.apiVersion >= TOPIC_IDS_SINCE_VERSION;
@@ -106,8 +106,8 @@ async function fetchGroup(
   const nameOf = (topic: { name: string; topicId: string }): string | undefined =>
     isById ? images.byId(topic.topicId)?.name : topic.name;
   const failed: TopicResponse[] = [];
-  const wanted =
-    asked.topics?.flatMap((topic) => {
+  const requested =
+    requestedGroup.topics?.flatMap((topic) => {
       const name = nameOf(topic);
       if (name !== undefined && may(caller, "DESCRIBE", "TOPIC", name)) {
         return [{ name, partitionIndexes: topic.partitionIndexes }];
@@ -119,24 +119,24 @@ async function fetchGroup(
     }) ?? null;
   const response = await sendGroupRequest<GroupResponse>(broker, groupId, {
     run: ({ state, step }, to) => {
-      const error = fetchError(state, asked);
+      const error = fetchError(state, requestedGroup);
       if (error !== undefined) return step.reply(to, failedGroup(groupId, error));
-      const topics = fetchOffsets(state, { groupId, topics: wanted, requireStable });
+      const topics = fetchOffsets(state, { groupId, topics: requested, requireStable });
       step.reply(to, { groupId, topics, errorCode: 0 });
     },
-    isAhead: (state) => isMemberAhead(state, groupId, asked.memberEpoch),
+    isAhead: (state) => isMemberAhead(state, groupId, requestedGroup.memberEpoch),
     failed: (error) => failedGroup(groupId, error),
   });
   const fetched = response ?? failedGroup(groupId, "UNKNOWN_SERVER_ERROR");
   if (fetched.errorCode !== 0) return fetched;
-  const shown = fetched.topics.flatMap((topic): TopicResponse[] => {
+  const visibleTopics = fetched.topics.flatMap((topic): TopicResponse[] => {
     if (!caller.access.allows("DESCRIBE", "TOPIC", topic.name ?? "")) return [];
     if (!isById) return [topic];
     // A deleted topic has no id, so its offsets are omitted.
     const id = images.byName(topic.name ?? "")?.id;
     return id === undefined ? [] : [{ ...topic, topicId: id }];
   });
-  return { ...fetched, topics: [...shown, ...failed] };
+  return { ...fetched, topics: [...visibleTopics, ...failed] };
 }
 
 function failedTopic(

@@ -40,29 +40,36 @@ export function offsetForLeaderEpochApi(
         partitions:
           context.access.allows("CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME) ||
           may(context, "DESCRIBE", "TOPIC", topic)
-            ? partitions.map((asked) => respondToOne(broker, topic, asked))
-            : partitions.map((asked) => failed(asked, "TOPIC_AUTHORIZATION_FAILED")),
+            ? partitions.map((requested) => respondToOne(broker, topic, requested))
+            : partitions.map((requested) =>
+                partitionError(requested, "TOPIC_AUTHORIZATION_FAILED"),
+              ),
       })),
     }),
     encode: encodeOffsetForLeaderEpochResponse,
   };
 }
 
-function respondToOne(broker: Broker, topic: string, asked: AskedPartition): PartitionResponse {
-  const found = findLeader(broker, { name: topic }, asked.partition);
-  if (found.partition === undefined) return failed(asked, found.error);
+function respondToOne(broker: Broker, topic: string, requested: AskedPartition): PartitionResponse {
+  const found = findLeader(broker, { name: topic }, requested.partition);
+  if (found.partition === undefined) return partitionError(requested, found.error);
   const { partition } = found;
-  const error = checkLeaderEpoch(partition, asked.currentLeaderEpoch);
-  if (error !== "NONE") return failed(asked, error);
-  const end = partition.log.endOffsetForEpoch(asked.leaderEpoch);
+  const error = checkLeaderEpoch(partition, requested.currentLeaderEpoch);
+  if (error !== "NONE") return partitionError(requested, error);
+  const end = partition.log.endOffsetForEpoch(requested.leaderEpoch);
   return {
     errorCode: 0,
-    partition: asked.partition,
+    partition: requested.partition,
     leaderEpoch: end.epoch,
     endOffset: end.endOffset,
   };
 }
 
-function failed(asked: AskedPartition, error: ErrorName): PartitionResponse {
-  return { errorCode: codeOf(error), partition: asked.partition, leaderEpoch: -1, endOffset: -1 };
+function partitionError(requested: AskedPartition, error: ErrorName): PartitionResponse {
+  return {
+    errorCode: codeOf(error),
+    partition: requested.partition,
+    leaderEpoch: -1,
+    endOffset: -1,
+  };
 }

@@ -8,9 +8,9 @@ import { apiTable } from "./table.ts";
 /** Generates `docs/reference/permissions.md`, which lists the ACLs that each API requires. */
 export function permissionsPage(): string {
   // No handler runs here, so empty objects can stand in for the broker and the controller.
-  const ofBrokers = apiTable({} as ApiBroker, {} as FetchSessionCache);
-  const shared = new Set(rowsOf(ofBrokers));
-  const ofControllers = rowsOf(controllerTable({} as ApiController)).filter(
+  const brokerApis = apiTable({} as ApiBroker, {} as FetchSessionCache);
+  const shared = new Set(rowsOf(brokerApis));
+  const controllerRows = rowsOf(controllerTable({} as ApiController)).filter(
     (row) => !shared.has(row),
   );
   const head = "| key | API | required ACLs |\n|---|---|---|";
@@ -26,7 +26,7 @@ ${[...shared].join("\n")}
 ## Controller listener only
 
 ${head}
-${ofControllers.join("\n")}
+${controllerRows.join("\n")}
 `;
 }
 

@@ -16,15 +16,15 @@ const NOT_ADDING = 11;
 /** The last version that does not support TRANSACTION_ABORTABLE. */
 const OLD = 10;
 
-interface Asked {
+interface RequestOptions {
   readonly version?: number;
   readonly transactionalId?: string | null;
   readonly shape?: BatchShape;
   readonly partitions?: readonly number[];
 }
 
-async function produce(rig: RecordRig, asked: Asked = {}): Promise<PartitionResponse[]> {
-  const { version = ADDING, transactionalId = "t", shape = {}, partitions = [0] } = asked;
+async function produce(rig: RecordRig, options: RequestOptions = {}): Promise<PartitionResponse[]> {
+  const { version = ADDING, transactionalId = "t", shape = {}, partitions = [0] } = options;
   const records = batch({ producerId: 7, sequence: 0, isTransactional: true, ...shape });
   const partitionData = partitions.map((index) => ({ index, records }));
   const topicData = [{ name: "orders", partitionData }];
@@ -33,8 +33,8 @@ async function produce(rig: RecordRig, asked: Asked = {}): Promise<PartitionResp
   return response.responses[0]!.partitionResponses;
 }
 
-async function errorOf(rig: RecordRig, asked?: Asked): Promise<string> {
-  return errorByCode((await produce(rig, asked))[0]!.errorCode);
+async function errorOf(rig: RecordRig, options?: RequestOptions): Promise<string> {
+  return errorByCode((await produce(rig, options))[0]!.errorCode);
 }
 
 /** Returns the error that the producer receives when the coordinator returns `error`. */
@@ -133,7 +133,7 @@ describe("Produce in a transaction", () => {
     assert.equal(rig.written.length, 3);
     rig.written.length = 0;
     const tooLong = await recordRig({ orders: 1 });
-    for (let tries = 0; tries < 50; tries += 1) {
+    for (let attempts = 0; attempts < 50; attempts += 1) {
       tooLong.verificationErrors.push("CONCURRENT_TRANSACTIONS");
     }
     assert.equal(await errorOf(tooLong), "CONCURRENT_TRANSACTIONS");
@@ -237,12 +237,12 @@ describe("A transactional Produce request rejects", () => {
   test("a batch whose transaction ended while the coordinator request was in flight", async () => {
     const rig = await recordRig({ orders: 1 });
     const { transactions } = rig;
-    const ask = transactions.addOrVerifyPartitions.bind(transactions);
-    transactions.addOrVerifyPartitions = (asked, done) => {
+    const original = transactions.addOrVerifyPartitions.bind(transactions);
+    transactions.addOrVerifyPartitions = (call, done) => {
       const bytes = marker("ABORT", { producerId: 7, producerEpoch: 1 });
       const how = { requiredAcks: -1, origin: "coordinator", transactionVersion: 2 } as const;
       rig.partition("orders").append({ bytes, ...how, done() {} });
-      ask(asked, done);
+      original(call, done);
     };
     assert.equal(await errorOf(rig), "INVALID_PRODUCER_EPOCH");
   });

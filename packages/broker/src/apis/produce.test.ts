@@ -15,7 +15,7 @@ import { recordRig, watchedContext, type RecordRig } from "./record.fixture.ts";
 const NEWEST = 13;
 const NEWEST_WITH_NAMES = 12;
 
-interface Asked {
+interface RequestOptions {
   readonly topic?: string;
   readonly partition?: number;
   readonly acks?: number;
@@ -25,9 +25,14 @@ interface Asked {
 async function produce(
   rig: RecordRig,
   records: Uint8Array | null,
-  asked: Asked = {},
+  options: RequestOptions = {},
 ): Promise<PartitionResponse> {
-  const { topic = "orders", partition: index = 0, acks = -1, version = NEWEST_WITH_NAMES } = asked;
+  const {
+    topic = "orders",
+    partition: index = 0,
+    acks = -1,
+    version = NEWEST_WITH_NAMES,
+  } = options;
   const name = version >= NEWEST ? {} : { name: topic };
   const request = {
     acks,
@@ -38,8 +43,12 @@ async function produce(
   return response.responses[0]!.partitionResponses[0]!;
 }
 
-async function errorOf(rig: RecordRig, records: Uint8Array | null, asked?: Asked): Promise<string> {
-  return errorByCode((await produce(rig, records, asked)).errorCode);
+async function errorOf(
+  rig: RecordRig,
+  records: Uint8Array | null,
+  options?: RequestOptions,
+): Promise<string> {
+  return errorByCode((await produce(rig, records, options)).errorCode);
 }
 
 /** Creates a batch, mutates its header and recomputes the CRC. */
@@ -131,7 +140,7 @@ describe("Produce rejects, with Kafka's error codes,", () => {
     damaged[damaged.length - 1]! ^= 1;
     const idempotent = batch({ producerId: 7, sequence: 3 });
     await produce(rig, batch({ producerId: 7, sequence: 0 }));
-    const cases: [string, Uint8Array, Asked, number][] = [
+    const cases: [string, Uint8Array, RequestOptions, number][] = [
       ["base offset", changed((bytes) => bytes.writeInt32BE(1, 4)), {}, 2],
       ["time", batch({ timestamp: 8e15 }), {}, 2],
       ["sequence", idempotent, {}, 2],
@@ -143,8 +152,8 @@ describe("Produce rejects, with Kafka's error codes,", () => {
       ["old zstd", batch({ compression: "zstd" }), { version: 6 }, -1],
       ["internal topic", batch(), { topic: "__consumer_offsets" }, -1],
     ];
-    for (const [what, bytes, asked, logStartOffset] of cases) {
-      const response = await produce(rig, bytes, asked);
+    for (const [what, bytes, options, logStartOffset] of cases) {
+      const response = await produce(rig, bytes, options);
       assert.notEqual(response.errorCode, 0, what);
       assert.equal(response.logStartOffset, logStartOffset, what);
     }
@@ -268,11 +277,11 @@ describe("Produce rejects, with Kafka's error codes,", () => {
 
   test("writes while the disk is full, and accepts them once space is available", async () => {
     const rig = await recordRig({ orders: 1 });
-    const makeRoom = rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
+    const freeSpace = rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
     for (const acks of [-1, 1]) {
       assert.equal(await errorOf(rig, batch(), { acks }), "KAFKA_STORAGE_ERROR");
     }
-    makeRoom();
+    freeSpace();
     assert.equal((await produce(rig, batch())).baseOffset, 0);
   });
 });

@@ -221,7 +221,7 @@ class ProduceCall {
     topic: TopicData,
     data: PartitionData,
     response: PartitionResponse,
-    verified?: Verified,
+    verified?: VerifiedBatch,
   ): void {
     const found = findLeader(this.#broker, this.#topicOf(topic), data.index);
     if (found.partition === undefined) {
@@ -366,7 +366,7 @@ interface TransactionalWrite {
 }
 
 /** A transactional batch whose partition is part of the transaction. */
-interface Verified extends Pick<Verification, "guard"> {
+interface VerifiedBatch extends Pick<Verification, "guard"> {
   readonly bytes: Uint8Array;
 }
 

@@ -64,7 +64,7 @@ export interface RecordRig extends RecordBroker {
   call<Draft, Response>(
     api: AnyApi,
     codec: ApiCall<Draft, Response>,
-    asked: { version: number; request: Draft },
+    request: { version: number; request: Draft },
   ): Promise<Response>;
 }
 
@@ -122,10 +122,10 @@ export async function recordRig(
           rig.onEnd = undefined;
         };
       },
-      addOrVerifyPartitions: (asked, done) => {
-        rig.written.push(asked);
+      addOrVerifyPartitions: (addCall, done) => {
+        rig.written.push(addCall);
         const error = rig.verificationErrors.shift() ?? "NONE";
-        const errors = asked.partitions.map(() => error);
+        const errors = addCall.partitions.map(() => error);
         clock.schedule(1, () => done(errors));
       },
     } as Partial<TransactionCoordinator> as TransactionCoordinator,
@@ -155,7 +155,7 @@ export async function recordRig(
       await clock.advance(20 * SYNC_MS);
       return outcome!;
     },
-    call: (api, codec, asked) => clock.run(call(api, codec, asked)),
+    call: (api, codec, request) => clock.run(call(api, codec, request)),
   };
   return rig;
 }

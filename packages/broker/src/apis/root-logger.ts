@@ -31,8 +31,8 @@ export class RootLogger implements Logger {
 
   constructor(logger: Logger) {
     this.#logger = logger;
-    const own = logger.level ?? "debug";
-    this.#shared = { level: own.toUpperCase() as Uppercase<LogLevel> };
+    const initialLevel = logger.level ?? "debug";
+    this.#shared = { level: initialLevel.toUpperCase() as Uppercase<LogLevel> };
   }
 
   /** Requests are logged only at "debug", so a logger without a level does not receive them. */

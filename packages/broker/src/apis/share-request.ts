@@ -95,17 +95,17 @@ export function acknowledgeAll(
   request: ShareRequest,
 ): Promise<AcknowledgeResult[]> {
   // The entries of a repeated partition are joined, so that they succeed or fail together.
-  const named = new Map<string, NamedPartition>();
+  const requested = new Map<string, NamedPartition>();
   for (const { topicId, partitions } of request.topics) {
     for (const { partitionIndex: index, acknowledgementBatches } of partitions) {
       const key = keyOf({ topicId, index });
-      const entry = named.get(key) ?? { topicId, index, batches: [] };
+      const entry = requested.get(key) ?? { topicId, index, batches: [] };
       for (const batch of acknowledgementBatches) entry.batches.push(batch);
-      named.set(key, entry);
+      requested.set(key, entry);
     }
   }
   return Promise.all(
-    Array.from(named.values(), async (entry) => ({
+    Array.from(requested.values(), async (entry) => ({
       topicId: entry.topicId,
       index: entry.index,
       result: entry.batches.length === 0 ? noError : await acknowledge(call, entry, request),
@@ -119,12 +119,12 @@ interface NamedPartition extends SharePartitionId {
 
 async function acknowledge(
   call: ShareCall,
-  named: NamedPartition,
+  requested: NamedPartition,
   request: ShareRequest,
 ): Promise<ApiError> {
-  const partition = findShareLeader(call, named);
+  const partition = findShareLeader(call, requested);
   if ("error" in partition) return partition;
-  const ranges = parseAcknowledgements(named.batches, request);
+  const ranges = parseAcknowledgements(requested.batches, request);
   const result = Array.isArray(ranges)
     ? await call.broker.sharePartitions.acknowledge(call.member, partition, ranges)
     : ranges;

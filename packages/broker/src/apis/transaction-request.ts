@@ -9,12 +9,12 @@ export function sendTransactionRequest<Response>(
   transactionalId: string,
   request: Pick<TransactionRequest<Response>, "run" | "failed" | "isAhead">,
 ): DeferredResponse<Response> {
-  const later = new DeferredResponse<Response>();
+  const deferredResponse = new DeferredResponse<Response>();
   transactions.shards.run(transactionalId, {
     ...request,
-    done: (response) => later.resolve(response),
+    done: (response) => deferredResponse.resolve(response),
   });
-  return later;
+  return deferredResponse;
 }
 
 /** Maps PRODUCER_FENCED to INVALID_PRODUCER_EPOCH for API versions that predate it. */

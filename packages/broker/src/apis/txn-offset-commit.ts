@@ -66,16 +66,18 @@ function handleTxnOffsetCommit(
   const { apiVersion } = caller;
   const isById = apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const request = isById ? withTopicNames(broker, received) : received;
-  const named = request.topics.filter(({ name }) => !isById || name !== "");
-  const allowed = new Set(named.filter(({ name }) => may(caller, "READ", "TOPIC", name)));
+  const resolvedTopics = request.topics.filter(({ name }) => !isById || name !== "");
+  const allowed = new Set(resolvedTopics.filter(({ name }) => may(caller, "READ", "TOPIC", name)));
   const known = { ...request, topics: knownTopics(broker, [...allowed]) };
   const refused = failedTxnOffsetCommit(
-    { ...request, topics: named.filter((topic) => !allowed.has(topic)) },
+    { ...request, topics: resolvedTopics.filter((topic) => !allowed.has(topic)) },
     "TOPIC_AUTHORIZATION_FAILED",
   );
-  const later = new DeferredResponse<TxnOffsetCommitResponseDraft>();
+  const deferredResponse = new DeferredResponse<TxnOffsetCommitResponseDraft>();
   const done = (response: TxnOffsetCommitResponseDraft): void =>
-    later.resolve(responseOf(request, [...response.topics, ...refused.topics], apiVersion));
+    deferredResponse.resolve(
+      responseOf(request, [...response.topics, ...refused.topics], apiVersion),
+    );
   const failed = (error: ErrorName): void => done(failedTxnOffsetCommit(known, error));
   if (known.topics.length === 0) done({ throttleTimeMs: 0, topics: [] });
   else if (request.groupId === "") failed("INVALID_GROUP_ID");
@@ -85,7 +87,7 @@ function handleTxnOffsetCommit(
       else failed(asCoordinator(error));
     });
   }
-  return later;
+  return deferredResponse;
 }
 
 /** Fills in the name of each topic from its id. The name of an unknown id is empty. */
@@ -125,7 +127,7 @@ function operationOf(apiVersion: number): TransactionSupportedOperation {
 function commit(
   broker: Broker,
   request: TxnOffsetCommitRequest,
-  how: {
+  options: {
     apiVersion: number;
     guard: number | undefined;
     done: (response: TxnOffsetCommitResponseDraft) => void;
@@ -135,22 +137,22 @@ function commit(
   // As in Kafka, a commit without a producer id is non-transactional. It can get here only if
   // verification is disabled.
   const transaction: BatchTransaction | undefined =
-    producerId < 0 ? undefined : { producerId, producerEpoch, verificationGuard: how.guard };
+    producerId < 0 ? undefined : { producerId, producerEpoch, verificationGuard: options.guard };
   const failed = (error: ErrorName): TxnOffsetCommitResponseDraft =>
     failedTxnOffsetCommit(request, error);
   broker.groups.shards.run<TxnOffsetCommitResponseDraft>(request.groupId, {
     run: (context, to) =>
-      commitTransactionalOffsets(context, { request, apiVersion: how.apiVersion, to }),
+      commitTransactionalOffsets(context, { request, apiVersion: options.apiVersion, to }),
     transaction,
     failed,
-    done: how.done,
+    done: options.done,
     onlyWrites: true,
   });
 }
 
-function knownTopics(broker: Broker, asked: readonly TopicToCommit[]): TopicToCommit[] {
+function knownTopics(broker: Broker, requested: readonly TopicToCommit[]): TopicToCommit[] {
   const { topics } = broker.image();
-  return asked.flatMap((topic) => {
+  return requested.flatMap((topic) => {
     const image = topics.byName(topic.name);
     const partitions = topic.partitions.filter(
       ({ partitionIndex }) => image?.partitions.has(partitionIndex) === true,

@@ -39,7 +39,7 @@ export function writeTxnMarkersApi(
         may(context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
       if (!isAllowed) return failedMarkers(request, "CLUSTER_AUTHORIZATION_FAILED");
       const hasInvalidProducer = request.markers.some(
-        (one) => one.producerId < 0 || one.producerEpoch < 0,
+        (marker) => marker.producerId < 0 || marker.producerEpoch < 0,
       );
       return hasInvalidProducer
         ? failedMarkers(request, "UNKNOWN_SERVER_ERROR")
@@ -82,10 +82,10 @@ class MarkersCall {
     writer: MarkerWriter,
     caller: RequestContext,
   ): EventualResponse<WriteTxnMarkersResponseDraft> {
-    const later = new DeferredResponse<WriteTxnMarkersResponseDraft>();
+    const deferredResponse = new DeferredResponse<WriteTxnMarkersResponseDraft>();
     const close = (): void => {
       this.#open -= 1;
-      if (this.#open === 0) later.resolve(this.response());
+      if (this.#open === 0) deferredResponse.resolve(this.response());
     };
     // Insert placeholders first, so that the response keeps the order of the request.
     for (const { marker, partitions } of this.asked) {
@@ -102,7 +102,7 @@ class MarkersCall {
       }
     }
     close();
-    return later;
+    return deferredResponse;
   }
 
   setResult(producerId: number, { topic, partition }: TopicPartition, error: ErrorName): void {
@@ -129,18 +129,22 @@ class MarkersCall {
 }
 
 /** Audits aborts with transaction version 0, which admin clients and pre-KIP-890 producers use. */
-function auditAbort(caller: RequestContext, marker: EndMarker, where: TopicPartition): void {
+function auditAbort(
+  caller: RequestContext,
+  marker: EndMarker,
+  topicPartition: TopicPartition,
+): void {
   if (marker.outcome !== "ABORT" || marker.transactionVersion !== 0) return;
-  const name = `${where.topic}-${where.partition} producer ${marker.producerId}`;
+  const name = `${topicPartition.topic}-${topicPartition.partition} producer ${marker.producerId}`;
   caller.guard.changed(caller, [{ what: "transaction", name, before: "open", after: "aborted" }]);
 }
 
-function endMarkerOf(asked: AskedMarker): EndMarker {
+function endMarkerOf(requestedMarker: AskedMarker): EndMarker {
   return {
-    producerId: asked.producerId,
-    producerEpoch: asked.producerEpoch,
-    coordinatorEpoch: asked.coordinatorEpoch,
-    outcome: asked.transactionResult ? "COMMIT" : "ABORT",
-    transactionVersion: asked.transactionVersion,
+    producerId: requestedMarker.producerId,
+    producerEpoch: requestedMarker.producerEpoch,
+    coordinatorEpoch: requestedMarker.coordinatorEpoch,
+    outcome: requestedMarker.transactionResult ? "COMMIT" : "ABORT",
+    transactionVersion: requestedMarker.transactionVersion,
   };
 }

@@ -35,11 +35,11 @@ export function wrongBrokerName(
   request: "alter" | "describe",
 ): ApiError | undefined {
   if (name === "" || name === String(nodeId)) return undefined;
-  const [who, expected] =
+  const [nodeLabel, expected] =
     request === "alter" ? ["Node", nodeId] : ["Broker", `${nodeId} or empty string`];
   const message = /^[+-]?\d+$/.test(name)
     ? `Unexpected broker id, expected ${expected}, but received ${name}`
-    : `${who} id must be an integer, but it is: ${name}`;
+    : `${nodeLabel} id must be an integer, but it is: ${name}`;
   return { error: "INVALID_REQUEST", message };
 }
 

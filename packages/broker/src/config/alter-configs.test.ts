@@ -10,10 +10,10 @@ import { changeList, type AlterResult, type ConfigChange } from "./alter-configs
 import { alterTopicConfigs, replaceTopicConfigs } from "./alter-topic-configs.ts";
 import { emptyLayers } from "./config-layers.ts";
 
-type Words = [operation: ConfigChange["operation"], name: string, value: string | null];
+type ChangeTuple = [operation: ConfigChange["operation"], name: string, value: string | null];
 
-function changes(...words: readonly Words[]): ConfigChange[] {
-  return words.map(([operation, name, value]) => ({ operation, name, value }));
+function changes(...tuples: readonly ChangeTuple[]): ConfigChange[] {
+  return tuples.map(([operation, name, value]) => ({ operation, name, value }));
 }
 
 function outcome(result: AlterResult): string {
@@ -21,11 +21,11 @@ function outcome(result: AlterResult): string {
   return result.updates.map(({ name, value }) => `${name}=${value}`).join(" ");
 }
 
-const topic = (...words: readonly Words[]): string =>
-  outcome(alterTopicConfigs(new Map([["segment.ms", "5"]]), changes(...words)));
+const topic = (...tuples: readonly ChangeTuple[]): string =>
+  outcome(alterTopicConfigs(new Map([["segment.ms", "5"]]), changes(...tuples)));
 
-const broker = (scope: BrokerConfigScope, ...words: readonly Words[]): string =>
-  outcome(alterBrokerConfigs(emptyLayers, scope, changes(...words)));
+const broker = (scope: BrokerConfigScope, ...tuples: readonly ChangeTuple[]): string =>
+  outcome(alterBrokerConfigs(emptyLayers, scope, changes(...tuples)));
 
 describe("altering a topic", () => {
   test("writes only values that change", () => {
@@ -64,8 +64,8 @@ describe("altering a topic", () => {
 
   test("validates the request first, then the topic name, then the values", () => {
     const wrong = "Topic name is invalid";
-    const named = (...words: readonly Words[]): string =>
-      outcome(alterTopicConfigs(new Map(), changes(...words), wrong));
+    const named = (...tuples: readonly ChangeTuple[]): string =>
+      outcome(alterTopicConfigs(new Map(), changes(...tuples), wrong));
     const refused = `INVALID_TOPIC_EXCEPTION: ${wrong}`;
     assert.equal(named(["SET", "nonsense", "1"]), refused);
     assert.equal(named(["SET", "retention.ms", "6"]), refused);
@@ -95,7 +95,7 @@ describe("altering a topic", () => {
 
 describe("altering a broker", () => {
   test("accepts or rejects each key depending on the scope, with Kafka's error messages", () => {
-    const cases: [BrokerConfigScope, Words[], string][] = [
+    const cases: [BrokerConfigScope, ChangeTuple[], string][] = [
       ["broker", [["SET", "message.max.bytes", "5"]], "message.max.bytes=5"],
       [
         "broker",
@@ -138,8 +138,8 @@ describe("altering a broker", () => {
         "replica.alter.log.dirs.io.max.bytes.per.second=5",
       ],
     ];
-    for (const [scope, words, expected] of cases) {
-      assert.equal(broker(scope, ...words), expected);
+    for (const [scope, tuples, expected] of cases) {
+      assert.equal(broker(scope, ...tuples), expected);
     }
   });
 

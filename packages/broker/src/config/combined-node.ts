@@ -39,7 +39,7 @@ export function separateMetadataPath({
   metadataLogDir,
   logDirs,
 }: BrokerConfig): string | undefined {
-  if (metadataLogDir === null || normalized(metadataLogDir) === normalized(logDirs[0] ?? ""))
+  if (metadataLogDir === null || normalizePath(metadataLogDir) === normalizePath(logDirs[0] ?? ""))
     return undefined;
   return metadataLogDir.replace(/(?<=.)\/+$/, "");
 }
@@ -57,12 +57,12 @@ export function metadataPathError(config: BrokerConfig): string | undefined {
     );
   }
 
-  const [outer, inner] = [normalized(path), normalized(dataDir)].toSorted();
+  const [outer, inner] = [normalizePath(path), normalizePath(dataDir)].toSorted();
   if (!inner!.startsWith(outer!)) return undefined;
   return `metadata.log.dir: found '${path}', expected a directory that neither contains nor is inside ${dataDir}.`;
 }
 
-function normalized(path: string): string {
+function normalizePath(path: string): string {
   return `${path}/`.replaceAll(/\/(\.?\/)+/g, "/").replace(/^\.\//, "");
 }
 

@@ -207,8 +207,10 @@ export function hasRemoteController(config: BrokerConfig): boolean {
 
 function missingControllerListener(config: BrokerConfig): string | undefined {
   const name = config.controllerListenerNames[0]?.toUpperCase();
-  const own = config.listeners.map(splitEndpoint).find(({ listenerName }) => listenerName === name);
-  if (!isCombinedNode(config) || Number(own?.port) > 0) return undefined;
+  const matchingListener = config.listeners
+    .map(splitEndpoint)
+    .find(({ listenerName }) => listenerName === name);
+  if (!isCombinedNode(config) || Number(matchingListener?.port) > 0) return undefined;
   return `listeners: a combined node needs a controller listener with a fixed port, such as ${name}://:9093.`;
 }
 

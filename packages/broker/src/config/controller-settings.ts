@@ -63,8 +63,8 @@ export function checkReplacement(replacement: ControllerReplacement): string | u
       "may not be authorized, and new topics may have fewer replicas."
     );
   }
-  const carried = Object.entries(inherited).filter(([key]) => !Object.hasOwn(own, key));
-  if (carried.length === 0) return undefined;
-  const list = carried.map(([key, value]) => `${key}=${value}`).join(", ");
+  const inheritedEntries = Object.entries(inherited).filter(([key]) => !Object.hasOwn(own, key));
+  if (inheritedEntries.length === 0) return undefined;
+  const list = inheritedEntries.map(([key, value]) => `${key}=${value}`).join(", ");
   return `Carried over from the previous controller, for this and later starts: ${list}.`;
 }

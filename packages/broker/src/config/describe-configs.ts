@@ -86,14 +86,20 @@ function describeTopicKey(
     synonyms.unshift({ name, value: text, source: configSources.DYNAMIC_TOPIC_CONFIG });
   }
   const value = effectiveTopicText(overrides, layers, name);
-  return described({ name, value, synonyms, definition, readOnly: false });
+  return describeConfig({ name, value, synonyms, definition, readOnly: false });
 }
 
 /** Describes the keys that a replacement controller inherits, including internal ones. */
 export function describeControllerSettings(layers: BrokerConfigLayers): DescribedConfig[] {
   return controllerSettingKeys.map((name) => {
     const [value, synonyms] = [effectiveText(layers, name), synonymsOf(name, layers)];
-    return described({ name, value, synonyms, definition: brokerConfigs[name], readOnly: true });
+    return describeConfig({
+      name,
+      value,
+      synonyms,
+      definition: brokerConfigs[name],
+      readOnly: true,
+    });
   });
 }
 
@@ -113,7 +119,7 @@ export function describeGroupConfigs(
     if (overrides.has(name)) {
       synonyms.unshift({ name, value, source: configSources.GROUP_CONFIG });
     }
-    return described({ name, value, synonyms, definition, readOnly: false });
+    return describeConfig({ name, value, synonyms, definition, readOnly: false });
   });
   const others = [...overrides].filter(([key]) => !Object.hasOwn(groupConfigs, key));
   return [...known, ...others.map(([key, value]) => otherGroupKey(key, value))];
@@ -125,7 +131,7 @@ export function describeClientMetrics(overrides: ConfigTexts): DescribedConfig[]
     const value = overrides.get(name) ?? definition.default;
     const source = configSources.CLIENT_METRICS_CONFIG;
     const synonyms = overrides.has(name) ? [{ name, value, source }] : [];
-    return described({ name, value, synonyms, definition, readOnly: false });
+    return describeConfig({ name, value, synonyms, definition, readOnly: false });
   });
 }
 
@@ -140,14 +146,14 @@ function groupKeyDefaults(
 
 function otherGroupKey(name: string, value: string): DescribedConfig {
   const synonyms = [{ name, value, source: configSources.GROUP_CONFIG }];
-  return described({ name, value, synonyms, definition: undefined, readOnly: false });
+  return describeConfig({ name, value, synonyms, definition: undefined, readOnly: false });
 }
 
 /** Describes an internal or unknown override. An unknown key's value is hidden as sensitive. */
 function describeOtherOverride(name: string, value: string): DescribedConfig {
   const synonyms = [{ name, value, source: configSources.DYNAMIC_TOPIC_CONFIG }];
   const definition = internalTopicConfigs.get(name);
-  return described({ name, value, synonyms, definition, readOnly: false });
+  return describeConfig({ name, value, synonyms, definition, readOnly: false });
 }
 
 /** Describes all documented broker keys, plus any other keys that are set. */
@@ -167,7 +173,7 @@ export function describeClusterDefaults(layers: BrokerConfigLayers): DescribedCo
   const source = configSources.DYNAMIC_DEFAULT_BROKER_CONFIG;
   return [...layers.clusterDefault].map(([name, value]) => {
     const synonyms = synonymsOf(name, layers).filter((synonym) => synonym.source === source);
-    return described({ name, value, synonyms, ...brokerKeyFacts(name) });
+    return describeConfig({ name, value, synonyms, ...brokerKeyFacts(name) });
   });
 }
 
@@ -178,7 +184,12 @@ function describeBrokerKey(name: string, layers: BrokerConfigLayers): DescribedC
       layers.clusterDefault.get(name) ??
       layers.fixed.get(name) ??
       null);
-  return described({ name, value, synonyms: synonymsOf(name, layers), ...brokerKeyFacts(name) });
+  return describeConfig({
+    name,
+    value,
+    synonyms: synonymsOf(name, layers),
+    ...brokerKeyFacts(name),
+  });
 }
 
 interface KeyFacts {
@@ -201,13 +212,13 @@ function brokerKeyFacts(name: string): KeyFacts {
 function synonymsOf(key: string, layers: BrokerConfigLayers): DescribedSynonym[] {
   const names = brokerSynonyms(key);
   const isSensitive = isSecretBrokerKey(key);
-  const places: readonly [number, (name: string) => string | null | undefined][] = [
+  const sources: readonly [number, (name: string) => string | null | undefined][] = [
     [configSources.DYNAMIC_BROKER_CONFIG, (name) => layers.broker.get(name)],
     [configSources.DYNAMIC_DEFAULT_BROKER_CONFIG, (name) => layers.clusterDefault.get(name)],
     [configSources.STATIC_BROKER_CONFIG, (name) => layers.fixed.get(name)],
     [configSources.DEFAULT_CONFIG, (name) => brokerConfigTable.get(name)?.default],
   ];
-  const all = places.flatMap(([source, textOf]) =>
+  const all = sources.flatMap(([source, textOf]) =>
     names.flatMap((name) => {
       const value = textOf(name);
       if (value === undefined || value === null) return [];
@@ -228,7 +239,7 @@ function isSecret(definition: ConfigDefinition | undefined): boolean {
   return definition === undefined || definition.type === "password";
 }
 
-function described({
+function describeConfig({
   name,
   value,
   synonyms,

@@ -39,10 +39,10 @@ export function listenerOverrides(
   mechanism?: string,
 ): Partial<BrokerConfig> {
   const prefix = `listener.name.${listenerName.toLowerCase()}.`;
-  const own = valuesWithPrefix(prefix, layers);
+  const listenerValues = valuesWithPrefix(prefix, layers);
   return mechanism === undefined
-    ? own
-    : { ...own, ...valuesWithPrefix(`${prefix}${mechanism.toLowerCase()}.`, layers) };
+    ? listenerValues
+    : { ...listenerValues, ...valuesWithPrefix(`${prefix}${mechanism.toLowerCase()}.`, layers) };
 }
 
 function valuesWithPrefix(prefix: string, layers: BrokerConfigLayers): Partial<BrokerConfig> {

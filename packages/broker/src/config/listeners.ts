@@ -176,15 +176,15 @@ function checkPorts(
   endpoints: readonly Endpoint[],
   problems: ListenerProblem[],
 ): void {
-  const taken = new Set<string>();
+  const usedEndpoints = new Set<string>();
   for (const { host, port } of endpoints) {
-    const place = `${host.includes(":") ? "IPv6" : "IPv4"} ${port}`;
-    if (port !== 0 && taken.has(place)) {
+    const endpoint = `${host.includes(":") ? "IPv6" : "IPv4"} ${port}`;
+    if (port !== 0 && usedEndpoints.has(endpoint)) {
       const problem = `Each listener must have a different port, listeners: [${texts.join(", ")}]`;
       problems.push({ key: "listeners", problem });
       return;
     }
-    taken.add(place);
+    usedEndpoints.add(endpoint);
   }
 }
 

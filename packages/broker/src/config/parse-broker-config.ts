@@ -48,8 +48,8 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
   const problems = findings.flatMap(({ problem }) => problem ?? []);
   const notes = findings.flatMap(({ note }) => note ?? []);
 
-  const given = new Map([...byKey.values()].map(({ key, value }) => [key, value.trim()]));
-  const layers = { ...emptyLayers, fixed: withRoleDefaults(withNodeId(given)) };
+  const configured = new Map([...byKey.values()].map(({ key, value }) => [key, value.trim()]));
+  const layers = { ...emptyLayers, fixed: withRoleDefaults(withNodeId(configured)) };
   const config = resolveBrokerConfig(layers);
   const sourceOf = (keys: readonly string[]): string =>
     keys.map((key) => byKey.get(key)?.source).find((source) => source !== undefined) ?? "default";
@@ -59,13 +59,13 @@ export function parseBrokerConfig(entries: readonly ConfigEntry[]): ParsedBroker
   };
 
   for (const { keys, problem } of [
-    ...conflicts(given),
+    ...conflicts(configured),
     ...failedChecks(config, { dynamic: false }),
   ]) {
     blame(keys, problem);
   }
   const listenerProblems: ListenerProblem[] = [];
-  const mapIsSet = given.has("listener.security.protocol.map");
+  const mapIsSet = configured.has("listener.security.protocol.map");
   const listeners = resolveListeners(config, { mapIsSet, problems: listenerProblems });
   for (const { key, problem } of listenerProblems) blame([key], problem);
   if (problems.length > 0) throw new ConfigError(problems);
@@ -96,19 +96,20 @@ function unitNotes(entries: ReadonlyMap<string, ConfigEntry>): string[] {
 }
 
 /** Sets node.id and broker.id to the same value, so that DescribeConfigs matches Kafka. */
-function withNodeId(given: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  const nodeId = given.get("node.id") ?? given.get("broker.id") ?? brokerConfigs["node.id"].default;
-  return new Map([...given, ["node.id", nodeId], ["broker.id", nodeId]]);
+function withNodeId(configured: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const nodeId =
+    configured.get("node.id") ?? configured.get("broker.id") ?? brokerConfigs["node.id"].default;
+  return new Map([...configured, ["node.id", nodeId], ["broker.id", nodeId]]);
 }
 
 /**
  * Applies cluster defaults, such as the replication factors of internal topics, to a broker-only or
  * combined node. A standalone node keeps the default of 1.
  */
-function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
-  const quorum = quorumConfigOf((key) => given.get(key));
+function withRoleDefaults(configured: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  const quorum = quorumConfigOf((key) => configured.get(key));
   const isCombined = isCombinedNode(quorum);
-  if (given.get("process.roles") !== "broker" && !isCombined) return given;
+  if (configured.get("process.roles") !== "broker" && !isCombined) return configured;
   const { factor, minIsr } = isCombined ? defaultReplication(quorum) : { factor: 3, minIsr: 2 };
   return new Map([
     ["offsets.topic.replication.factor", String(factor)],
@@ -117,7 +118,7 @@ function withRoleDefaults(given: ReadonlyMap<string, string>): ReadonlyMap<strin
     ["share.coordinator.state.topic.replication.factor", String(factor)],
     ["share.coordinator.state.topic.min.isr", String(minIsr)],
     ["naru.share.groups.auto.enable", String(isCombined)],
-    ...given,
+    ...configured,
   ]);
 }
 

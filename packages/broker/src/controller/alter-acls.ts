@@ -36,11 +36,12 @@ export function createAcls(
     ...rest,
     patternType: resourcePatternType,
   }));
-  const ofAll = caller.hasAuthorizer ? requestError(acls) : disabled;
+  const sharedError = caller.hasAuthorizer ? requestError(acls) : disabled;
   const records: MetadataRecordDraft[] = [];
   const entriesByPattern = new Map<string, Set<string>>();
   const results = acls.map((acl) => {
-    const error = ofAll ?? aclError(acl) ?? hostError(acl.host, image.features.metadataVersion);
+    const error =
+      sharedError ?? aclError(acl) ?? hostError(acl.host, image.features.metadataVersion);
     if (error !== undefined) return resultOf(error);
     const entries =
       entriesByPattern.get(patternKey(acl)) ?? new Set(Array.from(image.acls.of(acl), entryKey));

@@ -51,10 +51,10 @@ export function alterPartition(
     const topic = topics.byId(topicId);
     return {
       topicId,
-      partitions: partitions.map((wanted) =>
+      partitions: partitions.map((requested) =>
         topic === undefined
-          ? failed(wanted, "UNKNOWN_TOPIC_ID")
-          : alterOne(view, request.brokerId, { topic, wanted, records }),
+          ? partitionError(requested, "UNKNOWN_TOPIC_ID")
+          : alterOne(view, request.brokerId, { topic, wanted: requested, records }),
       ),
     };
   });
@@ -73,10 +73,10 @@ function alterOne(
 ): PartitionResponse {
   const { topic, wanted, records } = at;
   const partition = topic.partitions.get(wanted.partitionIndex);
-  if (partition === undefined) return failed(wanted, "UNKNOWN_TOPIC_OR_PARTITION");
+  if (partition === undefined) return partitionError(wanted, "UNKNOWN_TOPIC_OR_PARTITION");
   const isr = wantedIsr(wanted);
   const error = errorOf(view, leaderId, { partition, wanted, isr });
-  if (error !== undefined) return failed(wanted, error);
+  if (error !== undefined) return partitionError(wanted, error);
   const leaderRecoveryState = recoveryStateOf(wanted.leaderRecoveryState ?? 0);
   const change = partitionChange(
     partition,
@@ -89,7 +89,7 @@ function alterOne(
   }
   // The new ISR has completed a reassignment that removes the leader.
   const leader = change?.leader ?? leaderId;
-  if (leader !== leaderId) return failed(wanted, "NEW_LEADER_ELECTED");
+  if (leader !== leaderId) return partitionError(wanted, "NEW_LEADER_ELECTED");
   return {
     partitionIndex: wanted.partitionIndex,
     errorCode: codeOf("NONE"),
@@ -102,8 +102,8 @@ function alterOne(
 }
 
 /** Reads the proposed ISR. Version 2 has only broker ids, and version 3 adds broker epochs. */
-function wantedIsr(wanted: PartitionRequest): readonly WantedReplica[] {
-  const { newIsr = [], newIsrWithEpochs = [] } = wanted;
+function wantedIsr(requested: PartitionRequest): readonly WantedReplica[] {
+  const { newIsr = [], newIsrWithEpochs = [] } = requested;
   if (newIsrWithEpochs.length > 0) {
     return newIsrWithEpochs.map(({ brokerId, brokerEpoch = -1 }) => ({ brokerId, brokerEpoch }));
   }
@@ -162,9 +162,9 @@ function isrError(
   return isIneligible ? "INELIGIBLE_REPLICA" : undefined;
 }
 
-function failed(wanted: PartitionRequest, error: ErrorName): PartitionResponse {
+function partitionError(requested: PartitionRequest, error: ErrorName): PartitionResponse {
   return {
-    partitionIndex: wanted.partitionIndex,
+    partitionIndex: requested.partitionIndex,
     errorCode: codeOf(error),
     leaderId: 0,
     leaderEpoch: 0,

@@ -37,10 +37,11 @@ export function alterScramCredentials(
   const add = (user: string, outcome: () => Outcome): void => {
     const before = outcomes.get(user);
     if (before === undefined) outcomes.set(user, outcome());
-    else if (!("error" in before)) outcomes.set(user, twice);
+    else if (!("error" in before)) outcomes.set(user, duplicateError);
   };
-  for (const deletion of deletions) add(deletion.name, () => deleted(view, deletion));
-  for (const upsertion of upsertions) add(upsertion.name, () => upserted(view.crypto, upsertion));
+  for (const deletion of deletions) add(deletion.name, () => deleteCredential(view, deletion));
+  for (const upsertion of upsertions)
+    add(upsertion.name, () => upsertCredential(view.crypto, upsertion));
   const response = {
     throttleTimeMs: 0,
     results: [...outcomes].map(([user, outcome]) => {
@@ -53,12 +54,12 @@ export function alterScramCredentials(
 }
 
 const done: ApiError = { error: "NONE", message: null };
-const twice: ApiError = {
+const duplicateError: ApiError = {
   error: "DUPLICATE_RESOURCE",
   message: "A user credential cannot be altered twice in the same request",
 };
 
-function deleted({ image }: ControllerView, { name, mechanism }: Deletion): Outcome {
+function deleteCredential({ image }: ControllerView, { name, mechanism }: Deletion): Outcome {
   const invalid = credentialError(name, mechanism);
   if (invalid !== undefined) return invalid;
   if (!image.scramCredentials.has(name, mechanism)) {
@@ -68,13 +69,13 @@ function deleted({ image }: ControllerView, { name, mechanism }: Deletion): Outc
   return draftRecord("RemoveUserScramCredentialRecord", 0, { name, mechanism });
 }
 
-function upserted(crypto: Crypto, upsertion: Upsertion): Outcome {
+function upsertCredential(crypto: Crypto, upsertion: Upsertion): Outcome {
   const { name, mechanism, iterations, saltedPassword } = upsertion;
   const invalid = credentialError(name, mechanism);
   if (invalid !== undefined) return invalid;
-  if (iterations < ITERATIONS_MIN) return unacceptable("Too few iterations");
-  if (iterations > ITERATIONS_MAX) return unacceptable("Too many iterations");
-  if (saltedPassword.length === 0) return unacceptable("The salted password is empty");
+  if (iterations < ITERATIONS_MIN) return unacceptableCredential("Too few iterations");
+  if (iterations > ITERATIONS_MAX) return unacceptableCredential("Too many iterations");
+  if (saltedPassword.length === 0) return unacceptableCredential("The salted password is empty");
   return scramCredentialRecord(crypto, upsertion);
 }
 
@@ -99,7 +100,7 @@ export function scramCredentialRecord(
 }
 
 function credentialError(user: string, mechanism: number): ApiError | undefined {
-  if (user === "") return unacceptable("Username must not be empty");
+  if (user === "") return unacceptableCredential("Username must not be empty");
   return scramDigests.has(mechanism) ? undefined : unknownMechanism;
 }
 
@@ -108,6 +109,6 @@ const unknownMechanism: ApiError = {
   message: "Unknown SCRAM mechanism",
 };
 
-function unacceptable(message: string): ApiError {
+function unacceptableCredential(message: string): ApiError {
   return { error: "UNACCEPTABLE_CREDENTIAL", message };
 }

@@ -47,7 +47,7 @@ export function assignReplicasToDirs(
     if (change !== undefined) records.push(partitionChangeRecord(at, change));
     return "NONE";
   };
-  const answers = directories.map(({ id, topics }) => ({
+  const results = directories.map(({ id, topics }) => ({
     id,
     topics: topics.map(({ topicId, partitions }) => ({
       topicId,
@@ -57,5 +57,5 @@ export function assignReplicasToDirs(
       })),
     })),
   }));
-  return { records, response: { throttleTimeMs: 0, errorCode: 0, directories: answers } };
+  return { records, response: { throttleTimeMs: 0, errorCode: 0, directories: results } };
 }

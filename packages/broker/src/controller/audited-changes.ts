@@ -29,10 +29,10 @@ export function* auditedChanges(
     const record = decodeMetadataRecord(encodeMetadataRecord(draft));
     const subject = clusterSubject(record, topicName) ?? securitySubject(record);
     if (subject === undefined) continue;
-    const [what, name, describe] = subject;
-    if (seen.has(`${what} ${name}`)) continue;
-    seen.add(`${what} ${name}`);
-    yield { what, name, before: describe(before) ?? null, after: describe(after) ?? null };
+    const [kind, name, describe] = subject;
+    if (seen.has(`${kind} ${name}`)) continue;
+    seen.add(`${kind} ${name}`);
+    yield { what: kind, name, before: describe(before) ?? null, after: describe(after) ?? null };
   }
 }
 

@@ -124,8 +124,8 @@ function* partitionRecords(
   for (const topic of view.image.topics.all()) {
     for (const [partitionId, partition] of topic.partitions) {
       if (!isTouched(partition, transition)) continue;
-      const gone = transition.without ?? transition.unclean;
-      const isr = partition.isr.filter((replica) => replica !== gone);
+      const removed = transition.without ?? transition.unclean;
+      const isr = partition.isr.filter((replica) => replica !== removed);
       const change = partitionChange(
         partition,
         {

@@ -120,8 +120,8 @@ export class BrokerSessions {
     const from = this.#sessions.get(id)?.controlledShutdownOffset ?? -1;
     for (const [other, session] of this.#sessions) {
       const broker = image.brokers.get(other);
-      const stays = broker !== undefined && !broker.fenced && !broker.inControlledShutdown;
-      if (other !== id && stays && session.metadataOffset < from) return false;
+      const remainsActive = broker !== undefined && !broker.fenced && !broker.inControlledShutdown;
+      if (other !== id && remainsActive && session.metadataOffset < from) return false;
     }
     return true;
   }

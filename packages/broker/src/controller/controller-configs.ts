@@ -99,15 +99,15 @@ function alterAll(
   const keys = changes.map(({ resource }) => `${resource.type}:${resource.name}`);
   const responses = changes.map(({ resource, outcome }, index) => {
     const isRepeated = keys.indexOf(keys[index]!) !== keys.lastIndexOf(keys[index]!);
-    const named = { resourceType: resource.type, resourceName: resource.name };
+    const resourceKey = { resourceType: resource.type, resourceName: resource.name };
     const result: AlterResult | ApiError = isRepeated
       ? { error: "INVALID_REQUEST", message: "Each resource must appear at most once." }
-      : (configRefusal(view.caller, "ALTER_CONFIGS", named) ?? outcome(view));
+      : (configRefusal(view.caller, "ALTER_CONFIGS", resourceKey) ?? outcome(view));
     if (result.error === undefined) records.push(...configRecords(view, resource, result.updates));
     return {
       errorCode: codeOf(result.error ?? "NONE"),
       errorMessage: result.error === undefined ? null : result.message,
-      ...named,
+      ...resourceKey,
     };
   });
   return { records: validateOnly ? [] : records, response: { throttleTimeMs: 0, responses } };

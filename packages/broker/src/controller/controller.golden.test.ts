@@ -17,7 +17,7 @@ import { updateFeatures } from "./update-features.ts";
 const directory = new URL("./testdata/", import.meta.url);
 
 type Options = Readonly<Record<string, string>>;
-type Command = (rig: ControllerRig, words: readonly string[], options: Options) => string[];
+type Command = (rig: ControllerRig, args: readonly string[], options: Options) => string[];
 
 interface ItemResult {
   readonly errorCode: number;
@@ -161,11 +161,11 @@ const commands: Record<string, Command> = {
       (response) => response.responses.map((result) => resultLine(`${type} ${name}`, result)),
     );
   },
-  feature: (rig, words, options) => {
+  feature: (rig, args, options) => {
     const named = Object.entries(options).filter(([name]) => name !== "validate");
-    const [feature = "", level = ""] = words;
+    const [feature = "", level = ""] = args;
     const levels = named.length > 0 ? named : [[feature, level] as const];
-    const upgradeType = words.includes("unsafe") ? 3 : words.includes("downgrade") ? 2 : 1;
+    const upgradeType = args.includes("unsafe") ? 3 : args.includes("downgrade") ? 2 : 1;
     const featureUpdates = levels.map(([name, text]) => ({
       feature: name,
       maxVersionLevel: Number(text),
@@ -198,15 +198,15 @@ const commands: Record<string, Command> = {
 
 function perform(rig: ControllerRig, line: string): string[] {
   const [name = "", ...rest] = line.split(" ");
-  const words = rest.filter((word) => !word.includes("="));
+  const args = rest.filter((arg) => !arg.includes("="));
   const options = Object.fromEntries(
     rest
-      .filter((word) => word.includes("="))
-      .map((word) => [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)]),
+      .filter((arg) => arg.includes("="))
+      .map((arg) => [arg.slice(0, arg.indexOf("=")), arg.slice(arg.indexOf("=") + 1)]),
   );
   const command = commands[name];
   assert.ok(command !== undefined, `unknown command: ${name}`);
-  return command(rig, words, options);
+  return command(rig, args, options);
 }
 
 for (const file of readdirSync(directory)) {
@@ -215,12 +215,12 @@ for (const file of readdirSync(directory)) {
     const rig = new ControllerRig();
     const blocks = text.split(/\n{2,}/).filter((block) => block.trim() !== "");
     const replayed = blocks.map((block) => {
-      const [asked = ""] = block.split("\n----");
-      const outcome = asked
+      const [script = ""] = block.split("\n----");
+      const outcome = script
         .trim()
         .split("\n")
         .flatMap((line) => (line.startsWith("#") ? [] : perform(rig, line)));
-      return `${asked.trim()}\n----\n${outcome.join("\n")}`.trimEnd();
+      return `${script.trim()}\n----\n${outcome.join("\n")}`.trimEnd();
     });
     const expected = `${replayed.join("\n\n")}\n`;
     if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(new URL(file, directory), expected);

@@ -40,23 +40,23 @@ export function createPartitions(
   for (const name of repeated) {
     result(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." });
   }
-  for (const wanted of request.topics) {
-    if (repeated.has(wanted.name)) continue;
-    if (!may(view.caller, "ALTER", "TOPIC", wanted.name)) {
-      result(wanted.name, { error: "TOPIC_AUTHORIZATION_FAILED", message: null });
+  for (const requested of request.topics) {
+    if (repeated.has(requested.name)) continue;
+    if (!may(view.caller, "ALTER", "TOPIC", requested.name)) {
+      result(requested.name, { error: "TOPIC_AUTHORIZATION_FAILED", message: null });
       continue;
     }
-    const topic = view.image.topics.byName(wanted.name);
-    const assignment = topic === undefined ? unknownTopic : assignmentFor(view, topic, wanted);
+    const topic = view.image.topics.byName(requested.name);
+    const assignment = topic === undefined ? unknownTopic : assignmentFor(view, topic, requested);
     if ("error" in assignment) {
-      result(wanted.name, assignment);
+      result(requested.name, assignment);
       continue;
     }
     const isTooLarge = records.length + assignment.length > RECORDS_PER_REQUEST_MAX;
     const error = isTooLarge
       ? tooManyPartitions
       : view.caller.mutate(assignment.length, view.nowMs);
-    result(wanted.name, error);
+    result(requested.name, error);
     if (error !== undefined) continue;
     const first = topic!.partitions.size;
     records.push(...newPartitionRecords(view.image, topic!.id, { first, assignment }));
@@ -79,10 +79,10 @@ const tooManyPartitions: ApiError = {
 function assignmentFor(
   view: ControllerView,
   topic: TopicImage,
-  wanted: TopicDraft,
+  requested: TopicDraft,
 ): Assignment | ApiError {
   const present = topic.partitions.size;
-  const additional = wanted.count - present;
+  const additional = requested.count - present;
   if (additional === 0) {
     return {
       error: "INVALID_PARTITIONS",
@@ -92,7 +92,7 @@ function assignmentFor(
   if (additional < 0) {
     const message =
       `The topic ${topic.name} currently has ${present} partition(s); ` +
-      `${wanted.count} would not be an increase.`;
+      `${requested.count} would not be an increase.`;
     return { error: "INVALID_PARTITIONS", message };
   }
   if (isInternalTopic(topic.name)) {
@@ -102,7 +102,7 @@ function assignmentFor(
     return { error: "INVALID_TOPIC_EXCEPTION", message };
   }
   const replicationFactor = topic.partitions.get(0)?.replicas.length ?? 1;
-  const { assignments } = wanted;
+  const { assignments } = requested;
   if (assignments === null) {
     if (additional > RECORDS_PER_REQUEST_MAX) return tooManyPartitions;
     return automaticAssignment(view, { partitions: additional, replicationFactor });

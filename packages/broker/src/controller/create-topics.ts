@@ -39,7 +39,7 @@ type TopicDraft = CreateTopicsRequestCreatableTopicDraft;
 type TopicResult = CreateTopicsResponseCreatableTopicResult;
 
 /** The topics of a request that have been accepted so far. */
-interface Accepted {
+interface AcceptedTopics {
   readonly records: MetadataRecordDraft[];
   /** The topic names, keyed by their lower-case form. */
   readonly names: Map<string, string>;
@@ -67,7 +67,7 @@ export function createTopics(
   const single = once.filter((topic) => !unauthorized.has(topic));
   const partitions = single.reduce((sum, topic) => sum + partitionCount(view, topic), 0);
   const records: MetadataRecordDraft[] = [];
-  const accepted: Accepted = { records, names: new Map(), descriptions: new Map() };
+  const accepted: AcceptedTopics = { records, names: new Map(), descriptions: new Map() };
   const topics: TopicResult[] = [];
   for (const topic of single) {
     const error: ApiError | undefined =
@@ -78,15 +78,15 @@ export function createTopics(
           }
         : (topicError(view, topic) ?? caseCollision(view, topic.name, accepted));
     const assignment = error ?? assignmentFor(view, topic);
-    if ("error" in assignment) topics.push(failed(topic.name, assignment));
-    else topics.push(created(view, topic, assignment, accepted));
+    if ("error" in assignment) topics.push(failedResult(topic.name, assignment));
+    else topics.push(createdResult(view, topic, assignment, accepted));
   }
   for (const name of repeated) {
-    topics.push(failed(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." }));
+    topics.push(failedResult(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." }));
   }
   for (const { name } of unauthorized) {
     topics.push(
-      failed(name, { error: "TOPIC_AUTHORIZATION_FAILED", message: "Authorization failed." }),
+      failedResult(name, { error: "TOPIC_AUTHORIZATION_FAILED", message: "Authorization failed." }),
     );
   }
   if (records.length > RECORDS_PER_REQUEST_MAX) {
@@ -102,7 +102,7 @@ export function createTopics(
 /** Topics and configs also count as records, so even 10,000 partitions exceed the limit. */
 function tooManyRecords(name: string): TopicResult {
   const message = "Unable to perform excessively large batch operation.";
-  return failed(name, { error: "POLICY_VIOLATION", message });
+  return failedResult(name, { error: "POLICY_VIOLATION", message });
 }
 
 function partitionCount({ config }: ControllerView, topic: TopicDraft): number {
@@ -139,7 +139,7 @@ function topicError({ image }: ControllerView, topic: TopicDraft): ApiError | un
 function caseCollision(
   { config, image }: ControllerView,
   name: string,
-  { names }: Accepted,
+  { names }: AcceptedTopics,
 ): ApiError | undefined {
   if (config.isCaseInsensitive !== true) return undefined;
   const other = topicIgnoringCase(name, image.topics) ?? names.get(name.toLowerCase());
@@ -216,18 +216,18 @@ function manualAssignment({ image }: ControllerView, topic: TopicDraft): Assignm
   return { error: "INVALID_REPLICA_ASSIGNMENT", message };
 }
 
-function created(
+function createdResult(
   view: ControllerView,
   topic: TopicDraft,
   assignment: Assignment,
-  { records, names, descriptions }: Accepted,
+  { records, names, descriptions }: AcceptedTopics,
 ): TopicResult {
   const { name } = topic;
   // Brokers create internal topics as themselves, and a default quota must not delay that.
   const throttled = isInternalTopic(name)
     ? undefined
     : view.caller.mutate(assignment.length, view.nowMs);
-  if (throttled !== undefined) return failed(name, throttled);
+  if (throttled !== undefined) return failedResult(name, throttled);
   names.set(name.toLowerCase(), name);
   const topicId = randomUuid(view.random);
   const configs = configsOf(topic);
@@ -242,7 +242,11 @@ function created(
   }
   if (!view.caller.access.allows("DESCRIBE_CONFIGS", "TOPIC", name)) {
     const topicConfigErrorCode = codeOf("TOPIC_AUTHORIZATION_FAILED");
-    return { ...failed(name, { error: "NONE", message: null }), topicId, topicConfigErrorCode };
+    return {
+      ...failedResult(name, { error: "NONE", message: null }),
+      topicId,
+      topicConfigErrorCode,
+    };
   }
   const overrides = JSON.stringify([...configs]);
   const described = descriptions.get(overrides) ?? describeConfigs(view, configs);
@@ -278,7 +282,7 @@ function describeConfigs(
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function failed(name: string, { error, message }: ApiError): TopicResult {
+function failedResult(name: string, { error, message }: ApiError): TopicResult {
   return {
     name,
     topicId: ZERO_UUID,

@@ -17,7 +17,7 @@ import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { repeatedIn } from "./repeated.ts";
 
 /** A topic in a request, identified by name, or by id if the name is null. */
-interface Named {
+interface TopicRef {
   readonly name: string | null;
   readonly topicId: string;
 }
@@ -27,25 +27,25 @@ export function deleteTopics(
   view: ControllerView,
   request: DeleteTopicsRequestDraft,
 ): ControllerStep<DeleteTopicsResponse> {
-  const named = namedIn(request);
-  const repeatedNames = repeatedIn(named.flatMap(({ name }) => name ?? []));
-  const ids = named.filter(({ name, topicId }) => name === null && topicId !== ZERO_UUID);
+  const requested = requestedTopics(request);
+  const repeatedNames = repeatedIn(requested.flatMap(({ name }) => name ?? []));
+  const ids = requested.filter(({ name, topicId }) => name === null && topicId !== ZERO_UUID);
   const repeatedIds = repeatedIn(ids.map(({ topicId }) => topicId));
   const records: MetadataRecordDraft[] = [];
   const responses: DeleteTopicsResponseDeletableTopicResult[] = [];
-  const answered = new Set<string>();
+  const reported = new Set<string>();
   const deleted = new Set<string>();
-  for (const topic of named) {
+  for (const topic of requested) {
     // A topic that is listed twice gets a single error result.
     const key = topic.name === null ? `id ${topic.topicId}` : `name ${topic.name}`;
     const isRepeated =
       topic.name === null ? repeatedIds.has(topic.topicId) : repeatedNames.has(topic.name);
-    if (isRepeated && answered.has(key)) continue;
-    answered.add(key);
+    if (isRepeated && reported.has(key)) continue;
+    reported.add(key);
     const found = isRepeated ? duplicate(topic) : find(view, topic);
     if ("error" in found) {
-      const { error, message, ...shown } = found;
-      responses.push({ ...topic, ...shown, errorCode: codeOf(error), errorMessage: message });
+      const { error, message, ...identifiers } = found;
+      responses.push({ ...topic, ...identifiers, errorCode: codeOf(error), errorMessage: message });
       continue;
     }
     responses.push({ ...found, errorCode: codeOf("NONE"), errorMessage: null });
@@ -58,7 +58,7 @@ export function deleteTopics(
 }
 
 /** Returns the requested topics. Versions up to 5 list names, and later ones list names or ids. */
-function namedIn(request: DeleteTopicsRequestDraft): Named[] {
+function requestedTopics(request: DeleteTopicsRequestDraft): TopicRef[] {
   const { topics = [], topicNames = [] } = request;
   return [
     ...topics.map(({ name = null, topicId }) => ({ name, topicId })),
@@ -66,21 +66,23 @@ function namedIn(request: DeleteTopicsRequestDraft): Named[] {
   ];
 }
 
-function duplicate({ name }: Named): ApiError {
-  const what = name === null ? "id" : "name";
-  return { error: "INVALID_REQUEST", message: `Duplicate topic ${what}.` };
+function duplicate({ name }: TopicRef): ApiError {
+  const kind = name === null ? "id" : "name";
+  return { error: "INVALID_REQUEST", message: `Duplicate topic ${kind}.` };
 }
 
 /** The topic to delete, or an error with the topic details that the caller is allowed to see. */
-type Finding = { readonly name: string; readonly topicId: string } | (ApiError & Partial<Named>);
+type Finding = { readonly name: string; readonly topicId: string } | (ApiError & Partial<TopicRef>);
 
-function find(view: ControllerView, named: Named): Finding {
-  const malformed = requestError(view, named);
+function find(view: ControllerView, topicRef: TopicRef): Finding {
+  const malformed = requestError(view, topicRef);
   if (malformed !== undefined) return malformed;
   const { image, caller, nowMs } = view;
   const topic =
-    named.name === null ? image.topics.byId(named.topicId) : image.topics.byName(named.name);
-  const name = topic?.name ?? named.name;
+    topicRef.name === null
+      ? image.topics.byId(topicRef.topicId)
+      : image.topics.byName(topicRef.name);
+  const name = topic?.name ?? topicRef.name;
   if (name === null)
     return { error: "UNKNOWN_TOPIC_ID", message: "This server does not host this topic ID." };
   const isAllowed = mayOnClusterOrTopic(caller, "DELETE", name);
@@ -97,7 +99,10 @@ function find(view: ControllerView, named: Named): Finding {
   return { name, topicId: topic.id, ...caller.mutate(topic.partitions.size, nowMs) };
 }
 
-function requestError({ config }: ControllerView, { name, topicId }: Named): ApiError | undefined {
+function requestError(
+  { config }: ControllerView,
+  { name, topicId }: TopicRef,
+): ApiError | undefined {
   if (!config.deleteTopicEnable) {
     return { error: "TOPIC_DELETION_DISABLED", message: "Topic deletion is disabled." };
   }

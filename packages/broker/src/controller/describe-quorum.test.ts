@@ -11,18 +11,18 @@ const voter = {
   nowMs: 7,
 };
 
-type Asked = readonly [topic: string, ...partitions: number[]];
+type RequestedTopic = readonly [topic: string, ...partitions: number[]];
 
-function describe(...asked: readonly Asked[]): string {
-  const topics = asked.map(([topicName, ...partitions]) => ({
+function describe(...requested: readonly RequestedTopic[]): string {
+  const topics = requested.map(([topicName, ...partitions]) => ({
     topicName,
     partitions: partitions.map((partitionIndex) => ({ partitionIndex })),
   }));
   const response = describeQuorum({ voter: () => voter }, { topics }).response;
   assert.equal(response.errorMessage, "");
   const partitions = response.topics.flatMap((topic) => topic.partitions);
-  const said = partitions.map(({ errorCode, errorMessage }) => `${errorCode}:${errorMessage}`);
-  return [...said, `${response.nodes.length} nodes`].join(" ");
+  const errors = partitions.map(({ errorCode, errorMessage }) => `${errorCode}:${errorMessage}`);
+  return [...errors, `${response.nodes.length} nodes`].join(" ");
 }
 
 test("the quorum is described if the request names only the metadata partition", () => {

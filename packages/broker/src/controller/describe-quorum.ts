@@ -21,7 +21,7 @@ export function describeQuorum(
   request: DescribeQuorumRequestDraft,
 ): ControllerStep<DescribeQuorumResponse> {
   const voter = view.voter();
-  const isKnown = asksForTheQuorum(request);
+  const isKnown = namesMetadataPartition(request);
   const response = {
     errorCode: codeOf("NONE"),
     errorMessage: "",
@@ -47,7 +47,7 @@ export function describeQuorum(
  * Returns whether the request names exactly the metadata partition. As in Kafka, the quorum is
  * described only in that case.
  */
-function asksForTheQuorum({ topics }: DescribeQuorumRequestDraft): boolean {
+function namesMetadataPartition({ topics }: DescribeQuorumRequestDraft): boolean {
   const [topic] = topics;
   return (
     topics.length === 1 &&
@@ -108,15 +108,16 @@ export function listPartitionReassignments(
   { image }: ControllerView,
   request: ListPartitionReassignmentsRequestDraft,
 ): ControllerStep<ListPartitionReassignmentsResponse> {
-  const wanted = request.topics ?? null;
+  const requested = request.topics ?? null;
   const topics: ListPartitionReassignmentsResponse["topics"] = [];
   for (const topic of image.topics.all()) {
-    const asked = wanted?.find(({ name }) => name === topic.name);
-    if (wanted !== null && asked === undefined) continue;
+    const requestedTopic = requested?.find(({ name }) => name === topic.name);
+    if (requested !== null && requestedTopic === undefined) continue;
     const partitions = [...topic.partitions]
       .filter(([index, { adding, removing }]) => {
-        const isAsked = asked === undefined || asked.partitionIndexes.includes(index);
-        return isAsked && adding.length + removing.length > 0;
+        const isRequested =
+          requestedTopic === undefined || requestedTopic.partitionIndexes.includes(index);
+        return isRequested && adding.length + removing.length > 0;
       })
       .map(([partitionIndex, { replicas, adding, removing }]) => ({
         partitionIndex,

@@ -20,9 +20,9 @@ export function isReservedDirectory(id: string): boolean {
 
 /** Returns the directory id for a new replica: the broker's only directory, or a special id. */
 export function defaultDirectory(broker: BrokerImage | undefined): string {
-  const [first, ...more] = broker?.directories ?? [];
+  const [first, ...rest] = broker?.directories ?? [];
   if (first === undefined) return directoryIds.MIGRATING;
-  return more.length === 0 ? first : directoryIds.UNASSIGNED;
+  return rest.length === 0 ? first : directoryIds.UNASSIGNED;
 }
 
 /** Returns whether a replica's directory is online, which is required to become leader. */

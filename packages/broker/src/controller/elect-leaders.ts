@@ -71,10 +71,10 @@ export function electLeader(
   const partition = topic.partitions.get(partitionId);
   if (partition === undefined) return unknown(`No such partition as ${at.topic}-${partitionId}`);
   const isPreferred = type === "PREFERRED";
-  const isLed = isPreferred
+  const hasWantedLeader = isPreferred
     ? partition.leader === partition.replicas[0]
     : partition.leader !== NO_LEADER;
-  if (isLed) {
+  if (hasWantedLeader) {
     const message = "Leader election not needed for topic partition.";
     return { error: "ELECTION_NOT_NEEDED", message };
   }

@@ -130,8 +130,8 @@ suite("the embedded controller", () => {
       events.push(...delta.topics.created.map((topic) => topic.name));
     });
     assert.deepEqual(events, ["early"]);
-    const answered = create(world.controller, "late").then(() => events.push("answered"));
-    await world.sim.run(answered);
+    const completed = create(world.controller, "late").then(() => events.push("answered"));
+    await world.sim.run(completed);
     assert.deepEqual(events, ["early", "late", "answered"]);
   });
 

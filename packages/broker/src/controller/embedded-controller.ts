@@ -85,7 +85,7 @@ export class EmbeddedController implements ControllerChannel {
       clock: runtime.clock,
       log,
       image: log.image,
-      committed: (delta) => this.#committed(delta),
+      committed: (delta) => this.#onCommitted(delta),
       broken: (error) => options.onFailure(error),
     });
     this.#elections = new PeriodicElections(runtime.clock, options.elections, (type) =>
@@ -194,7 +194,7 @@ export class EmbeddedController implements ControllerChannel {
     };
   }
 
-  #committed(delta: MetadataDelta): void {
+  #onCommitted(delta: MetadataDelta): void {
     for (const listener of this.#listeners) listener(delta);
   }
 

@@ -61,9 +61,9 @@ export function partitionChange(
   const { isr, elr, leader, isUnclean } = elected;
   const change = placementChange(partition, next);
   if (leader !== partition.leader) change.leader = leader;
-  if (!same(elr, partition.elr)) change.eligibleLeaderReplicas = elr;
+  if (!areEqual(elr, partition.elr)) change.eligibleLeaderReplicas = elr;
   const mayBeIsr = isr.length > 0 || rules.elrEnabled;
-  if (mayBeIsr && (isUnclean || !same(isr, partition.isr))) change.isr = isr;
+  if (mayBeIsr && (isUnclean || !areEqual(isr, partition.isr))) change.isr = isr;
   const lastKnown = lastKnownLeader(partition, change, rules);
   if (lastKnown !== undefined) change.lastKnownElr = lastKnown;
   const recovery = isUnclean ? "RECOVERING" : target.leaderRecoveryState;
@@ -99,17 +99,17 @@ export function partitionChangeRecord(
 
 function placementChange(before: PartitionImage, after: PartitionImage): ChangeToMake {
   const change: ChangeToMake = {};
-  if (!same(after.replicas, before.replicas)) change.replicas = after.replicas;
-  if (!same(after.directories, before.directories)) change.directories = after.directories;
-  if (!same(after.adding, before.adding)) change.addingReplicas = after.adding;
-  if (!same(after.removing, before.removing)) change.removingReplicas = after.removing;
+  if (!areEqual(after.replicas, before.replicas)) change.replicas = after.replicas;
+  if (!areEqual(after.directories, before.directories)) change.directories = after.directories;
+  if (!areEqual(after.adding, before.adding)) change.addingReplicas = after.adding;
+  if (!areEqual(after.removing, before.removing)) change.removingReplicas = after.removing;
   // Removing a replica bumps the leader epoch, which fences requests from that replica.
   const hasLeft = before.replicas.some((id) => !after.replicas.includes(id));
   if (hasLeft) change.leader = before.leader;
   return change;
 }
 
-interface Elected {
+interface ElectedLeader {
   readonly leader: number;
   /** Whether the new leader was elected outside ISR and ELR, and may lack committed records. */
   readonly isUnclean: boolean;
@@ -120,7 +120,7 @@ function afterElection(
   partition: PartitionImage,
   target: PartitionTarget,
   rules: ElectionRules,
-): Elected & { readonly isr: readonly number[]; readonly elr: readonly number[] } {
+): ElectedLeader & { readonly isr: readonly number[]; readonly elr: readonly number[] } {
   const { isr } = target;
   const elr = targetElr(partition, target, rules);
   const elected = elect(partition, { ...target, elr }, rules);
@@ -154,7 +154,7 @@ function elect(
   partition: PartitionImage,
   target: PartitionTarget & { readonly elr: readonly number[] },
   rules: ElectionRules,
-): Elected {
+): ElectedLeader {
   const { isr, elr } = target;
   const isClean = (replica: number): boolean =>
     (isr.includes(replica) || (isr.length === 0 && elr.includes(replica))) &&
@@ -162,8 +162,8 @@ function elect(
   const preferred = target.prefersFirst === true ? partition.replicas.slice(0, 1) : [];
   const clean = [...preferred, partition.leader, ...partition.replicas].find(isClean);
   if (clean !== undefined) return { leader: clean, isUnclean: false };
-  const [lastKnown, ...more] = partition.lastKnownElr;
-  const hasNoOtherCandidate = isr.length === 0 && elr.length === 0 && more.length === 0;
+  const [lastKnown, ...rest] = partition.lastKnownElr;
+  const hasNoOtherCandidate = isr.length === 0 && elr.length === 0 && rest.length === 0;
   if (
     rules.elrEnabled &&
     hasNoOtherCandidate &&
@@ -188,16 +188,16 @@ function lastKnownLeader(
   rules: ElectionRules,
 ): readonly number[] | undefined {
   if (!rules.elrEnabled) return partition.lastKnownElr.length > 0 ? [] : undefined;
-  const isKnown = same(partition.lastKnownElr, [partition.leader]);
+  const isKnown = areEqual(partition.lastKnownElr, [partition.leader]);
   // If the partition is already leaderless, the last known leader is unchanged.
   if (change.isr?.length === 0 && partition.leader !== NO_LEADER) {
     return isKnown ? undefined : [partition.leader];
   }
   const leader = change.leader ?? NO_LEADER_CHANGE;
-  const leads = leader >= 0 || (leader === NO_LEADER_CHANGE && partition.leader !== NO_LEADER);
-  return leads && partition.lastKnownElr.length > 0 ? [] : undefined;
+  const hasLeader = leader >= 0 || (leader === NO_LEADER_CHANGE && partition.leader !== NO_LEADER);
+  return hasLeader && partition.lastKnownElr.length > 0 ? [] : undefined;
 }
 
-function same<Item>(a: readonly Item[], b: readonly Item[]): boolean {
+function areEqual<Item>(a: readonly Item[], b: readonly Item[]): boolean {
   return a.length === b.length && a.every((element, index) => element === b[index]);
 }

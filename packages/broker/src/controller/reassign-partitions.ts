@@ -23,7 +23,7 @@ import {
 import { isReassigning, originalReplicas, startReassignment } from "./reassignment.ts";
 
 /** The requested reassignment of one partition. Null `replicas` cancels the reassignment. */
-interface Wanted {
+interface RequestedReassignment {
   readonly topic: string;
   readonly partitionId: number;
   readonly replicas: readonly number[] | null;
@@ -37,8 +37,8 @@ export function reassignPartitions(
 ): ControllerStep<AlterPartitionReassignmentsResponse> {
   const { topics, allowReplicationFactorChange = true } = request;
   const records: MetadataRecordDraft[] = [];
-  const reassign = (wanted: Wanted): ApiError => {
-    const step = reassignOne(view, wanted);
+  const reassign = (requested: RequestedReassignment): ApiError => {
+    const step = reassignOne(view, requested);
     if ("error" in step) return step;
     records.push(...step.records);
     return { error: "NONE", message: null };
@@ -64,36 +64,36 @@ export function reassignPartitions(
 
 function reassignOne(
   view: ControllerView,
-  wanted: Wanted,
+  requested: RequestedReassignment,
 ): ApiError | { readonly records: readonly MetadataRecordDraft[] } {
   const unknown = (message: string): ApiError => ({
     error: "UNKNOWN_TOPIC_OR_PARTITION",
     message,
   });
-  const topic = view.image.topics.byName(wanted.topic);
-  if (topic === undefined) return unknown(`Unable to find a topic named ${wanted.topic}.`);
-  const partition = topic.partitions.get(wanted.partitionId);
+  const topic = view.image.topics.byName(requested.topic);
+  if (topic === undefined) return unknown(`Unable to find a topic named ${requested.topic}.`);
+  const partition = topic.partitions.get(requested.partitionId);
   if (partition === undefined) {
-    return unknown(`Unable to find partition ${wanted.topic}:${wanted.partitionId}.`);
+    return unknown(`Unable to find partition ${requested.topic}:${requested.partitionId}.`);
   }
   const target =
-    wanted.replicas === null
-      ? targetOfCancel(view, { topic, partition, wanted })
-      : targetOfReassignment(view, partition, { ...wanted, replicas: wanted.replicas });
+    requested.replicas === null
+      ? targetOfCancel(view, { topic, partition, wanted: requested })
+      : targetOfReassignment(view, partition, { ...requested, replicas: requested.replicas });
   if ("error" in target) return target;
   const rules = electionRules(view, { topic, partition });
   const change = partitionChange(partition, target, rules);
   if (change === undefined) return { records: [] };
-  const at = { topicId: topic.id, partitionId: wanted.partitionId };
+  const at = { topicId: topic.id, partitionId: requested.partitionId };
   return { records: [partitionChangeRecord(at, change)] };
 }
 
 function targetOfReassignment(
   view: ControllerView,
   partition: PartitionImage,
-  wanted: Wanted & { readonly replicas: readonly number[] },
+  requested: RequestedReassignment & { readonly replicas: readonly number[] },
 ): PartitionTarget | ApiError {
-  const { replicas, mayChangeCount } = wanted;
+  const { replicas, mayChangeCount } = requested;
   const error = manualReplicasError(view.image, replicas);
   if (error !== undefined) return error;
   const count = partition.replicas.length - partition.removing.length;
@@ -116,7 +116,11 @@ function targetOfCancel(
     topic,
     partition,
     wanted,
-  }: { readonly topic: TopicImage; readonly partition: PartitionImage; readonly wanted: Wanted },
+  }: {
+    readonly topic: TopicImage;
+    readonly partition: PartitionImage;
+    readonly wanted: RequestedReassignment;
+  },
 ): PartitionTarget | ApiError {
   if (!isReassigning(partition)) return { error: "NO_REASSIGNMENT_IN_PROGRESS", message: null };
   const replicas = originalReplicas(partition);

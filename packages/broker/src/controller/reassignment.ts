@@ -50,9 +50,9 @@ export function maybeCompleteReassignment(
   minIsr = 1,
 ): { readonly placement: Placement; readonly isr: readonly number[] } {
   const { replicas, directories, adding, removing } = placement;
-  const stays = (id: number): boolean => !removing.includes(id);
-  const isrLeft = isr.filter(stays);
-  const replicasLeft = replicas.filter(stays);
+  const isRetained = (id: number): boolean => !removing.includes(id);
+  const isrLeft = isr.filter(isRetained);
+  const replicasLeft = replicas.filter(isRetained);
   const awaited = adding.length < removing.length ? replicasLeft : adding;
   const isComplete =
     isReassigning(placement) &&
@@ -63,7 +63,7 @@ export function maybeCompleteReassignment(
     isr: isrLeft,
     placement: {
       replicas: replicasLeft,
-      directories: directories.filter((_, index) => stays(replicas[index]!)),
+      directories: directories.filter((_, index) => isRetained(replicas[index]!)),
       adding: [],
       removing: [],
     },

@@ -43,7 +43,7 @@ export function registerBroker(
   const { brokerId, incarnationId } = request;
   const existing = image.brokers.get(brokerId);
   const failure = registrationError(view, request);
-  if (failure !== undefined) return rejected(failure);
+  if (failure !== undefined) return rejectRegistration(failure);
   const same = existing?.incarnationId === incarnationId ? existing : undefined;
   const wasClean = !elrEnabled(image.features) || request.previousBrokerEpoch === existing?.epoch;
   // A broker that was unregistered may still be in an ELR, and may return with an empty disk.
@@ -85,7 +85,7 @@ function registrationRecord(
   });
 }
 
-function rejected(error: ErrorName): RegistrationStep {
+function rejectRegistration(error: ErrorName): RegistrationStep {
   return {
     records: [],
     response: { throttleTimeMs: 0, errorCode: codeOf(error), brokerEpoch: -1 },
@@ -99,12 +99,12 @@ function registrationError(
   const { brokerId, incarnationId, logDirs = [] } = request;
   if (request.clusterId !== config.clusterId) return "INCONSISTENT_CLUSTER_ID";
   const existing = image.brokers.get(brokerId);
-  const isOther = ![existing?.incarnationId, sessions.incarnationOf(brokerId)].includes(
+  const isNewIncarnation = ![existing?.incarnationId, sessions.incarnationOf(brokerId)].includes(
     incarnationId,
   );
   // Only one process can lock a data directory, so the same directory id means the old one exited.
   const isSuccessor = sessions.isLost(brokerId) && existing?.directories.join() === logDirs.join();
-  if (isOther && !isSuccessor && sessions.isAlive(image, brokerId, nowMs)) {
+  if (isNewIncarnation && !isSuccessor && sessions.isAlive(image, brokerId, nowMs)) {
     return "DUPLICATE_BROKER_REGISTRATION";
   }
   if (request.isMigratingZkBroker === true) return "BROKER_ID_NOT_REGISTERED";
@@ -137,13 +137,13 @@ function supportsFinalizedFeatures(
   request: BrokerRegistrationRequestDraft,
   { image, config }: Pick<ControllerView, "image" | "config">,
 ): boolean {
-  const isOwn = request.brokerId === config.nodeId;
+  const isLocalBroker = request.brokerId === config.nodeId;
   const finalized = new Map(image.features.levels).set(
     METADATA_VERSION,
     image.features.metadataVersion,
   );
   for (const [name, level] of finalized) {
-    if (isOwn && !servedFeatures.has(name)) continue;
+    if (isLocalBroker && !servedFeatures.has(name)) continue;
     const range = request.features.find((feature) => feature.name === name);
     if (level < (range?.minSupportedVersion ?? 0) || level > (range?.maxSupportedVersion ?? 0)) {
       return false;

@@ -205,7 +205,7 @@ test("a cancelled reassignment removes its new replicas from the ISR, unless tha
     [[3], "false", /require an unclean leader election/, "3 of 2,3,1, isr 3 +2,3 -1"],
     [[3], "true", /^NONE/, "1 of 1, isr 1"],
   ] as const;
-  for (const [isr, unclean, outcome, place] of cases) {
+  for (const [isr, unclean, outcome, placement] of cases) {
     const rig = rigWith([1]);
     const reassign = (replicas: number[] | null) => {
       const topics = [{ name: "orders", partitions: [{ partitionIndex: 0, replicas }] }];
@@ -220,7 +220,7 @@ test("a cancelled reassignment removes its new replicas from the ISR, unless tha
     ]);
 
     assert.match(outcomeOf(reassign(null)), outcome);
-    assert.equal(placementOf(rig), place);
+    assert.equal(placementOf(rig), placement);
     // As in Kafka, the restored replica joins the ISR before the election, so it skips recovery.
     const partition = rig.image.topics.byName("orders")!.partitions.get(0)!;
     assert.equal(partition.leaderRecoveryState, "RECOVERED");

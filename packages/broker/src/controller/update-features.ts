@@ -131,7 +131,7 @@ function notSupported(
   level: number,
 ): string | undefined {
   const none = { min: 0, max: 0 };
-  const local = outside(
+  const local = unsupportedLevelReason(
     level,
     `Local controller ${config.nodeId}`,
     servedFeatures.get(feature) ?? none,
@@ -139,20 +139,20 @@ function notSupported(
   if (local !== undefined) return local;
   for (const broker of image.brokers.values()) {
     const range = broker.features.find(({ name }) => name === feature) ?? none;
-    const found = outside(level, `Broker ${broker.id}`, range);
+    const found = unsupportedLevelReason(level, `Broker ${broker.id}`, range);
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-function outside(
+function unsupportedLevelReason(
   level: number,
-  who: string,
+  nodeLabel: string,
   range: { readonly min: number; readonly max: number },
 ): string | undefined {
   if (level >= range.min && level <= range.max) return undefined;
-  if (range.max === 0) return `${who} does not support this feature.`;
-  return `${who} only supports versions ${range.min}-${range.max}`;
+  if (range.max === 0) return `${nodeLabel} does not support this feature.`;
+  return `${nodeLabel} only supports versions ${range.min}-${range.max}`;
 }
 
 function recordsFor(view: ControllerView, update: FeatureUpdate): MetadataRecordDraft[] {

@@ -19,13 +19,13 @@ export function commandIn(line: string): {
   readonly options: Options;
 } {
   const [name = "", ...rest] = line.split(" ");
-  const isOption = (word: string): boolean => word.includes("=");
-  const pairs = rest.filter(isOption).map((word) => {
-    const at = word.indexOf("=");
-    return [word.slice(0, at), word.slice(at + 1)] as const;
+  const isOption = (arg: string): boolean => arg.includes("=");
+  const pairs = rest.filter(isOption).map((arg) => {
+    const at = arg.indexOf("=");
+    return [arg.slice(0, at), arg.slice(at + 1)] as const;
   });
-  const words = rest.filter((word) => !isOption(word));
-  return { name, words, options: Object.fromEntries(pairs) };
+  const args = rest.filter((arg) => !isOption(arg));
+  return { name, words: args, options: Object.fromEntries(pairs) };
 }
 
 /** Defines one test for each script in a directory. */

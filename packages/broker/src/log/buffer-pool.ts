@@ -44,8 +44,8 @@ export class BufferPool {
     const size = buffer.length;
     const half = this.#halves.get(buffer);
     if (half !== undefined && this.#remove(half.other)) return this.give(half.whole);
-    const hasRoom = size <= LARGEST_POOLED_BYTES && this.#freeBytes + size <= this.freeBytesMax;
-    if (half !== undefined || hasRoom) this.#add(buffer);
+    const hasCapacity = size <= LARGEST_POOLED_BYTES && this.#freeBytes + size <= this.freeBytesMax;
+    if (half !== undefined || hasCapacity) this.#add(buffer);
   }
 
   /** Splits a buffer. Returns the first half, and adds the second to the free list. */

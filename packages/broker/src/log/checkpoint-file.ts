@@ -41,16 +41,16 @@ export function parseCheckpoint(text: string, columns: number): CheckpointLines 
   if (version !== VERSION) damage = `has version ${JSON.stringify(version)}, expected 0`;
   else if (String(lines.length) !== count) {
     damage = `has ${lines.length} entries, expected ${JSON.stringify(count)}`;
-  } else if (lines.some((words) => words.length !== columns)) {
+  } else if (lines.some((fields) => fields.length !== columns)) {
     damage = `has a line that does not have ${columns} fields`;
-  } else if (lines.some((words) => words.slice(-1).some((word) => !isWholeNumber(word)))) {
+  } else if (lines.some((fields) => fields.slice(-1).some((field) => !isWholeNumber(field)))) {
     damage = "has a line that does not end with an integer";
   }
   return damage === undefined ? { lines, damage } : { lines: [], damage };
 }
 
 export function formatCheckpoint(lines: readonly (readonly (string | number)[])[]): string {
-  const body = lines.map((words) => `${words.join(" ")}\n`).join("");
+  const body = lines.map((fields) => `${fields.join(" ")}\n`).join("");
   return `${VERSION}\n${lines.length}\n${body}`;
 }
 
@@ -110,6 +110,6 @@ export async function replaceFile(disk: Disk, path: string, bytes: Uint8Array): 
   await disk.syncFolder(path.slice(0, path.lastIndexOf("/")));
 }
 
-function isWholeNumber(word: string): boolean {
-  return /^-?\d+$/.test(word) && Number.isSafeInteger(Number(word));
+function isWholeNumber(text: string): boolean {
+  return /^-?\d+$/.test(text) && Number.isSafeInteger(Number(text));
 }

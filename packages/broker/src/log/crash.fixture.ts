@@ -267,10 +267,10 @@ function checkProducers({ log }: LogRig, all: readonly RecordBatch[]): void {
     if (entry.isInTransaction) assert.notEqual(view?.currentTxnStartOffset, -1);
     else assert.equal(view?.currentTxnStartOffset, -1);
   }
-  const told = log.abortedTransactions(log.logStartOffset, log.logEndOffset);
+  const reported = log.abortedTransactions(log.logStartOffset, log.logEndOffset);
   for (const each of aborted) {
     assert.ok(
-      told.some(
+      reported.some(
         ({ producerId, firstOffset }) =>
           producerId === each.producerId && firstOffset <= each.firstOffset,
       ),

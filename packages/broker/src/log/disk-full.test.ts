@@ -44,27 +44,35 @@ test("a full disk at any disk call of a write rolls the log back to its previous
     const before = await state();
     const outcomes: string[] = [];
     const stop = rig.disk.failAt(rig.disk.callCount + call, "ENOSPC");
-    const tell = (outcome: string): void => void outcomes.push(outcome);
+    const onOutcome = (outcome: string): void => void outcomes.push(outcome);
     const callsBefore = rig.disk.callCount;
     const results = [
-      rig.stage(batch({ producerId: 5, sequence: 8, valueBytes: 10 }), { leaderEpoch: 4 }, tell),
+      rig.stage(
+        batch({ producerId: 5, sequence: 8, valueBytes: 10 }),
+        { leaderEpoch: 4 },
+        onOutcome,
+      ),
       rig.stage(
         marker("ABORT", { producerId: 6 }),
         { leaderEpoch: 4, origin: "coordinator" },
-        tell,
+        onOutcome,
       ),
-      rig.stage(batch({ producerId: 7, sequence: 0, valueBytes: 10 }), { leaderEpoch: 4 }, tell),
+      rig.stage(
+        batch({ producerId: 7, sequence: 0, valueBytes: 10 }),
+        { leaderEpoch: 4 },
+        onOutcome,
+      ),
     ];
     await rig.turn();
     isDone = rig.disk.callCount - callsBefore < call;
     stop();
     assert.deepEqual(rig.failures, []);
-    const told = [
+    const errors = [
       ...results.map(({ error }) => error).filter((error) => error !== "NONE"),
       ...outcomes,
     ];
-    assert.equal(told.length, 3, "each append completes exactly once");
-    if (told.every((outcome) => outcome === "KAFKA_STORAGE_ERROR")) {
+    assert.equal(errors.length, 3, "each append completes exactly once");
+    if (errors.every((outcome) => outcome === "KAFKA_STORAGE_ERROR")) {
       failedTurns += 1;
       assert.deepEqual(await state(), before, `call ${call}`);
       // Once disk space is available, the same records are accepted.
@@ -120,8 +128,8 @@ test("after a failed write, further appends in the same event-loop iteration are
 
 test("a full disk is logged once, and so is its recovery", async () => {
   const lines: string[] = [];
-  const say = (line: string): void => void lines.push(line);
-  const rig = await LogRig.open({ logger: { error: say, warn: say, info: say, debug: say } });
+  const log = (line: string): void => void lines.push(line);
+  const rig = await LogRig.open({ logger: { error: log, warn: log, info: log, debug: log } });
   const stop = rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
   for (let count = 0; count < 5; count += 1) await rig.append(batch());
   stop();

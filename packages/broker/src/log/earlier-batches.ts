@@ -68,8 +68,9 @@ async function lastBatches(
     for (const chunk of read.chunks) {
       for (const batch of batchesIn(chunk)) {
         startOffset = batch.nextOffset;
-        const isOwn = batch.producerId === producerId && batch.producerEpoch === producerEpoch;
-        if (isOwn && !batch.isControl) found.push(recentBatchOf(batch));
+        const isSameProducer =
+          batch.producerId === producerId && batch.producerEpoch === producerEpoch;
+        if (isSameProducer && !batch.isControl) found.push(recentBatchOf(batch));
       }
     }
     read.release();

@@ -26,38 +26,38 @@ const LOG_FILE = "00000000000000000000.log";
 
 test("a callback runs after its sync, with the offset that the sync covered", async () => {
   const { rig } = await slowDisk();
-  const told: number[] = [];
+  const syncedOffsets: number[] = [];
   rig.stage(batch());
   await rig.turn();
-  rig.log.syncSoon((offset) => told.push(offset));
+  rig.log.syncSoon((offset) => syncedOffsets.push(offset));
   rig.stage(batch());
   await rig.turn();
-  assert.deepEqual([told, rig.log.syncedEndOffset], [[], 0]);
+  assert.deepEqual([syncedOffsets, rig.log.syncedEndOffset], [[], 0]);
   await rig.clock.advance(20);
-  assert.deepEqual([told, rig.log.syncedEndOffset], [[1], 1]);
+  assert.deepEqual([syncedOffsets, rig.log.syncedEndOffset], [[1], 1]);
 });
 
 test("only one sync is in flight, and the next one covers all writes made in the meantime", async () => {
   const { rig, syncs } = await slowDisk();
-  const told: number[] = [];
+  const syncedOffsets: number[] = [];
   for (let count = 0; count < 50; count += 1) {
     rig.stage(batch());
     await rig.turn();
-    rig.log.syncSoon((offset) => told.push(offset));
+    rig.log.syncSoon((offset) => syncedOffsets.push(offset));
   }
   await rig.clock.advance(100);
   assert.deepEqual(syncs, [LOG_FILE, LOG_FILE]);
-  assert.deepEqual(told, [1, ...Array.from({ length: 49 }, () => 50)]);
+  assert.deepEqual(syncedOffsets, [1, ...Array.from({ length: 49 }, () => 50)]);
 });
 
 test("requests that the in-flight sync already covers do not start another sync", async () => {
   const { rig, syncs } = await slowDisk();
   rig.stage(batch());
   await rig.turn();
-  let told = 0;
-  for (let count = 0; count < 5; count += 1) rig.log.syncSoon(() => void (told += 1));
+  let callbackCount = 0;
+  for (let count = 0; count < 5; count += 1) rig.log.syncSoon(() => void (callbackCount += 1));
   await rig.clock.advance(100);
-  assert.deepEqual([told, syncs.length], [5, 1]);
+  assert.deepEqual([callbackCount, syncs.length], [5, 1]);
 });
 
 test("a sealed segment and its indexes are synced before the segments after it", async () => {
@@ -107,14 +107,14 @@ test("a truncation during a sync caps the synced offset at the new log end offse
   const { rig } = await slowDisk();
   for (let count = 0; count < 6; count += 1) rig.stage(batch());
   await rig.turn();
-  let told = -1;
+  let syncedOffset = -1;
   rig.log.syncSoon((offset) => {
-    told = offset;
+    syncedOffset = offset;
   });
   const truncated = rig.log.truncateTo(2);
   await rig.clock.run(truncated);
   await rig.clock.advance(100);
-  assert.equal(told, 2);
+  assert.equal(syncedOffset, 2);
   assert.deepEqual([rig.log.syncedEndOffset, rig.log.recoveryPoint], [2, 2]);
 });
 
@@ -150,10 +150,10 @@ test("deleting segments that are waiting to be synced is not a disk failure", as
 test("a log can be closed in the same event-loop iteration as an append", async () => {
   for (const clean of [true, false]) {
     const { rig } = await slowDisk();
-    const told: string[] = [];
+    const outcomes: string[] = [];
     rig.stage(batch(), {}, (outcome) => {
-      told.push(outcome);
-      rig.log.syncSoon(() => told.push("synced"));
+      outcomes.push(outcome);
+      rig.log.syncSoon(() => outcomes.push("synced"));
     });
     await rig.clock.run(rig.log.close({ clean }));
     await rig.clock.advance(1000);
@@ -161,28 +161,28 @@ test("a log can be closed in the same event-loop iteration as an append", async 
     rig.log.roll();
     assert.equal(await rig.log.retain(rig.clock.nowMs()), 0);
     await assert.rejects(rig.log.sync(), { code: "CLOSED" });
-    assert.equal(told[0], "NONE");
+    assert.equal(outcomes[0], "NONE");
     assert.deepEqual(rig.failures, []);
   }
 });
 
 test("a sync callback that throws fails the log, and the other callbacks still run", async () => {
   const { rig } = await slowDisk();
-  const told: number[] = [];
+  const syncedOffsets: number[] = [];
   rig.stage(batch());
   await rig.turn();
   rig.log.syncSoon(() => {
     throw new Error("a bug");
   });
-  rig.log.syncSoon((offset) => told.push(offset));
+  rig.log.syncSoon((offset) => syncedOffsets.push(offset));
   await rig.clock.advance(100);
-  assert.deepEqual(told, [1]);
+  assert.deepEqual(syncedOffsets, [1]);
   assert.equal(rig.failures.length, 1);
   assert.match(rig.failures[0]!.message, /a bug/);
   // Later syncs still complete.
-  rig.log.syncSoon((offset) => told.push(offset));
+  rig.log.syncSoon((offset) => syncedOffsets.push(offset));
   await rig.clock.advance(100);
-  assert.deepEqual(told, [1, 1]);
+  assert.deepEqual(syncedOffsets, [1, 1]);
 });
 
 test("a failed sync fails its waiters and all later ones, and is not retried", async () => {

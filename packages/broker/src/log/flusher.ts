@@ -42,7 +42,7 @@ interface Waiter {
  */
 export class Flusher {
   readonly #log: FlushedLog;
-  readonly #queuePlace: SyncQueueHandle;
+  readonly #queueHandle: SyncQueueHandle;
   #syncedEndOffset: number;
   #recoveryPoint: number;
   /** Rolled segments that have not been synced yet. */
@@ -62,7 +62,7 @@ export class Flusher {
 
   constructor(log: FlushedLog, start: { syncedEndOffset: number; recoveryPoint: number }) {
     this.#log = log;
-    this.#queuePlace = new SyncQueueHandle(log.syncQueue);
+    this.#queueHandle = new SyncQueueHandle(log.syncQueue);
     this.#syncedEndOffset = start.syncedEndOffset;
     this.#recoveryPoint = start.recoveryPoint;
   }
@@ -154,7 +154,7 @@ export class Flusher {
   async #run(): Promise<void> {
     do {
       const requestedOffset = (this.#inFlightEndOffset = this.#log.writtenEndOffset);
-      const turn = this.#queuePlace.enter({ isWholeSegment: this.hasRolledSegments });
+      const turn = this.#queueHandle.enter({ isWholeSegment: this.hasRolledSegments });
       if (turn !== undefined) await turn;
 
       this.#inFlightEndOffset = this.#log.writtenEndOffset;
@@ -176,7 +176,7 @@ export class Flusher {
         this.#fail(error);
         return;
       } finally {
-        this.#queuePlace.leave({ wasWrittenTo: this.#log.writtenEndOffset > requestedOffset });
+        this.#queueHandle.leave({ wasWrittenTo: this.#log.writtenEndOffset > requestedOffset });
       }
 
       this.#firstObservedMs = undefined;

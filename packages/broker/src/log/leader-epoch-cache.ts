@@ -82,11 +82,11 @@ export class LeaderEpochCache {
    * Removes epochs that ended before `offset`, and makes the epoch containing `offset` start there.
    */
   truncateFromStart(offset: number): void {
-    const holds = this.#entries.findLastIndex((entry) => entry.startOffset <= offset);
-    if (holds === -1) return;
-    const { epoch, startOffset } = this.#entries[holds]!;
-    if (holds === 0 && startOffset === offset) return;
-    this.#set([{ epoch, startOffset: offset }, ...this.#entries.slice(holds + 1)]);
+    const containingIndex = this.#entries.findLastIndex((entry) => entry.startOffset <= offset);
+    if (containingIndex === -1) return;
+    const { epoch, startOffset } = this.#entries[containingIndex]!;
+    if (containingIndex === 0 && startOffset === offset) return;
+    this.#set([{ epoch, startOffset: offset }, ...this.#entries.slice(containingIndex + 1)]);
   }
 
   clear(): void {

@@ -32,10 +32,10 @@ export async function tidyLeftovers(disk: Disk, directory: string): Promise<stri
     touched.push(name);
     await disk.unlink(`${directory}/${name}`);
   };
-  for (const name of unfinished(names(disk, directory))) await remove(name);
+  for (const name of unfinishedFiles(names(disk, directory))) await remove(name);
 
   const swaps = names(disk, directory).filter((name) => name.endsWith(SWAP_SUFFIX));
-  for (const name of replaced(disk, directory, swaps)) await remove(name);
+  for (const name of replacedFiles(disk, directory, swaps)) await remove(name);
   for (const name of swaps) {
     touched.push(name);
     await renameWhenFree(
@@ -56,7 +56,7 @@ function names(disk: Disk, directory: string): string[] {
     .map(({ name }) => name);
 }
 
-function unfinished(all: readonly string[]): string[] {
+function unfinishedFiles(all: readonly string[]): string[] {
   const firstCleaned = Math.min(
     ...all.filter((name) => name.endsWith(CLEANED_SUFFIX)).map(offsetOf),
   );
@@ -69,8 +69,8 @@ function unfinished(all: readonly string[]): string[] {
 }
 
 /** Returns the files of the segments that the `.swap` logs replace. */
-function replaced(disk: Disk, directory: string, swaps: readonly string[]): string[] {
-  const gone: string[] = [];
+function replacedFiles(disk: Disk, directory: string, swaps: readonly string[]): string[] {
+  const removed: string[] = [];
   for (const swap of swaps.filter((name) => name.endsWith(LOG_SUFFIX + SWAP_SUFFIX))) {
     const path = `${directory}/${swap}`;
     const file = disk.open(path, { mode: "existing" });
@@ -89,11 +89,11 @@ function replaced(disk: Disk, directory: string, swaps: readonly string[]): stri
     for (const name of names(disk, directory)) {
       const parsed = parseOffsetFileName(name);
       if (parsed === undefined || !isSegmentFile(name)) continue;
-      if (parsed.offset >= base && parsed.offset <= lastOffset && !gone.includes(name))
-        gone.push(name);
+      if (parsed.offset >= base && parsed.offset <= lastOffset && !removed.includes(name))
+        removed.push(name);
     }
   }
-  return gone;
+  return removed;
 }
 
 function orphans(all: readonly string[]): string[] {

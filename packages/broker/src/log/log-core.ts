@@ -268,14 +268,14 @@ export class LogCore {
    */
   async exclusively<Result>(work: () => Promise<Result>): Promise<Result> {
     const before = this.#exclusive;
-    const mine = (async (): Promise<Result> => {
+    const result = (async (): Promise<Result> => {
       await before;
       return await work();
     })();
     // The next operation waits for this one, and ignores its error.
-    this.#exclusive = mine.catch(() => {});
+    this.#exclusive = result.catch(() => {});
     try {
-      return await mine;
+      return await result;
     } catch (error) {
       if (isDiskError(error)) this.failed(error);
       throw error;

@@ -159,8 +159,8 @@ class LogLoader {
     // A clean shutdown leaves only complete batches. If the last one is partial, verify the
     // segment.
     const last = this.#found.at(-1)?.segment;
-    const isWhole = last === undefined || !cleanShutdown || last.readEndOffset().isWhole;
-    return isWhole ? verifyFrom : this.#found.length - 1;
+    const isIntact = last === undefined || !cleanShutdown || last.readEndOffset().isWhole;
+    return isIntact ? verifyFrom : this.#found.length - 1;
   }
 
   /** Rebuilds producer state and epochs, and verifies segments. Returns the log end offset. */
@@ -259,7 +259,7 @@ class LogLoader {
     if (this.#continuesAt(nextBaseOffset)) return false;
     if (endOffset >= recoveryPoint) return true;
     if (this.#options.acceptsGaps === true) return false;
-    throw missing(context.directory, { endOffset, recoveryPoint });
+    throw missingRecordsError(context.directory, { endOffset, recoveryPoint });
   }
 
   /** Returns the end offset of the segments that need no verification. */
@@ -324,7 +324,7 @@ class LogLoader {
   }
 }
 
-function missing(
+function missingRecordsError(
   directory: string,
   { endOffset, recoveryPoint }: { endOffset: number; recoveryPoint: number },
 ): CorruptLogError {

@@ -70,9 +70,9 @@ export class LogTail {
   written(bytes = this.#stagedBytes): void {
     for (let index = this.#firstStaged(), left = bytes; left > 0; index += 1) {
       const chunk = this.#chunks[index]!;
-      const taken = Math.min(left, chunk.usedBytes - chunk.writtenBytes);
-      chunk.writtenBytes += taken;
-      left -= taken;
+      const takenBytes = Math.min(left, chunk.usedBytes - chunk.writtenBytes);
+      chunk.writtenBytes += takenBytes;
+      left -= takenBytes;
     }
     this.#countStaged(-bytes);
     this.#hot.makeRoom();
@@ -83,9 +83,9 @@ export class LogTail {
     let left = target.length;
     for (let index = this.#chunks.length - 1; index >= 0 && left > 0; index -= 1) {
       const { buffer, writtenBytes } = this.#chunks[index]!;
-      const taken = Math.min(left, writtenBytes);
-      left -= taken;
-      target.set(buffer.subarray(writtenBytes - taken, writtenBytes), left);
+      const takenBytes = Math.min(left, writtenBytes);
+      left -= takenBytes;
+      target.set(buffer.subarray(writtenBytes - takenBytes, writtenBytes), left);
     }
     return left === 0;
   }

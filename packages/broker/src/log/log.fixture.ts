@@ -121,8 +121,8 @@ export class LogRig {
     options: Partial<Omit<AppendOptions, "onWritten">> = {},
   ): Promise<AppendResult & { outcome: WriteOutcome | undefined }> {
     let outcome: WriteOutcome | undefined;
-    const result = this.stage(records, options, (told) => {
-      outcome = told;
+    const result = this.stage(records, options, (appendOutcome) => {
+      outcome = appendOutcome;
     });
     await this.turn();
     return { ...result, outcome };
@@ -186,17 +186,21 @@ const plainBatch = {
 
 /** Builds a batch as a producer would send it. */
 export function batch(shape: BatchShape = {}): Uint8Array {
-  const given = { ...plainBatch, ...shape };
+  const fullShape = { ...plainBatch, ...shape };
   const builder = new RecordBatchBuilder().begin({
-    compression: given.compression,
-    producerId: given.producerId,
-    producerEpoch: given.producerEpoch ?? (given.producerId === -1 ? -1 : 0),
-    baseSequence: given.sequence,
-    isTransactional: given.isTransactional,
+    compression: fullShape.compression,
+    producerId: fullShape.producerId,
+    producerEpoch: fullShape.producerEpoch ?? (fullShape.producerId === -1 ? -1 : 0),
+    baseSequence: fullShape.sequence,
+    isTransactional: fullShape.isTransactional,
   });
-  for (let index = 0; index < given.records; index += 1) {
-    const value = Buffer.alloc(given.valueBytes, `${given.text}${index} `);
-    builder.append({ timestamp: given.timestamp + index, key: Buffer.from(`k${index}`), value });
+  for (let index = 0; index < fullShape.records; index += 1) {
+    const value = Buffer.alloc(fullShape.valueBytes, `${fullShape.text}${index} `);
+    builder.append({
+      timestamp: fullShape.timestamp + index,
+      key: Buffer.from(`k${index}`),
+      value,
+    });
   }
   return builder.build();
 }

@@ -180,8 +180,8 @@ export class Log {
   }
 
   /** While this is set, the cleaner removes no tombstones and no transaction markers. */
-  set keepsTombstones(keeps: boolean) {
-    this.#core.keepsTombstones = keeps;
+  set keepsTombstones(keepsTombstones: boolean) {
+    this.#core.keepsTombstones = keepsTombstones;
   }
 
   /** Called when the log start offset has risen, or the log has been truncated. */

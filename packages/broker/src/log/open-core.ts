@@ -71,8 +71,8 @@ export async function openCore(
   const core = new LogCore(parts, loaded, { config: options.config, recoveryPoint });
   core.cleanedOffset = options.cleanedOffset;
   config = () => core.config;
-  const said = describeRecovery(name, loaded.recovery);
-  if (said !== undefined) logger.info(said);
+  const summary = describeRecovery(name, loaded.recovery);
+  if (summary !== undefined) logger.info(summary);
   await core.writeEpochs();
   parts.producers.setLimit(options.producerLimit);
   return { core, recovery: loaded.recovery };

@@ -144,8 +144,7 @@ test("a large file read is asynchronous, and returns the same bytes as a small o
 test("a large read returns its batches even if the disk does not implement readLarge", async () => {
   const disk = new SimulatedDisk();
   const open = disk.open.bind(disk);
-  disk.open = (...given) =>
-    Object.defineProperty(open(...given), "readLarge", { value: undefined });
+  disk.open = (...args) => Object.defineProperty(open(...args), "readLarge", { value: undefined });
   const rig = await LogRig.open({ disk, tailBytes: 0 });
   for (let count = 0; count < 10; count += 1) await rig.append(batch({ valueBytes: 60_000 }));
   const options = { startOffset: 0, maxOffset: 10, minOneBatch: true, maxBytes: 400_000 };

@@ -9,20 +9,20 @@ interface SegmentFile {
 }
 
 /** Matches the temporary suffix after a name such as `00000000000000000000.log`. */
-const ENDING = /(?<=\/\d{20}\.[a-z]+)(\.[^/]*)?$/;
+const SUFFIX = /(?<=\/\d{20}\.[a-z]+)(\.[^/]*)?$/;
 
 /**
- * Sets the temporary suffix of a segment's files, or removes it if `ending` is empty. Returns the
+ * Sets the temporary suffix of a segment's files, or removes it if `suffix` is empty. Returns the
  * new paths of the files that exist.
  */
 export async function renameSegmentFiles(
   disk: Disk,
   files: readonly SegmentFile[],
-  ending: string,
+  suffix: string,
 ): Promise<string[]> {
   const renamed: string[] = [];
   for (const file of files) {
-    const path = targetPath(disk, file.path.replace(ENDING, ""), ending);
+    const path = targetPath(disk, file.path.replace(SUFFIX, ""), suffix);
     if (disk.stat(file.path) === undefined) file.renamed(path);
     else {
       await renameWhenFree(disk, file.path, path, () => file.renamed(path));
@@ -33,10 +33,10 @@ export async function renameSegmentFiles(
 }
 
 /** The `.deleted` file of an earlier compaction may be open, and Windows cannot replace it. */
-function targetPath(disk: Disk, stem: string, ending: string): string {
-  let path = stem + ending;
-  if (ending !== DELETED_SUFFIX) return path;
+function targetPath(disk: Disk, stem: string, suffix: string): string {
+  let path = stem + suffix;
+  if (suffix !== DELETED_SUFFIX) return path;
 
-  for (let copy = 1; disk.stat(path) !== undefined; copy += 1) path = `${stem}.${copy}${ending}`;
+  for (let copy = 1; disk.stat(path) !== undefined; copy += 1) path = `${stem}.${copy}${suffix}`;
   return path;
 }

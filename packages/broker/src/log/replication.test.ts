@@ -11,8 +11,8 @@ async function follow(
 ): Promise<{ error: string; outcome: string | undefined }> {
   let outcome: string | undefined;
   const { error } = rig.log.appendAsFollower(records, {
-    onWritten(told) {
-      outcome = told;
+    onWritten(result) {
+      outcome = result;
     },
   });
   await rig.turn();

@@ -141,11 +141,11 @@ export async function deleteOldest(
   count: number,
   { reason, needsSpace = false }: { reason: string; needsSpace?: boolean },
 ): Promise<void> {
-  const gone = core.segments.takeFirst(count);
+  const removed = core.segments.takeFirst(count);
   core.raiseLogStart(core.segments.first.baseOffset);
   core.parts.logger.info(
     `${core.parts.name}: deleted ${count} segment(s) starting at offset ` +
-      `${gone[0]!.baseOffset} because ${reason}. The log start offset is now ` +
+      `${removed[0]!.baseOffset} because ${reason}. The log start offset is now ` +
       `${core.logStartOffset}.`,
   );
   // Make a newly rolled segment's name durable first. If a crash persisted the deletions but not
@@ -153,7 +153,7 @@ export async function deleteOldest(
   await core.syncFolder();
   await core.syncLogStart();
   await core.journaled.leave();
-  for (const segment of gone) {
+  for (const segment of removed) {
     const paths = await segment.markDeleted(() => core.syncFolder());
     // Delete the oldest first and sync after each, so that a crash cannot leave a gap.
     await core.syncFolder();

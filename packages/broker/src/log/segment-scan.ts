@@ -45,13 +45,13 @@ export async function scanBatches(
   let buffer = pool.take(CHUNK_BYTES);
   try {
     for (let at = options.from; at < to;) {
-      const wanted = Math.min(buffer.length, to - at);
+      const readBytes = Math.min(buffer.length, to - at);
       // Access `segment.file` for each read, because the segment may close its file in between.
-      const bytes = await segment.file.readCold(buffer.subarray(0, wanted), at);
+      const bytes = await segment.file.readCold(buffer.subarray(0, readBytes), at);
       const end = walkChunk(buffer, { bytes, filePosition: at }, visit);
       if (end.isStopped) return { position: at + end.position, found: "stopped" };
       const found = batchFrameAt(buffer, end.position, bytes);
-      const isCut = found === "truncated" && at + bytes < to && bytes === wanted;
+      const isCut = found === "truncated" && at + bytes < to && bytes === readBytes;
       if (!isCut) {
         const isEnd = end.position === bytes && at + bytes >= to;
         return { position: at + end.position, found: isEnd || found === "whole" ? "end" : found };

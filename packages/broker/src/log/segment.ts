@@ -84,10 +84,10 @@ export class Segment {
   #bytesSinceIndexEntry = 0;
   #firstTimestamp: number | undefined;
 
-  /** `ending` is a temporary file name suffix, such as `.cleaned`. */
-  constructor(context: SegmentContext, baseOffset: number, files?: SegmentFiles, ending = "") {
+  /** `fileSuffix` is a temporary file name suffix, such as `.cleaned`. */
+  constructor(context: SegmentContext, baseOffset: number, files?: SegmentFiles, fileSuffix = "") {
     const pathOf = (suffix: string): string =>
-      `${context.directory}/${offsetFileName(baseOffset, suffix)}${ending}`;
+      `${context.directory}/${offsetFileName(baseOffset, suffix)}${fileSuffix}`;
     this.#context = context;
     this.#path = pathOf(LOG_SUFFIX);
     this.baseOffset = baseOffset;
@@ -106,8 +106,8 @@ export class Segment {
   }
 
   /** Creates an empty segment. Its name is durable once the directory has been synced. */
-  static create(context: SegmentContext, baseOffset: number, ending = ""): Segment {
-    const segment = new Segment(context, baseOffset, undefined, ending);
+  static create(context: SegmentContext, baseOffset: number, fileSuffix = ""): Segment {
+    const segment = new Segment(context, baseOffset, undefined, fileSuffix);
     segment.#file = context.disk.open(segment.#path, { mode: "any" });
     // Discard a stale file that a crash left under the same name.
     if (segment.#file.bytes > 0) segment.#file.truncate(0);
@@ -411,11 +411,11 @@ export class Segment {
   /**
    * Renames the files to `.deleted`, so that a restart does not load them. Returns the new paths.
    */
-  async markDeleted(syncFolder: () => Promise<void>): Promise<string[]> {
+  async markDeleted(syncDirectory: () => Promise<void>): Promise<string[]> {
     const paths = await this.markLogDeleted();
     // Sync in between, so that a crash cannot keep the log but lose its transaction index
     // undetected.
-    if (!this.transactionIndex.isEmpty) await syncFolder();
+    if (!this.transactionIndex.isEmpty) await syncDirectory();
     return [...paths, ...(await this.renameIndexes(DELETED_SUFFIX))];
   }
 
@@ -427,16 +427,16 @@ export class Segment {
   }
 
   /**
-   * Sets the log file's temporary suffix, or removes it if `ending` is empty. Returns the new path
+   * Sets the log file's temporary suffix, or removes it if `fileSuffix` is empty. Returns the new path
    * in an array, which is empty if nothing was renamed. Current readers keep the open file.
    */
-  renameLog(ending: string): Promise<string[]> {
-    return renameSegmentFiles(this.#context.disk, [this], ending);
+  renameLog(fileSuffix: string): Promise<string[]> {
+    return renameSegmentFiles(this.#context.disk, [this], fileSuffix);
   }
 
   /** Sets the temporary suffix of the index files that exist, and returns their new paths. */
-  renameIndexes(ending: string): Promise<string[]> {
-    return renameSegmentFiles(this.#context.disk, this.#indexFiles, ending);
+  renameIndexes(fileSuffix: string): Promise<string[]> {
+    return renameSegmentFiles(this.#context.disk, this.#indexFiles, fileSuffix);
   }
 
   renamed(path: string): void {

@@ -66,7 +66,7 @@ export class TransactionIndex {
   }
 
   get entries(): readonly AbortedTransaction[] {
-    return this.#loaded();
+    return this.#loadEntries();
   }
 
   append(entry: AbortedTransaction): void {
@@ -76,7 +76,7 @@ export class TransactionIndex {
     putInt64(bytes, 10, entry.firstOffset);
     putInt64(bytes, 18, entry.lastOffset);
     putInt64(bytes, 26, entry.lastStableOffset);
-    const entries = this.#loaded();
+    const entries = this.#loadEntries();
     const file = this.#open();
     try {
       file.append([bytes]);
@@ -116,7 +116,7 @@ export class TransactionIndex {
     this.#file = undefined;
   }
 
-  #loaded(): AbortedTransaction[] {
+  #loadEntries(): AbortedTransaction[] {
     this.#entries ??= this.#read();
     return this.#entries;
   }

@@ -23,9 +23,9 @@ export async function truncateLog(core: LogCore, offset: number): Promise<void> 
   }
   core.beforeChange();
   await core.journaled.leave();
-  const gone = core.segments.takeFrom(offset + 1);
+  const removed = core.segments.takeFrom(offset + 1);
   setEnd(core, offset);
-  await removeNewestFirst(core, gone);
+  await removeNewestFirst(core, removed);
   const active = core.segments.active;
   const end = await active.truncateTo(offset);
   await active.file.sync();
@@ -44,14 +44,14 @@ export async function restartLog(core: LogCore, offset: number, save?: SaveSegme
   core.beforeChange();
   await core.journaled.leave();
   await core.parts.startMarker.remove();
-  const gone = core.segments.takeFrom(0);
+  const removed = core.segments.takeFrom(0);
   core.tail.clear();
   core.logStartOffset = offset;
   core.logEndOffset = core.writtenEndOffset = core.highWatermark = offset;
   core.flusher.restarted(offset);
   core.cleanedOffset = undefined;
   core.truncationCount += 1;
-  await removeNewestFirst(core, gone, save);
+  await removeNewestFirst(core, removed, save);
   core.segments.add(Segment.create(context, offset));
   await core.syncFolder();
   epochs.clear();
@@ -72,10 +72,10 @@ function setEnd(core: LogCore, offset: number): void {
 
 async function removeNewestFirst(
   core: LogCore,
-  gone: readonly Segment[],
+  removed: readonly Segment[],
   save?: SaveSegment,
 ): Promise<void> {
-  for (const segment of gone) {
+  for (const segment of removed) {
     if (segment.sizeBytes > 0) await save?.(segment);
     const paths = await segment.markDeleted(() => core.syncFolder());
     // Sync each deletion before the next, so that a crash cannot leave a gap.

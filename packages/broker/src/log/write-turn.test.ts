@@ -11,14 +11,14 @@ test("an append made from another log's callback is written before its own callb
   const turn = new WriteTurn(clock);
   const first = await LogRig.open({ clock, turn });
   const second = await LogRig.open({ clock, turn, directory: "/data/payments-0" });
-  const told: [string, number][] = [];
+  const outcomes: [string, number][] = [];
   const append = (): void => {
-    second.stage(batch(), {}, (outcome) => told.push([outcome, second.log.writtenEndOffset]));
+    second.stage(batch(), {}, (outcome) => outcomes.push([outcome, second.log.writtenEndOffset]));
   };
   first.stage(batch(), {}, append);
   append();
   await clock.settle();
-  assert.deepEqual(told, [
+  assert.deepEqual(outcomes, [
     ["NONE", 1],
     ["NONE", 2],
   ]);

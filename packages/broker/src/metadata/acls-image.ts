@@ -72,7 +72,7 @@ export class AclsImage {
     return new AclsImage(
       this.#byId.set(acl.id, record),
       this.#byPattern.set(key, others.set(acl.id, acl)),
-      this.#counted(acl, 1),
+      this.#adjustNameLengths(acl, 1),
     );
   }
 
@@ -84,11 +84,11 @@ export class AclsImage {
     return new AclsImage(
       this.#byId.delete(id),
       others.size === 0 ? this.#byPattern.delete(key) : this.#byPattern.set(key, others),
-      this.#counted(acl, -1),
+      this.#adjustNameLengths(acl, -1),
     );
   }
 
-  #counted({ resourceName: { length } }: Acl, change: number): SortedMap<number, number> {
+  #adjustNameLengths({ resourceName: { length } }: Acl, change: number): SortedMap<number, number> {
     const count = (this.#nameLengths.get(length) ?? 0) + change;
     return count === 0 ? this.#nameLengths.delete(length) : this.#nameLengths.set(length, count);
   }

@@ -93,7 +93,7 @@ export function replayRegisterBroker(
 }
 
 /** Returns the broker that a record refers to. Throws if it is not registered with that epoch. */
-function registered(
+function requireBroker(
   brokers: BrokersImage,
   { id, epoch }: { readonly id: number; readonly epoch: number },
 ): BrokerImage {
@@ -109,25 +109,25 @@ function registered(
 
 export function replayUnregisterBroker(
   brokers: BrokersImage,
-  named: { readonly id: number; readonly epoch: number },
+  brokerRef: { readonly id: number; readonly epoch: number },
 ): BrokersImage {
-  return brokers.delete(registered(brokers, named).id);
+  return brokers.delete(requireBroker(brokers, brokerRef).id);
 }
 
 /** Replays the FenceBrokerRecord and UnfenceBrokerRecord found in older logs. */
 export function replayFencing(
   brokers: BrokersImage,
-  named: { readonly id: number; readonly epoch: number },
+  brokerRef: { readonly id: number; readonly epoch: number },
   { fenced }: { readonly fenced: boolean },
 ): BrokersImage {
-  return brokers.set(named.id, { ...registered(brokers, named), fenced });
+  return brokers.set(brokerRef.id, { ...requireBroker(brokers, brokerRef), fenced });
 }
 
 export function replayRegistrationChange(
   brokers: BrokersImage,
   record: BrokerRegistrationChangeRecord,
 ): BrokersImage {
-  const broker = registered(brokers, { id: record.brokerId, epoch: record.brokerEpoch });
+  const broker = requireBroker(brokers, { id: record.brokerId, epoch: record.brokerEpoch });
   return brokers.set(broker.id, {
     ...broker,
     // 1 fences and -1 unfences; 0 changes nothing.

@@ -73,19 +73,19 @@ export function partitionAfter(
   change: PartitionChangeRecord,
 ): PartitionImage {
   const replicas = change.replicas ?? before.replicas;
-  const named = change.leader !== NO_LEADER_CHANGE;
+  const changesLeader = change.leader !== NO_LEADER_CHANGE;
   return {
     replicas,
     isr: change.isr ?? before.isr,
     directories: directoriesFor(replicas, change.directories ?? before.directories),
     removing: change.removingReplicas ?? before.removing,
     adding: change.addingReplicas ?? before.adding,
-    leader: named ? change.leader : before.leader,
+    leader: changesLeader ? change.leader : before.leader,
     leaderRecoveryState:
       change.leaderRecoveryState === -1
         ? before.leaderRecoveryState
         : recoveryStateOf(change.leaderRecoveryState),
-    leaderEpoch: named ? before.leaderEpoch + 1 : before.leaderEpoch,
+    leaderEpoch: changesLeader ? before.leaderEpoch + 1 : before.leaderEpoch,
     partitionEpoch: before.partitionEpoch + 1,
     elr: change.eligibleLeaderReplicas ?? before.elr,
     lastKnownElr: change.lastKnownElr ?? before.lastKnownElr,

@@ -37,10 +37,10 @@ type TransactionMarker =
   | "EndTransactionRecord"
   | "AbortTransactionRecord";
 
-type Replayed = Exclude<MetadataRecordType, TransactionMarker>;
+type ReplayedRecordType = Exclude<MetadataRecordType, TransactionMarker>;
 
 type ReplayTable = {
-  readonly [Type in Replayed]: (
+  readonly [Type in ReplayedRecordType]: (
     image: MetadataImage,
     record: MetadataRecordOf<Type>,
     touched: TouchedMetadata,
@@ -52,7 +52,7 @@ type ReplayTable = {
  */
 export function replayRecord(
   image: MetadataImage,
-  record: MetadataRecordOf<Replayed>,
+  record: MetadataRecordOf<ReplayedRecordType>,
   touched: TouchedMetadata,
 ): MetadataImage {
   // TypeScript cannot correlate the table's key with the record's type.
@@ -80,8 +80,8 @@ const replayTable: ReplayTable = {
   },
   UnregisterBrokerRecord(image, { record }, touched) {
     touched.broker(record.brokerId);
-    const named = { id: record.brokerId, epoch: record.brokerEpoch };
-    return { ...image, brokers: replayUnregisterBroker(image.brokers, named) };
+    const brokerRef = { id: record.brokerId, epoch: record.brokerEpoch };
+    return { ...image, brokers: replayUnregisterBroker(image.brokers, brokerRef) };
   },
   FenceBrokerRecord(image, { record }, touched) {
     touched.broker(record.id);
@@ -197,9 +197,9 @@ function withPartition(
  * Clears the ELR after min.insync.replicas changes, for one topic or, if `name` is empty, for all.
  */
 function clearElr(topics: TopicsImage, name: string, touched: TouchedMetadata): TopicsImage {
-  const named = topics.byName(name);
+  const namedTopic = topics.byName(name);
   const cleared: Iterable<TopicImage> =
-    name === "" ? topics.all() : named === undefined ? [] : [named];
+    name === "" ? topics.all() : namedTopic === undefined ? [] : [namedTopic];
   let after = topics;
   for (const topic of cleared) {
     for (const [number, partition] of topic.partitions) {

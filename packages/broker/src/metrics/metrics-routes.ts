@@ -28,12 +28,12 @@ export function metricsRoutes(
     return {
       status: 200,
       contentType: "text/plain; version=0.0.4; charset=utf-8",
-      chunks: prometheusText(selected(metrics.families(), query.getAll("name[]"))),
+      chunks: prometheusText(selectFamilies(metrics.families(), query.getAll("name[]"))),
     };
   };
 }
 
-function* selected(all: Iterable<Family>, names: readonly string[]): Iterable<Family> {
+function* selectFamilies(all: Iterable<Family>, names: readonly string[]): Iterable<Family> {
   for (const family of all) if (names.length === 0 || names.includes(family.name)) yield family;
 }
 

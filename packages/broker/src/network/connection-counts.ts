@@ -28,9 +28,9 @@ export class ConnectionCounts {
     const { clientHost: host, listenerName } = source;
     const { connectionsMax = Number.POSITIVE_INFINITY, isProtected } =
       limits.byListener.get(listenerName) ?? {};
-    const ofListener = this.ofListener(listenerName);
-    if (ofListener >= connectionsMax) {
-      return `${ofListener} connections are open on ${listenerName}, its limit is ${connectionsMax} (max.connections)`;
+    const listenerCount = this.ofListener(listenerName);
+    if (listenerCount >= connectionsMax) {
+      return `${listenerCount} connections are open on ${listenerName}, its limit is ${connectionsMax} (max.connections)`;
     }
     if (this.total >= limits.connectionsMax && isProtected !== true) {
       return `${this.total} connections are open, the limit is ${limits.connectionsMax} (max.connections)`;
@@ -38,7 +38,7 @@ export class ConnectionCounts {
 
     const overrides = limits.connectionsPerHostOverrides;
     for (const address of this.#hosts.limitedAddresses(source, overrides)) {
-      const count = this.#ofAddress(address, overrides);
+      const count = this.#countForAddress(address, overrides);
       const override = this.#hosts.limitOf(address, overrides);
       const max = override ?? limits.connectionsPerHostMax;
       if (count < max) continue;
@@ -49,7 +49,7 @@ export class ConnectionCounts {
     }
 
     this.total += 1;
-    this.#perListener.set(listenerName, ofListener + 1);
+    this.#perListener.set(listenerName, listenerCount + 1);
     this.#perHost.set(host, (this.#perHost.get(host) ?? 0) + 1);
     if (source.isOnAddedLoopback === true) this.#addedLoopbackCount += 1;
     return undefined;
@@ -59,14 +59,14 @@ export class ConnectionCounts {
   release({ clientHost: host, listenerName, isOnAddedLoopback }: ConnectionSource): void {
     this.total -= 1;
     this.#perListener.set(listenerName, (this.#perListener.get(listenerName) ?? 1) - 1);
-    const ofHost = (this.#perHost.get(host) ?? 1) - 1;
-    if (ofHost === 0) this.#perHost.delete(host);
-    else this.#perHost.set(host, ofHost);
+    const hostCount = (this.#perHost.get(host) ?? 1) - 1;
+    if (hostCount === 0) this.#perHost.delete(host);
+    else this.#perHost.set(host, hostCount);
     if (isOnAddedLoopback === true) this.#addedLoopbackCount -= 1;
   }
 
   /** Returns the number of connections that count towards the limit of an address. */
-  #ofAddress(address: string, overrides: ReadonlyMap<string, number>): number {
+  #countForAddress(address: string, overrides: ReadonlyMap<string, number>): number {
     const count = this.#perHost.get(address) ?? 0;
     if (address !== IPV4_LOOPBACK) return count;
 

@@ -33,14 +33,14 @@ export class ConnectionRates {
 
   /** Records a new connection, and decides whether to delay or reject it. */
   admit(source: ConnectionSource, limits: NetworkLimits, nowMs: number): Admission {
-    const refused = this.#ofClient(source, nowMs);
+    const refused = this.#admitClient(source, nowMs);
     if (refused !== undefined) return refused;
 
     const { listenerName } = source;
-    const own = limits.byListener.get(listenerName);
+    const listenerLimits = limits.byListener.get(listenerName);
     const delayMs = Math.max(
-      this.#waitMs(listenerName, own?.creationRateMax ?? UNLIMITED, nowMs),
-      own?.isProtected === true ? 0 : this.#waitMs("", limits.creationRateMax, nowMs),
+      this.#waitMs(listenerName, listenerLimits?.creationRateMax ?? UNLIMITED, nowMs),
+      listenerLimits?.isProtected === true ? 0 : this.#waitMs("", limits.creationRateMax, nowMs),
     );
     if (delayMs <= WAIT_MS_MAX) return { delayMs };
     return {
@@ -49,10 +49,10 @@ export class ConnectionRates {
     };
   }
 
-  #ofClient(source: ConnectionSource, nowMs: number): Admission | undefined {
+  #admitClient(source: ConnectionSource, nowMs: number): Admission | undefined {
     const addresses = this.#hosts.limitedAddresses(source, this.#quotas.connectionRates);
     for (const [index, address] of addresses.entries()) {
-      const refused = this.#ofAddress(address, nowMs);
+      const refused = this.#admitAddress(address, nowMs);
       if (refused === undefined) continue;
 
       // A refused connection counts towards no quota.
@@ -63,7 +63,7 @@ export class ConnectionRates {
     return undefined;
   }
 
-  #ofAddress(address: string, nowMs: number): Admission | undefined {
+  #admitAddress(address: string, nowMs: number): Admission | undefined {
     const { connectionRates, defaultConnectionRate, window } = this.#quotas;
     const perSecond = this.#hosts.limitOf(address, connectionRates) ?? defaultConnectionRate;
     if (perSecond === undefined) return undefined;

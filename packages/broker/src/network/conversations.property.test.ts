@@ -9,14 +9,14 @@ import { echoApi, echoRequest, startRig, type RawClient } from "./network.fixtur
 const PLAIN = 3;
 const PIPELINED = 10;
 
-interface Ask {
+interface PlannedRequest {
   readonly key: number;
   readonly length: number;
   /** Duration of the handler. 0 responds synchronously. */
   readonly takesMs: number;
 }
 
-const ask: fc.Arbitrary<Ask> = fc.record({
+const plannedRequest: fc.Arbitrary<PlannedRequest> = fc.record({
   key: fc.constantFrom(PLAIN, PIPELINED, PIPELINED),
   length: fc.oneof({ weight: 8, arbitrary: fc.nat(300) }, fc.nat(30_000)),
   takesMs: fc.oneof(fc.constant(0), fc.nat(20)),
@@ -25,7 +25,7 @@ const ask: fc.Arbitrary<Ask> = fc.record({
 /** Several clients and their requests, with limits small enough to be reached. */
 const scenario = fc.record({
   seed: fc.nat(),
-  clients: fc.array(fc.array(ask, { maxLength: 15 }), { minLength: 1, maxLength: 4 }),
+  clients: fc.array(fc.array(plannedRequest, { maxLength: 15 }), { minLength: 1, maxLength: 4 }),
   responseBacklogBytes: fc.constantFrom(1, 40_000, 1_000_000),
   requestBytesInFlightMax: fc.constantFrom(-1, 2_048, 60_000),
   piece: fc.integer({ min: 1, max: 5_000 }),
@@ -46,11 +46,13 @@ test("every client receives all of its responses, intact and in order", async ()
       const apis = [echoApi(PLAIN, handle), echoApi(PIPELINED, handle, { pipelined: true })];
       const { sim, server, connect } = await startRig({ apis, limits, seed });
       const talks: { client: RawClient; expected: string[] }[] = [];
-      for (const [index, asks] of clients.entries()) {
+      for (const [index, requests] of clients.entries()) {
         const client = await connect();
-        const texts = asks.map(({ length }, at) => `${index}.${at} `.padEnd(length, "x"));
-        asks.forEach(({ takesMs }, at) => delays.set(texts[at]!, takesMs));
-        const bytes = Buffer.concat(asks.map(({ key }, at) => echoRequest(key, at, texts[at]!)));
+        const texts = requests.map(({ length }, at) => `${index}.${at} `.padEnd(length, "x"));
+        requests.forEach(({ takesMs }, at) => delays.set(texts[at]!, takesMs));
+        const bytes = Buffer.concat(
+          requests.map(({ key }, at) => echoRequest(key, at, texts[at]!)),
+        );
         for (let from = 0; from < bytes.length; from += piece * 7) {
           client.send(bytes.subarray(from, from + piece * 7));
         }

@@ -27,7 +27,7 @@ export interface FrameSink {
  *
  * Complete frames are delivered in place from the read buffer that all connections share. Only
  * leftover bytes (a partial frame, or frames that must wait) are copied into a per-connection
- * buffer, `own`. The rest of a partial frame is read directly into that buffer, which returns to
+ * buffer, `buffer`. The rest of a partial frame is read directly into that buffer, which returns to
  * the pool as soon as it is empty.
  *
  * Invariants:
@@ -39,7 +39,7 @@ export interface FrameSink {
 export class FrameAssembler {
   readonly #memory: RequestMemory;
   readonly #sink: FrameSink;
-  #own: Uint8Array = NOTHING;
+  #buffer: Uint8Array = NOTHING;
   #start = 0;
   #end = 0;
   #isDelivering = false;
@@ -57,7 +57,7 @@ export class FrameAssembler {
 
   /** The size of the connection's own buffer. */
   get heldBytes(): number {
-    return this.#own.length;
+    return this.#buffer.length;
   }
 
   /** Whether the first buffered frame is complete, and the sink has not accepted it yet. */
@@ -68,11 +68,11 @@ export class FrameAssembler {
   /** Returns the buffer for the rest of a partial frame, or undefined to use the shared one. */
   receiveInto(): Uint8Array | undefined {
     // The buffer of waiting frames can be released at any time, so the socket must not use it.
-    if (this.#own === NOTHING || this.#hasWaitingFrame) return undefined;
-    const frameEnd = this.#start + announcedBytes(this.#own, this.#start, this.#end);
-    const end = Math.min(this.#own.length, frameEnd);
+    if (this.#buffer === NOTHING || this.#hasWaitingFrame) return undefined;
+    const frameEnd = this.#start + announcedBytes(this.#buffer, this.#start, this.#end);
+    const end = Math.min(this.#buffer.length, frameEnd);
     // If the buffer is full, the memory limit kept it from growing. Further bytes are copied.
-    return end === this.#end ? undefined : this.#own.subarray(this.#end, end);
+    return end === this.#end ? undefined : this.#buffer.subarray(this.#end, end);
   }
 
   /**
@@ -80,15 +80,15 @@ export class FrameAssembler {
    * another buffer that is valid only during the call.
    */
   received(bytes: Uint8Array): void {
-    const own = this.#own;
-    if (own === NOTHING) {
+    const buffer = this.#buffer;
+    if (buffer === NOTHING) {
       const consumed = this.#deliverFrames(bytes, 0, bytes.length);
       if (consumed < bytes.length) this.#keep(bytes.subarray(consumed));
       return;
     }
 
     const isInPlace =
-      bytes.buffer === own.buffer && bytes.byteOffset === own.byteOffset + this.#end;
+      bytes.buffer === buffer.buffer && bytes.byteOffset === buffer.byteOffset + this.#end;
     if (!isInPlace) this.#append(bytes);
     else this.#end += bytes.length;
 
@@ -97,8 +97,8 @@ export class FrameAssembler {
 
   /** Delivers the buffered frames that are complete, for as long as the sink accepts them. */
   deliverBuffered(): void {
-    if (this.#own === NOTHING || this.#isDelivering) return;
-    this.#start = this.#deliverFrames(this.#own, this.#start, this.#end);
+    if (this.#buffer === NOTHING || this.#isDelivering) return;
+    this.#start = this.#deliverFrames(this.#buffer, this.#start, this.#end);
     if (this.#start === this.#end) this.release();
     else this.#grow();
   }
@@ -106,10 +106,10 @@ export class FrameAssembler {
   /** Returns the buffer to the pool, discarding any leftover bytes. */
   release(): void {
     // A frame in the buffer may still be in use. `deliverBuffered` then releases it afterwards.
-    if (this.#own === NOTHING || this.#isDelivering) return;
+    if (this.#buffer === NOTHING || this.#isDelivering) return;
 
-    this.#memory.giveBack(this.#own);
-    this.#own = NOTHING;
+    this.#memory.giveBack(this.#buffer);
+    this.#buffer = NOTHING;
     this.#start = 0;
     this.#end = 0;
     this.#hasWaitingFrame = false;
@@ -147,45 +147,45 @@ export class FrameAssembler {
     const capacity = this.#memory.hasRoom
       ? capacityFor(rest.length, announcedBytes(rest, 0, rest.length))
       : rest.length;
-    this.#own = this.#memory.take(capacity);
-    this.#own.set(rest);
+    this.#buffer = this.#memory.take(capacity);
+    this.#buffer.set(rest);
     this.#end = rest.length;
   }
 
   /** Copies bytes that were received into another buffer. */
   #append(bytes: Uint8Array): void {
     const needed = this.bufferedBytes + bytes.length;
-    if (needed > this.#own.length) this.#moveTo(this.#memory.take(needed));
-    else if (this.#end + bytes.length > this.#own.length) this.#shiftToFront();
+    if (needed > this.#buffer.length) this.#moveTo(this.#memory.take(needed));
+    else if (this.#end + bytes.length > this.#buffer.length) this.#shiftToFront();
 
-    this.#own.set(bytes, this.#end);
+    this.#buffer.set(bytes, this.#end);
     this.#end += bytes.length;
   }
 
   /** Grows the buffer of a partial frame in proportion to the bytes received. */
   #grow(): void {
-    if (this.#end < this.#own.length) return;
+    if (this.#end < this.#buffer.length) return;
     // No need to grow while reading is paused for a waiting frame or by the memory limit.
     if (this.#hasWaitingFrame || !this.#memory.hasRoom) return;
 
-    const announced = announcedBytes(this.#own, this.#start, this.#end);
+    const announced = announcedBytes(this.#buffer, this.#start, this.#end);
     const capacity = capacityFor(this.bufferedBytes, announced);
-    if (capacity <= this.#own.length && this.#start > 0) this.#shiftToFront();
+    if (capacity <= this.#buffer.length && this.#start > 0) this.#shiftToFront();
     else this.#moveTo(this.#memory.take(capacity));
   }
 
   #shiftToFront(): void {
-    this.#own.copyWithin(0, this.#start, this.#end);
+    this.#buffer.copyWithin(0, this.#start, this.#end);
     this.#end -= this.#start;
     this.#start = 0;
   }
 
   #moveTo(larger: Uint8Array): void {
-    larger.set(this.#own.subarray(this.#start, this.#end));
+    larger.set(this.#buffer.subarray(this.#start, this.#end));
     this.#end -= this.#start;
     this.#start = 0;
-    this.#memory.giveBack(this.#own);
-    this.#own = larger;
+    this.#memory.giveBack(this.#buffer);
+    this.#buffer = larger;
   }
 }
 

@@ -10,9 +10,10 @@ export function frameSizeError(
   requestMaxBytes: number,
   key = "socket.request.max.bytes",
 ): string | undefined {
-  if (size < 0) return `announced a frame of ${size} bytes, expected 8 or more${looksLike(size)}`;
+  if (size < 0)
+    return `announced a frame of ${size} bytes, expected 8 or more${guessProtocol(size)}`;
   if (size > requestMaxBytes) {
-    const found = looksLike(size);
+    const found = guessProtocol(size);
     return `announced a frame of ${size} bytes, the limit is ${requestMaxBytes} (${key})${found}`;
   }
   if (size < SHORTEST_FRAME_BYTES) return `announced a frame of ${size} bytes, expected 8 or more`;
@@ -33,7 +34,7 @@ const openings: readonly [prefix: string, meaning: string][] = [
   ["\r\n\r\n", "a PROXY protocol header, which this listener does not support"],
 ];
 
-function looksLike(size: number): string {
+function guessProtocol(size: number): string {
   const bytes = [size >>> 24, (size >>> 16) & 0xff, (size >>> 8) & 0xff, size & 0xff];
   // A TLS record: handshake (22), version 3.x.
   if (bytes[0] === 22 && bytes[1] === 3) {

@@ -15,15 +15,15 @@ export interface HandlerFailure {
  * without a message, so that the details of a bug are not exposed to clients.
  */
 export function failureOf(exception: unknown): HandlerFailure {
-  if (!isError(exception)) return unexpected(String(exception));
+  if (!isError(exception)) return unexpectedFailure(String(exception));
   const code = "code" in exception ? exception.code : undefined;
   if (typeof code === "string" && Object.hasOwn(errors, code)) {
     const stack = exception.stack ?? exception.message;
     return { error: code as ErrorName, message: exception.message, isUnexpected: false, stack };
   }
-  return unexpected(exception.stack ?? exception.message);
+  return unexpectedFailure(exception.stack ?? exception.message);
 }
 
-function unexpected(stack: string): HandlerFailure {
+function unexpectedFailure(stack: string): HandlerFailure {
   return { error: "UNKNOWN_SERVER_ERROR", message: null, isUnexpected: true, stack };
 }

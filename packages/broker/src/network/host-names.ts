@@ -51,9 +51,9 @@ export class HostNames {
 
   /** Returns the limit of the first host that resolves to this address. */
   limitOf(address: string, limits: ReadonlyMap<string, number>): number | undefined {
-    const wanted = javaAddress(address);
+    const normalized = javaAddress(address);
     for (const [host, limit] of limits)
-      if (this.#addresses.get(host)?.includes(wanted) === true) return limit;
+      if (this.#addresses.get(host)?.includes(normalized) === true) return limit;
     return undefined;
   }
 }

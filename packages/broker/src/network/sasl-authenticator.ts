@@ -206,10 +206,10 @@ export class SaslAuthenticator {
   }
 
   async #fail(failure: SaslFailure): Promise<SaslReply> {
-    const during = this.#identity === undefined ? "authentication" : "re-authentication";
+    const phase = this.#identity === undefined ? "authentication" : "re-authentication";
     const message =
       failure.message ??
-      `Authentication failed during ${during} due to invalid credentials ` +
+      `Authentication failed during ${phase} due to invalid credentials ` +
         `with SASL mechanism ${this.#mechanism}`;
     this.#report({ message, reason: failure.reason }, failure.user);
     this.#state = "over";

@@ -158,7 +158,7 @@ test("a high-throughput connection reads 256 KiB at a time, and others read 64 K
 test("3,000 simultaneous requests are spread over several event-loop iterations", async () => {
   const { server, port } = await start("onread");
   const clients = Array.from({ length: 100 }, () => new Client(port));
-  const ask = (count: number): Promise<unknown> =>
+  const send = (count: number): Promise<unknown> =>
     Promise.all(
       clients.map(async (client) => {
         const requests = Array.from({ length: count }, (_, id) => echoRequest(ECHO, id, "hello"));
@@ -166,8 +166,8 @@ test("3,000 simultaneous requests are spread over several event-loop iterations"
         for (const id of requests.keys()) assert.equal((await client.next()).readInt32BE(0), id);
       }),
     );
-  await ask(1);
-  const [most] = await Promise.all([mostInTurn(server, 3_100), ask(30)]);
+  await send(1);
+  const [most] = await Promise.all([mostInTurn(server, 3_100), send(30)]);
   assert.equal(server.stats.heldRequestBytes, 0);
   for (const { socket } of clients) socket.destroy();
   await server.close(0);
@@ -196,15 +196,15 @@ test("idle connections, a partial frame, garbage and a 2 GiB size prefix do not 
   const huge = new Client(port);
   huge.socket.write(Uint8Array.of(0x7f, 0xff, 0xff, 0xff, 0, 3));
   await Promise.all([garbage.closed(), huge.closed(), half.closed()]);
-  const asking = new Client(port);
+  const requester = new Client(port);
   for (let id = 0; id < 1_000; id += 1) {
-    asking.socket.write(echoRequest(ECHO, id, "fine"));
-    assert.equal((await asking.next()).readInt32BE(0), id);
+    requester.socket.write(echoRequest(ECHO, id, "fine"));
+    assert.equal((await requester.next()).readInt32BE(0), id);
   }
   assert.equal(server.stats.connections, 101);
   assert.equal(server.stats.heldRequestBytes, 0);
   assert.equal(lines.length, 3);
-  for (const client of [...idle, asking]) client.socket.destroy();
+  for (const client of [...idle, requester]) client.socket.destroy();
   await server.close(0);
 });
 
@@ -216,17 +216,17 @@ test("a client that never reads gets backpressure instead of unbounded buffering
   const burst = Buffer.concat(Array.from({ length: 30 }, () => request));
   const bursts = 100;
   for (let index = 0; index < bursts; index += 1) deaf.socket.write(burst);
-  const asking = new Client(port);
+  const requester = new Client(port);
   for (let id = 0; id < 500; id += 1) {
-    asking.socket.write(echoRequest(ECHO, id, "fine"));
-    await asking.next();
+    requester.socket.write(echoRequest(ECHO, id, "fine"));
+    await requester.next();
   }
   // The 3,000 requests would produce 90 MB of responses. The backlog and the socket buffers hold
   // only a few MB.
   const served = server.stats.requests - 500;
   assert.ok(served > 30 && served < 1_000, `${served} requests were served`);
   deaf.socket.destroy();
-  asking.socket.destroy();
+  requester.socket.destroy();
   await server.close(0);
 });
 

@@ -264,17 +264,17 @@ test("random and corrupted input does not affect the server or other clients", a
     });
   const inputs = fc.oneof(fc.uint8Array({ minLength: 1, maxLength: 300 }), damaged);
   const witness: RawClient = await connect();
-  let asked = 0;
+  let requestCount = 0;
   await fc.assert(
     fc.asyncProperty(inputs, async (bytes) => {
       const client = await connect();
       if (bytes.length > 0) client.send(bytes);
-      witness.send(echoRequest(PLAIN, asked, "still there"));
-      asked += 1;
+      witness.send(echoRequest(PLAIN, requestCount, "still there"));
+      requestCount += 1;
       await sim.clock.advance(50);
       client.end();
       await sim.clock.advance(50);
-      assert.equal(witness.echoes().length, asked);
+      assert.equal(witness.echoes().length, requestCount);
       assert.equal(server.stats.connections, 1);
     }),
     { numRuns: 300 },

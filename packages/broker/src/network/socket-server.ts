@@ -90,7 +90,7 @@ export class SocketServer {
   #connectionIndex = 0;
   #isClosing = false;
   /** Starts the connections accepted before `open`. Undefined once the server is open. */
-  #held: (() => void)[] | undefined;
+  #deferredStarts: (() => void)[] | undefined;
   #timer: { readonly timer: Timer; readonly atMs: number } | undefined;
   #whenEmpty: (() => void) | undefined;
 
@@ -110,7 +110,7 @@ export class SocketServer {
   private constructor(options: SocketServerOptions) {
     const { runtime, table, limits } = options;
     const logger = componentLogger(options.logger, "network");
-    if (options.isHeld === true) this.#held = [];
+    if (options.isHeld === true) this.#deferredStarts = [];
     this.#onEnded = options.onEnded && ((connectionId) => options.onEnded?.(connectionId));
     this.#runtime = runtime;
     this.#refusals = new RejectionLog(runtime.clock, logger);
@@ -141,7 +141,7 @@ export class SocketServer {
       limits,
       warn: (message) => this.#refusals.warn(message),
       scheduleTimeoutCheck: (atMs) => this.#scheduleTimeoutCheck(atMs),
-      ended: (connection) => this.#ended(connection),
+      ended: (connection) => this.#onConnectionEnded(connection),
     };
   }
 
@@ -164,9 +164,9 @@ export class SocketServer {
 
   /** Starts serving the connections held since `listen`, and all new ones. */
   open(): void {
-    const held = this.#held ?? [];
-    this.#held = undefined;
-    for (const start of held) start();
+    const deferredStarts = this.#deferredStarts ?? [];
+    this.#deferredStarts = undefined;
+    for (const start of deferredStarts) start();
   }
 
   /** Applies a dynamic configuration change. Lower connection limits do not close connections. */
@@ -208,8 +208,8 @@ export class SocketServer {
   async #listen(address: BindAddress, backlog: number | undefined): Promise<void> {
     const { bindHost: host = address.host, port } = address;
     const accept = (connection: Connection) => this.#accept(connection, address);
-    const where = { host, port, ...(backlog === undefined ? {} : { backlog }) };
-    const listener = await this.#runtime.network.listen(where, accept);
+    const listenOptions = { host, port, ...(backlog === undefined ? {} : { backlog }) };
+    const listener = await this.#runtime.network.listen(listenOptions, accept);
     this.#listeners.push(listener);
     this.#endpoints.push({ name: address.name, host: address.host, port: listener.port });
   }
@@ -236,11 +236,11 @@ export class SocketServer {
     this.#connections.add(client);
     const nowMs = this.#runtime.clock.monotonicMs();
     const admission = this.#rates.admit(client, this.#shared.limits, nowMs);
-    const waits = admission.delayMs > 0 || admission.refusal !== undefined;
-    if (this.#held !== undefined || client.authenticator !== undefined || waits) {
+    const mustWait = admission.delayMs > 0 || admission.refusal !== undefined;
+    if (this.#deferredStarts !== undefined || client.authenticator !== undefined || mustWait) {
       connection.pause();
-      if (this.#held === undefined) client.start(admission);
-      else this.#held.push(() => client.start(admission));
+      if (this.#deferredStarts === undefined) client.start(admission);
+      else this.#deferredStarts.push(() => client.start(admission));
     }
     this.#scheduleTimeoutCheck(client.checkTimeouts(nowMs));
     return client;
@@ -283,7 +283,7 @@ export class SocketServer {
     idlest?.destroy();
   }
 
-  #ended(connection: ClientConnection): void {
+  #onConnectionEnded(connection: ClientConnection): void {
     this.#onEnded?.(connection.connectionId);
     this.#connections.delete(connection);
     this.#counts.release(connection);

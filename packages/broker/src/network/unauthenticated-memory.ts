@@ -15,23 +15,25 @@ export interface UnauthenticatedConnection {
  */
 export class UnauthenticatedMemory {
   /** Bytes held by each connection, oldest first. */
-  readonly #held = new Map<UnauthenticatedConnection, number>();
+  readonly #bytesByConnection = new Map<UnauthenticatedConnection, number>();
   #totalBytes = 0;
 
   /** Records how many bytes a connection currently holds. */
   holds(connection: UnauthenticatedConnection, bytes: number): void {
-    this.#totalBytes += bytes - (this.#held.get(connection) ?? 0);
-    this.#held.set(connection, bytes);
-    if (this.#held.size > CONNECTIONS_MAX) {
-      const oldest = this.#held.keys().next().value!;
+    this.#totalBytes += bytes - (this.#bytesByConnection.get(connection) ?? 0);
+    this.#bytesByConnection.set(connection, bytes);
+    if (this.#bytesByConnection.size > CONNECTIONS_MAX) {
+      const oldest = this.#bytesByConnection.keys().next().value!;
       this.release(oldest);
       oldest.reject(`is the oldest of more than ${CONNECTIONS_MAX} unauthenticated connections`);
     }
     while (this.#totalBytes > LOGIN_BYTES_MAX) {
-      const [largest, held] = [...this.#held].reduce((a, b) => (b[1] > a[1] ? b : a));
+      const [largest, heldBytes] = [...this.#bytesByConnection].reduce((a, b) =>
+        b[1] > a[1] ? b : a,
+      );
       this.release(largest);
       largest.reject(
-        `is using ${held} bytes, the most of any unauthenticated connection, and their ` +
+        `is using ${heldBytes} bytes, the most of any unauthenticated connection, and their ` +
           `combined limit is ${LOGIN_BYTES_MAX}`,
       );
     }
@@ -39,7 +41,7 @@ export class UnauthenticatedMemory {
 
   /** Called when a connection has authenticated or closed. */
   release(connection: UnauthenticatedConnection): void {
-    this.#totalBytes -= this.#held.get(connection) ?? 0;
-    this.#held.delete(connection);
+    this.#totalBytes -= this.#bytesByConnection.get(connection) ?? 0;
+    this.#bytesByConnection.delete(connection);
   }
 }

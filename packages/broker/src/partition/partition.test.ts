@@ -196,7 +196,7 @@ describe("a full disk", () => {
     const rig = await PartitionRig.open();
     rig.send(batch({ text: "kept" }));
     await rig.syncs();
-    const makeRoom = rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
+    const freeSpace = rig.disk.failAt(({ kind }) => kind === "append", "ENOSPC");
     const refused = [rig.send(batch()), rig.send(batch(), 1), rig.send(batch(), 0)];
     await rig.turn();
     for (const { error, responses } of refused) {
@@ -208,7 +208,7 @@ describe("a full disk", () => {
     const limits = { startOffset: 0, maxOffset: 9, maxBytes: 1_000, minOneBatch: true };
     const read = await rig.partition.read(limits);
     assert.ok(read.bytes > 0);
-    makeRoom();
+    freeSpace();
     const after = rig.send(batch());
     await rig.syncs();
     assert.deepEqual(after, { error: "NONE", offset: 1, responses: 1 });

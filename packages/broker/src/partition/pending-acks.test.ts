@@ -44,67 +44,67 @@ describe("PendingAcks", () => {
 
   test("an append is acknowledged once the high watermark has passed its last record", () => {
     const acks = new PendingAcks();
-    const answered: string[] = [];
-    acks.add(appended(0, 4), 5, (error) => answered.push(`first ${error}`));
-    acks.add(appended(5, 9), 10, (error) => answered.push(`second ${error}`));
+    const outcomes: string[] = [];
+    acks.add(appended(0, 4), 5, (error) => outcomes.push(`first ${error}`));
+    acks.add(appended(5, 9), 10, (error) => outcomes.push(`second ${error}`));
     acks.complete(4, 10);
-    assert.deepEqual(answered, []);
+    assert.deepEqual(outcomes, []);
     acks.complete(5, 10);
-    assert.deepEqual(answered, ["first NONE"]);
+    assert.deepEqual(outcomes, ["first NONE"]);
     acks.complete(10, 10);
-    assert.deepEqual(answered, ["first NONE", "second NONE"]);
+    assert.deepEqual(outcomes, ["first NONE", "second NONE"]);
   });
 
   test("an append is acknowledged once the log is synced up to its sync offset", () => {
     const acks = new PendingAcks();
-    const answered: string[] = [];
-    acks.add(appended(0, 4), 3, (error) => answered.push(error));
+    const outcomes: string[] = [];
+    acks.add(appended(0, 4), 3, (error) => outcomes.push(error));
     acks.complete(5, 2);
-    assert.deepEqual(answered, []);
+    assert.deepEqual(outcomes, []);
     acks.complete(5, 3);
-    assert.deepEqual(answered, ["NONE"]);
+    assert.deepEqual(outcomes, ["NONE"]);
   });
 
   test("a failed write fails only its own append, which then needs no sync", () => {
     const acks = new PendingAcks();
-    const answered: string[] = [];
-    acks.add(appended(0, 4), 5, (error) => answered.push(`first ${error}`));
-    acks.add(appended(5, 9), 10, (error) => answered.push(`second ${error}`));
+    const outcomes: string[] = [];
+    acks.add(appended(0, 4), 5, (error) => outcomes.push(`first ${error}`));
+    acks.add(appended(5, 9), 10, (error) => outcomes.push(`second ${error}`));
     acks.fail(5, "KAFKA_STORAGE_ERROR");
-    assert.deepEqual(answered, ["second KAFKA_STORAGE_ERROR"]);
+    assert.deepEqual(outcomes, ["second KAFKA_STORAGE_ERROR"]);
     assert.equal(acks.needsSync({ syncedEndOffset: 5, writtenEndOffset: 10 }), false);
   });
 
   test("failAll fails every pending append", () => {
     const acks = new PendingAcks();
-    const answered: string[] = [];
-    acks.add(appended(0, 4), 5, (error) => answered.push(error));
+    const outcomes: string[] = [];
+    acks.add(appended(0, 4), 5, (error) => outcomes.push(error));
     acks.failAll("NOT_LEADER_OR_FOLLOWER");
-    assert.deepEqual(answered, ["NOT_LEADER_OR_FOLLOWER"]);
+    assert.deepEqual(outcomes, ["NOT_LEADER_OR_FOLLOWER"]);
     assert.equal(acks.needsSync({ syncedEndOffset: 0, writtenEndOffset: 5 }), false);
   });
 
   test("a duplicate is acknowledged in offset order, after its original", () => {
     const acks = new PendingAcks();
-    const answered: string[] = [];
+    const outcomes: string[] = [];
     for (const name of ["1", "2", "3", "2 again", "0", "3 again"]) {
       const offset = Number.parseInt(name);
-      acks.add(appended(offset, offset), 0, () => answered.push(name));
+      acks.add(appended(offset, offset), 0, () => outcomes.push(name));
     }
     acks.complete(3, 0);
-    assert.deepEqual(answered, ["0", "1", "2", "2 again"]);
+    assert.deepEqual(outcomes, ["0", "1", "2", "2 again"]);
     acks.complete(4, 0);
-    assert.deepEqual(answered.slice(4), ["3", "3 again"]);
+    assert.deepEqual(outcomes.slice(4), ["3", "3 again"]);
   });
 
   test("the other appends stay pending after a failed write", () => {
     const acks = new PendingAcks();
-    const answered: string[] = [];
+    const outcomes: string[] = [];
     for (const offset of [0, 1, 1]) {
-      acks.add(appended(offset, offset), 0, (error) => answered.push(`${offset} ${error}`));
+      acks.add(appended(offset, offset), 0, (error) => outcomes.push(`${offset} ${error}`));
     }
     acks.fail(1, "KAFKA_STORAGE_ERROR");
     acks.complete(2, 2);
-    assert.deepEqual(answered, ["1 KAFKA_STORAGE_ERROR", "1 KAFKA_STORAGE_ERROR", "0 NONE"]);
+    assert.deepEqual(outcomes, ["1 KAFKA_STORAGE_ERROR", "1 KAFKA_STORAGE_ERROR", "0 NONE"]);
   });
 });

@@ -77,8 +77,8 @@ suite("a large compressed batch for a compacted topic", () => {
 });
 
 suite("a large batch for a topic with a compression.type", () => {
-  const words = Array.from({ length: 20_000 }, (_, index) => `${index} `).join("");
-  const large = pairs([["k", words]], { producerId: 1, baseSequence: 0, timestamp: -1 });
+  const text = Array.from({ length: 20_000 }, (_, index) => `${index} `).join("");
+  const large = pairs([["k", text]], { producerId: 1, baseSequence: 0, timestamp: -1 });
 
   test("is compressed on a worker thread, and later batches queue behind it", async () => {
     const rig = await PartitionRig.open({ config: { compression: { type: "gzip" } } });

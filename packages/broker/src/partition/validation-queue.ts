@@ -12,7 +12,7 @@ export interface ValidatedAppend extends AppendRequest {
   readonly hasLoadedEarlierBatches?: boolean;
 }
 
-interface Waiting {
+interface QueuedAppend {
   readonly request: ValidatedAppend;
   sizeBytes: number;
   /**
@@ -29,7 +29,7 @@ interface Waiting {
 export class ValidationQueue {
   readonly #log: Log;
   readonly #append: (request: ValidatedAppend) => void;
-  #waiting: Waiting[] = [];
+  #waiting: QueuedAppend[] = [];
   #waitingBytes = 0;
 
   constructor(log: Log, append: (request: ValidatedAppend) => void) {
@@ -50,7 +50,7 @@ export class ValidationQueue {
     const validating = this.#log.validateOffLoop(request.bytes, request);
     if (isEmpty && validating === undefined) return false;
 
-    const waiting: Waiting = {
+    const waiting: QueuedAppend = {
       // Copy the bytes, because the request buffer is reused after this returns. A batch that goes
       // to a worker needs no copy here, since the worker returns it.
       request: { ...request, bytes: validating ? EMPTY_BYTES : new Uint8Array(request.bytes) },
@@ -89,7 +89,7 @@ export class ValidationQueue {
     return true;
   }
 
-  #onValidated(waiting: Waiting, result: ValidAppend | AppendError): void {
+  #onValidated(waiting: QueuedAppend, result: ValidAppend | AppendError): void {
     waiting.outcome = result;
     const sizeBytes = result.error === "NONE" ? result.batches.length : 0;
     this.#waitingBytes += sizeBytes - waiting.sizeBytes;

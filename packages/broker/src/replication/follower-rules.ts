@@ -55,11 +55,11 @@ function truncationOffset(
   log: FollowedLog,
   leader: { readonly epoch: number; readonly endOffset: number },
 ): number {
-  const own = log.endOffsetForEpoch(leader.epoch);
+  const localEnd = log.endOffsetForEpoch(leader.epoch);
   // If this log lacks the leader's epoch, use the end of its earlier epoch. The next fetch compares
   // again.
-  const ends = own.epoch === leader.epoch || own.epoch < 0 ? [leader.endOffset] : [];
-  if (own.endOffset >= 0) ends.push(own.endOffset);
+  const ends = localEnd.epoch === leader.epoch || localEnd.epoch < 0 ? [leader.endOffset] : [];
+  if (localEnd.endOffset >= 0) ends.push(localEnd.endOffset);
   return Math.min(...ends, log.logEndOffset);
 }
 

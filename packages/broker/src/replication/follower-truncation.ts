@@ -73,14 +73,14 @@ export class FollowerTruncation {
     const startOffset = Math.max(offset, log.logStartOffset);
     const file = await saved.saveTail(name, log, startOffset);
     const truncating = `${name}: truncating from offset ${log.logEndOffset} to ${offset} to match the leader, broker ${leaderId}.`;
-    const where =
+    const savedText =
       file === undefined
         ? "No records were saved (naru.saved.records.max.bytes)."
         : `Offsets ${startOffset} to ${file.endOffset - 1} are saved in ${file.path}.`;
-    if (startOffset >= highWatermark) logger.info(`${truncating} ${where}`);
+    if (startOffset >= highWatermark) logger.info(`${truncating} ${savedText}`);
     else {
       const loss = `Offsets ${startOffset} to ${highWatermark - 1} were committed, and the leader has lost them.`;
-      logger.error(`${truncating} ${loss} ${where}`);
+      logger.error(`${truncating} ${loss} ${savedText}`);
     }
   }
 

@@ -88,9 +88,9 @@ export class IsrChanges {
     while (this.#changed.size + retries.length > 0 && !this.#isClosed) {
       const changed = [...this.#changed];
       this.#changed.clear();
-      const asked = changed.flatMap((partition) => this.#changeOf(partition) ?? []);
-      asked.push(...retries.filter(isPending));
-      retries = asked.length === 0 ? [] : await this.#send(asked);
+      const proposals = changed.flatMap((partition) => this.#changeOf(partition) ?? []);
+      proposals.push(...retries.filter(isPending));
+      retries = proposals.length === 0 ? [] : await this.#send(proposals);
     }
     this.#isProposing = false;
   }
@@ -122,12 +122,12 @@ export class IsrChanges {
    * Sends the proposals, and returns those to retry. If the response is lost, the controller may
    * have added a replica and could elect it, so the high watermark keeps waiting for that replica.
    */
-  async #send(asked: readonly Proposal[]): Promise<readonly Proposal[]> {
+  async #send(proposals: readonly Proposal[]): Promise<readonly Proposal[]> {
     const { clock, controller, logger, identity } = this.#options;
     try {
       const response = await controller.request(controllerCalls.alterPartition, {
         ...identity(),
-        topics: asked.map(({ partition, wanted, leaderEpoch, partitionEpoch }) => ({
+        topics: proposals.map(({ partition, wanted, leaderEpoch, partitionEpoch }) => ({
           topicId: partition.topicId,
           partitions: [
             {
@@ -141,21 +141,21 @@ export class IsrChanges {
       });
       if (response.errorCode !== codeOf("NONE")) throw new Error(errorByCode(response.errorCode));
       for (const [index, { partitions }] of response.topics.entries()) {
-        this.#onResponse(asked[index]!, partitions[0]!);
+        this.#onResponse(proposals[index]!, partitions[0]!);
       }
       return [];
     } catch (error) {
       logger.debug(`Could not report the ISR change to the controller. ${messageOf(error)}`);
       if (!this.#isClosed) await clock.after(RETRY_MS);
-      return asked;
+      return proposals;
     }
   }
 
-  #onResponse(asked: Proposal, answer: Answer): void {
-    if (!isPending(asked)) return;
-    const error = errorByCode(answer.errorCode);
-    if (error === "NONE") asked.partition.isrChanged(answer);
-    else if (!awaitMetadataErrors.has(error)) asked.partition.isrRejected();
+  #onResponse(proposal: Proposal, result: Answer): void {
+    if (!isPending(proposal)) return;
+    const error = errorByCode(result.errorCode);
+    if (error === "NONE") proposal.partition.isrChanged(result);
+    else if (!awaitMetadataErrors.has(error)) proposal.partition.isrRejected();
   }
 }
 

@@ -27,21 +27,21 @@ export async function requestLogEnd(
   { topic, index, leaderEpoch }: Partition,
 ): Promise<LogEnd> {
   // With the current leader epoch, a replica responds only after it has stopped appending.
-  const asked = { partitionIndex: index, currentLeaderEpoch: leaderEpoch, timestamp: LATEST };
+  const query = { partitionIndex: index, currentLeaderEpoch: leaderEpoch, timestamp: LATEST };
   const { topics } = await others.request(brokerId, listOffsetsCall, {
     replicaId: DEBUGGING_REPLICA_ID,
-    topics: [{ name: topic, partitions: [asked] }],
+    topics: [{ name: topic, partitions: [query] }],
   });
-  const answer = topics[0]!.partitions[0]!;
-  const error = errorByCode(answer.errorCode);
+  const result = topics[0]!.partitions[0]!;
+  const error = errorByCode(result.errorCode);
   if (error !== "NONE") {
     throw new ProtocolError(error, `ListOffsets on broker ${brokerId} failed with ${error}.`);
   }
   // Apache Kafka reports the current epoch, in which no record was written.
-  if (answer.leaderEpoch >= leaderEpoch) {
+  if (result.leaderEpoch >= leaderEpoch) {
     throw new Error(
-      `Broker ${brokerId} ends at offset ${answer.offset}, but does not report the epoch of its last record.`,
+      `Broker ${brokerId} ends at offset ${result.offset}, but does not report the epoch of its last record.`,
     );
   }
-  return { brokerId, epoch: answer.leaderEpoch, offset: answer.offset };
+  return { brokerId, epoch: result.leaderEpoch, offset: result.offset };
 }

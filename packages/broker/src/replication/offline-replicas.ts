@@ -45,7 +45,7 @@ export interface OfflineReplicasOptions {
 }
 
 /** A partition with an offline replica on any broker, or without a leader since a rebuild. */
-interface Watched extends ReplicaId {
+interface WatchedPartition extends ReplicaId {
   /** The partition epoch in which this broker's replica resigned. */
   resignedEpoch?: number | undefined;
   /** Whether it resigned at the disk reserve, where it can still serve reads and copy markers. */
@@ -61,7 +61,7 @@ interface Watched extends ReplicaId {
  */
 export class OfflineReplicas {
   readonly #options: OfflineReplicasOptions;
-  readonly #watched = new Map<string, Watched>();
+  readonly #watched = new Map<string, WatchedPartition>();
   #timer: Timer | undefined;
   #isReviewing = false;
   #isStale = false;
@@ -110,18 +110,21 @@ export class OfflineReplicas {
     this.#timer?.cancel();
   }
 
-  #isDispensable({ topic, isAtReserve }: Watched, { leader, isr }: PartitionImage): boolean {
+  #isDispensable(
+    { topic, isAtReserve }: WatchedPartition,
+    { leader, isr }: PartitionImage,
+  ): boolean {
     const { identity, topicConfig } = this.#options;
     const { brokerId } = identity();
     if (this.#isClosed || !isr.includes(brokerId)) return false;
 
     // Below min.insync.replicas, the high watermark stops and no transaction can end. That is
     // better only than a leader that cannot write at all.
-    const mustHandOver = leader === brokerId && isAtReserve !== true;
-    return isr.length > (mustHandOver ? 1 : topicConfig(topic).minInsyncReplicas);
+    const mustResign = leader === brokerId && isAtReserve !== true;
+    return isr.length > (mustResign ? 1 : topicConfig(topic).minInsyncReplicas);
   }
 
-  #watch(replica: ReplicaId): Watched {
+  #watch(replica: ReplicaId): WatchedPartition {
     const key = `${replica.topicId} ${replica.partition}`;
     const watched = this.#watched.get(key) ?? { ...replica };
     this.#watched.set(key, watched);
@@ -151,7 +154,7 @@ export class OfflineReplicas {
     this.#reviewLater();
   }
 
-  #isSettled(watched: Watched): boolean {
+  #isSettled(watched: WatchedPartition): boolean {
     const partition = this.#imageOf(watched);
     if (partition === undefined) return true;
     const isResigning = watched.resignedEpoch !== undefined && !this.#isDiskWritable;
@@ -175,10 +178,11 @@ export class OfflineReplicas {
     if (this.#isDiskWritable) await this.#review();
   }
 
-  async #takeSteps(watched: readonly Watched[]): Promise<void> {
+  async #takeSteps(watched: readonly WatchedPartition[]): Promise<void> {
     const steps = await Promise.all(watched.map((each) => this.#stepOf(each)));
     if (this.#isClosed) return;
-    const taking = (step: OfflineStep): Watched[] => watched.filter((_, at) => steps[at] === step);
+    const taking = (step: OfflineStep): WatchedPartition[] =>
+      watched.filter((_, at) => steps[at] === step);
     const online = taking("go-online");
     const leaderless = online.filter((each) => this.#imageOf(each)?.leader === -1);
     await this.#assign(this.#options.directoryId, online);
@@ -188,13 +192,14 @@ export class OfflineReplicas {
     await this.#elect(taking("elect"));
   }
 
-  async #stepOf(watched: Watched): Promise<OfflineStep> {
+  async #stepOf(watched: WatchedPartition): Promise<OfflineStep> {
     const partition = this.#imageOf(watched)!;
-    const own = this.#options.replicas.byId(watched.topicId, watched.partition);
+    const localReplica = this.#options.replicas.byId(watched.topicId, watched.partition);
     // The log is not open yet, or the replica has not applied this metadata.
-    if (own?.leaderEpoch !== partition.leaderEpoch) return "wait";
+    if (localReplica?.leaderEpoch !== partition.leaderEpoch) return "wait";
 
-    const isNeeded = partition.isr.length < this.#options.topicConfig(own.topic).minInsyncReplicas;
+    const isNeeded =
+      partition.isr.length < this.#options.topicConfig(localReplica.topic).minInsyncReplicas;
     const step = offlineStep(partition, {
       brokerId: this.#options.identity().brokerId,
       hasResigned: watched.resignedEpoch !== undefined,
@@ -203,8 +208,8 @@ export class OfflineReplicas {
     if (step !== "compare") return step;
 
     try {
-      const next = await this.#compare(own, partition);
-      if (!this.#needsOperator(own, partition, next)) return next;
+      const next = await this.#compare(localReplica, partition);
+      if (!this.#needsOperator(localReplica, partition, next)) return next;
 
       this.#warnEmptied(watched);
       return "wait";
@@ -217,9 +222,9 @@ export class OfflineReplicas {
   }
 
   /** Returns whether a step would make an emptied replica the leader without an operator. */
-  #needsOperator(own: Partition, partition: PartitionImage, step: OfflineStep): boolean {
+  #needsOperator(localReplica: Partition, partition: PartitionImage, step: OfflineStep): boolean {
     const { topicConfig, isEmptied } = this.#options;
-    const { topic, topicId, index, log } = own;
+    const { topic, topicId, index, log } = localReplica;
     // A sole replica goes online, because Kafka's controller lets no operator elect an offline one.
     const mayLead = step === "elect" || (step === "go-online" && partition.replicas.length > 1);
     if (!mayLead || topicConfig(topic).uncleanLeaderElectionEnable) return false;
@@ -227,26 +232,28 @@ export class OfflineReplicas {
     return log.sizeBytes === 0 && isEmptied({ topic, topicId, partition: index });
   }
 
-  async #compare(own: Partition, partition: PartitionImage): Promise<OfflineStep> {
+  async #compare(localReplica: Partition, partition: PartitionImage): Promise<OfflineStep> {
     const { identity, image, others, topicConfig } = this.#options;
     const { brokerId } = identity();
     const { brokers } = image();
     if (!isActive(brokers, brokerId)) return "wait";
     const absent = partition.replicas.filter((id) => brokers.has(id) && !isActive(brokers, id));
     const mayIgnoreAbsent =
-      topicConfig(own.topic).uncleanLeaderElectionEnable && !isRebuilt(partition);
+      topicConfig(localReplica.topic).uncleanLeaderElectionEnable && !isRebuilt(partition);
     if (absent.length > 0 && !mayIgnoreAbsent) {
       throw new Error(`Start broker ${absent.join(" and ")}, which may have more records.`);
     }
-    const offset = own.log.logEndOffset;
-    const ownEnd = { brokerId, offset, epoch: own.log.epochAt(offset - 1) };
+    const offset = localReplica.log.logEndOffset;
+    const ownEnd = { brokerId, offset, epoch: localReplica.log.epochAt(offset - 1) };
     const ends = partition.replicas
       .filter((id) => isActive(brokers, id))
-      .map(async (id) => (id === brokerId ? ownEnd : await requestLogEnd(others, id, own)));
+      .map(async (id) =>
+        id === brokerId ? ownEnd : await requestLogEnd(others, id, localReplica),
+      );
     return afterComparison(partition, brokerId, await Promise.all(ends));
   }
 
-  async #elect(watched: readonly Watched[]): Promise<void> {
+  async #elect(watched: readonly WatchedPartition[]): Promise<void> {
     if (watched.length === 0) return;
     const response = await this.#options.controller.request(controllerCalls.electLeaders, {
       electionType: UNCLEAN,
@@ -263,7 +270,7 @@ export class OfflineReplicas {
     return assignDirectory(this.#options.controller, this.#options.identity(), { id, replicas });
   }
 
-  #warnEmptied(watched: Watched): void {
+  #warnEmptied(watched: WatchedPartition): void {
     const nowMs = this.#options.clock.monotonicMs();
     watched.waitingSinceMs ??= nowMs;
     if (nowMs - watched.waitingSinceMs < EMPTIED_WARNING_DELAY_MS) return;
@@ -275,7 +282,7 @@ export class OfflineReplicas {
     );
   }
 
-  #warnLeaderless(watched: Watched, partition: PartitionImage, reason: string): void {
+  #warnLeaderless(watched: WatchedPartition, partition: PartitionImage, reason: string): void {
     if (isRebuilt(partition)) {
       const problem =
         "no leader since the quorum was rebuilt, because the logs cannot be compared yet.";
@@ -289,7 +296,7 @@ export class OfflineReplicas {
     );
   }
 
-  #warn(watched: Watched, problem: string): void {
+  #warn(watched: WatchedPartition, problem: string): void {
     if (problem === watched.problem || this.#isClosed) return;
     watched.problem = problem;
     this.#options.logger.warn(`${watched.topic}-${watched.partition}: ${problem}`);

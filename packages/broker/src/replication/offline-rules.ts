@@ -42,16 +42,23 @@ export interface OwnReplica {
 }
 
 /** Returns the next step for this broker's replica. After "compare", call `afterComparison`. */
-export function offlineStep(partition: PartitionImage, own: OwnReplica): OfflineStep | "compare" {
+export function offlineStep(
+  partition: PartitionImage,
+  localReplica: OwnReplica,
+): OfflineStep | "compare" {
   const { leader, isr, elr } = partition;
   const lost = lostReplicas(partition);
-  const isLost = lost.includes(own.brokerId);
+  const isLost = lost.includes(localReplica.brokerId);
   if (leader !== NO_LEADER) {
-    return isLost && (own.isDiskWritable || !own.hasResigned) ? "go-online" : "wait";
+    return isLost && (localReplica.isDiskWritable || !localReplica.hasResigned)
+      ? "go-online"
+      : "wait";
   }
   // A broker with a corrupt log registers as unclean, which removes it from the ELR. Without ELR,
   // the last ISR member stays in the ISR even if it has lost records.
-  const isEligible = elr.includes(own.brokerId) || (own.hasResigned && isr.includes(own.brokerId));
+  const isEligible =
+    elr.includes(localReplica.brokerId) ||
+    (localReplica.hasResigned && isr.includes(localReplica.brokerId));
   if (isLost && isEligible) return "go-online";
   const isStuck =
     needsReview(partition) && elr.length === 0 && isr.every((id) => lost.includes(id));
@@ -85,8 +92,8 @@ export function afterComparison(
   const volunteers = ends.filter(
     (end) => end.brokerId === brokerId && end.offset === 0 && isRebuilt(partition),
   );
-  const best = [...online, ...volunteers, ...ends].reduce((one, other) =>
-    holdsMore(other, one) ? other : one,
+  const best = [...online, ...volunteers, ...ends].reduce((leading, other) =>
+    isAhead(other, leading) ? other : leading,
   );
   if (best.brokerId === brokerId) {
     if (lost.includes(brokerId)) return "go-online";
@@ -97,7 +104,7 @@ export function afterComparison(
 }
 
 /** Compares by epoch first, because a later epoch's leader had all earlier committed records. */
-function holdsMore(one: LogEnd, other: LogEnd): boolean {
-  const isByEpoch = one.epoch !== other.epoch && one.epoch >= 0 && other.epoch >= 0;
-  return isByEpoch ? one.epoch > other.epoch : one.offset > other.offset;
+function isAhead(candidate: LogEnd, other: LogEnd): boolean {
+  const isByEpoch = candidate.epoch !== other.epoch && candidate.epoch >= 0 && other.epoch >= 0;
+  return isByEpoch ? candidate.epoch > other.epoch : candidate.offset > other.offset;
 }

@@ -170,7 +170,7 @@ export class ReplicaFetcher {
 
   async #connect(signal: AbortSignal): Promise<BrokerConnection> {
     const { runtime, nodeId, address, config } = this.#options;
-    const place = address();
+    const endpoint = address();
     const timeoutMs = config().replicaSocketTimeoutMs;
     const options = {
       connectTimeoutMs: timeoutMs,
@@ -178,7 +178,7 @@ export class ReplicaFetcher {
       ...this.#options.security?.(),
     };
     const clientId = `broker-${nodeId}-fetcher`;
-    return openConnection(place, { runtime, clientId, ...options }, signal);
+    return openConnection(endpoint, { runtime, clientId, ...options }, signal);
   }
 
   /** Returns the active partitions that are neither backing off nor throttled. */
@@ -215,8 +215,8 @@ export class ReplicaFetcher {
     const config = this.#options.config();
     const maxWaitMs = this.#waitMs(ready);
     if (maxWaitMs > 0) this.#longPoll = {};
-    const asked = ready.map(({ partition }) => partition);
-    const maxBytesOf = this.#options.throttled.shares(asked, config.replicaFetchMaxBytes);
+    const requested = ready.map(({ partition }) => partition);
+    const maxBytesOf = this.#options.throttled.shares(requested, config.replicaFetchMaxBytes);
     const draft = {
       replicaState: { replicaId: this.#options.nodeId, replicaEpoch: this.#options.brokerEpoch() },
       maxWaitMs,
@@ -244,12 +244,12 @@ export class ReplicaFetcher {
 
     const working: Promise<void>[] = [];
     for (const { topicId, partitions } of response.responses) {
-      for (const answer of partitions) {
-        const followed = this.#followed.get(topicId, answer.partitionIndex);
+      for (const result of partitions) {
+        const followed = this.#followed.get(topicId, result.partitionIndex);
         // Ignore the response for a partition that was re-added since the request, in a new leader
         // epoch.
         if (followed?.isNew === false)
-          working.push(this.#handlePartition(followed, answer, connection));
+          working.push(this.#handlePartition(followed, result, connection));
         else this.#renewSession();
       }
     }
@@ -294,26 +294,26 @@ export class ReplicaFetcher {
 
   async #handlePartition(
     followed: Followed,
-    answer: PartitionAnswer,
+    result: PartitionAnswer,
     connection: BrokerConnection,
   ): Promise<void> {
     this.#followed.activate(followed);
 
-    const error = errorByCode(answer.errorCode);
-    const diverging = answer.divergingEpoch.epoch < 0 ? undefined : answer.divergingEpoch;
+    const error = errorByCode(result.errorCode);
+    const diverging = result.divergingEpoch.epoch < 0 ? undefined : result.divergingEpoch;
     const step = afterFetch(followed.partition.log, { error, diverging });
 
-    if (step.kind === "append") await this.#handleRecords(followed, answer);
+    if (step.kind === "append") await this.#handleRecords(followed, result);
     else if (step.kind === "truncate") await this.#truncate(followed, step.offset);
     else if (step.kind === "find-start") await this.#findStart(followed, connection);
     else if (step.kind === "wait") this.#backOff(followed, this.#disagreement(followed, error));
     else this.#backOff(followed, refusalText(this.#options.leaderId, error));
   }
 
-  async #handleRecords(followed: Followed, answer: PartitionAnswer): Promise<void> {
+  async #handleRecords(followed: Followed, result: PartitionAnswer): Promise<void> {
     const { partition } = followed;
-    const { highWatermark, logStartOffset } = answer;
-    const received = answer.records ?? NOTHING;
+    const { highWatermark, logStartOffset } = result;
+    const received = result.records ?? NOTHING;
     const records = upToEpoch(received, partition.leaderEpoch);
 
     const appending = this.#append(partition, records, { highWatermark, logStartOffset });
@@ -404,8 +404,8 @@ export class ReplicaFetcher {
       replicaId: this.#options.nodeId,
       topics: [{ name: topic, partitions }],
     });
-    const answer = topics[0]?.partitions[0];
-    return answer === undefined || answer.errorCode !== 0 ? undefined : answer.offset;
+    const result = topics[0]?.partitions[0];
+    return result === undefined || result.errorCode !== 0 ? undefined : result.offset;
   }
 
   /** Delays the next fetch of one partition, and logs a new problem. Other partitions continue. */

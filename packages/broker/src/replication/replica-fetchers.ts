@@ -80,8 +80,8 @@ export class ReplicaFetchers {
     const fetchers = Array.from({ length: this.#count }, (_, index) =>
       this.#fetcherAt(leaderId, index),
     );
-    return fetchers.reduce((one, other) =>
-      other.partitionCount < one.partitionCount ? other : one,
+    return fetchers.reduce((best, other) =>
+      other.partitionCount < best.partitionCount ? other : best,
     );
   }
 

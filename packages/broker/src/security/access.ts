@@ -78,10 +78,10 @@ export function configRefusal(
   operation: "DESCRIBE_CONFIGS" | "ALTER_CONFIGS",
   resource: { readonly resourceType: number; readonly resourceName: string },
 ): ApiError | undefined {
-  const own = (["TOPIC", "GROUP"] as const).find(
+  const resourceKind = (["TOPIC", "GROUP"] as const).find(
     (type) => configResourceTypes[type] === resource.resourceType,
   );
-  const type = own ?? "CLUSTER";
-  const name = own === undefined ? CLUSTER_NAME : resource.resourceName;
+  const type = resourceKind ?? "CLUSTER";
+  const name = resourceKind === undefined ? CLUSTER_NAME : resource.resourceName;
   return may(caller, operation, type, name) ? undefined : authorizationErrors[type];
 }

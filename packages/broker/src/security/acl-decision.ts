@@ -52,13 +52,13 @@ const impliedBy: Partial<Record<AclOperation, readonly number[]>> = {
 /** Finds the ACL that determines the result, among the ACLs of one resource. */
 export function decidingAcl<Entry extends AclEntry>(
   acls: Iterable<Entry>,
-  who: Requestor,
+  requestor: Requestor,
   operation: AclOperation,
 ): AclFinding<Entry> {
   let finding: AclFinding<Entry> = "no-acl-found";
   for (const acl of acls) {
     if (finding === "no-acl-found") finding = "none-applies";
-    if (!isFor(acl, who)) continue;
+    if (!appliesTo(acl, requestor)) continue;
     if (isDeny(acl)) {
       if (hasOperation(acl, operation)) return acl;
     } else if (
@@ -88,8 +88,8 @@ export function* aclsForResource(acls: AclsImage, action: Action): Generator<Acl
  * Returns whether an ACL allows WRITE on some topic that no DENY covers, like Kafka's
  * `authorizeByResourceType`.
  */
-export function hasWritableTopic(acls: AclsImage, who: Requestor): boolean {
-  const applies = (acl: Acl): boolean => isFor(acl, who) && hasOperation(acl, "WRITE");
+export function hasWritableTopic(acls: AclsImage, requestor: Requestor): boolean {
+  const applies = (acl: Acl): boolean => appliesTo(acl, requestor) && hasOperation(acl, "WRITE");
   for (const { record: allow } of acls.records()) {
     if (allow.resourceType !== resourceTypes.TOPIC || isDeny(allow) || !applies(allow)) continue;
     const { resourceName } = allow;
@@ -117,10 +117,10 @@ function isWildcard({ patternType, resourceName }: Acl): boolean {
   return patternType === LITERAL && resourceName === "*";
 }
 
-function isFor(acl: AclEntry, who: Requestor): boolean {
-  if (acl.principal !== who.principal && acl.principal !== "User:*") return false;
-  if (hostMatches(acl.host, who.host)) return true;
-  if (who.isOnAddedLoopback !== true) return false;
+function appliesTo(acl: AclEntry, requestor: Requestor): boolean {
+  if (acl.principal !== requestor.principal && acl.principal !== "User:*") return false;
+  if (hostMatches(acl.host, requestor.host)) return true;
+  if (requestor.isOnAddedLoopback !== true) return false;
 
   // Kafka matches only the spelling 0:0:0:0:0:0:0:1, so an ALLOW for ::1 grants nothing.
   return hostMatches(acl.host, IPV4_LOOPBACK) || (isDeny(acl) && acl.host === IPV6_LOOPBACK);

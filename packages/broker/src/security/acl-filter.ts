@@ -18,7 +18,8 @@ const MATCH = 2;
 
 /** Returns the ACLs that match a filter, with their ids. */
 export function filterAcls(acls: AclsImage, filter: AclFilter): (Acl & { readonly id: string })[] {
-  const isCode = (wanted: number, code: number): boolean => wanted === ANY || wanted === code;
+  const isCode = (requested: number, code: number): boolean =>
+    requested === ANY || requested === code;
   return Array.from(acls.records(), ({ record }) => record).filter(
     (acl) =>
       isCode(filter.resourceTypeFilter, acl.resourceType) &&
@@ -31,10 +32,10 @@ export function filterAcls(acls: AclsImage, filter: AclFilter): (Acl & { readonl
 }
 
 function matchesPattern(filter: AclFilter, { patternType, resourceName }: Acl): boolean {
-  const { patternTypeFilter: wanted = patternTypes.LITERAL, resourceNameFilter: name } = filter;
-  if (wanted !== ANY && wanted !== MATCH && wanted !== patternType) return false;
+  const { patternTypeFilter: requested = patternTypes.LITERAL, resourceNameFilter: name } = filter;
+  if (requested !== ANY && requested !== MATCH && requested !== patternType) return false;
   if (name === null || name === resourceName) return true;
-  if (wanted !== MATCH) return false;
+  if (requested !== MATCH) return false;
   return patternType === patternTypes.PREFIXED
     ? name.startsWith(resourceName)
     : resourceName === "*";

@@ -92,14 +92,14 @@ class SharedDecisions {
 
 class AclAccess implements Access {
   readonly #shared: SharedDecisions;
-  readonly #who: Requestor;
+  readonly #requestor: Requestor;
   /** Cached decisions by resource name, with one map per resource type and operation. */
   #decisions: (Map<string, AclFinding> | undefined)[] = [];
   #writesSomeTopic: boolean | undefined;
 
-  constructor(shared: SharedDecisions, who: Requestor) {
+  constructor(shared: SharedDecisions, requestor: Requestor) {
     this.#shared = shared;
-    this.#who = who;
+    this.#requestor = requestor;
   }
 
   allows(operation: AclOperation, resourceType: ResourceType, resourceName: string): boolean {
@@ -111,13 +111,13 @@ class AclAccess implements Access {
   allowsWritingSomeTopic(): boolean {
     // Like Kafka, check a topic with this name first, so allow.everyone.if.no.acl.found applies.
     if (this.allows("WRITE", "TOPIC", "hardcode")) return true;
-    return (this.#writesSomeTopic ??= hasWritableTopic(this.#shared.acls, this.#who));
+    return (this.#writesSomeTopic ??= hasWritableTopic(this.#shared.acls, this.#requestor));
   }
 
   refused(action: Action, apiName: string): void {
     const finding = this.#find(action.operation, action.resourceType, action.resourceName);
     const deniedBy = typeof finding === "object" ? finding : undefined;
-    this.#shared.options.onRefusal({ ...this.#who, ...action, apiName, deniedBy });
+    this.#shared.options.onRefusal({ ...this.#requestor, ...action, apiName, deniedBy });
   }
 
   clearCache(): void {
@@ -130,7 +130,7 @@ class AclAccess implements Access {
     const known = this.#decisions[slot]?.get(resourceName);
     if (known !== undefined) return known;
     const acls = aclsForResource(this.#shared.acls, { operation, resourceType, resourceName });
-    const finding = decidingAcl(acls, this.#who, operation);
+    const finding = decidingAcl(acls, this.#requestor, operation);
     if (resourceName.length <= NAME_LENGTH_MAX) {
       this.#shared.reserve(this);
       (this.#decisions[slot] ??= new Map()).set(resourceName, finding);

@@ -55,7 +55,7 @@ function parseIpv4Range(cidr: string): Range | string {
   const tooLarge = numbers.find((octet) => octet > 255);
   if (tooLarge !== undefined) return `Value [${tooLarge}] not in range [0,255]`;
   if (prefixLength > 32) return `Value [${prefixLength}] not in range [0,32]`;
-  return { bits: 32, value: joined(numbers, 8n), prefixLength };
+  return { bits: 32, value: joinBits(numbers, 8n), prefixLength };
 }
 
 function parseIpv6Range(cidr: string): Range | string {
@@ -76,7 +76,7 @@ function parseIpv6Range(cidr: string): Range | string {
 function parseIpv4(text: string): Address | undefined {
   const octets = text.split(".").map(Number);
   const isValid = IPV4.test(text) && octets.every((octet) => octet <= 255);
-  return isValid ? { bits: 32, value: joined(octets, 8n) } : undefined;
+  return isValid ? { bits: 32, value: joinBits(octets, 8n) } : undefined;
 }
 
 /** Accepts brackets, a zone and a final dotted quad, as Java's InetAddress does. */
@@ -92,7 +92,7 @@ function parseIpv6(text: string): Address | undefined {
   if (halves.length > 2 || (tail === undefined ? zeroCount !== 0 : zeroCount < 1)) return undefined;
   const groups = [...head, ...Array.from({ length: zeroCount }, () => "0"), ...(tail ?? [])];
   if (!groups.every((group) => /^0*[\da-f]{1,4}$/i.test(group))) return undefined;
-  const value = joined(
+  const value = joinBits(
     groups.map((group) => Number.parseInt(group, 16)),
     16n,
   );
@@ -105,6 +105,6 @@ function dottedQuadAsGroups(text: string): string {
   return `${(value >> 16n).toString(16)}:${(value & 0xffffn).toString(16)}`;
 }
 
-function joined(parts: readonly number[], partBits: bigint): bigint {
+function joinBits(parts: readonly number[], partBits: bigint): bigint {
   return parts.reduce((value, part) => (value << partBits) | BigInt(part), 0n);
 }

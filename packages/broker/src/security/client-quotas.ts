@@ -8,7 +8,7 @@ export interface QuotaClient {
 }
 
 /** The quota that applies to a client, and the meter shared by all clients under that quota. */
-interface Metered<Meter> {
+interface MeteredQuota<Meter> {
   readonly perSecond: number;
   readonly meter: Meter;
 }
@@ -104,7 +104,11 @@ export class ClientQuotas {
   }
 }
 
-function charge(quota: Metered<SampledRate> | undefined, amount: number, nowMs: number): number {
+function charge(
+  quota: MeteredQuota<SampledRate> | undefined,
+  amount: number,
+  nowMs: number,
+): number {
   quota?.meter.record(amount, nowMs);
   return quota?.meter.throttleMs(quota.perSecond, nowMs) ?? 0;
 }
@@ -113,7 +117,7 @@ function charge(quota: Metered<SampledRate> | undefined, amount: number, nowMs: 
 class QuotaKind<Meter> {
   readonly #key: string;
   readonly #newMeter: () => Meter;
-  readonly #byClient = new Map<string, Metered<Meter> | null>();
+  readonly #byClient = new Map<string, MeteredQuota<Meter> | null>();
   /** In least recently used order. */
   readonly #meters = new Map<string, Meter>();
   /** Undefined if no entity has a quota with this key. */
@@ -130,7 +134,7 @@ class QuotaKind<Meter> {
     this.#byClient.clear();
   }
 
-  of({ principal, clientId }: QuotaClient): Metered<Meter> | undefined {
+  of({ principal, clientId }: QuotaClient): MeteredQuota<Meter> | undefined {
     if (this.#image === undefined) return undefined;
     const user = principal.slice(principal.indexOf(":") + 1);
     const client = (clientId ?? "").slice(0, CLIENT_ID_LENGTH_MAX);
@@ -148,14 +152,20 @@ class QuotaKind<Meter> {
    * Finds a client's quota with Kafka's precedence: the named user, the default user (null), then
    * no user. Within each, the client id is tried in the same order.
    */
-  #lookUp(image: ClientQuotasImage, who: { user: string; client: string }): Metered<Meter> | null {
-    for (const user of [who.user, null, undefined]) {
-      for (const client of [who.client, null, undefined]) {
+  #lookUp(
+    image: ClientQuotasImage,
+    clientIdentity: { user: string; client: string },
+  ): MeteredQuota<Meter> | null {
+    for (const user of [clientIdentity.user, null, undefined]) {
+      for (const client of [clientIdentity.client, null, undefined]) {
         const entity = [...partOf("user", user), ...partOf("client-id", client)];
         const perSecond = image.get(entity, this.#key);
         if (perSecond === undefined) continue;
         // A default quota is metered separately for each user or client id.
-        const sharedBy = [user !== undefined && who.user, client !== undefined && who.client];
+        const sharedBy = [
+          user !== undefined && clientIdentity.user,
+          client !== undefined && clientIdentity.client,
+        ];
         return { perSecond, meter: this.#meterOf(JSON.stringify(sharedBy)) };
       }
     }

@@ -84,9 +84,9 @@ function oidText(bytes: Uint8Array): string {
     arc = 0n;
   }
   // The first number encodes two arcs.
-  const [both = 0n, ...rest] = arcs;
-  const first = both < 80n ? both / 40n : 2n;
-  return [first, both - 40n * first, ...rest].join(".");
+  const [combined = 0n, ...rest] = arcs;
+  const first = combined < 80n ? combined / 40n : 2n;
+  return [first, combined - 40n * first, ...rest].join(".");
 }
 
 function valuesIn(bytes: Uint8Array): DerValue[] {
@@ -97,11 +97,14 @@ function valuesIn(bytes: Uint8Array): DerValue[] {
 }
 
 function valueAt(bytes: Uint8Array, at: number): DerValue {
-  const short = bytes[at + 1] ?? 0;
-  const start = at + 2 + (short < 0x80 ? 0 : short - 0x80);
+  const lengthByte = bytes[at + 1] ?? 0;
+  const start = at + 2 + (lengthByte < 0x80 ? 0 : lengthByte - 0x80);
   const length =
-    short < 0x80 ? short : bytes.subarray(at + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
+    lengthByte < 0x80
+      ? lengthByte
+      : bytes.subarray(at + 2, start).reduce((sum, byte) => sum * 256 + byte, 0);
   const end = start + length;
-  if (short === 0x80 || end > bytes.length) throw new RangeError("the certificate is not in DER");
+  if (lengthByte === 0x80 || end > bytes.length)
+    throw new RangeError("the certificate is not in DER");
   return { tag: bytes[at]!, content: bytes.subarray(start, end), whole: bytes.subarray(at, end) };
 }

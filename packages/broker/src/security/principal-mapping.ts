@@ -35,13 +35,13 @@ export function principalMapping(text: string): PrincipalMapping {
  */
 function replaceAll(name: string, pattern: RE2JS, replacement: string): string {
   const matcher = pattern.matcher(name);
-  const expand = (whole: string, escaped?: string, group?: string, digits = ""): string => {
+  const expand = (match: string, escaped?: string, group?: string, digits = ""): string => {
     if (group !== undefined) return matcher.group(group) ?? "";
     for (let length = digits.length; length > 0; length -= 1) {
       const index = Number(digits.slice(0, length));
       if (index <= pattern.groupCount()) return (matcher.group(index) ?? "") + digits.slice(length);
     }
-    return escaped ?? whole;
+    return escaped ?? match;
   };
   let result = "";
   let end = 0;

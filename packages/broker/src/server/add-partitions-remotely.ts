@@ -27,8 +27,10 @@ export async function addPartitionsRemotely(
       name,
       partitions: [partition],
     }));
-    const asked = { transactionalId, producerId, producerEpoch, verifyOnly, topics };
-    const response = await others.request(leader, addPartitionsCall, { transactions: [asked] });
+    const transaction = { transactionalId, producerId, producerEpoch, verifyOnly, topics };
+    const response = await others.request(leader, addPartitionsCall, {
+      transactions: [transaction],
+    });
     const results = new Map(
       (response.resultsByTransaction[0]?.topicResults ?? []).flatMap(
         ({ name, resultsByPartition }) =>
@@ -38,10 +40,10 @@ export async function addPartitionsRemotely(
           ]),
       ),
     );
-    const whole = response.errorCode === 0 ? undefined : errorByCode(response.errorCode);
+    const topLevelError = response.errorCode === 0 ? undefined : errorByCode(response.errorCode);
     return partitions.map(
       ({ topic: name, partition }) =>
-        whole ?? results.get(`${name}-${partition}`) ?? "UNKNOWN_SERVER_ERROR",
+        topLevelError ?? results.get(`${name}-${partition}`) ?? "UNKNOWN_SERVER_ERROR",
     );
   } catch {
     return partitions.map(() => "NETWORK_EXCEPTION");

@@ -16,7 +16,7 @@ export interface ClusterMarkersOptions {
   readonly image: () => MetadataImage;
 }
 
-interface Waiting {
+interface PendingMarker {
   readonly marker: EndMarker;
   readonly partition: TopicPartition;
   readonly done: (error: ErrorName) => void;
@@ -28,7 +28,7 @@ interface Waiting {
  */
 export class ClusterMarkers implements MarkerWriter {
   readonly #options: ClusterMarkersOptions;
-  readonly #waiting = new Map<number, Waiting[]>();
+  readonly #waiting = new Map<number, PendingMarker[]>();
 
   constructor(options: ClusterMarkersOptions) {
     this.#options = options;
@@ -53,7 +53,7 @@ export class ClusterMarkers implements MarkerWriter {
   async #send(leader: number): Promise<void> {
     const waiting = this.#waiting.get(leader) ?? [];
     this.#waiting.delete(leader);
-    let errorOf: (each: Waiting) => ErrorName;
+    let errorOf: (each: PendingMarker) => ErrorName;
     try {
       const { markers } = await this.#options.others.request(leader, writeTxnMarkersCall, {
         markers: waiting.map(({ marker, partition: { topic, partition } }) => ({

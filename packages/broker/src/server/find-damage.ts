@@ -299,15 +299,16 @@ async function openIntactPart(
   try {
     const log = await logs.open(replica, config, { isReplicated: true });
     offset = log.layout.findGaps()[0]?.segmentOffset;
-    if (offset === undefined) return log.recovery.segmentsSetAside > 0 ? truncated(log) : { log };
+    if (offset === undefined)
+      return log.recovery.segmentsSetAside > 0 ? truncationDamage(log) : { log };
   } catch (error) {
     if (isErrorNamed(error, "CorruptLogError")) offset = (error as CorruptLogError).segmentOffset;
     if (offset === undefined) throw error;
   }
-  return truncated(await logs.openCut(replica, config, offset));
+  return truncationDamage(await logs.openCut(replica, config, offset));
 }
 
-function truncated(log: Log): { log: Log; corruption: string } {
+function truncationDamage(log: Log): { log: Log; corruption: string } {
   const corruption =
     `records from offset ${log.logEndOffset} onward are corrupt or missing. The log was ` +
     "truncated there, and the removed segments are saved as *.damaged.log in the data " +

@@ -21,30 +21,34 @@ export class GroupTopics {
       this.#brokers = brokers;
       this.#cache = new WeakMap();
     }
-    const shown = (topic: TopicImage | undefined): SubscribedTopic | undefined =>
+    const toSubscribedTopic = (topic: TopicImage | undefined): SubscribedTopic | undefined =>
       topic === undefined ? undefined : this.#subscribedTopic(image, topic);
     return {
       version: offset,
       newestTopicVersion: this.#newestTopicVersion,
-      byName: (name) => shown(topics.byName(name)),
-      byId: (id) => shown(topics.byId(id)),
+      byName: (name) => toSubscribedTopic(topics.byName(name)),
+      byId: (id) => toSubscribedTopic(topics.byId(id)),
       names: () => Array.from(topics.all(), ({ name }) => name),
     };
   }
 
   #subscribedTopic(image: MetadataImage, topic: TopicImage): SubscribedTopic {
-    let shown = this.#cache.get(topic);
-    if (shown === undefined) {
-      shown = subscribedTopic(image, topic);
-      this.#cache.set(topic, shown);
+    let subscribed = this.#cache.get(topic);
+    if (subscribed === undefined) {
+      subscribed = subscribedTopic(image, topic);
+      this.#cache.set(topic, subscribed);
     }
-    return shown;
+    return subscribed;
   }
 }
 
 /** Returns the names of the topics that a metadata delta creates, deletes or changes. */
 export function changedTopics({ topics }: MetadataDelta): ReadonlySet<string> {
-  const touched = [...topics.created, ...topics.deleted, ...topics.changed.map((one) => one.topic)];
+  const touched = [
+    ...topics.created,
+    ...topics.deleted,
+    ...topics.changed.map((change) => change.topic),
+  ];
   return new Set(touched.map(({ name }) => name));
 }
 

@@ -156,13 +156,13 @@ export class Housekeeping {
   ): void {
     const timer = this.#clock.schedule(delayMs, () => {
       this.#timers.delete(timer);
-      const again = (): void => {
+      const reschedule = (): void => {
         if (!this.#isStopped) this.#arm(task.intervalMs(), task);
       };
       Promise.resolve()
         .then(() => deferIfInUse(this.#logger, task.work()))
-        .then(again, (error: unknown) => {
-          if (!this.#isStopped && task.failed(error) === "go on") again();
+        .then(reschedule, (error: unknown) => {
+          if (!this.#isStopped && task.failed(error) === "go on") reschedule();
         });
     });
     this.#timers.add(timer);

@@ -19,17 +19,19 @@ export function warnOnListenerConflicts(
   }
 }
 
-function conflictOf(one: BrokerImage, other: BrokerImage): string | undefined {
-  const shared = one.endpoints.find(({ host, port }) =>
+function conflictOf(broker: BrokerImage, other: BrokerImage): string | undefined {
+  const shared = broker.endpoints.find(({ host, port }) =>
     other.endpoints.some((each) => each.host === host && each.port === port),
   );
   if (shared !== undefined) {
     return `both advertise ${shared.host}:${shared.port}. Give each broker its own address in advertised.listeners.`;
   }
-  const [own, others] = [one, other].map(({ endpoints }) => endpoints.map(({ name }) => name));
-  if (own!.some((name) => others!.includes(name))) return undefined;
+  const [brokerEndpoints, others] = [broker, other].map(({ endpoints }) =>
+    endpoints.map(({ name }) => name),
+  );
+  if (brokerEndpoints!.some((name) => others!.includes(name))) return undefined;
   return (
-    `have no listener name in common (${own!.join()} and ${others!.join()}), so they cannot replicate. ` +
+    `have no listener name in common (${brokerEndpoints!.join()} and ${others!.join()}), so they cannot replicate. ` +
     "Set the same inter.broker.listener.name on all brokers, and add it to their listeners."
   );
 }

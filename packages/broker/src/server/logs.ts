@@ -226,14 +226,14 @@ export class Logs {
   async open(replica: ReplicaId, config: LogConfig, { isReplicated = false } = {}): Promise<Log> {
     const name = nameOf(replica);
     const recoveryPoint = this.checkpoints.offsetOf("recoveryPoint", name);
-    const how = {
+    const options = {
       config,
       recoveryPoint: recoveryPoint ?? 0,
       cleanShutdown: this.#options.directory.cleanShutdown !== undefined,
       cutsCompactedAtGap: isReplicated && recoveryPoint !== undefined,
       acceptsGaps: !isReplicated,
     };
-    return this.#open.get(name)?.log ?? (await this.#load(replica, how));
+    return this.#open.get(name)?.log ?? (await this.#load(replica, options));
   }
 
   /**
@@ -361,10 +361,10 @@ export class Logs {
 
   /** Checkpoints early, because a lost segment above the recovery point passes for a torn write. */
   #checkpointSoon(): void {
-    this.checkpoints.writePaced((error) => this.#failed(error));
+    this.checkpoints.writePaced((error) => this.#onFailed(error));
   }
 
-  #failed(error: unknown): void {
+  #onFailed(error: unknown): void {
     // The journal may have the only durable copy of the last records.
     this.#journal?.stop();
     this.#options.onDiskFailure(error);
@@ -382,7 +382,7 @@ export class Logs {
   }
 
   /** Saves the segments that follow a gap. */
-  async #setAside(
+  async #visibility(
     replica: ReplicaId,
     segments: readonly Pick<Segment, "path" | "baseOffset">[],
     kind: "damaged" | "detached",
@@ -414,7 +414,7 @@ export class Logs {
 
   async #load(
     { topic, partition, topicId }: ReplicaId,
-    how: Pick<
+    options: Pick<
       LogOptions,
       "config" | "recoveryPoint" | "cleanShutdown" | "cutsCompactedAtGap" | "acceptsGaps"
     >,
@@ -435,17 +435,18 @@ export class Logs {
     if (this.#open.size >= LOADS_WITHOUT_YIELDING) await runtime.clock.after(0);
 
     const highWatermark = this.checkpoints.offsetOf("highWatermark", name) ?? 0;
-    const savedKind = how.acceptsGaps === true ? "detached" : "damaged";
+    const savedKind = options.acceptsGaps === true ? "detached" : "damaged";
     const log = await Log.open({
       ...replica,
-      ...how,
+      ...options,
       runtime,
       logger,
       directory: path,
       highWatermark,
-      setAside: (segments) => this.#setAside(replica, segments, savedKind),
+      setAside: (segments) => this.#visibility(replica, segments, savedKind),
       // `openCut` does not set `acceptsGaps`, and has already copied the whole segment.
-      saveRest: "acceptsGaps" in how ? (rest) => this.#saveRest(name, rest, savedKind) : undefined,
+      saveRest:
+        "acceptsGaps" in options ? (rest) => this.#saveRest(name, rest, savedKind) : undefined,
       logStartOffset: this.checkpoints.offsetOf("logStart", name) ?? 0,
       cleanedOffset: this.checkpoints.offsetOf("cleanedOffset", name),
       // Worker threads cannot access an in-memory disk.
@@ -461,7 +462,7 @@ export class Logs {
       onSync: this.#options.onSync,
       turn,
       decompressedBatchBytesMax,
-      onDiskFailure: (error) => this.#failed(error),
+      onDiskFailure: (error) => this.#onFailed(error),
       onUnwritable: (reason) => this.#options.onUnwritable(replica, reason),
       checkpointLogStart: () => this.checkpoints.writeLogStartOf(name),
       onSegmentSynced: () => this.#checkpointSoon(),

@@ -154,20 +154,20 @@ describe("MetadataPublisher", () => {
   // A coordinator loads its partition only when a published delta includes it.
   test("republishes a partition once its log, delayed by a full disk, is created", async () => {
     await inRig(async ({ sim, publisher, replicas, create }) => {
-      const makeRoom = sim.disk.failAt(({ path }) => path.includes("orders"), "ENOSPC");
+      const freeSpace = sim.disk.failAt(({ path }) => path.includes("orders"), "ENOSPC");
       await create("orders");
       await sim.clock.after(1_000);
       assert.equal(replicas.byName("orders", 0), undefined);
-      const told: string[] = [];
+      const events: string[] = [];
       publisher.onPublished((delta) => {
         for (const { topic, partition } of changedPartitions(delta)) {
-          told.push(`${topic.name}-${partition} ${replicas.byId(topic.id, partition)?.isLeader}`);
+          events.push(`${topic.name}-${partition} ${replicas.byId(topic.id, partition)?.isLeader}`);
         }
       });
-      makeRoom();
+      freeSpace();
       publisher.createPostponedLogs();
       await sim.clock.after(1_000);
-      assert.deepEqual(told, ["orders-0 true"]);
+      assert.deepEqual(events, ["orders-0 true"]);
     });
   });
 

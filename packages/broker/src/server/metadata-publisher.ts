@@ -285,8 +285,8 @@ export class MetadataPublisher {
     const { clock, logs } = this.#options;
     for (let at = 0; at < changes.length; at += PARTITIONS_PER_ITERATION) {
       if (at > 0) await clock.after(1);
-      const some = changes.slice(at, at + PARTITIONS_PER_ITERATION);
-      await forEachConcurrently(some, logs.opensAtOnce, apply);
+      const chunk = changes.slice(at, at + PARTITIONS_PER_ITERATION);
+      await forEachConcurrently(chunk, logs.opensAtOnce, apply);
     }
   }
 

@@ -39,12 +39,12 @@ function listenerLimitsOf({ listeners, layers }: ListeningNode): NetworkLimits["
   const spared = listeners.listeners.length > 1 ? listeners.interBrokerListenerName : undefined;
   return new Map(
     [...listeners.listeners, ...listeners.controllerListeners].map(({ listenerName }) => {
-      const own = listenerOverrides(layers, listenerName);
+      const overrides = listenerOverrides(layers, listenerName);
       return [
         listenerName,
         {
-          connectionsMax: own.maxConnections,
-          creationRateMax: own.maxConnectionCreationRate,
+          connectionsMax: overrides.maxConnections,
+          creationRateMax: overrides.maxConnectionCreationRate,
           isProtected: listenerName === spared,
         },
       ];

@@ -84,8 +84,8 @@ export class OffsetCheckpoints {
   }
 
   /** Writes the checkpoints sequentially, skipping those that have not changed. */
-  async write(which: readonly Checkpoint[] = checkpoints): Promise<void> {
-    for (const checkpoint of which) {
+  async write(selected: readonly Checkpoint[] = checkpoints): Promise<void> {
+    for (const checkpoint of selected) {
       const writing =
         this.#queued.get(checkpoint) ??
         this.#inOrder(() => {
@@ -98,8 +98,8 @@ export class OffsetCheckpoints {
   }
 
   /** Like `write`, but ignores a full disk. The next periodic write retries. */
-  async writeIfSpace(which?: readonly Checkpoint[]): Promise<void> {
-    await unlessDiskFull(() => this.write(which));
+  async writeIfSpace(selected?: readonly Checkpoint[]): Promise<void> {
+    await unlessDiskFull(() => this.write(selected));
   }
 
   /** Makes the start offset of one log durable, unless an earlier write has done that. */
@@ -220,9 +220,9 @@ export class OffsetCheckpoints {
   #remove(isGone: (name: string) => boolean): Checkpoint[] {
     return checkpoints.filter((checkpoint) => {
       const offsets = this.#offsets.get(checkpoint)!;
-      const gone = [...offsets.keys()].filter(isGone);
-      for (const name of gone) offsets.delete(name);
-      return gone.length > 0;
+      const removed = [...offsets.keys()].filter(isGone);
+      for (const name of removed) offsets.delete(name);
+      return removed.length > 0;
     });
   }
 

@@ -57,10 +57,10 @@ export class OtherBrokers {
   async #connect(nodeId: number, signal: AbortSignal): Promise<BrokerConnection> {
     if (this.#isClosed) throw new Error("This broker is stopping.");
     const address = this.#options.addressOf(nodeId);
-    const { runtime, nodeId: own, timeoutMs, purpose = "coordinators" } = this.#options;
+    const { runtime, nodeId: localNodeId, timeoutMs, purpose = "coordinators" } = this.#options;
     const options = {
       runtime,
-      clientId: `broker-${own}-${purpose}`,
+      clientId: `broker-${localNodeId}-${purpose}`,
       connectTimeoutMs: timeoutMs(),
       requestTimeoutMs: timeoutMs(),
       ...this.#options.security?.(),

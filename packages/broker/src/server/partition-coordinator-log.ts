@@ -60,17 +60,17 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     let isEnded = false;
     // The partition sees a leader change before its shard is unloaded. A load must not complete in
     // that window, because it may have read records that the new leader lacks.
-    const wanted = (): boolean => !isEnded && this.#isElected;
+    const isNeeded = (): boolean => !isEnded && this.#isElected;
     if (logStartOffset >= logEndOffset) {
-      if (wanted()) listener.end();
+      if (isNeeded()) listener.end();
     } else {
-      this.#read(logEndOffset, listener, wanted)
+      this.#read(logEndOffset, listener, isNeeded)
         .then(() => {
-          if (wanted()) listener.end();
+          if (isNeeded()) listener.end();
         })
         // Also catches errors thrown by `listener.end`, which would otherwise be unhandled.
         .catch((error: unknown) => {
-          if (wanted()) listener.failed(error);
+          if (isNeeded()) listener.failed(error);
         });
     }
     return () => {
@@ -115,7 +115,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     return this.#partition.isLeader && this.#partition.leaderEpoch === this.#leaderEpoch;
   }
 
-  async #read(endOffset: number, listener: LoadListener, wanted: () => boolean): Promise<void> {
+  async #read(endOffset: number, listener: LoadListener, isNeeded: () => boolean): Promise<void> {
     const clock = this.#clock;
     const { log } = this.#partition;
     // A previous instance of this shard may have left unsynced appends. Make them durable before
@@ -134,7 +134,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       try {
         for (const chunk of read.chunks) {
           for (const batch of batchesIn(chunk)) {
-            if (!wanted()) return;
+            if (!isNeeded()) return;
             offset = batch.nextOffset;
             listener.batches(batch.batchBytes);
             if (clock.monotonicMs() - sliceMs < LOAD_SLICE_MS) continue;

@@ -81,9 +81,9 @@ describe("producer ids", () => {
     const ids = idsOf(blocks);
     const waiting = Promise.all(Array.from({ length: 25 }, () => ids.next()));
     blocks.letGo();
-    const given = await waiting;
-    assert.equal(new Set(given).size, 25);
-    assert.ok(given.every((id) => typeof id === "number"));
+    const allocated = await waiting;
+    assert.equal(new Set(allocated).size, 25);
+    assert.ok(allocated.every((id) => typeof id === "number"));
   });
 
   test("without a controller the client gets a retriable error", async () => {

@@ -53,17 +53,17 @@ export async function startController(options: ControllerOptions): Promise<Contr
   const { logger = silentLogger, hasRandomProducerIds }: HookedBrokerOptions = secured;
   const isInMemory = usesMemory(secured);
   const withDataDir = isInMemory ? { ...secured, dataDir: MEMORY_DATA_DIR } : secured;
-  const own = readControllerOptions(withDataDir);
-  logConfigWarnings(own, logger);
+  const controllerOptions = readControllerOptions(withDataDir);
+  logConfigWarnings(controllerOptions, logger);
   const runtime = isInMemory ? withMemoryDisk(hostRuntime) : hostRuntime;
   const stopped = deferred<void>();
   // A failure during startup is thrown by `startController` instead.
   stopped.promise.catch(() => {});
-  const endpoint = await openMetricsEndpoint(runtime, logger, own);
+  const endpoint = await openMetricsEndpoint(runtime, logger, controllerOptions);
   const { metrics, url: metricsUrl } = endpoint ?? {};
   let data: OpenedData;
   try {
-    const settings = await prepareDirectory(runtime.disk, withDataDir, own);
+    const settings = await prepareDirectory(runtime.disk, withDataDir, controllerOptions);
     const security = new NodeSecurity({
       runtime: hostRuntime,
       logger: componentLogger(logger, "security"),
@@ -118,12 +118,19 @@ async function prepareDirectory(
 ): Promise<ParsedBrokerConfig> {
   const { logger = silentLogger, restoreFrom: from = [], allowNoAuthorizer = false } = options;
   const path = dataPathOf(settings.config);
-  const own = controllerSettingsOf(settings.layers.fixed);
+  const controllerSettings = controllerSettingsOf(settings.layers.fixed);
   if (from.length > 0)
-    await restoreController({ disk, logger, path, from, own, allowNoAuthorizer });
+    await restoreController({
+      disk,
+      logger,
+      path,
+      from,
+      own: controllerSettings,
+      allowNoAuthorizer,
+    });
   const source = `${path}/${INHERITED_SETTINGS}`;
   const inherited = Object.entries(readSettings(disk, source) ?? {})
-    .filter(([key]) => !Object.hasOwn(own, key))
+    .filter(([key]) => !Object.hasOwn(controllerSettings, key))
     .map(([key, value]) => ({ key, value, source }));
   if (inherited.length === 0) return settings;
   const configEntries = [...inherited, ...(options.configEntries ?? [])];

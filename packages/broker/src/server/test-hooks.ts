@@ -61,9 +61,9 @@ export class InterceptedRequest {
   /** Runs the API's handler, and passes its response through `transform`. */
   handle(body = this.body, transform?: (response: never) => unknown): unknown {
     if (transform === undefined) return this.#api.handle(body, this.context);
-    const later = new DeferredResponse();
-    this.#run(body, (response) => later.resolve(transform(response)), later);
-    return later;
+    const deferredResponse = new DeferredResponse();
+    this.#run(body, (response) => deferredResponse.resolve(transform(response)), deferredResponse);
+    return deferredResponse;
   }
 
   /** Returns the response in which every item of `body` has failed. */

@@ -163,7 +163,7 @@ export class FetchQueue {
     const read = new ShareRead(result, startOffset);
     this.#bytesPerRecord = result.bytes / (read.endOffset - read.ranges[0]!.firstOffset);
     this.#largestBatchBytes = read.ranges.reduce(
-      (most, { start, end }) => Math.max(most, end - start),
+      (max, { start, end }) => Math.max(max, end - start),
       0,
     );
     const availableBytes = read.endOffset < this.#endOffset() ? Infinity : result.bytes;

@@ -275,7 +275,7 @@ export class SharePartitionState {
       }
       let state: DeliveryState = type === "accept" ? "acknowledged" : "archived";
       if (type === "release") state = this.#release(run);
-      else if (type === "reject") state = this.#giveUp(run, "rejected");
+      else if (type === "reject") state = this.#archive(run, "rejected");
       run.pending = { state, writeId: this.#nextWriteId };
       this.#store(run, state);
     }
@@ -300,11 +300,11 @@ export class SharePartitionState {
   /** Returns the state that a release leads to. */
   #release(run: RecordRun): DeliveryState {
     if (run.deliveryCount < this.#settings().deliveryCountLimit) return "available";
-    return this.#giveUp(run, "exhausted");
+    return this.#archive(run, "exhausted");
   }
 
   /** Returns the next state of unprocessed records that will not be redelivered. */
-  #giveUp(run: RecordRun, cause: DeadLetterCause): DeliveryState {
+  #archive(run: RecordRun, cause: DeadLetterCause): DeliveryState {
     run.cause = cause;
     if (this.#unprocessed?.usesDeadLetters() === true) return "archiving";
     if (cause === "exhausted") this.#unprocessed?.onExhausted(run);

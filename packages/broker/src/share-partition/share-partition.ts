@@ -110,7 +110,7 @@ export class SharePartition implements PartitionWaiter {
     const stored = await this.#read();
     this.#isLoading = false;
     if (this.#isUnloaded) return;
-    if (stored.error !== "NONE") this.#failed(stored);
+    if (stored.error !== "NONE") this.#onFailed(stored);
     else if (
       stored.isReset ||
       stored.stateEpoch !== this.#stateEpoch ||
@@ -224,7 +224,7 @@ export class SharePartition implements PartitionWaiter {
     state.completeWrite(written.error === "NONE" ? "stored" : "failed");
     if (state === this.#state) {
       if (written.error === "NONE") this.#storedStartOffset = write.startOffset;
-      else this.#failed(written);
+      else this.#onFailed(written);
     }
     for (const done of waiting) done(written.error === "NONE" ? noError : clientError(written));
     this.#stateChanged();
@@ -239,7 +239,7 @@ export class SharePartition implements PartitionWaiter {
   }
 
   /** Handles a share coordinator error. If it is retriable, fetches wait instead of failing. */
-  #failed(failure: ShareStateFailure): void {
+  #onFailed(failure: ShareStateFailure): void {
     const isFatal = failure.error in fatalErrors || !this.#options.isInUse();
     if (isFatal) return this.unload(clientError(failure));
     this.#retryTimer ??= this.#options.clock.schedule(RETRY_BACKOFF_MS, () => {

@@ -45,13 +45,13 @@ export class SharePartitions {
   }
 
   all(): SharePartition[] {
-    return [...this.#byGroup.values()].flatMap((ofGroup) => [...ofGroup.values()]);
+    return [...this.#byGroup.values()].flatMap((groupPartitions) => [...groupPartitions.values()]);
   }
 
   /** Returns the share partition of a partition that this broker leads, which may be loading. */
   open(groupId: string, partition: Partition): SharePartition {
-    const ofGroup = this.#byGroup.get(groupId) ?? new Map<Partition, SharePartition>();
-    const known = ofGroup.get(partition);
+    const groupPartitions = this.#byGroup.get(groupId) ?? new Map<Partition, SharePartition>();
+    const known = groupPartitions.get(partition);
     if (known !== undefined) return known;
     const created = new SharePartition({
       clock: this.#options.clock,
@@ -67,11 +67,11 @@ export class SharePartitions {
         this.exhaustedCount += count;
       },
       onUnloaded: () => {
-        ofGroup.delete(partition);
-        if (ofGroup.size === 0) this.#byGroup.delete(groupId);
+        groupPartitions.delete(partition);
+        if (groupPartitions.size === 0) this.#byGroup.delete(groupId);
       },
     });
-    this.#byGroup.set(groupId, ofGroup.set(partition, created));
+    this.#byGroup.set(groupId, groupPartitions.set(partition, created));
     void created.load();
     return created;
   }

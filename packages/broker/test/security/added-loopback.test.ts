@@ -99,8 +99,8 @@ for (const [socket, host] of [
 }
 
 async function acceptedCount(sessions: readonly RawSession[]): Promise<number> {
-  const answers = await Promise.all(sessions.map((session) => session.probe()));
-  return answers.filter((answer) => answer !== "closed").length;
+  const responses = await Promise.all(sessions.map((session) => session.probe()));
+  return responses.filter((response) => response !== "closed").length;
 }
 
 for (const [host, overrides, expected] of [

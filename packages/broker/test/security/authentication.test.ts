@@ -24,24 +24,24 @@ test("a request before authentication closes the connection, and the reason is l
 test("requests pipelined after a wrong password are not processed", () =>
   inSecuredWorld({}, async ({ talk }) => {
     const hasty = await talk();
-    const answers = await Promise.all([
+    const responses = await Promise.all([
       hasty.handshake("PLAIN"),
       hasty.say("\0alice\0guess"),
       hasty.say("\0alice\0wonderland"),
       hasty.probe(),
     ]);
-    assert.deepEqual(answers.slice(2), ["closed", "closed"]);
+    assert.deepEqual(responses.slice(2), ["closed", "closed"]);
   }));
 
 // CVE-2024-56128
 test("SCRAM rejects a replayed exchange and a changed nonce, except the nonce format of old librdkafka", () =>
   inSecuredWorld({}, async ({ talk }) => {
-    const heard = await (await talk()).scram("alice", passwords.alice);
-    assert.equal(heard.outcome, "in");
+    const responses = await (await talk()).scram("alice", passwords.alice);
+    assert.equal(responses.outcome, "in");
     const thief = await talk();
     await thief.handshake("SCRAM-SHA-256");
-    await thief.say(heard.first);
-    assert.match(await thief.say(heard.last), WRONG);
+    await thief.say(responses.first);
+    assert.match(await thief.say(responses.last), WRONG);
     const withNonce = async (nonceOf: (whole: string) => string): Promise<string> =>
       (await (await talk()).scram("alice", passwords.alice, { nonceOf })).outcome;
     assert.equal(await withNonce((whole) => `client${whole}`), "in");

@@ -20,9 +20,9 @@ import { loggerInto } from "./simulated-secure-broker.ts";
 const { network } = nodeRuntime();
 const keys = await TestKeys.make(newDirectory("tokens"));
 const thief = await TestKeys.make(newDirectory("thief"));
-const asked: string[] = [];
+const urls: string[] = [];
 const issuer = http.createServer(({ url = "", headers }, response) => {
-  asked.push(url);
+  urls.push(url);
   const pour = (): void => void response.write(Buffer.alloc(65_536, " "));
   if (url === "/moved") response.writeHead(302, { location: "/keys" }).end();
   else if (url === "/endless") response.on("drain", pour).emit("drain");
@@ -84,7 +84,7 @@ test("only an unexpired token signed by the issuer for this audience is accepted
   };
   for (const [what, token] of Object.entries(forged))
     assert.equal(await isLetIn(broker, token), false, what);
-  assert.deepEqual(asked, ["/keys", "/keys"]);
+  assert.deepEqual(urls, ["/keys", "/keys"]);
   assert.match(lines.join(), /"aud" claim/);
   assert.doesNotMatch(lines.join(), /eyJ/);
 });
@@ -126,7 +126,7 @@ test("a broker authenticates to its controller with a token, and forwards the cl
     { user: "alice", allow: ["ALL"], topic: "there", host: "10.0.0.1" },
   ];
   await using cluster = await startCluster({ brokers: 1, security: { acls }, config });
-  assert.ok(asked.includes("/token"));
+  assert.ok(urls.includes("/token"));
   await using kafka = new Kafka({
     bootstrapServers: cluster.bootstrapServers,
     sasl: { mechanism: "OAUTHBEARER", token: async () => ({ value: keys.token() }) },
@@ -147,9 +147,9 @@ test("a broker uses its valid token without waiting for the token endpoint", asy
   assert.ok(sasl?.mechanism === "OAUTHBEARER");
   await sasl.token(nodeRuntime());
 
-  const requestCount = asked.length;
+  const requestCount = urls.length;
   await sasl.token(nodeRuntime());
-  assert.equal(asked.length, requestCount);
+  assert.equal(urls.length, requestCount);
 });
 
 test("a client that exceeds its request_percentage is throttled for at most one second", async () => {

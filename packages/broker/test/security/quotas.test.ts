@@ -104,10 +104,10 @@ test("connections that exceed the connection_creation_rate of their IP address a
     await admin.alterClientQuotas([
       { entity: { ip: null }, quotas: { connection_creation_rate: 1 } },
     ]);
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       Array.from({ length: 15 }, async () => (await talk("alice")).probe()),
     );
-    assert.equal(answers.filter((answer) => answer === "closed").length, 5);
+    assert.equal(responses.filter((response) => response === "closed").length, 5);
   }));
 
 test("per-IP connection limits accept a host name, and an unresolvable name is logged", (context) =>
@@ -132,11 +132,11 @@ for (const key of [
   test(`connections that exceed ${key} are delayed`, () =>
     inSecuredWorld({ config: { [key]: 2 } }, async ({ talk, sim }) => {
       await sim.clock.after(20_000);
-      const answers = Promise.all(
+      const responses = Promise.all(
         Array.from({ length: 30 }, async () => (await talk("alice")).probe()),
       );
-      assert.equal(await secondsOf(sim, answers), 5);
-      assert.deepEqual(new Set(await answers), new Set(["NONE"]));
+      assert.equal(await secondsOf(sim, responses), 5);
+      assert.deepEqual(new Set(await responses), new Set(["NONE"]));
     }));
 }
 

@@ -23,8 +23,8 @@ const addresses = ["10.0.0.1", "::1"];
 const verdict = (isAllowed: boolean): string => (isAllowed ? "ALLOWED" : "DENIED");
 
 /** Runs 50 random ACL additions and removals on one authorizer, with 20 queries after each. */
-export function* aclSteps(dice: SeededRandom): Generator<Step> {
-  const allowsWithoutAcl = dice.chance(0.3);
+export function* aclSteps(random: SeededRandom): Generator<Step> {
+  const allowsWithoutAcl = random.chance(0.3);
   const authorizer = new Authorizer({
     superUsers: new Set(["User:root"]),
     allowsWithoutAcl,
@@ -34,9 +34,9 @@ export function* aclSteps(dice: SeededRandom): Generator<Step> {
   let image = AclsImage.none;
   yield { words: ["begin", allowsWithoutAcl], ours: "" };
   for (let turn = 0; turn < 50; turn += 1) {
-    const acl = randomAcl(dice);
-    if (acls.size > 0 && dice.chance(0.3)) {
-      const id = dice.pick([...acls.keys()]);
+    const acl = randomAcl(random);
+    if (acls.size > 0 && random.chance(0.3)) {
+      const id = random.pick([...acls.keys()]);
       acls.delete(id);
       image = image.without(id);
       yield { words: ["remove", id], ours: "" };
@@ -52,13 +52,13 @@ export function* aclSteps(dice: SeededRandom): Generator<Step> {
       yield { words: ["add", id, ...Object.values(namedAcl(acl))], ours: "" };
     }
     authorizer.follow(image);
-    for (let asked = 0; asked < 20; asked += 1) {
-      const [principal, host] = [dice.pick(users), dice.pick(addresses)];
+    for (let index = 0; index < 20; index += 1) {
+      const [principal, host] = [random.pick(users), random.pick(addresses)];
       const access = authorizer.accessOf(principal, { clientHost: host });
       const [operation, resourceType, resourceName] = [
-        randomOperation(dice),
-        dice.pick(["TOPIC", "GROUP"] as const),
-        randomName(dice),
+        randomOperation(random),
+        random.pick(["TOPIC", "GROUP"] as const),
+        randomName(random),
       ];
       const found = plainFilter([...acls.values()], {
         principal,
@@ -72,7 +72,7 @@ export function* aclSteps(dice: SeededRandom): Generator<Step> {
         ours: verdict(access.allows(operation, resourceType, resourceName)),
         filtered: verdict(principal === "User:root" || (found ?? allowsWithoutAcl)),
       };
-      if (asked < 2)
+      if (index < 2)
         yield { words: ["any", principal, host], ours: verdict(access.allowsWritingSomeTopic()) };
     }
   }
@@ -82,25 +82,25 @@ export function* aclSteps(dice: SeededRandom): Generator<Step> {
  * The reference implementation: a linear scan of all ACLs. Returns undefined if no ACL matches the
  * resource.
  */
-function plainFilter(acls: readonly Acl[], asked: Requestor & Action): boolean | undefined {
+function plainFilter(acls: readonly Acl[], request: Requestor & Action): boolean | undefined {
   const naming = acls
     .map(namedAcl)
     .filter(
       ({ resourceType, patternType, resourceName = "" }) =>
-        resourceType === asked.resourceType &&
+        resourceType === request.resourceType &&
         (patternType === "PREFIXED"
-          ? asked.resourceName.startsWith(resourceName)
-          : ["*", asked.resourceName].includes(resourceName)),
+          ? request.resourceName.startsWith(resourceName)
+          : ["*", request.resourceName].includes(resourceName)),
     );
   const own = naming.filter(
     ({ principal = "", host = "" }) =>
-      ["User:*", asked.principal].includes(principal) &&
-      ["*", javaAddress(asked.host)].includes(host),
+      ["User:*", request.principal].includes(principal) &&
+      ["*", javaAddress(request.host)].includes(host),
   );
   const has = (permission: string, ...also: string[]): boolean =>
     own.some(
       ({ permissionType, operation = "" }) =>
-        permissionType === permission && ["ALL", asked.operation, ...also].includes(operation),
+        permissionType === permission && ["ALL", request.operation, ...also].includes(operation),
     );
   const implying: Record<string, string[]> = {
     DESCRIBE: ["READ", "WRITE", "DELETE", "ALTER"],
@@ -108,26 +108,28 @@ function plainFilter(acls: readonly Acl[], asked: Requestor & Action): boolean |
   };
   return naming.length === 0
     ? undefined
-    : !has("DENY") && has("ALLOW", ...(implying[asked.operation] ?? []));
+    : !has("DENY") && has("ALLOW", ...(implying[request.operation] ?? []));
 }
 
-function randomAcl(dice: SeededRandom): Acl {
+function randomAcl(random: SeededRandom): Acl {
   return {
-    resourceType: dice.pick([2, 2, 3]),
-    resourceName: randomName(dice),
-    patternType: dice.pick([3, 4]),
-    principal: dice.pick([...users, "User:*"]),
-    host: dice.pick(["*", "*", ...addresses, "0:0:0:0:0:0:0:1"]),
-    operation: aclOperations[dice.chance(0.3) ? "ALL" : randomOperation(dice)],
-    permissionType: dice.pick([2, 3, 3]),
+    resourceType: random.pick([2, 2, 3]),
+    resourceName: randomName(random),
+    patternType: random.pick([3, 4]),
+    principal: random.pick([...users, "User:*"]),
+    host: random.pick(["*", "*", ...addresses, "0:0:0:0:0:0:0:1"]),
+    operation: aclOperations[random.chance(0.3) ? "ALL" : randomOperation(random)],
+    permissionType: random.pick([2, 3, 3]),
   };
 }
 
-function randomOperation(dice: SeededRandom): AclOperation {
-  return dice.pick(dice.chance(0.5) ? (["WRITE", "DESCRIBE"] as const) : operations);
+function randomOperation(random: SeededRandom): AclOperation {
+  return random.pick(random.chance(0.5) ? (["WRITE", "DESCRIBE"] as const) : operations);
 }
 
 /** Uses a small alphabet, so that names are often prefixes of each other. */
-function randomName(dice: SeededRandom): string {
-  return Array.from({ length: dice.between(1, 3) }, () => dice.pick(["a", "a", "h", "*"])).join("");
+function randomName(random: SeededRandom): string {
+  return Array.from({ length: random.between(1, 3) }, () => random.pick(["a", "a", "h", "*"])).join(
+    "",
+  );
 }

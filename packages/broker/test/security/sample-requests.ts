@@ -105,8 +105,8 @@ export const sampleRequests: Partial<Record<ApiName, Samples>> = {
       topics.map(({ name }) => ({ name })),
       version === 0 ? [] : null,
       ...(version < 12 ? [] : [named(topics, { name: null })]),
-    ].map((asked) => ({
-      topics: asked,
+    ].map((requested) => ({
+      topics: requested,
       includeTopicAuthorizedOperations: version >= 8,
       includeClusterAuthorizedOperations: version >= 8 && version <= 10,
     })),

@@ -249,8 +249,7 @@ test("cipher suites use Java's names, and renegotiation is rejected", async () =
 test("a renewed certificate is reloaded by the timer or by a config change, and an invalid one is rejected", async (context) => {
   const schedule = context.mock.method(runtime.clock, "schedule");
   await using broker = await start({ "naru.login.timeout.ms": 30_000 }, { runtime });
-  const lookAtFiles = schedule.mock.calls.find((call) => call.arguments[0] === 10_000)!
-    .arguments[1];
+  const checkFiles = schedule.mock.calls.find((call) => call.arguments[0] === 10_000)!.arguments[1];
   await using kafka = new Kafka({ bootstrapServers: broker.bootstrapServers, ssl: { ca } });
   const alter = (): Promise<void> =>
     kafka.admin().incrementalAlterConfigs([
@@ -261,7 +260,7 @@ test("a renewed certificate is reloaded by the timer or by a config change, and 
       },
     ]);
   const serials = new Set([await serialOf(broker)]);
-  for (const take of [async () => lookAtFiles(), alter, alter]) {
+  for (const take of [async () => checkFiles(), alter, alter]) {
     await keys.renewServer();
     await take();
     serials.add(await serialOf(broker));
@@ -278,7 +277,7 @@ test("a renewed certificate is reloaded by the timer or by a config change, and 
   ] as const;
   for (const [fault, reason] of faults) {
     await keys.renewServer(fault);
-    lookAtFiles();
+    checkFiles();
     assert.match(lines.at(-1)!, reason);
     await assert.rejects(alter(), reason);
     assert.ok(serials.has(await serialOf(broker)));

@@ -13,14 +13,14 @@ import {
 import type { AclOptions } from "./acl-options.ts";
 
 export type Resource = Pick<AclBinding, "resourceType" | "resourceName" | "patternType">;
-type Words = Omit<AclOptions, "user">;
-type Right = Resource & Pick<AclBinding, "operation">;
+type AclFlags = Omit<AclOptions, "user">;
+type Grant = Resource & Pick<AclBinding, "operation">;
 type Verb = "allow" | "deny" | "check";
 
 /** Returns the ACLs that a command's arguments describe. Throws if the arguments conflict. */
 export function bindingsOf(options: AclOptions, verb: Verb): AclBinding[] {
-  const rights = options.operation.length > 0 ? namedRights(options) : roleRights(options, verb);
-  if (rights.length === 0) {
+  const grants = options.operation.length > 0 ? explicitGrants(options) : roleGrants(options, verb);
+  if (grants.length === 0) {
     throw new Error(
       "Expected --produce TOPIC, --consume TOPIC, or --operation with a resource such as --topic.",
     );
@@ -31,7 +31,7 @@ export function bindingsOf(options: AclOptions, verb: Verb): AclBinding[] {
     permissionType: verb === "deny" ? "deny" : "allow",
   } as const;
   return [
-    ...new Map(rights.map((right) => [JSON.stringify(right), { ...right, ...entry }])).values(),
+    ...new Map(grants.map((right) => [JSON.stringify(right), { ...right, ...entry }])).values(),
   ];
 }
 
@@ -40,7 +40,7 @@ export function principalOf(user: string): string {
 }
 
 /** Returns --host as brokers store it. A host name is rejected, because it would never match. */
-export function hostOf({ host = "*" }: Words): string {
+export function hostOf({ host = "*" }: AclFlags): string {
   if (host === "*" || isIP(host) !== 0) return javaAddress(host);
   if (!isCidr(host)) {
     throw new Error(
@@ -54,12 +54,12 @@ export function hostOf({ host = "*" }: Words): string {
 }
 
 /** Returns all resources that the arguments name. */
-export function resourcesOf(words: Words): Resource[] {
+export function resourcesOf(options: AclFlags): Resource[] {
   return [
-    ...named("topic", [...words.produce, ...words.consume, ...words.topic]),
-    ...named("group", words.group),
-    ...named("transactionalId", words.transactionalId),
-    ...named("cluster", words.cluster ? [CLUSTER_NAME] : []),
+    ...resourcesNamed("topic", [...options.produce, ...options.consume, ...options.topic]),
+    ...resourcesNamed("group", options.group),
+    ...resourcesNamed("transactionalId", options.transactionalId),
+    ...resourcesNamed("cluster", options.cluster ? [CLUSTER_NAME] : []),
   ];
 }
 
@@ -78,11 +78,11 @@ export function argumentsOf(acl: AclBinding): string {
     ...(acl.resourceType === "cluster" ? [flag] : [flag, patternText(acl)]),
     ...(acl.host === "*" ? [] : ["--host", acl.host]),
   ]
-    .map((word) => shellWord(word))
+    .map((arg) => shellWord(arg))
     .join(" ");
 }
 
-function named(resourceType: ResourceType, names: readonly string[]): Resource[] {
+function resourcesNamed(resourceType: ResourceType, names: readonly string[]): Resource[] {
   return names.map((name) => {
     if (name.slice(0, -1).includes("*"))
       throw new Error(`Invalid name '${name}': '*' is allowed only at the end.`);
@@ -92,32 +92,32 @@ function named(resourceType: ResourceType, names: readonly string[]): Resource[]
   });
 }
 
-function namedRights(words: Words): Right[] {
-  if (words.produce.length + words.consume.length > 0)
+function explicitGrants(options: AclFlags): Grant[] {
+  if (options.produce.length + options.consume.length > 0)
     throw new Error(
       "--operation cannot be combined with --produce or --consume. Use it with --topic.",
     );
-  return resourcesOf(words).flatMap((resource) =>
-    words.operation.map((word) => {
-      const operation = operationNamed(word, resource.resourceType);
+  return resourcesOf(options).flatMap((resource) =>
+    options.operation.map((name) => {
+      const operation = operationNamed(name, resource.resourceType);
       if (operation !== undefined) return { ...resource, operation };
       const known = operationsOn[resource.resourceType].map(kafkaName).join(", ");
       throw new Error(
-        `--operation on ${kafkaName(resource.resourceType)}: found ${word}, expected ${known} or ALL.`,
+        `--operation on ${kafkaName(resource.resourceType)}: found ${name}, expected ${known} or ALL.`,
       );
     }),
   );
 }
 
-function roleRights(words: Words, verb: Verb): Right[] {
-  const { produce, consume, group, transactionalId } = words;
+function roleGrants(options: AclFlags, verb: Verb): Grant[] {
+  const { produce, consume, group, transactionalId } = options;
   const isLoose =
-    words.topic.length > 0 ||
-    words.cluster ||
+    options.topic.length > 0 ||
+    options.cluster ||
     (group.length > 0 && consume.length === 0) ||
     (transactionalId.length > 0 && produce.length === 0);
   if (isLoose) throw new Error("A resource was specified without an operation. Add --operation.");
-  const rightsOf = (role: keyof typeof roles, resources: Resource[]): Right[] =>
+  const grantsOf = (role: keyof typeof roles, resources: Resource[]): Grant[] =>
     resources
       // Denying the group or DESCRIBE would block more than the requested access to this topic.
       .filter(({ resourceType }) => verb !== "deny" || resourceType === "topic")
@@ -130,10 +130,13 @@ function roleRights(words: Words, verb: Verb): Right[] {
         }));
       });
   return [
-    ...rightsOf("producer", [
-      ...named("topic", produce),
-      ...named("transactionalId", transactionalId),
+    ...grantsOf("producer", [
+      ...resourcesNamed("topic", produce),
+      ...resourcesNamed("transactionalId", transactionalId),
     ]),
-    ...rightsOf("consumer", [...named("topic", consume), ...named("group", group)]),
+    ...grantsOf("consumer", [
+      ...resourcesNamed("topic", consume),
+      ...resourcesNamed("group", group),
+    ]),
   ];
 }

@@ -3,7 +3,7 @@ import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from ".
 const user = { name: "user", doc: "User name, or '*' for all users." } as const;
 
 /** The options shared by all `acl` commands. */
-const words = [
+const aclFlags = [
   {
     name: "produce",
     kind: "list",
@@ -51,7 +51,7 @@ export const allowDeclaration = {
   details:
     "As in kafka-acls.sh, --produce allows WRITE, CREATE and DESCRIBE, and --consume allows READ and DESCRIBE.",
   arguments: [user],
-  options: words,
+  options: aclFlags,
   examples: [
     { line: "naru acl allow alice --produce orders", doc: "Allow alice to produce to orders." },
     {
@@ -72,7 +72,7 @@ export const denyDeclaration = {
     "Deny ACLs take precedence over allow ACLs. --produce denies only WRITE on the topic, " +
     "and --consume denies only READ.",
   arguments: [user],
-  options: words,
+  options: aclFlags,
   examples: [
     {
       line: "naru acl deny bob --consume orders-secret",
@@ -87,7 +87,7 @@ export const removeDeclaration = {
   arguments: [user],
   options: [
     { name: "deny", kind: "switch", doc: "Remove ACLs added by 'acl deny' instead." },
-    ...words,
+    ...aclFlags,
   ],
   examples: [
     {
@@ -102,7 +102,7 @@ export const checkDeclaration = {
   summary: "Check whether a user is authorized for an operation.",
   details: "Exits with code 0 if the operation is allowed and 1 if it is denied.",
   arguments: [user],
-  options: words,
+  options: aclFlags,
   examples: [
     {
       line: "naru acl check alice --produce orders",
@@ -115,7 +115,7 @@ export const listDeclaration = {
   words: "acl list",
   summary: "List ACLs, optionally filtered by user or resource.",
   arguments: [{ ...user, isOptional: true }],
-  options: [json, ...words],
+  options: [json, ...aclFlags],
   examples: [
     {
       line: "naru acl list --topic orders",

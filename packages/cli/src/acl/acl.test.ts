@@ -9,11 +9,11 @@ const withAcls = {
 
 test("acl allow creates the same ACLs as kafka-acls, and acl remove deletes them", async () => {
   const rig = await CommandRig.start(withAcls);
-  const words = "alice --produce a* --consume a* --group g* --transactional-id t*";
-  await rig.line(`acl allow ${words}`);
+  const argLine = "alice --produce a* --consume a* --group g* --transactional-id t*";
+  await rig.line(`acl allow ${argLine}`);
   const ours = await rig.line("acl list");
-  assert.equal((await rig.line(`acl remove ${words}`)).out, ours.out);
-  assert.equal((await rig.line(`acl remove ${words}`)).code, 1);
+  assert.equal((await rig.line(`acl remove ${argLine}`)).out, ours.out);
+  assert.equal((await rig.line(`acl remove ${argLine}`)).code, 1);
   const flags =
     "--bootstrap-server localhost:9092 --topic a --group g --transactional-id t --resource-pattern-type prefixed";
   await rig.kafkaTool(

@@ -49,7 +49,7 @@ function matchesFilters(acl: AclBinding, options: ListOptions): boolean {
     (host === undefined || hostMatches(acl.host, hostOf(options))) &&
     (operations.length === 0 ||
       [...operations, "all"].some(
-        (word) => operationNamed(word, acl.resourceType) === acl.operation,
+        (name) => operationNamed(name, acl.resourceType) === acl.operation,
       ))
   );
 }

@@ -51,7 +51,7 @@ async function drain(context: ReassignmentContext, id: number): Promise<number> 
     for (const { topic } of moves) topics.add(topic);
     printUnregistered(io, layout, moves);
     await beginMoves(context, moves);
-    await handOverLeaders(context, moves, id);
+    await transferLeadership(context, moves, id);
     const exitCode = await followMoves(context, moves);
     if (exitCode !== 0) return exitCode;
     layout = await readLayout(admin);
@@ -100,9 +100,9 @@ function tooFewBrokersText(layout: ClusterLayout, partition: PlacedPartition, id
       ? `no other running broker can take its replica from broker ${id}`
       : `too few running brokers can take its replicas from brokers ${leaving.join(", ")}. ` +
         "A reassignment cannot keep a replica on an unregistered broker";
-  const more = missingCount === 1 ? "another broker" : `${missingCount} more brokers`;
+  const missingBrokers = missingCount === 1 ? "another broker" : `${missingCount} more brokers`;
   const fewer = `, or reduce the replication factor: naru topic alter ${topic} --replication-factor ${usable.size}`;
-  return `${nameOf(partition)}: ${problem}. Start ${more}${usable.size > 0 ? fewer : "."}`;
+  return `${nameOf(partition)}: ${problem}. Start ${missingBrokers}${usable.size > 0 ? fewer : "."}`;
 }
 
 /**
@@ -128,7 +128,7 @@ async function cordon(
 }
 
 /** Moves leadership to the first target replica early, so that clients leave the broker. */
-async function handOverLeaders(
+async function transferLeadership(
   { admin, io }: ReassignmentContext,
   moves: readonly Move[],
   id: number,

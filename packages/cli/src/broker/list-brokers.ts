@@ -67,8 +67,9 @@ export async function listBrokers(
   });
 
   const hasCombinedNodes = voters.length > 1 && rows.some(({ voter }) => voter !== null);
-  const shown = hasCombinedNodes ? [...columns, voterColumn] : columns;
-  for (const line of options.json ? [JSON.stringify(rows)] : table(shown, rows)) io.out(line);
+  const visibleColumns = hasCombinedNodes ? [...columns, voterColumn] : columns;
+  for (const line of options.json ? [JSON.stringify(rows)] : table(visibleColumns, rows))
+    io.out(line);
   for (const warning of voterWarnings(voters)) io.err(warning);
   return 0;
 }

@@ -94,9 +94,9 @@ async function removeController(removal: Removal, quorum: QuorumInfo): Promise<s
 }
 
 function brokerProblem({ brokers, partitions }: ClusterLayout, id: number): string | undefined {
-  const held = partitions.filter(({ replicas }) => replicas.includes(id)).length;
-  if (held > 0) {
-    return `Broker ${id} has replicas of ${partitionsText(held)}. Move them with 'naru broker drain ${id}'.`;
+  const hosted = partitions.filter(({ replicas }) => replicas.includes(id)).length;
+  if (hosted > 0) {
+    return `Broker ${id} has replicas of ${partitionsText(hosted)}. Move them with 'naru broker drain ${id}'.`;
   }
 
   const isRunning = brokers.some(({ nodeId, isFenced }) => nodeId === id && !isFenced);

@@ -41,7 +41,7 @@ async function standaloneConsumer(
   for (const note of plan.notes) io.err(note);
   const consumer = new Consumer(cluster, settings);
   await consumer.assign(plan.start);
-  for (const place of plan.start) consumer.seek(place);
+  for (const position of plan.start) consumer.seek(position);
   return consumer;
 }
 

@@ -6,7 +6,7 @@ export type RecordFormat = (record: ConsumerRecord) => Uint8Array;
 export type Encoding = "raw" | "hex" | "base64";
 
 /** A part of a template: literal bytes, or a function that extracts a record field. */
-type Piece = Uint8Array | ((record: ConsumerRecord) => Uint8Array);
+type TemplatePart = Uint8Array | ((record: ConsumerRecord) => Uint8Array);
 
 const escapes: Readonly<Record<string, string>> = {
   n: "\n",
@@ -19,7 +19,7 @@ const NOTHING = new Uint8Array(0);
 
 /** Compiles a --format template, or returns an error message. Keys and values are not decoded. */
 export function recordFormat(template: string, encoding: Encoding): RecordFormat | string {
-  const pieces: Piece[] = [];
+  const pieces: TemplatePart[] = [];
   for (const [text, percent, escaped] of template.matchAll(
     /%(.)|\\(x[\da-fA-F]{2}|.)|[^%\\]+|[%\\]/gsu,
   )) {
@@ -44,7 +44,7 @@ function pieceOf(
     escaped,
   }: { text: string; percent: string | undefined; escaped: string | undefined },
   encoding: Encoding,
-): Piece | undefined {
+): TemplatePart | undefined {
   if (percent !== undefined) {
     return percent === "%" ? Buffer.from("%") : fieldOf(percent, encoding);
   }
@@ -54,12 +54,12 @@ function pieceOf(
   return sign === undefined ? undefined : Buffer.from(sign);
 }
 
-function fieldOf(letter: string, encoding: Encoding): Piece | undefined {
-  const text = (of: (record: ConsumerRecord) => string | number): Piece => {
+function fieldOf(letter: string, encoding: Encoding): TemplatePart | undefined {
+  const text = (of: (record: ConsumerRecord) => string | number): TemplatePart => {
     return (record) => Buffer.from(String(of(record)));
   };
-  const bytes = (of: (record: ConsumerRecord) => Uint8Array | null): Piece => {
-    return (record) => encoded(of(record), encoding);
+  const bytes = (of: (record: ConsumerRecord) => Uint8Array | null): TemplatePart => {
+    return (record) => encodeBytes(of(record), encoding);
   };
   switch (letter) {
     case "t":
@@ -88,12 +88,12 @@ function fieldOf(letter: string, encoding: Encoding): Piece | undefined {
 function headersOf({ headers }: ConsumerRecord, encoding: Encoding): Uint8Array {
   const parts = headers.flatMap(([key, value], index) => [
     Buffer.from(`${index > 0 ? "," : ""}${key}=`),
-    encoded(value, encoding),
+    encodeBytes(value, encoding),
   ]);
   return join(parts);
 }
 
-function encoded(bytes: Uint8Array | null, encoding: Encoding): Uint8Array {
+function encodeBytes(bytes: Uint8Array | null, encoding: Encoding): Uint8Array {
   if (bytes === null) return NOTHING;
   if (encoding === "raw") return bytes;
   return Buffer.from(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString(encoding));

@@ -60,13 +60,13 @@ export async function planOf(
   return plan;
 }
 
-function partitionsOf(words: readonly string[], view: TopicView): number[] | string {
-  if (words.length === 0) return view.partitions.map(({ index }) => index);
-  const partitions = words.flatMap((word) => word.split(",").map((each) => each.trim()));
+function partitionsOf(args: readonly string[], view: TopicView): number[] | string {
+  if (args.length === 0) return view.partitions.map(({ index }) => index);
+  const partitions = args.flatMap((arg) => arg.split(",").map((each) => each.trim()));
   const last = view.partitions.length - 1;
-  const wrong = partitions.find((word) => !/^\d+$/.test(word) || Number(word) > last);
-  if (wrong !== undefined) {
-    return `--partition: found '${wrong}', expected 0 to ${last}, the partitions of topic ${view.name}.`;
+  const invalid = partitions.find((id) => !/^\d+$/.test(id) || Number(id) > last);
+  if (invalid !== undefined) {
+    return `--partition: found '${invalid}', expected 0 to ${last}, the partitions of topic ${view.name}.`;
   }
   return [...new Set(partitions.map(Number))];
 }

@@ -9,18 +9,18 @@ interface FilterFlags {
 
 /** Returns the filter that the flags describe, or an error message. */
 export function filterOf({ key, error, at, limit }: FilterFlags): DeadLetterFilter | string {
-  const wrong = at.find((place) => !/^\d+:\d+$/.test(place));
-  if (wrong !== undefined) {
-    return `--at: found '${wrong}', expected a partition and an offset, such as 0:42.`;
+  const invalid = at.find((location) => !/^\d+:\d+$/.test(location));
+  if (invalid !== undefined) {
+    return `--at: found '${invalid}', expected a partition and an offset, such as 0:42.`;
   }
   if (at.length === 0) return { key, error, limit };
-  const places = new Set(at);
+  const locations = new Set(at);
   return {
     key,
     error,
-    where: ({ record: { partition, offset } }) => places.has(`${partition}:${offset}`),
+    where: ({ record: { partition, offset } }) => locations.has(`${partition}:${offset}`),
     // Stop scanning once every requested offset has been found.
-    limit: Math.min(limit ?? Infinity, places.size),
+    limit: Math.min(limit ?? Infinity, locations.size),
   };
 }
 

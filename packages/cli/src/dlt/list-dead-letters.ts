@@ -49,10 +49,10 @@ async function deadLetterTopics(kafka: Kafka): Promise<string[]> {
 }
 
 function errorsOf({ errors }: DeadLetterSummary): string {
-  const shown = errors
+  const errorTexts = errors
     .slice(0, ERROR_COUNT_MAX)
     // Omit the Java package. `--error` also accepts the simple class name.
     .map(({ name, count }) => `${name.split(/[.$]/).at(-1)} ${count}`);
   const rest = errors.slice(ERROR_COUNT_MAX).reduce((sum, { count }) => sum + count, 0);
-  return [...shown, ...(rest > 0 ? [`others ${rest}`] : [])].join(", ");
+  return [...errorTexts, ...(rest > 0 ? [`others ${rest}`] : [])].join(", ");
 }

@@ -29,8 +29,8 @@ export async function redriveDeadLetters(
   if (options.json) io.out(JSON.stringify({ topic, count, topics, dryRun }));
   else if (count === 0) io.err(noDeadLetters(topic, options));
   else {
-    for (const [target, its] of Object.entries(topics)) {
-      io.out(`${countOf(its)} of ${topic} ${dryRun ? "would go" : "went"} to ${target}.`);
+    for (const [target, targetLetters] of Object.entries(topics)) {
+      io.out(`${countOf(targetLetters)} of ${topic} ${dryRun ? "would go" : "went"} to ${target}.`);
     }
   }
   return 0;

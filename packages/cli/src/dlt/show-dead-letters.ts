@@ -47,15 +47,20 @@ function textOf({ record, origin, tries, failure }: DeadLetter): string {
   const after = tries === undefined ? "" : `, attempts: ${tries}`;
   const lines = [
     `${nameOf(record)} at offset ${record.offset}${key}, ${isoTime(record.timestamp)}`,
-    ...(origin === undefined ? [] : [`from ${placeOf(origin)}${after}`]),
+    ...(origin === undefined ? [] : [`from ${originText(origin)}${after}`]),
     ...(failure === undefined ? [] : [`${failure.name}: ${failure.message}`]),
     record.value === null ? "(a tombstone)" : record.value.toString(),
   ];
   return lines.map(plainLine).join("\n  ");
 }
 
-function placeOf({ topic, partition, offset, groupId }: NonNullable<DeadLetter["origin"]>): string {
-  const place = partition === undefined ? topic : nameOf({ topic, partition });
+function originText({
+  topic,
+  partition,
+  offset,
+  groupId,
+}: NonNullable<DeadLetter["origin"]>): string {
+  const label = partition === undefined ? topic : nameOf({ topic, partition });
   const at = offset === undefined ? "" : ` at offset ${offset}`;
-  return `${place}${at}${groupId === undefined ? "" : `, group ${groupId}`}`;
+  return `${label}${at}${groupId === undefined ? "" : `, group ${groupId}`}`;
 }

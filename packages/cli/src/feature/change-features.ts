@@ -4,7 +4,7 @@ import type { Io } from "../io.ts";
 import { withCluster, type Services } from "../services.ts";
 import type { DowngradeOptions, UpgradeOptions } from "./feature-options.ts";
 
-type Wanted = Pick<FeatureUpdate, "name" | "level">;
+type RequestedLevel = Pick<FeatureUpdate, "name" | "level">;
 
 /** The differences between `feature upgrade` and `feature downgrade`. */
 interface Change {
@@ -51,12 +51,12 @@ async function changeLevels(
   options: UpgradeOptions,
   { services, io }: { readonly services: Services; readonly io: Io },
 ): Promise<number> {
-  const wanted = levelsOf(options.levels);
-  if (typeof wanted === "string") {
-    io.err(`${command}: ${wanted}`);
+  const requested = levelsOf(options.levels);
+  if (typeof requested === "string") {
+    io.err(`${command}: ${requested}`);
     return 1;
   }
-  const updates = wanted.map((level) => ({ ...level, type }));
+  const updates = requested.map((level) => ({ ...level, type }));
   try {
     await withCluster(services, options, (cluster) =>
       new ToolAdmin(cluster).updateFeatures(updates, { validateOnly: options.dryRun }),
@@ -66,40 +66,42 @@ async function changeLevels(
       error instanceof Error && "code" in error && error.code === "INVALID_UPDATE_VERSION";
     if (!isRefused) throw error;
     io.err(`${command}: ${sentence(error.message)} No changes were made.`);
-    const isOtherWay = error.message.includes("Can't downgrade");
-    const next = isOtherWay ? `Use 'naru ${other}' to change the level in that direction. ` : "";
+    const isWrongDirection = error.message.includes("Can't downgrade");
+    const next = isWrongDirection
+      ? `Use 'naru ${other}' to change the level in that direction. `
+      : "";
     io.err(`${next}Run 'naru feature describe' to list the supported levels.`);
     return 1;
   }
-  for (const { name, level } of wanted) {
+  for (const { name, level } of requested) {
     io.out(`${name} ${options.dryRun ? "can be" : "was"} ${done} to ${level}.`);
   }
   return 0;
 }
 
 /** Parses the requested feature levels, or returns an error message. */
-function levelsOf(words: readonly string[]): readonly Wanted[] | string {
-  const wanted: Wanted[] = [];
-  for (const word of words) {
-    const level = levelOf(word);
+function levelsOf(args: readonly string[]): readonly RequestedLevel[] | string {
+  const requested: RequestedLevel[] = [];
+  for (const arg of args) {
+    const level = levelOf(arg);
     if (typeof level === "string") return level;
-    if (wanted.some(({ name }) => name === level.name)) {
+    if (requested.some(({ name }) => name === level.name)) {
       return `${level.name} is specified twice. Specify one level per feature.`;
     }
-    wanted.push(level);
+    requested.push(level);
   }
-  return wanted;
+  return requested;
 }
 
 /** Parses `metadata.version=30` or `metadata.version=4.3`, or returns an error message. */
-function levelOf(word: string): Wanted | string {
-  const equals = word.indexOf("=");
-  const name = word.slice(0, equals).trim();
-  const text = word.slice(equals + 1).trim();
+function levelOf(arg: string): RequestedLevel | string {
+  const equals = arg.indexOf("=");
+  const name = arg.slice(0, equals).trim();
+  const text = arg.slice(equals + 1).trim();
   if (equals >= 1 && /^\d{1,4}$/.test(text)) return { name, level: Number(text) };
   const level = equals >= 1 && name === METADATA_VERSION ? levelOfRelease(text) : undefined;
   if (level !== undefined) return { name, level };
-  return `found '${word}', expected FEATURE=LEVEL, such as metadata.version=30 or metadata.version=4.3.`;
+  return `found '${arg}', expected FEATURE=LEVEL, such as metadata.version=30 or metadata.version=4.3.`;
 }
 
 /** Returns the highest metadata.version level of a Kafka release. */

@@ -102,9 +102,9 @@ for (const [command, changes, prints, code = 0] of cases) {
     await rig.sim.run(fill(kafka));
     const before = await rig.sim.run(factsOf(kafka.admin()));
 
-    const [name, ...words] = `${command} --bootstrap-server ${bootstrapServers}`.split(" ");
+    const [name, ...args] = `${command} --bootstrap-server ${bootstrapServers}`.split(" ");
     const result = await (name!.startsWith("kafka-")
-      ? rig.kafkaTool(name as never, words.join(" "))
+      ? rig.kafkaTool(name as never, args.join(" "))
       : rig.line(command));
 
     const after = await rig.sim.run(factsOf(kafka.admin()));

@@ -48,8 +48,8 @@ async function describe(admin: ToolAdmin, name: string): Promise<Description | s
   return { group, rows: await rows };
 }
 
-function print({ group, rows }: Description, isFurther: boolean, io: Io): void {
-  if (isFurther) io.out("");
+function print({ group, rows }: Description, needsSeparator: boolean, io: Io): void {
+  if (needsSeparator) io.out("");
   const { groupId, state, members, coordinator } = group;
   const isShareGroup = group.protocolType === "share";
   const status = isShareGroup ? `share group, ${state}` : state;

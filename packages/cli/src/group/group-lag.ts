@@ -35,7 +35,7 @@ export async function lagRows(admin: ToolAdmin, group: GroupDescription): Promis
   for (const offset of await admin.listGroupOffsets(group.groupId)) {
     offsets.set(nameOf(offset), offset);
   }
-  const places = group.members
+  const assigned = group.members
     .toSorted((a, b) => partitionCount(b) - partitionCount(a))
     .flatMap((member) =>
       member.assignment
@@ -44,18 +44,18 @@ export async function lagRows(admin: ToolAdmin, group: GroupDescription): Promis
         )
         .toSorted(comparePartitions),
     );
-  const isRead = new Set(places.map(nameOf));
+  const isRead = new Set(assigned.map(nameOf));
   const unread = [...offsets.values()]
     .filter((offset) => !isRead.has(nameOf(offset)))
     .toSorted(comparePartitions);
-  const all = [...places, ...unread.map((offset) => ({ ...offset, member: null }))];
+  const all = [...assigned, ...unread.map((offset) => ({ ...offset, member: null }))];
   const ends = await endOffsets(
     admin,
     all.map(({ topic }) => topic),
   );
-  return all.map((place) => {
-    const { topic, partition, member } = place;
-    const committed = offsets.get(nameOf(place));
+  return all.map((topicPartition) => {
+    const { topic, partition, member } = topicPartition;
+    const committed = offsets.get(nameOf(topicPartition));
     const offset = committed?.offset ?? null;
     const endOffset = ends.get(topic)?.get(partition) ?? null;
     const lag = offset === null || endOffset === null ? null : endOffset - offset;

@@ -94,9 +94,9 @@ async function reset(
 async function partitionsOf(
   admin: ToolAdmin,
   { name, isShareGroup }: { readonly name: string; readonly isShareGroup: boolean },
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<readonly TopicPartition[] | string> {
-  if (words.length === 0) {
+  if (args.length === 0) {
     const all = await (isShareGroup
       ? admin.listShareGroupOffsets(name)
       : admin.listGroupOffsets(name));
@@ -104,32 +104,32 @@ async function partitionsOf(
       ? all
       : `Group ${name} has no committed offsets. Specify a topic with --topic.`;
   }
-  const wrong = words.find((word) => !/^[^:]+(?::\d+(?:,\d+)*)?$/.test(word));
-  if (wrong !== undefined) {
-    return `--topic: found '${wrong}', expected a topic, or a topic with partitions such as orders:0,1.`;
+  const invalid = args.find((arg) => !/^[^:]+(?::\d+(?:,\d+)*)?$/.test(arg));
+  if (invalid !== undefined) {
+    return `--topic: found '${invalid}', expected a topic, or a topic with partitions such as orders:0,1.`;
   }
-  const views = await admin.describeTopics(words.map((word) => word.replace(/:.*/, "")));
+  const views = await admin.describeTopics(args.map((arg) => arg.replace(/:.*/, "")));
   const missing = views.find(({ error }) => error !== "NONE");
   if (missing !== undefined) return noTopic(missing.name);
-  for (const { topic, partitions } of words.map(topicArgument)) {
-    const there = views.find(({ name: its }) => its === topic)?.partitions ?? [];
-    const absent = partitions?.find((each) => !there.some(({ index }) => index === each));
+  for (const { topic, partitions } of args.map(topicArgument)) {
+    const existing = views.find(({ name: topicName }) => topicName === topic)?.partitions ?? [];
+    const absent = partitions?.find((each) => !existing.some(({ index }) => index === each));
     if (absent === undefined) continue;
     return `--topic: partition ${topic}:${absent} does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
   }
-  return namedPartitions(admin, words);
+  return namedPartitions(admin, args);
 }
 
-function targetOf(where: string | undefined, nowMs: number): ResetTarget | string {
-  if (where === "earliest" || where === "latest" || where === "current") return { to: where };
-  if (where === undefined) return "group reset-offsets: --to is required.";
-  if (/^\d+$/.test(where)) return { to: "offset", offset: Number(where) };
-  if (/^[+-]\d+$/.test(where)) return { to: "shift", by: Number(where) };
-  const agoMs = durationMs(where);
-  const timestampMs = agoMs === undefined ? timeMs(where) : nowMs - agoMs;
+function targetOf(target: string | undefined, nowMs: number): ResetTarget | string {
+  if (target === "earliest" || target === "latest" || target === "current") return { to: target };
+  if (target === undefined) return "group reset-offsets: --to is required.";
+  if (/^\d+$/.test(target)) return { to: "offset", offset: Number(target) };
+  if (/^[+-]\d+$/.test(target)) return { to: "shift", by: Number(target) };
+  const agoMs = durationMs(target);
+  const timestampMs = agoMs === undefined ? timeMs(target) : nowMs - agoMs;
   if (timestampMs !== undefined) return { to: "time", timestampMs };
   return (
-    `--to: found '${where}', expected earliest, latest, current, an offset, +N, -N, a time such as ` +
+    `--to: found '${target}', expected earliest, latest, current, an offset, +N, -N, a time such as ` +
     "2026-11-22T08:00:00, or a duration such as PT30M."
   );
 }

@@ -31,10 +31,10 @@ export async function configuredTarget(
   const { config, listeners } = parseBrokerConfig(
     resolvePlaceholders(isController ? [controllerDefault, ...entries] : entries),
   );
-  const own = isController ? listeners.controllerListeners : listeners.listeners;
+  const roleListeners = isController ? listeners.controllerListeners : listeners.listeners;
   const clientProtocol = `${client.sasl ? "SASL_" : ""}${client.ssl ? "SSL" : "PLAINTEXT"}`;
   const [listener] = ["PLAINTEXT", clientProtocol, "SASL_PLAINTEXT"].flatMap((protocol) =>
-    own.filter(({ securityProtocol }) => securityProtocol === protocol),
+    roleListeners.filter(({ securityProtocol }) => securityProtocol === protocol),
   );
   if (listener === undefined) {
     throw new Error(

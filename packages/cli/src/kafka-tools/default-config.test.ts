@@ -26,7 +26,7 @@ const commandLines: Record<ClientTool, string> = {
   "kafka-transactions": "list",
 };
 
-for (const [name, words] of Object.entries(commandLines)) {
+for (const [name, argLine] of Object.entries(commandLines)) {
   test(`${name} reads NARU_COMMAND_CONFIG, unless --command-config is given`, async (context) => {
     process.env["NARU_COMMAND_CONFIG"] = "default.properties";
     context.after(() => void delete process.env["NARU_COMMAND_CONFIG"]);
@@ -34,7 +34,7 @@ for (const [name, words] of Object.entries(commandLines)) {
     rig.files.set("default.properties", "security.protocol=FROM_VARIABLE");
     rig.files.set("own.properties", "security.protocol=FROM_FLAG");
     const errorOf = async (flags: string): Promise<string> => {
-      const line = `${flags}--bootstrap-server localhost:9092 ${words}`.trim();
+      const line = `${flags}--bootstrap-server localhost:9092 ${argLine}`.trim();
       return (await rig.kafkaTool(name as ClientTool, line)).err;
     };
     assert.match(await errorOf(""), /FROM_VARIABLE/);

@@ -1,7 +1,7 @@
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
 
-type KafkaTool = (words: readonly string[], services: Services, io: Io) => Promise<number>;
+type KafkaTool = (args: readonly string[], services: Services, io: Io) => Promise<number>;
 
 /** The kafka-* tools that `bin/NAME.sh` runs. Each is loaded on demand. */
 export const kafkaTools = {

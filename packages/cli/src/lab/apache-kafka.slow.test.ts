@@ -18,14 +18,14 @@ const { signal } = new AbortController();
 const VERIFIABLE_RATE = 20;
 
 /** Runs trials concurrently. A broker is killed, stopped or started once all trials request it. */
-function runConcurrently(cluster: LocalCluster, name: lab.FailureName, words: readonly string[]) {
+function runConcurrently(cluster: LocalCluster, name: lab.FailureName, args: readonly string[]) {
   const withBarrier = (act: (id: number) => Promise<void>) => {
     const waiting = new Map<number, (() => void)[]>();
     return (id: number) =>
       new Promise<void>((resolve, reject) => {
         const all = [...(waiting.get(id) ?? []), resolve];
         waiting.set(id, all);
-        if (all.length === words.length) act(id).then(() => all.map((each) => each()), reject);
+        if (all.length === args.length) act(id).then(() => all.map((each) => each()), reject);
       });
   };
   const shared: lab.FailingCluster = {
@@ -38,10 +38,10 @@ function runConcurrently(cluster: LocalCluster, name: lab.FailureName, words: re
   };
   const plan = { cluster: shared, chance: 0.5, signal, onLeftover: assert.ifError };
   return Promise.all(
-    words.map((word) =>
+    args.map((arg) =>
       lab.runTrial(lab.failures[name], {
         ...plan,
-        settings: lab.layeredSettings(settingsInArgument(word)),
+        settings: lab.layeredSettings(settingsInArgument(arg)),
       }),
     ),
   );
@@ -55,13 +55,13 @@ async function startVerifiableProducer(cluster: LocalCluster) {
   const configs = { "unclean.leader.election.enable": "true" };
   await kafka.admin().createTopic({ name: "witness", replicasAssignments: [[1, 2, 3]], configs });
   const flags = `--topic witness --throughput ${VERIFIABLE_RATE} --bootstrap-server ${cluster.access.bootstrapServers}`;
-  const words = [
+  const args = [
     "-cp",
     `${kafkaHome}/libs/*`,
     "org.apache.kafka.tools.VerifiableProducer",
     ...flags.split(" "),
   ];
-  const java = spawn("java", words, { stdio: ["ignore", "pipe", "ignore"] });
+  const java = spawn("java", args, { stdio: ["ignore", "pipe", "ignore"] });
   const acknowledged: { timestamp: number; value: string }[] = [];
   await new Promise((resolve) => {
     createInterface(java.stdout).on("line", (line) => {
@@ -100,8 +100,8 @@ test(
     });
     await cluster.configure({});
     await using java = await startVerifiableProducer(cluster);
-    const run = async (name: lab.FailureName, ...words: string[]) => {
-      const outcomes = (await runConcurrently(cluster, name, words)).map(
+    const run = async (name: lab.FailureName, ...args: string[]) => {
+      const outcomes = (await runConcurrently(cluster, name, args)).map(
         ({ gapSeconds, audit }) => ({
           gapSeconds,
           ...audit!,
@@ -109,7 +109,7 @@ test(
       );
       const all = [...outcomes, await java.take()];
       for (const [index, each] of all.entries()) {
-        t.diagnostic(`${name}, ${words[index] ?? "verifiable producer"}: ${JSON.stringify(each)}`);
+        t.diagnostic(`${name}, ${args[index] ?? "verifiable producer"}: ${JSON.stringify(each)}`);
       }
       return all;
     };

@@ -47,7 +47,7 @@ export const sweep = interruptible<SweepOptions>(async (options, services, io) =
 });
 
 async function runComparison(
-  lineupOf: (baseline: lab.Baseline) => lab.Lineup,
+  candidatesFor: (baseline: lab.Baseline) => lab.Lineup,
   options: ComparisonOptions,
   services: Services,
   io: Io,
@@ -63,7 +63,7 @@ async function runComparison(
   );
   await using environment = await openEnvironment(options, services, io);
   const { cluster, stage, brokerObstacle } = environment;
-  const plan = lab.planOf(lineupOf({ ...baseline, brokerObstacle }), planOptions, stage);
+  const plan = lab.planOf(candidatesFor({ ...baseline, brokerObstacle }), planOptions, stage);
   const facts = [...environment.facts, loadFact];
   for (const line of [...lab.alignColumns([...facts, ...lab.planFacts(plan)]), ""]) io.err(line);
   if (cluster.own === undefined) {
@@ -82,9 +82,9 @@ async function runComparison(
     onProgress: withoutRepeats(io),
   });
   const comparison = lab.compare(plan, findings);
-  const words = process.argv.slice(2).filter((word) => word !== "--yes");
+  const args = process.argv.slice(2).filter((arg) => arg !== "--yes");
   const page = lab.reportPage(comparison, {
-    command: `${services.commandName} ${shellLine(words)}`,
+    command: `${services.commandName} ${shellLine(args)}`,
     facts: [...machineFacts(clock.nowMs()), ...facts],
     limits: [
       ...environment.limits,

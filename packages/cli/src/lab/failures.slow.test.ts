@@ -19,11 +19,11 @@ interface Variation {
 
 async function fail(
   name: lab.FailureName,
-  words: string,
+  argLine: string,
   { seed = 1, naruDefaults, change }: Variation = {},
 ) {
   const settings = lab.layeredSettings(
-    `partitions=3 ${words}`.trim().split(" ").flatMap(settingsInArgument),
+    `partitions=3 ${argLine}`.trim().split(" ").flatMap(settingsInArgument),
   );
   const plan = { settings, signal, chance: (seed * 0.618) % 1, onLeftover() {} };
   const { gapSeconds, audit } = await simulatedStage(naruRules({ naruDefaults })).run(
@@ -76,9 +76,9 @@ const outcomes: readonly (readonly [
   ["consumer killed", "group.protocol=consumer session.timeout.ms=6000", [0, 0], [40, 56]],
 ];
 
-for (const [name, words, lost, gap] of outcomes) {
-  test(`${name} with ${words || "defaults"}: loses ${lost[0]} s of records, and the outage is under ${gap[1]} s`, async () => {
-    const { lostSeconds, gapSeconds } = await fail(name, words);
+for (const [name, argLine, lost, gap] of outcomes) {
+  test(`${name} with ${argLine || "defaults"}: loses ${lost[0]} s of records, and the outage is under ${gap[1]} s`, async () => {
+    const { lostSeconds, gapSeconds } = await fail(name, argLine);
     between(lostSeconds, ...lost);
     between(gapSeconds, ...gap);
   });

@@ -26,20 +26,17 @@ export function rateOf(flag: string, text: string | undefined): Rate | undefined
   return parseRate(text) ?? refuse(flag, text, "a rate such as 100/s or 20MB/s");
 }
 
-export function countOf(
-  flag: string,
-  count: number | undefined,
-  least: number,
-): number | undefined {
-  return count !== undefined && count < least ? refuse(flag, count, `at least ${least}`) : count;
+export function countOf(flag: string, count: number | undefined, min: number): number | undefined {
+  return count !== undefined && count < min ? refuse(flag, count, `at least ${min}`) : count;
 }
 
 /** Throws when more than one of these flags was given. */
 export function atMostOne(flags: Readonly<Record<string, unknown>>): void {
-  const given = Object.keys(flags).filter(
+  const presentFlags = Object.keys(flags).filter(
     (name) => flags[name] !== undefined && flags[name] !== false,
   );
-  if (given.length > 1) throw new Error(`--${given.join(" and --")} cannot be used together.`);
+  if (presentFlags.length > 1)
+    throw new Error(`--${presentFlags.join(" and --")} cannot be used together.`);
 }
 
 /** Throws if the output file is not writable, so that a long run fails before it starts. */
@@ -61,8 +58,8 @@ export async function payloadsOf(
   if (file === undefined) return jsonOrders();
   const payloads: Uint8Array[] = [];
   let bytes = 0;
-  for await (const some of lines(services.readFile(file))) {
-    for (const payload of some) {
+  for await (const chunk of lines(services.readFile(file))) {
+    for (const payload of chunk) {
       if (payload.length > 0) payloads.push(payload);
       bytes += payload.length;
     }

@@ -28,11 +28,10 @@ export function warnUnused(file: string, keys: readonly string[], io: Io): void 
 }
 
 /** Parses a `KEY=VALUE` argument into the settings that it selects. */
-export function settingsInArgument(word: string): Setting[] {
-  const [, key, value = ""] = /^([^=]+)=(.*)$/.exec(word) ?? [];
-  if (key === undefined)
-    throw new Error(`found '${word}', expected KEY=VALUE, as in linger.ms=20.`);
-  const settings = isIdentityKey(key) ? [] : settingKeys.resolve({ key, value, source: word });
+export function settingsInArgument(arg: string): Setting[] {
+  const [, key, value = ""] = /^([^=]+)=(.*)$/.exec(arg) ?? [];
+  if (key === undefined) throw new Error(`found '${arg}', expected KEY=VALUE, as in linger.ms=20.`);
+  const settings = isIdentityKey(key) ? [] : settingKeys.resolve({ key, value, source: arg });
   if (settings.length > 0) return settings;
   throw new Error(
     `${key} is not a setting that the lab can vary, expected one that tunes Naru's client, a topic or a broker.`,

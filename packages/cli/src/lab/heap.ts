@@ -15,14 +15,16 @@ const PHASES_PER_RUN = 3;
 
 /** Runs `lab heap`. Returns 1 if the process failed with every heap configuration. */
 export const heap = interruptible<HeapOptions>(async (options, services, io) => {
-  const usual = options.kafkaHome === undefined ? lab.nodeHeaps : lab.javaHeaps;
+  const defaultHeaps = options.kafkaHome === undefined ? lab.nodeHeaps : lab.javaHeaps;
   const heaps =
-    options.heap.length === 0 ? usual : options.heap.map((own) => ({ ...usual[0]!, options: own }));
-  const [key, usualTimeout, tryHeaps] =
+    options.heap.length === 0
+      ? defaultHeaps
+      : options.heap.map((heapOptions) => ({ ...defaultHeaps[0]!, options: heapOptions }));
+  const [key, defaultTimeout, tryHeaps] =
     options.program.length === 0
-      ? ["broker.session.timeout.ms", "9s", ofBroker]
-      : ["session.timeout.ms", "45s", ofProgram];
-  const timeoutMs = durationOf("session-timeout", options.sessionTimeout ?? usualTimeout);
+      ? ["broker.session.timeout.ms", "9s", measureBroker]
+      : ["session.timeout.ms", "45s", measureProgram];
+  const timeoutMs = durationOf("session-timeout", options.sessionTimeout ?? defaultTimeout);
   const timeMs = durationOf("time", options.time);
   const results = await tryHeaps({ heaps, timeMs, options, services, io });
   for (const line of lab.heapLines(results, { key, timeoutMs })) io.out(line);
@@ -38,7 +40,7 @@ interface Job {
   readonly io: Io;
 }
 
-async function ofProgram(job: Job): Promise<lab.HeapResult[]> {
+async function measureProgram(job: Job): Promise<lab.HeapResult[]> {
   const { program, kafkaHome, naruDefaults, sample } = job.options;
   const { runtime, stop: signal } = job.services;
   if (naruDefaults || (kafkaHome ?? sample) !== undefined) {
@@ -46,15 +48,15 @@ async function ofProgram(job: Job): Promise<lab.HeapResult[]> {
       "--kafka-home, --naru-defaults and --sample apply only to a broker and cannot be used with a program.",
     );
   }
-  const own = program.find((word) => /^--max[-_](semi|old)[-_]space[-_]size/.test(word));
-  if (own !== undefined)
-    throw new Error(`${own} overrides NODE_OPTIONS. Remove it from the command.`);
+  const heapFlag = program.find((arg) => /^--max[-_](semi|old)[-_]space[-_]size/.test(arg));
+  if (heapFlag !== undefined)
+    throw new Error(`${heapFlag} overrides NODE_OPTIONS. Remove it from the command.`);
   return runRounds(job, 1, (heap) =>
     observeProgram(program, { heap, runMs: job.timeMs, clock: runtime.clock, signal }),
   );
 }
 
-async function ofBroker(job: Job): Promise<lab.HeapResult[]> {
+async function measureBroker(job: Job): Promise<lab.HeapResult[]> {
   const { options, services, io } = job;
   const { runtime, stop: signal } = services;
   const program = await brokerProgram(options);

@@ -52,8 +52,10 @@ export function openEnvironment(
   services: Services,
   io: Io,
 ): Promise<LabEnvironment> {
-  const isOwn = flags.bootstrapServer === undefined && flags.commandConfig === undefined;
-  return isOwn ? localEnvironment(flags, services, io) : externalEnvironment(flags, services, io);
+  const usesOwnBrokers = flags.bootstrapServer === undefined && flags.commandConfig === undefined;
+  return usesOwnBrokers
+    ? localEnvironment(flags, services, io)
+    : externalEnvironment(flags, services, io);
 }
 
 async function localEnvironment(

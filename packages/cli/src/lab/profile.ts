@@ -25,11 +25,15 @@ export async function profile(
 ): Promise<number> {
   atMostOne({ format: options.format, topic: options.topic });
   if (/[./\\]/.test(options.goal)) await reviewFile(options, services, io);
-  else for (const text of await ofGoals(options, services, io)) printText(io, text);
+  else for (const text of await profileForGoals(options, services, io)) printText(io, text);
   return 0;
 }
 
-async function ofGoals(options: ProfileOptions, services: Services, io: Io): Promise<string[]> {
+async function profileForGoals(
+  options: ProfileOptions,
+  services: Services,
+  io: Io,
+): Promise<string[]> {
   const { format, topic, commandConfig, bootstrapServer = "localhost:9092" } = options;
   const order = parseGoals(options.goal);
   if (format === undefined && topic === undefined) return goalLines(order);

@@ -4,8 +4,8 @@ import { test } from "node:test";
 import { readConfiguration, readSettings, reviewSettings } from "@naru/lab/tools";
 import { settingKeys } from "./given-settings.ts";
 
-const fileOf = (words: string) => ({ name: "a.properties", text: words.replaceAll(" ", "\n") });
-const review = (words: string) => reviewSettings(readConfiguration(fileOf(words), settingKeys));
+const fileOf = (argLine: string) => ({ name: "a.properties", text: argLine.replaceAll(" ", "\n") });
+const review = (argLine: string) => reviewSettings(readConfiguration(fileOf(argLine), settingKeys));
 
 const BROKER = "node.id=1 default.replication.factor=3 min.insync.replicas=2";
 const STREAMS = "application.id=a num.standby.replicas=1";
@@ -62,9 +62,9 @@ const risks = [
   ["spring.kafka.streams.replication-factor=1", "lose records", "unavailable"],
 ] as const;
 
-for (const [words, ...expected] of risks) {
-  test(`the risks of ${words} are: ${expected.join(", ") || "none"}`, () => {
-    const found = review(words).risks.map(
+for (const [argLine, ...expected] of risks) {
+  test(`the risks of ${argLine} are: ${expected.join(", ") || "none"}`, () => {
+    const found = review(argLine).risks.map(
       ({ effect }) => expected.find((phrase) => effect.includes(phrase)) ?? effect,
     );
     assert.deepEqual(found, expected);
@@ -77,7 +77,7 @@ test("a file is not tuned for a goal that is at risk", () => {
 });
 
 test("trade-offs are relative to the defaults of the configured program", () => {
-  for (const [words, serves, costs] of [
+  for (const [argLine, serves, costs] of [
     ["linger.ms=20", "throughput", "latency"],
     ["application.id=a linger.ms=20", "latency", "throughput"],
     ["application.id=a replication.factor=1", "", ""],
@@ -86,8 +86,8 @@ test("trade-offs are relative to the defaults of the configured program", () => 
     ["node.id=1 compression.type=zstd", "", ""],
     ["heartbeat.interval.ms=1000", "", ""],
   ] as const) {
-    const [setting] = review(words).settings;
-    assert.deepEqual([setting!.serves.join(), setting!.costs.join()], [serves, costs], words);
+    const [setting] = review(argLine).settings;
+    assert.deepEqual([setting!.serves.join(), setting!.costs.join()], [serves, costs], argLine);
   }
 });
 
@@ -99,11 +99,13 @@ test("every skipped Kafka key of a Spring file is reported, also for a baseline"
     "spring.kafka.listener.concurrency",
     "spring.kafka.producer.linger-ms",
   ];
-  const words = [...skipped, `${SPRING}.acks`, "server.port"].map((key) => `${key}=1`).join(" ");
+  const settingArgs = [...skipped, `${SPRING}.acks`, "server.port"]
+    .map((key) => `${key}=1`)
+    .join(" ");
 
-  assert.deepEqual(review(words).skippedKeys.toSorted(), skipped);
-  assert.deepEqual(readSettings(fileOf(words), settingKeys).unusedKeys.toSorted(), skipped);
-  assert.match(review(words).notes[0]!, /does not pass spring.kafka.producer.linger-ms/);
+  assert.deepEqual(review(settingArgs).skippedKeys.toSorted(), skipped);
+  assert.deepEqual(readSettings(fileOf(settingArgs), settingKeys).unusedKeys.toSorted(), skipped);
+  assert.match(review(settingArgs).notes[0]!, /does not pass spring.kafka.producer.linger-ms/);
 });
 
 test("an import that cannot be read is reported, and the rest is reviewed", () => {

@@ -39,8 +39,8 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
   const bytesMax = lab.fitDiskLimit(bytesMaxOf(options), freeSpace);
   const settings = lab.workloadSettings(workload, changes, bytesMax);
   for (const key of Object.keys(settings.broker)) {
-    const obstacle = environment.brokerObstacle(key);
-    if (obstacle !== undefined) throw new Error(`${key} cannot be set: ${obstacle}.`);
+    const blocker = environment.brokerObstacle(key);
+    if (blocker !== undefined) throw new Error(`${key} cannot be set: ${blocker}.`);
   }
   for (const line of lab.alignColumns([...environment.facts, ...workloadFacts(workload)]))
     io.err(line);

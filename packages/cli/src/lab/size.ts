@@ -97,7 +97,7 @@ class SizingInputs {
   async gather(): Promise<Inputs> {
     const { options } = this.#parts;
     const typedIn = rateOf("per-partition", options.perPartition);
-    const { perSecond: arriving, unit } =
+    const { perSecond: arrivalRate, unit } =
       rateOf("rate", options.rate) ?? (await this.#arrivalRate());
     await using environment =
       unit === "bytes" && typedIn === undefined ? await this.#environment() : undefined;
@@ -118,7 +118,7 @@ class SizingInputs {
 
     const terms: lab.SizeTerms = {
       unit,
-      arriving,
+      arriving: arrivalRate,
       headroomPercent: Number.parseFloat(options.headroom),
       perServer,
       threadsPerServer: server.threads,
@@ -222,9 +222,9 @@ class SizingInputs {
 
     // Brokers do not know a member's concurrency. Unless it is given, the first reading assumes
     // that the members run all of --threads already, which never overstates a server's rate.
-    const given = options.handler === undefined ? options.threads : undefined;
-    const concurrency = options.concurrency ?? Math.max(1, (given ?? 1) / membersPerServer);
-    const threads = given ?? membersPerServer * concurrency;
+    const threadsFlag = options.handler === undefined ? options.threads : undefined;
+    const concurrency = options.concurrency ?? Math.max(1, (threadsFlag ?? 1) / membersPerServer);
+    const threads = threadsFlag ?? membersPerServer * concurrency;
     const isAmbiguous = options.concurrency === undefined && concurrency > 1;
     const assumed = `${lab.figureText(concurrency)}${isAmbiguous ? " or 1" : ""}`;
     io.err(
@@ -281,12 +281,12 @@ class SizingInputs {
       options.topic === undefined ? undefined : await kafka.admin().describeTopic(options.topic);
     const sample = topic === undefined ? [] : await this.#records("a partition").catch(() => []);
     const values = sample.flatMap(({ value }) => (value === null ? [] : [value]));
-    const words = [
+    const settingArgs = [
       `replication.factor=${topic?.partitions[0]?.replicas.length ?? 3}`,
       ...options.set,
       "partitions=1",
     ];
-    const settings = lab.layeredSettings(words.flatMap(settingsInArgument));
+    const settings = lab.layeredSettings(settingArgs.flatMap(settingsInArgument));
     using agents = agentProcesses(services.runtime.clock, 1);
     const payloads = values.length > 0 ? values : lab.jsonOrders();
     const bench = new lab.SpeedBench({
@@ -299,15 +299,15 @@ class SizingInputs {
     return (await bench.intake(settings, this.#timeMs * PARTITION_SHARE)).bytesPerSecond;
   }
 
-  async #convert({ perSecond, unit }: lab.Rate, wanted: lab.Rate["unit"]): Promise<number> {
-    if (unit === wanted) return perSecond;
+  async #convert({ perSecond, unit }: lab.Rate, targetUnit: lab.Rate["unit"]): Promise<number> {
+    if (unit === targetUnit) return perSecond;
     const records = await this.#records(
       "the record size. Alternatively, specify all rates in the same unit",
     );
     const bytes =
       lab.sum(records.map(({ key, value }) => (key?.length ?? 0) + (value?.length ?? 0))) /
       records.length;
-    return wanted === "bytes" ? perSecond * bytes : perSecond / bytes;
+    return targetUnit === "bytes" ? perSecond * bytes : perSecond / bytes;
   }
 
   async #records(subject: string): Promise<ConsumerRecord[]> {

@@ -29,14 +29,14 @@ test(
     const json = (await rig.line("lag --json")).out.trimEnd();
     assert.equal(json, JSON.stringify(JSON.parse(json), undefined, 2));
     assert.match((await rig.line("lag billing")).out, /\norders +0 +1 +4 +3 /);
-    for (const [words, code] of Object.entries({
+    for (const [argLine, code] of Object.entries({
       "2": 2,
       "3": 0,
       "30s": 2,
       "2m": 0,
       "0 audit": 0,
     })) {
-      assert.equal((await rig.line(`lag --fail-above ${words}`)).code, code, words);
+      assert.equal((await rig.line(`lag --fail-above ${argLine}`)).code, code, argLine);
     }
     assert.deepEqual(await rig.line("lag biling"), {
       code: 1,

@@ -71,7 +71,7 @@ function limitOf(text: string, flags: MonitorFlags): Limit {
 }
 
 /** Returns the reason why some groups may be missing. */
-function whyIncomplete({ status }: Monitor): string | undefined {
+function incompleteReason({ status }: Monitor): string | undefined {
   if (status.groupLimit?.isReached === true) return warningTexts(status)[0];
   const notice = status.notices.find(({ kind }) => kind === "unlisted");
   return notice && english.notices[notice.kind](notice.subject);
@@ -103,18 +103,24 @@ function noSuchGroup(groupId: string, monitor: Monitor, io: Io): number {
       ? "Run 'naru lag' to list the groups that you are authorized to describe."
       : `Did you mean '${nearest}'?`;
   io.err(
-    escapeControls(`Consumer group '${groupId}' was not found. ${whyIncomplete(monitor) ?? next}`),
+    escapeControls(
+      `Consumer group '${groupId}' was not found. ${incompleteReason(monitor) ?? next}`,
+    ),
   );
   return 1;
 }
 
 async function print(monitor: Monitor, { group, json }: LagOptions, io: Io): Promise<void> {
-  const one = group === undefined ? undefined : monitor.group(group);
+  const selectedGroup = group === undefined ? undefined : monitor.group(group);
   const groups = monitor.view().summaries();
-  if (json && one === undefined && groups.length > 0) await printJsonArray(monitor, groups, io);
-  else if (json) printText(io, JSON.stringify(one ?? [], undefined, 2));
-  else if (one !== undefined)
-    printText(io, [...groupHead(one), ...partitionsTable(one.partitions)].join("\n"));
+  if (json && selectedGroup === undefined && groups.length > 0)
+    await printJsonArray(monitor, groups, io);
+  else if (json) printText(io, JSON.stringify(selectedGroup ?? [], undefined, 2));
+  else if (selectedGroup !== undefined)
+    printText(
+      io,
+      [...groupHead(selectedGroup), ...partitionsTable(selectedGroup.partitions)].join("\n"),
+    );
   else if (groups.length > 0) printText(io, groupsTable(groups).join("\n"));
   else io.err("No consumer groups found. Create one with 'naru consume TOPIC --group NAME'.");
 }
@@ -144,9 +150,9 @@ function checkLimit(
   io: Io,
 ): number {
   const groups = groupId === undefined ? monitor.view().summaries() : [monitor.group(groupId)!];
-  const areAll = groupId !== undefined || whyIncomplete(monitor) === undefined;
-  const names = (some: readonly GroupSummary[]): string =>
-    escapeControls(some.map(({ groupId }) => groupId).join(", "));
+  const areAll = groupId !== undefined || incompleteReason(monitor) === undefined;
+  const names = (subset: readonly GroupSummary[]): string =>
+    escapeControls(subset.map(({ groupId }) => groupId).join(", "));
   const above = groups.filter((group) => group.unread !== 0 && (group[figure] ?? 0) > most);
   const unknown = groups.filter(
     ({ lag, groupId }) => lag === null || monitor.group(groupId)!.partitions.some(isLagUnknown),

@@ -20,8 +20,8 @@ export class MonitorFlags {
     const known = options.map(({ name }) => `--${name}`);
     const help = `Run 'naru ${words} --help' for usage.`;
     let surplusCount = 0;
-    for (const [index, word] of unknownArguments.entries()) {
-      const flag = /^-[^=]*/.exec(word)?.[0];
+    for (const [index, arg] of unknownArguments.entries()) {
+      const flag = /^-[^=]*/.exec(arg)?.[0];
       if (flag !== undefined) {
         const nearest = nearestKey(flag, known);
         this.addProblem(

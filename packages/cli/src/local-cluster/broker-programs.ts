@@ -60,7 +60,7 @@ export function naruRules({ naruDefaults }: ProgramFlags): BrokerSettings {
 
 function startNaru(node: NodePlan): NodeProcess {
   const { role, id, port, controllerPort, dataDir, settings, heap } = node;
-  const words = [
+  const args = [
     "start",
     role === "controller" ? "--role=controller" : `--controllers=127.0.0.1:${controllerPort}`,
     `--node-id=${id}`,
@@ -68,9 +68,9 @@ function startNaru(node: NodePlan): NodeProcess {
     `--data-dir=${dataDir}`,
     ...Object.entries(settings).map(([key, value]) => `--set=${key}=${value}`),
   ];
-  if (heap === undefined) return new NaruProcess(words);
+  if (heap === undefined) return new NaruProcess(args);
   const env = { ...process.env, NODE_OPTIONS: heap };
-  return new NaruProcess(words, { execArgv: portableExecArgv(), env });
+  return new NaruProcess(args, { execArgv: portableExecArgv(), env });
 }
 
 function apacheKafka(home: KafkaHome): BrokerProgram {
@@ -94,8 +94,8 @@ function apacheKafka(home: KafkaHome): BrokerProgram {
           role === "broker" ? "--no-initial-controllers" : "--standalone",
         ]);
       }
-      const own = { KAFKA_HEAP_OPTS: heap, KAFKA_JVM_PERFORMANCE_OPTS: "" };
-      return home.start(file, heap === undefined ? {} : { env: own });
+      const jvmVariables = { KAFKA_HEAP_OPTS: heap, KAFKA_JVM_PERFORMANCE_OPTS: "" };
+      return home.start(file, heap === undefined ? {} : { env: jvmVariables });
     },
   };
 }

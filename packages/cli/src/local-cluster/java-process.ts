@@ -21,12 +21,12 @@ export class JavaProcess {
   readonly #child: ChildProcess;
   #output = "";
 
-  constructor(java: string, words: readonly string[], env = process.env) {
+  constructor(java: string, args: readonly string[], env = process.env) {
     // On Windows, child processes already exit with their parent.
     const child =
       process.platform === "win32"
-        ? spawn(java, words, { env, stdio: ["ignore", "pipe", "pipe"] })
-        : spawn("/bin/sh", ["-c", KILL_WITH_PARENT_SCRIPT, "sh", java, ...words], {
+        ? spawn(java, args, { env, stdio: ["ignore", "pipe", "pipe"] })
+        : spawn("/bin/sh", ["-c", KILL_WITH_PARENT_SCRIPT, "sh", java, ...args], {
             stdio: ["ignore", "pipe", "pipe", "pipe"],
             detached: true,
             env,
@@ -60,8 +60,8 @@ export class JavaProcess {
   /** Resolves to a message about the exit, once the process has exited. */
   async describeExit(name: string, logFile: string): Promise<string> {
     const end = await this.ended;
-    const how = typeof end === "number" ? `exit code ${end}` : end;
-    return `${name} exited (${how}). See its log at ${logFile}.\n${this.outputTail}`.trimEnd();
+    const exitStatus = typeof end === "number" ? `exit code ${end}` : end;
+    return `${name} exited (${exitStatus}). See its log at ${logFile}.\n${this.outputTail}`.trimEnd();
   }
 
   /** Like `ended`, but kills the process and rejects if it runs for longer than `limitMs`. */

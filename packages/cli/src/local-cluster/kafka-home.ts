@@ -45,9 +45,9 @@ export class KafkaHome {
   }
 
   /** Runs `kafka-storage.sh format` with extra arguments for the node of a properties file. */
-  async format(propertiesFile: string, clusterId: string, words: readonly string[]): Promise<void> {
+  async format(propertiesFile: string, clusterId: string, args: readonly string[]): Promise<void> {
     // Use `--flag=value`, because a cluster ID may start with a hyphen.
-    const format = ["format", `--cluster-id=${clusterId}`, "--config", propertiesFile, ...words];
+    const format = ["format", `--cluster-id=${clusterId}`, "--config", propertiesFile, ...args];
     const tool = this.#run(propertiesFile, [
       "-XX:TieredStopAtLevel=1",
       "kafka.tools.StorageTool",
@@ -76,14 +76,14 @@ export class KafkaHome {
     return this.#run(propertiesFile, [...(options ?? []), "kafka.Kafka", propertiesFile], env);
   }
 
-  #run(propertiesFile: string, words: readonly string[], env = process.env): JavaProcess {
+  #run(propertiesFile: string, args: readonly string[], env = process.env): JavaProcess {
     const stem = propertiesFile.replace(/\.properties$/, "");
     const logging = `${stem}.log4j2.properties`;
     const volume = diskSpace(nodeRuntime().disk, path.dirname(stem));
     writeIfChanged(logging, propertiesText(log4jConfig(`${stem}.log`, volume?.totalBytes)));
 
     const system = ["-Djava.awt.headless=true", `-Dlog4j2.configurationFile=${logging}`];
-    return new JavaProcess(this.#java, [...system, "-cp", this.#classPath, ...words], env);
+    return new JavaProcess(this.#java, [...system, "-cp", this.#classPath, ...args], env);
   }
 }
 
@@ -115,9 +115,9 @@ function libsIn(home: string): { readonly directory: string; readonly version: s
 }
 
 async function javaProblem(java: string): Promise<string | undefined> {
-  const asked = new JavaProcess(java, ["-version"]);
-  await asked.endedWithin(VERSION_LIMIT_MS, `${java} -version`);
-  const version = /version "(?:1\.)?(\d+)/.exec(asked.outputTail)?.[1];
+  const versionCheck = new JavaProcess(java, ["-version"]);
+  await versionCheck.endedWithin(VERSION_LIMIT_MS, `${java} -version`);
+  const version = /version "(?:1\.)?(\d+)/.exec(versionCheck.outputTail)?.[1];
   if (Number(version) >= JAVA_MIN) return undefined;
   return (
     `${java}: found ${version === undefined ? "no Java" : `Java ${version}`}, expected ` +

@@ -101,12 +101,12 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     const { program, brokerCount, heap, signal } = this.#options;
     signal.throwIfAborted();
     const { ports } = this.#ports;
-    const own =
+    const roleOptions =
       id === CONTROLLER_ID
         ? ({ role: "controller", port: ports[0]!, heap: undefined } as const)
         : ({ role: "broker", port: ports[id]!, heap } as const);
     const started = await program.start({
-      ...own,
+      ...roleOptions,
       id,
       controllerPort: ports[0]!,
       clusterId: this.#clusterId,
@@ -147,11 +147,11 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     const set = Object.fromEntries(
       Object.entries(settings).filter(([key, value]) => before[key] !== value),
     );
-    const gone = Object.keys(before).filter((key) => !(key in settings));
+    const removed = Object.keys(before).filter((key) => !(key in settings));
     await using kafka = connect(this);
     const altered = kafka
       .admin()
-      .incrementalAlterConfigs([{ type: "broker", name: "", set, delete: gone }]);
+      .incrementalAlterConfigs([{ type: "broker", name: "", set, delete: removed }]);
     return await altered.then(
       () => true,
       () => false,

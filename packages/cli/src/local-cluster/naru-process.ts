@@ -16,8 +16,8 @@ export class NaruProcess {
   outputTail = "";
   readonly #exited: Promise<unknown>;
 
-  constructor(words: readonly string[], { execArgv = process.execArgv, env = process.env } = {}) {
-    const child = spawn(process.execPath, [...execArgv, process.argv[1]!, ...words], {
+  constructor(args: readonly string[], { execArgv = process.execArgv, env = process.env } = {}) {
+    const child = spawn(process.execPath, [...execArgv, process.argv[1]!, ...args], {
       env,
       stdio: ["ignore", "pipe", "pipe", "ipc"],
       detached: true,

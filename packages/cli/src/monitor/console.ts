@@ -13,11 +13,11 @@ export async function runConsole(
   io: Io,
 ): Promise<number> {
   const flags = new MonitorFlags(consoleDeclaration, values.unknownArguments);
-  const given = values.schemaRegistry;
+  const flagValue = values.schemaRegistry;
   const schemaRegistry =
-    given?.startsWith("@") === true
-      ? (await flags.textIn("--schema-registry", given.slice(1), services))?.trim()
-      : given;
+    flagValue?.startsWith("@") === true
+      ? (await flags.textIn("--schema-registry", flagValue.slice(1), services))?.trim()
+      : flagValue;
   flags.problems.push(...registryProblemsOf(schemaRegistry));
   return watch(
     values,

@@ -63,10 +63,10 @@ async function readFlags(
 ): Promise<Read> {
   const { listen, insecureListen, readOnly, clusterName, datadog, otlp, mute, publicUrl } = values;
   const alert: string[] = [];
-  for (const given of values.alert) {
-    const lines = given.startsWith("@")
-      ? alertTargets((await flags.textIn("--alert", given.slice(1), services)) ?? "")
-      : [given];
+  for (const flagValue of values.alert) {
+    const lines = flagValue.startsWith("@")
+      ? alertTargets((await flags.textIn("--alert", flagValue.slice(1), services)) ?? "")
+      : [flagValue];
     alert.push(...lines.map((line) => line.trim()).filter((line) => /^[^#]/.test(line)));
   }
   if (alert.length === 0 && (values.testAlert || values.alert.length > 0))

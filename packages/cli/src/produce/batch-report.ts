@@ -13,10 +13,10 @@ export function batchReport(report: TopicReport): string[] {
   if (report.batches <= SHOWN_COUNT_MAX) {
     return [...lines, ...report.lastBatches.map((batch, index) => batchLine(batch, index + 1))];
   }
-  const most = Math.max(...report.partitions.map(({ records }) => records));
+  const maxRecords = Math.max(...report.partitions.map(({ records }) => records));
   const width = String(report.partitions.at(-1)?.partition ?? 0).length;
   for (const { partition, records, batches } of report.partitions) {
-    const bar = "█".repeat(Math.max(1, Math.round((records / most) * BAR_CHARACTERS)));
+    const bar = "█".repeat(Math.max(1, Math.round((records / maxRecords) * BAR_CHARACTERS)));
     const name = String(partition).padStart(width);
     lines.push(`partition ${name}  ${bar.padEnd(BAR_CHARACTERS)}  ${records} in ${batches}`);
   }
@@ -36,17 +36,18 @@ function summary({ records, batches, partitions }: TopicReport): string {
     sorted.length === 1
       ? `closed by ${sorted[0]![0]}`
       : `closed by ${sorted.map(([reason, count]) => `${reason} (${count})`).join(", ")}`;
-  const most = Math.max(0, ...partitions.map(({ fill }) => fill));
-  const fill = most < 0.01 ? "each under 1 %" : `on average up to ${Math.round(most * 100)} %`;
-  const words = `${count(records, "record")} in ${count(batches, "batch", "batches")}`;
-  return `${words}, ${each} per batch, ${closed}, ${fill} of batch.size`;
+  const maxFill = Math.max(0, ...partitions.map(({ fill }) => fill));
+  const fill =
+    maxFill < 0.01 ? "each under 1 %" : `on average up to ${Math.round(maxFill * 100)} %`;
+  const countsText = `${count(records, "record")} in ${count(batches, "batch", "batches")}`;
+  return `${countsText}, ${each} per batch, ${closed}, ${fill} of batch.size`;
 }
 
 function batchLine({ partition, records, firstRecords }: BatchReport, number: number): string {
-  const more = records > firstRecords.length ? " ..." : "";
-  return `batch ${number}  partition ${partition}  [${firstRecords.join(" ")}${more}]`;
+  const ellipsis = records > firstRecords.length ? " ..." : "";
+  return `batch ${number}  partition ${partition}  [${firstRecords.join(" ")}${ellipsis}]`;
 }
 
-function count(amount: number, one: string, many = `${one}s`): string {
-  return `${amount} ${amount === 1 ? one : many}`;
+function count(amount: number, singular: string, plural = `${singular}s`): string {
+  return `${amount} ${amount === 1 ? singular : plural}`;
 }

@@ -17,11 +17,11 @@ export async function* lines(input: AsyncIterable<Uint8Array>): AsyncGenerator<U
       yield chunk;
     }
   }
-  for await (const some of rawLines(watched())) {
-    if (hasLineFeed) yield some.map(withoutCarriageReturn);
+  for await (const chunk of rawLines(watched())) {
+    if (hasLineFeed) yield chunk.map(withoutCarriageReturn);
     else
       yield* rawLines(
-        some.map((all) => all.map((byte) => (byte === CARRIAGE_RETURN ? LINE_FEED : byte))),
+        chunk.map((all) => all.map((byte) => (byte === CARRIAGE_RETURN ? LINE_FEED : byte))),
       );
   }
 }

@@ -31,9 +31,9 @@ test("options set the key separator, headers, null marker and partition", async 
   const rig = await CommandRig.start();
   await rig.line("topic create t --partitions 3");
   rig.files.set("lines", "k:v:w\ngone:NULL\n");
-  const words =
+  const argLine =
     "produce t --key-separator : --null-marker NULL --header a=1 --header a=2 --partition 2";
-  assert.equal((await rig.line(`${words} --file lines --compression zstd --acks 1`)).code, 0);
+  assert.equal((await rig.line(`${argLine} --file lines --compression zstd --acks 1`)).code, 0);
   const [first, second] = await records(rig);
   assert.deepEqual(first, {
     topic: "t",

@@ -41,8 +41,8 @@ export async function produce(
           if (delivery.outstanding >= OUTSTANDING_COUNT_MAX) await delivery.waitForCapacity();
           if (delivery.failure !== undefined) break;
           lineNumber += 1;
-          const plain = toRecord(line);
-          const record = plain && encode ? await encode(plain, lineNumber) : plain;
+          const rawRecord = toRecord(line);
+          const record = rawRecord && encode ? await encode(rawRecord, lineNumber) : rawRecord;
           if (record !== undefined) delivery.send(record);
         }
         if (delivery.failure !== undefined) break;
@@ -101,11 +101,11 @@ class Delivery {
     this.#producer.send(record).then(
       ({ partition }) => {
         this.#progress.count(partition, bytes);
-        this.#settled();
+        this.#onSettled();
       },
       (error: Error) => {
         this.failure ??= error;
-        this.#settled();
+        this.#onSettled();
       },
     );
   }
@@ -116,7 +116,7 @@ class Delivery {
     return this.#capacity.promise;
   }
 
-  #settled(): void {
+  #onSettled(): void {
     this.outstanding -= 1;
     if (this.#capacity === undefined || this.outstanding > OUTSTANDING_COUNT_MAX / 2) return;
     this.#capacity.resolve();

@@ -22,19 +22,19 @@ export function recordOfLine(
   };
 }
 
-function headersOf(words: readonly string[]): [string, string][] | undefined {
-  if (words.length === 0) return undefined;
-  return words.map((word) => {
-    const equals = word.indexOf("=");
-    if (equals < 1) throw new Error(`--header: found '${word}', expected KEY=VALUE.`);
-    return [word.slice(0, equals), word.slice(equals + 1)];
+function headersOf(args: readonly string[]): [string, string][] | undefined {
+  if (args.length === 0) return undefined;
+  return args.map((arg) => {
+    const equals = arg.indexOf("=");
+    if (equals < 1) throw new Error(`--header: found '${arg}', expected KEY=VALUE.`);
+    return [arg.slice(0, equals), arg.slice(equals + 1)];
   });
 }
 
 function noSeparator(line: Uint8Array, { keySeparator }: ProduceOptions): string {
-  const shown = Buffer.from(line).toString("utf8").slice(0, 60);
+  const excerpt = Buffer.from(line).toString("utf8").slice(0, 60);
   return (
-    `input: found the line '${shown}', expected '${keySeparator}' between key and value ` +
+    `input: found the line '${excerpt}', expected '${keySeparator}' between key and value ` +
     "(--key-separator). This line and the lines after it were not written."
   );
 }

@@ -42,8 +42,8 @@ function becomesVoter(
 ): Promise<boolean> {
   const voter = voterOf(context, controller);
   const { clusterId } = context.directory.plan;
-  const what = controller.state === "voter" ? "a leader" : `controller ${voter.voterId} to join`;
-  return running.atLeader(what, async ({ admin, quorum }) => {
+  const awaited = controller.state === "voter" ? "a leader" : `controller ${voter.voterId} to join`;
+  return running.atLeader(awaited, async ({ admin, quorum }) => {
     const known = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);
     if (known !== undefined) return known.replicaDirectoryId === voter.voterDirectoryId;
     if (controller.state === "voter") return false;

@@ -36,8 +36,11 @@ export class KafkaControllers {
     this.#context = context;
     this.#controllers = controllers;
     const { host } = context.directory.plan;
-    const own = controllers.map(({ port }) => addressText({ host, port }));
-    this.addresses = [...(context.join === undefined ? [] : [context.join]), ...own].join();
+    const controllerAddresses = controllers.map(({ port }) => addressText({ host, port }));
+    this.addresses = [
+      ...(context.join === undefined ? [] : [context.join]),
+      ...controllerAddresses,
+    ].join();
   }
 
   /** Writes a controller's properties file and returns its path. */
@@ -75,7 +78,7 @@ export class KafkaControllers {
    * Runs a step against the quorum leader and retries it indefinitely, since other machines may
    * start much later. Rejects on Ctrl-C, or if a local controller exits.
    */
-  async atLeader<T>(what: string, step: (leader: QuorumLeader) => T | Promise<T>): Promise<T> {
+  async atLeader<T>(awaited: string, step: (leader: QuorumLeader) => T | Promise<T>): Promise<T> {
     const { services, io, settings } = this.#context;
     const { clock } = services.runtime;
     const addresses = this.addresses.split(",");
@@ -90,7 +93,7 @@ export class KafkaControllers {
         return await withLeader(services, { controllers, settings }, step);
       } catch (error) {
         if (clock.monotonicMs() - reportedMs >= PROGRESS_INTERVAL_MS) {
-          io.err(`Still waiting for ${what}. ${messageOf(error)}`);
+          io.err(`Still waiting for ${awaited}. ${messageOf(error)}`);
           reportedMs = clock.monotonicMs();
         }
       }

@@ -79,10 +79,10 @@ export async function checkPorts(
 }
 
 /** Checks that a port can be bound, and returns it. Port 0 selects any free port. */
-export async function freePort(host: string, wanted: number): Promise<number> {
+export async function freePort(host: string, preferred: number): Promise<number> {
   // Java resolves localhost to the IPv4 address.
   const server = createServer().listen(
-    wanted,
+    preferred,
     host === "localhost" ? "127.0.0.1" : boundHost(host),
   );
   await once(server, "listening");

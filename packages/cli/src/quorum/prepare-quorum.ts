@@ -23,13 +23,13 @@ async function prepareNewCluster(context: QuorumContext, options: StartOptions):
   const clusterId = randomUuid(services.runtime.random);
   const first = await placeControllers(context, options, { clusterId, takenIds: [] });
   // Naru brokers do not support streams groups, which Kafka enables from 4.2.
-  const words = /^4\.[01]\./.test(kafka.version)
+  const args = /^4\.[01]\./.test(kafka.version)
     ? ["--feature", `${ELIGIBLE_LEADER_REPLICAS}=1`]
     : ["--feature", "streams.version=0"];
   // Brokers of earlier Naru releases cannot read the metadata of Kafka 4.4.
-  if (!/^4\.[0-3]\./.test(kafka.version)) words.push("--release-version", "4.3");
+  if (!/^4\.[0-3]\./.test(kafka.version)) args.push("--release-version", "4.3");
   const file = new KafkaControllers(context, [first]).writeProperties(first);
-  await kafka.format(file, clusterId, ["--standalone", ...words]);
+  await kafka.format(file, clusterId, ["--standalone", ...args]);
   await directory.save({ stage: "prepared" });
 }
 
@@ -72,8 +72,8 @@ function checkFlagsMatchPlan({ directory, services }: QuorumContext, options: St
     );
   };
   const { port } = controllers[0]!;
-  const wanted = `${options.host ?? host}:${options.port ?? port}`;
-  if (wanted !== `${host}:${port}`) refuse(`a controller at ${host}:${port}`, wanted);
+  const requested = `${options.host ?? host}:${options.port ?? port}`;
+  if (requested !== `${host}:${port}`) refuse(`a controller at ${host}:${port}`, requested);
   // The --from directory may no longer exist if its broker has been removed.
   const old = options.from === undefined ? undefined : oldNodeIn(runtime, options.from);
   if (old !== undefined && old.clusterId !== clusterId) {

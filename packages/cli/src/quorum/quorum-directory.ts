@@ -54,16 +54,16 @@ export class QuorumDirectory {
     this.path = path.resolve(directory);
     disk.makeFolder(this.path);
     const names = disk.list(this.path).map(({ name }) => name);
-    const strange = names.find((name) => ![".lock", "lost+found", `${PLAN}.tmp`].includes(name));
-    if (strange !== undefined && !names.includes(PLAN)) {
+    const unexpected = names.find((name) => ![".lock", "lost+found", `${PLAN}.tmp`].includes(name));
+    if (unexpected !== undefined && !names.includes(PLAN)) {
       throw new Error(
-        `${this.path} is not a quorum directory: it contains ${strange} but no ${PLAN}. ` +
+        `${this.path} is not a quorum directory: it contains ${unexpected} but no ${PLAN}. ` +
           "Choose another --data-dir. To migrate a node's data directory, pass it with " +
           "--from.",
       );
     }
     this.#lock = disk.lock(`${this.path}/.lock`);
-    if (strange !== undefined) this.plan = readPlan(disk, `${this.path}/${PLAN}`);
+    if (unexpected !== undefined) this.plan = readPlan(disk, `${this.path}/${PLAN}`);
   }
 
   dataDirOf({ nodeId }: Pick<LocalController, "nodeId">): string {

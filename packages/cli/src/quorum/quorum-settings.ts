@@ -39,7 +39,7 @@ export async function inheritSettings(
   oldPath: string,
   { allowNoAuthorizer, host }: Pick<StartOptions, "allowNoAuthorizer" | "host">,
 ): Promise<void> {
-  const { services, io, directory, properties: own } = context;
+  const { services, io, directory, properties: userProperties } = context;
   const recorded = readControllerSettings(services.runtime, oldPath);
   const { acls, configs } = await readImage(services.runtime, oldPath);
   const minIsr = configs.of(configResourceTypes.BROKER, "").get(MIN_ISR);
@@ -47,14 +47,16 @@ export async function inheritSettings(
   // A single node needed these to be 1, and the purpose of the migration is to replicate.
   const entries = old.filter(([key, value]) => !(key in defaults && value === "1"));
   const inherited = Object.fromEntries(entries);
-  const replacement = { own, allowNoAuthorizer, hasAcls: acls.size > 0 };
+  const replacement = { own: userProperties, allowNoAuthorizer, hasAcls: acls.size > 0 };
   const message = checkReplacement({ ...replacement, inherited: recorded && inherited });
   const principals = Array.from(acls.records(), ({ record }) => record.principal);
-  checkNodesAuthorized({ ...inherited, ...own }, principals);
+  checkNodesAuthorized({ ...inherited, ...userProperties }, principals);
   await directory.save({ inherited });
   if (message !== undefined) io.err(message);
   if (host === undefined || entries.length === 0) return;
-  const flags = entries.map(([key, value]) => `--set ${shellWord(`${key}=${own[key] ?? value}`)}`);
+  const flags = entries.map(
+    ([key, value]) => `--set ${shellWord(`${key}=${userProperties[key] ?? value}`)}`,
+  );
   io.err(`Start the controllers on other machines with: ${flags.join(" ")}`);
 }
 
@@ -62,8 +64,8 @@ export async function inheritSettings(
 function checkNodesAuthorized(settings: ControllerSettings, principals: readonly string[]): void {
   if (!hasAuthorizer(settings) || "listener.security.protocol.map" in settings) return;
   if (settings["allow.everyone.if.no.acl.found"]?.toLowerCase() === "true") return;
-  const named = [...principals, ...(settings["super.users"] ?? "").split(";")];
-  if (named.some((each) => [ANONYMOUS, "User:*"].includes(each.trim()))) return;
+  const superUsers = [...principals, ...(settings["super.users"] ?? "").split(";")];
+  if (superUsers.some((each) => [ANONYMOUS, "User:*"].includes(each.trim()))) return;
   throw new Error(
     "The cluster uses an authorizer, which would reject the unauthenticated connections between " +
       `the new controllers. Add --secure, or add ${ANONYMOUS} to their super.users with --set.`,

@@ -65,8 +65,8 @@ function nodeLine(title: string, ids: readonly number[]): string[] {
 function partitionLines(title: string, partitions: NewQuorum["strays"]): string[] {
   const lines = Array.from(
     groupBy(partitions, ({ topic }) => topic),
-    ([topic, ofTopic]) => {
-      const indexes = ofTopic.map(({ partition }) => partition).toSorted((a, b) => a - b);
+    ([topic, topicPartitions]) => {
+      const indexes = topicPartitions.map(({ partition }) => partition).toSorted((a, b) => a - b);
       return `  ${topic}: ${indexes.join(", ")}`;
     },
   );

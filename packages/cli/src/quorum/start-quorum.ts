@@ -73,10 +73,10 @@ function checkedFlags(options: StartOptions): Readonly<Record<string, string>> {
   if ("wrong" in set) {
     throw new Error(`--set: found '${set.wrong}', expected KEY=VALUE, such as num.partitions=3.`);
   }
-  const own = Object.keys(set.pairs).find((key) => ownKeys.has(key));
-  if (own === undefined) return set.pairs;
+  const reservedKey = Object.keys(set.pairs).find((key) => ownKeys.has(key));
+  if (reservedKey === undefined) return set.pairs;
   throw new Error(
-    `--set cannot change ${own}, which this command manages. Use --host, --port or --data-dir.`,
+    `--set cannot change ${reservedKey}, which this command manages. Use --host, --port or --data-dir.`,
   );
 }
 

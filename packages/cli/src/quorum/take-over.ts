@@ -67,7 +67,7 @@ export async function takeOver(
     const { voter, brokerIds } = await copyOldMetadata(context, old);
     await inheritSettings(context, old.path, options);
     const { clusterId, nodeId } = old;
-    const kept = brokerIds.includes(nodeId) ? undefined : placeOf(voter, options);
+    const kept = brokerIds.includes(nodeId) ? undefined : existingControllerOf(voter, options);
     const first = await placeControllers(context, options, {
       clusterId,
       takenIds: brokerIds,
@@ -108,7 +108,10 @@ export async function completeTakeOver({ directory, services, io }: QuorumContex
 }
 
 /** Returns a dedicated controller's ID and port, which are kept so that its brokers reconnect. */
-function placeOf({ voterId, endpoints }: Voter, options: StartOptions): ExistingCluster["kept"] {
+function existingControllerOf(
+  { voterId, endpoints }: Voter,
+  options: StartOptions,
+): ExistingCluster["kept"] {
   const [endpoint] = endpoints;
   if (endpoint === undefined) return undefined;
   const { host, port } = endpoint;

@@ -39,9 +39,14 @@ export async function withLeader<T>(
     const admin = new PublicAdmin(cluster);
     const quorum = await admin.describeMetadataQuorum();
     const { versions } = await cluster.connection(controllerId);
-    const takesVoters =
+    const supportsVoterChanges =
       versions.has(apis.Vote.key) && quorum.voters[0]?.replicaDirectoryId !== ZERO_UUID;
-    return await use({ admin, clusterId: clusterId ?? "", quorum, takesVoters });
+    return await use({
+      admin,
+      clusterId: clusterId ?? "",
+      quorum,
+      takesVoters: supportsVoterChanges,
+    });
   } finally {
     cluster.close();
   }

@@ -68,15 +68,15 @@ export async function followMoves(
   const targets = new Map(moves.map((move) => [nameOf(move), move.targetReplicas.join()]));
   for (let polls = 1, latePolls = 0; !services.stop.aborted; polls += 1) {
     const layout = await readLayout(admin);
-    const ours = layout.partitions.filter((each) => targets.has(nameOf(each)));
-    const moving = ours.filter(({ isMoving }) => isMoving);
-    const elsewhere = ours.filter((each) => each.replicas.join() !== targets.get(nameOf(each)));
+    const targeted = layout.partitions.filter((each) => targets.has(nameOf(each)));
+    const moving = targeted.filter(({ isMoving }) => isMoving);
+    const elsewhere = targeted.filter((each) => each.replicas.join() !== targets.get(nameOf(each)));
     if (moving.length > 0) {
-      const text = `${ours.length - moving.length} of ${partitionsText(ours.length)} moved${restText(layout, moving)}`;
+      const text = `${targeted.length - moving.length} of ${partitionsText(targeted.length)} moved${restText(layout, moving)}`;
       io.progress(text);
       if (!io.isStderrTty && polls % POLLS_PER_LINE === 0) io.err(text);
     } else if (elsewhere.length === 0) {
-      if (ours.length > 0) io.err(`Moved ${partitionsText(ours.length)}.`);
+      if (targeted.length > 0) io.err(`Moved ${partitionsText(targeted.length)}.`);
       return 0;
     } else if (latePolls++ === LATE_POLLS_MAX) {
       io.err(

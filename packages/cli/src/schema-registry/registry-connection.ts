@@ -7,12 +7,12 @@ import { REGISTRY_PORT } from "./schema-options.ts";
  * in the file, an HTTPS registry on a broker's host gets the Kafka credentials and trust store.
  */
 export function registryConnection(
-  given: string | undefined,
+  urlFlag: string | undefined,
   { schemaRegistry, ssl, sasl, bootstrapServers = [] }: KafkaOptions,
 ): ConstructorParameters<typeof RestClient>[0] {
   if (schemaRegistry !== undefined)
-    return { ...schemaRegistry, ...(given !== undefined && { url: given }) };
-  const url = given ?? `${ssl ? "https" : "http"}://localhost:${REGISTRY_PORT}`;
+    return { ...schemaRegistry, ...(urlFlag !== undefined && { url: urlFlag }) };
+  const url = urlFlag ?? `${ssl ? "https" : "http"}://localhost:${REGISTRY_PORT}`;
   const host = /^https:\/\/([^/@,]+?)(:\d+)?\/?$/.exec(url)?.[1];
   const isOnBroker = String(bootstrapServers)
     .split(",")

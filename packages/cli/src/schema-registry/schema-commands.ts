@@ -41,13 +41,13 @@ export async function listSchemas(
 ): Promise<number> {
   const { subject } = options;
   const client = await connect(options, services);
-  const wanted: [subject: string, version?: number][] =
+  const requested: [subject: string, version?: number][] =
     subject === undefined
       ? (await client.listSubjects()).map((name) => [name])
       : (await client.listVersions(subject)).map((version) => [subject, version]);
   const rows: SchemaVersion[] = [];
-  while (wanted.length > 0) {
-    const requests = wanted
+  while (requested.length > 0) {
+    const requests = requested
       .splice(0, CONCURRENT_REQUESTS_MAX)
       .map((each) => client.getVersion(...each));
     rows.push(...(await Promise.all(requests)));
@@ -130,9 +130,9 @@ export async function deleteSchema(
     version === undefined
       ? await client.deleteSubject(subject, { permanent })
       : [await client.deleteVersion(subject, versionOf(version), { permanent })];
-  const what = `${versions.length === 1 ? "version" : "versions"} ${versions.join(", ")} of ${subject}`;
+  const versionsText = `${versions.length === 1 ? "version" : "versions"} ${versions.join(", ")} of ${subject}`;
   if (options.json) io.out(JSON.stringify({ subject, versions, permanent }));
-  else io.out(`${permanent ? "Permanently deleted" : "Soft-deleted"} ${what}.`);
+  else io.out(`${permanent ? "Permanently deleted" : "Soft-deleted"} ${versionsText}.`);
   return 0;
 }
 

@@ -22,15 +22,15 @@ export async function printSchemaTypes(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const isFile = (word: string): boolean =>
-    !options.subjects && schemaTypeOf(word, options) !== undefined;
+  const isFile = (arg: string): boolean =>
+    !options.subjects && schemaTypeOf(arg, options) !== undefined;
   if (options.subjects && options.type !== undefined)
     throw new Error("--type applies only to files. Remove --type or --subjects.");
-  const words = [...new Set(options.schemas)];
+  const args = [...new Set(options.schemas)];
   const schemas = [
-    ...(await readFiles(words.filter(isFile), options, services)),
+    ...(await readFiles(args.filter(isFile), options, services)),
     ...(await fetchSubjects(
-      words.filter((word) => !isFile(word)),
+      args.filter((arg) => !isFile(arg)),
       options,
       services,
     )),
@@ -76,14 +76,14 @@ function referenceNames(
 }
 
 async function fetchSubjects(
-  words: readonly string[],
+  args: readonly string[],
   options: TypesOptions,
   services: Services,
 ): Promise<NamedSchema[]> {
   const client = await connect(options, services);
   const schemas: NamedSchema[] = [];
-  for (const word of words) {
-    const [, subject = word, version] = /^(.+):(\d+)$/.exec(word) ?? [];
+  for (const arg of args) {
+    const [, subject = arg, version] = /^(.+):(\d+)$/.exec(arg) ?? [];
     const found = await client.getVersion(
       subject,
       version === undefined ? "latest" : Number(version),

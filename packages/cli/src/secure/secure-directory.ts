@@ -51,12 +51,12 @@ export class SecureDirectory {
     controllerPort,
     dataDir = "naru-data",
   }: SecureRequest): Promise<void> {
-    const wrong = hosts.find((host) =>
+    const invalid = hosts.find((host) =>
       isIP(host) === 0 ? !/^[\w.-]+$/.test(host) : /^[0.:]+$/.test(host),
     );
-    if (wrong !== undefined)
+    if (invalid !== undefined)
       throw new Error(
-        `--host: found '${wrong}', expected a host name or IP address that other machines can connect to.`,
+        `--host: found '${invalid}', expected a host name or IP address that other machines can connect to.`,
       );
     this.checkApartFrom(dataDir);
     this.#makePrivate();
@@ -195,9 +195,9 @@ export class SecureDirectory {
     const { makeCertificate } = await import("./certificates.ts");
     const nowMs = this.#runtime.clock.nowMs();
     if (this.isNew && !this.#has("ca.crt")) {
-      const made = await makeCertificate({ subject: `CN=Naru authority ${nowMs}`, nowMs });
-      this.#write("ca.key", made.key);
-      this.#write("ca.crt", made.certificate);
+      const generated = await makeCertificate({ subject: `CN=Naru authority ${nowMs}`, nowMs });
+      this.#write("ca.key", generated.key);
+      this.#write("ca.crt", generated.certificate);
     }
     const issuer = this.#issuerOf(present, hosts);
     const names = [...new Set([...namesOf(present), ...hosts])];
@@ -213,17 +213,18 @@ export class SecureDirectory {
   /** Returns the CA to sign with. Throws rather than replace a certificate from another CA. */
   #issuerOf(present: X509Certificate | undefined, hosts: readonly string[]): CertifiedKey {
     const certificate = this.#read("ca.crt");
-    const isOurs = present?.checkIssued(new X509Certificate(certificate)) ?? true;
-    if (isOurs && this.#has("ca.key")) return { certificate, key: this.#read("ca.key") };
+    const isIssuedByAuthority = present?.checkIssued(new X509Certificate(certificate)) ?? true;
+    if (isIssuedByAuthority && this.#has("ca.key"))
+      return { certificate, key: this.#read("ca.key") };
     throw new Error(
       `${this.fileOf("server.pem")} is not valid for ${hosts.join(", ")}, and it cannot be ` +
         "reissued because the CA key (ca.key) is missing.",
     );
   }
 
-  async #freePortAfter(last: number, taken: number): Promise<number> {
+  async #freePortAfter(last: number, reservedPort: number): Promise<number> {
     for (let port = last + 1; port < last + PORTS_TRIED_MAX; port += 1) {
-      if (port !== taken && (await isFree(port))) return port;
+      if (port !== reservedPort && (await isFree(port))) return port;
     }
     throw new Error(`No free port found in the ${PORTS_TRIED_MAX} ports after ${last}.`);
   }

@@ -55,8 +55,8 @@ export function movedListeners(
     return sharesMachine && listener.name === internal ? 0 : listener.port;
   };
   const moved = (key: string, host: string | undefined): ConfigEntry => {
-    const own = listenersOf(entries, key);
-    const value = (own.length > 0 ? own : listenersOf(entries, "listeners"))
+    const configured = listenersOf(entries, key);
+    const value = (configured.length > 0 ? configured : listenersOf(entries, "listeners"))
       .filter(({ name }) => role === "both" || (name === controller) === (role === "controller"))
       .map(
         (listener) =>
@@ -88,10 +88,10 @@ export function certificateEntries(
   listener: string,
 ): ConfigEntry[] {
   const prefix = `listener.name.${listener.toLowerCase()}.`;
-  const own = entries
+  const listenerEntries = entries
     .filter(({ key }) => key.startsWith(prefix))
     .map((entry) => ({ ...entry, key: entry.key.slice(prefix.length) }));
-  const stores = [...entries, ...own].filter(({ key }) =>
+  const stores = [...entries, ...listenerEntries].filter(({ key }) =>
     /^ssl\.(keystore|truststore|key)\./.test(key),
   );
   return [{ key: "security.protocol", value: "SSL", source: "--secure" }, ...stores];

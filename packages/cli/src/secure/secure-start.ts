@@ -69,28 +69,29 @@ export class SecureStart {
       ...(options.memory || isController ? ["log.dirs"] : []),
       ...(isController ? ["node.id"] : []),
     ];
-    const given = [
+    const userEntries = [
       ...directory.entries().filter(({ key }) => !replaced.includes(key)),
       ...overrides,
     ];
-    const role = options.role ?? roleOf(given);
-    for (const dataDir of listOf(given, "log.dirs")) directory.checkApartFrom(dataDir);
+    const role = options.role ?? roleOf(userEntries);
+    for (const dataDir of listOf(userEntries, "log.dirs")) directory.checkApartFrom(dataDir);
     this.directory = directory;
-    this.listeners = listenerNames(given);
+    this.listeners = listenerNames(userEntries);
     this.entries = [
       // An in-process controller needs no bootstrap address, and flags may have made it stale.
-      ...given.filter(
+      ...userEntries.filter(
         ({ key, value }) =>
           role === "broker" || key !== "controller.quorum.bootstrap.servers" || value.includes(","),
       ),
-      ...movedListeners(given, { role, port: options.port, hosts: options.host, voters }),
+      ...movedListeners(userEntries, { role, port: options.port, hosts: options.host, voters }),
       ...overrides.filter(({ key }) => key === "advertised.listeners"),
     ];
     this.#voters = voters;
     this.#listAllHosts();
 
     // In a new cluster, any node may create the user first, from its copy of the secure directory.
-    const dataDirs = options.dataDir === undefined ? listOf(given, "log.dirs") : [options.dataDir];
+    const dataDirs =
+      options.dataDir === undefined ? listOf(userEntries, "log.dirs") : [options.dataDir];
     const hasData = dataDirs.some((dir) => fs.existsSync(path.join(dir, "meta.properties")));
     this.#mayLackAdmin = directory.isNew && hasData;
     const password = (): string => {
@@ -105,7 +106,7 @@ export class SecureStart {
     const hosts = this.#otherHosts();
     if (!this.directory.isNew || hosts.length === 0) return;
     io.status(
-      `Created ${shown(this.directory.path)} with a new certificate authority. All nodes must share ` +
+      `Created ${displayPath(this.directory.path)} with a new certificate authority. All nodes must share ` +
         `one. If this is the first node, copy the directory to ${hosts.join(" and ")} before ` +
         "you start them. Otherwise, replace it with the directory of the first node.",
     );
@@ -115,12 +116,12 @@ export class SecureStart {
   #listAllHosts(): void {
     const hosts = this.#otherHosts();
     if (hosts.length === 0) return;
-    const own = listenersOf(this.entries, "advertised.listeners").find(
+    const advertised = listenersOf(this.entries, "advertised.listeners").find(
       ({ name }) => name === this.listeners.clients,
     );
-    if (own === undefined || own.port === 0) return;
+    if (advertised === undefined || advertised.port === 0) return;
     this.directory.addBootstrapServers(
-      [own, ...hosts.map((host) => ({ ...own, host }))].map(addressText),
+      [advertised, ...hosts.map((host) => ({ ...advertised, host }))].map(addressText),
     );
   }
 
@@ -134,10 +135,10 @@ export class SecureStart {
       ({ name }) => name === this.listeners.clients,
     )!;
     const address = this.#clientAddress(port);
-    const data = broker.dataDir === undefined ? "in memory" : shown(broker.dataDir);
+    const data = broker.dataDir === undefined ? "in memory" : displayPath(broker.dataDir);
     io.out(`Naru ${version} listens on ${address} with TLS; clients log in.`);
     io.out(
-      `Data: ${data}. Keys, configuration and client settings: ${shown(this.directory.path)}.`,
+      `Data: ${data}. Keys, configuration and client settings: ${displayPath(this.directory.path)}.`,
     );
     if (this.#mayLackAdmin) {
       io.out(
@@ -175,8 +176,8 @@ export class SecureStart {
   /** Prints where the admin credentials are, and example commands for this port. */
   printExamples(port: number, { commandName: naru }: Services, io: Pick<Io, "out">): void {
     const address = this.#clientAddress(port);
-    const file = shown(this.directory.fileOf("admin.properties"));
-    const there =
+    const file = displayPath(this.directory.fileOf("admin.properties"));
+    const storedServers =
       this.directory.adminSetting("bootstrap.servers")?.split(",").includes(address) === true
         ? ""
         : ` --bootstrap-server ${address}`;
@@ -185,9 +186,9 @@ export class SecureStart {
 
     // cmd.exe and PowerShell have no common syntax for a variable or a comment.
     const config = shellWord(file.replace(/^\.\//, ""));
-    const print = (words: string, comment = ""): void => {
-      const ending = userShell === "posix" ? comment : ` --command-config ${config}`;
-      io.out(`  ${naru} ${words}${there}${ending}`);
+    const print = (argLine: string, comment = ""): void => {
+      const suffix = userShell === "posix" ? comment : ` --command-config ${config}`;
+      io.out(`  ${naru} ${argLine}${storedServers}${suffix}`);
     };
     if (userShell === "posix") io.out(`  export NARU_COMMAND_CONFIG=${config}`);
     print("topic create greetings");
@@ -206,7 +207,7 @@ function roleOf(entries: readonly ConfigEntry[]): ListenerFlags["role"] {
 }
 
 /** Formats a path for display, relative to the working directory if it is inside it. */
-function shown(file: string): string {
+function displayPath(file: string): string {
   const relative = path.relative(process.cwd(), file);
   // A file on another Windows drive has no relative path.
   return relative.startsWith("..") || path.isAbsolute(relative) ? file : `./${relative}`;

@@ -6,7 +6,7 @@ import type { StartOptions } from "./start-options.ts";
 const file = "log.dirs=/data\nlisteners=PLAINTEXT://:9092\nnum.partitions=2\n";
 
 function entries(options: Partial<StartOptions>, text = file): Promise<string[]> {
-  const given: StartOptions = {
+  const defaults: StartOptions = {
     dataDir: undefined,
     port: undefined,
     memory: false,
@@ -38,7 +38,7 @@ function entries(options: Partial<StartOptions>, text = file): Promise<string[]>
     logLevel: "warn",
     ...options,
   };
-  return configEntries(given, () => Promise.resolve(text)).then((found) =>
+  return configEntries(defaults, () => Promise.resolve(text)).then((found) =>
     found.map(({ key, value, source }) => `${key}=${value} (${source})`),
   );
 }

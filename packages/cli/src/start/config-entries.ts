@@ -22,13 +22,13 @@ export async function configEntries(
   ];
   // --port invalidates the file's advertised listeners, but not those given with --set.
   const replacedOfFile = options.port === undefined ? [] : ["advertised.listeners"];
-  const given = [
+  const userEntries = [
     ...external.filter(({ key }) => !replacedOfFile.includes(key)),
     ...setEntries(options.set),
   ].filter(({ key }) => !replaced.includes(key));
   const context = { environment, readText, warn };
-  const derived = options.configFromEnv ? await derivedEntries(given, context) : [];
-  return withStandardAuthorizer([...derived, ...given], context);
+  const derived = options.configFromEnv ? await derivedEntries(userEntries, context) : [];
+  return withStandardAuthorizer([...derived, ...userEntries], context);
 }
 
 /** Returns the settings of --config, followed by those of --config-from-env. */
@@ -79,19 +79,19 @@ async function fileEntries(
 }
 
 /** Parses the --set arguments. Throws a ConfigError that lists all malformed ones. */
-export function setEntries(words: readonly string[]): ConfigEntry[] {
-  const wrong = words.filter((word) => word.indexOf("=") < 1);
-  if (wrong.length > 0) {
+export function setEntries(args: readonly string[]): ConfigEntry[] {
+  const invalid = args.filter((arg) => arg.indexOf("=") < 1);
+  if (invalid.length > 0) {
     throw new ConfigError(
-      wrong.map((word) => ({
+      invalid.map((arg) => ({
         key: "--set",
         source: "--set",
-        problem: `found '${word}', expected KEY=VALUE, such as num.partitions=3.`,
+        problem: `found '${arg}', expected KEY=VALUE, such as num.partitions=3.`,
       })),
     );
   }
-  return words.map((word) => {
-    const equals = word.indexOf("=");
-    return { key: word.slice(0, equals).trim(), value: word.slice(equals + 1), source: "--set" };
+  return args.map((arg) => {
+    const equals = arg.indexOf("=");
+    return { key: arg.slice(0, equals).trim(), value: arg.slice(equals + 1), source: "--set" };
   });
 }

@@ -64,14 +64,16 @@ function withSecretsInVariables({ values, secrets }: ControllerProperties): {
   readonly values: Record<string, string>;
   readonly variables: Record<string, string>;
 } {
-  const named = Object.keys(secrets).map((key, index) => [key, `NARU_SECRET_${index}`] as const);
+  const secretVariables = Object.keys(secrets).map(
+    (key, index) => [key, `NARU_SECRET_${index}`] as const,
+  );
   return {
     values: {
       ...values,
       "config.providers": "env",
       "config.providers.env.class": "org.apache.kafka.common.config.provider.EnvVarConfigProvider",
-      ...Object.fromEntries(named.map(([key, name]) => [key, `\${env:${name}}`])),
+      ...Object.fromEntries(secretVariables.map(([key, name]) => [key, `\${env:${name}}`])),
     },
-    variables: Object.fromEntries(named.map(([key, name]) => [name, secrets[key]!])),
+    variables: Object.fromEntries(secretVariables.map(([key, name]) => [name, secrets[key]!])),
   };
 }

@@ -4,7 +4,7 @@ import { startDeclaration } from "./start-options.ts";
 type StartOption = (typeof startDeclaration.options)[number];
 
 /** Returns options that `dev` shares with `start`. */
-function shared<Name extends StartOption["name"]>(
+function sharedOptions<Name extends StartOption["name"]>(
   ...names: Name[]
 ): Extract<StartOption, { name: Name }>[] {
   return startDeclaration.options.filter((option): option is Extract<StartOption, { name: Name }> =>
@@ -56,7 +56,7 @@ export const devDeclaration = {
       value: "N",
       doc: "Port for the schema registry. 0 selects a free port. Default: 8081.",
     },
-    ...shared(
+    ...sharedOptions(
       "port",
       "config",
       "config-from-env",

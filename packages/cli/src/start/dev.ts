@@ -32,7 +32,7 @@ export async function dev(options: DevOptions, services: Services, io: Io): Prom
   }
 
   const preset = {
-    apply: (given: readonly ConfigEntry[]) => withDevEntries(options, given),
+    apply: (userEntries: readonly ConfigEntry[]) => withDevEntries(options, userEntries),
     describe: describeDifferences,
   };
   const parts = { memory: options.dataDir === undefined, console: true, schemaRegistry: true };
@@ -50,7 +50,7 @@ function withoutFlags(): StartOptions {
 }
 
 /** The user's settings override the preset, and flags override both. */
-function withDevEntries(options: DevOptions, given: readonly ConfigEntry[]): ConfigEntry[] {
+function withDevEntries(options: DevOptions, userEntries: readonly ConfigEntry[]): ConfigEntry[] {
   const { containers, containersHost, port, topic } = options;
   const defaults: Record<string, string> = { ...devConfigs };
   if (containers || containersHost !== undefined) {
@@ -59,10 +59,10 @@ function withDevEntries(options: DevOptions, given: readonly ConfigEntry[]): Con
   }
 
   const flags = {
-    "naru.create.topics": [...topic, settingOf(given, "naru.create.topics") ?? ""].join(" "),
+    "naru.create.topics": [...topic, settingOf(userEntries, "naru.create.topics") ?? ""].join(" "),
     ...(containersHost !== undefined && { "naru.containers.host": containersHost }),
   };
-  return [...entriesOf(defaults), ...given, ...entriesOf(flags)];
+  return [...entriesOf(defaults), ...userEntries, ...entriesOf(flags)];
 }
 
 function entriesOf(settings: Readonly<Record<string, string>>): ConfigEntry[] {
@@ -71,9 +71,9 @@ function entriesOf(settings: Readonly<Record<string, string>>): ConfigEntry[] {
 
 function describeDifferences(entries: readonly ConfigEntry[]): string[] {
   const lines = (Object.keys(devConfigs) as DevKey[]).flatMap((key) => {
-    const [value, usual] = [settingOf(entries, key), brokerConfigs[key].default];
-    const effect = (value === devConfigs[key] && effects[key]) || `instead of ${usual}`;
-    return value === usual ? [] : `  ${key}=${value} (${effect})`;
+    const [value, defaultValue] = [settingOf(entries, key), brokerConfigs[key].default];
+    const effect = (value === devConfigs[key] && effects[key]) || `instead of ${defaultValue}`;
+    return value === defaultValue ? [] : `  ${key}=${value} (${effect})`;
   });
   return ["For development only. These settings differ from production:", ...lines];
 }

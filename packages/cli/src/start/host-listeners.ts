@@ -35,15 +35,16 @@ export function withHostListeners(
 
 /** Adds the controller listener of a combined node, if only the voter list has its port. */
 export function withControllerListener(entries: readonly ConfigEntry[]): readonly ConfigEntry[] {
-  const own = votersIn(entries)?.own;
+  const localVoter = votersIn(entries)?.own;
   const listeners = entries.findLast(({ key }) => key === "listeners");
-  if (own === undefined || listeners === undefined) return entries;
+  if (localVoter === undefined || listeners === undefined) return entries;
   const [name] = (settingOf(entries, "controller.listener.names") ?? "CONTROLLER").split(",");
   const prefix = `${name!.trim().toUpperCase()}://`;
   const items = settingOf(entries, "listeners")!.toUpperCase().split(",");
   if (items.some((item) => item.trim().startsWith(prefix))) return entries;
   // Kafka's controller binds only one of the addresses of a name.
-  const host = own.host.toLowerCase() === "localhost" ? "127.0.0.1" : bindHostOf(own.host);
-  const added = prefix + addressText({ host, port: own.port });
+  const host =
+    localVoter.host.toLowerCase() === "localhost" ? "127.0.0.1" : bindHostOf(localVoter.host);
+  const added = prefix + addressText({ host, port: localVoter.port });
   return [...entries, { ...listeners, value: `${listeners.value},${added}` }];
 }

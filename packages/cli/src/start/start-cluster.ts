@@ -42,27 +42,40 @@ export async function startCluster(
     return 1;
   }
   const { shared, firstMetricsPort } = await readSettings(options, services, secure);
-  const begin = (name: string, port: number, own: readonly string[], index = brokers): Member => {
-    const place = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
+  const begin = (
+    name: string,
+    port: number,
+    roleArgs: readonly string[],
+    index = brokers,
+  ): Member => {
+    const storageArgs = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
     const metricsPort = firstMetricsPort && firstMetricsPort + index;
     const metrics = metricsPort === undefined ? [] : ["--metrics-port", String(metricsPort)];
-    const words = ["start", ...own, "--port", String(port), ...metrics, ...place, ...shared];
+    const args = [
+      "start",
+      ...roleArgs,
+      "--port",
+      String(port),
+      ...metrics,
+      ...storageArgs,
+      ...shared,
+    ];
     const node = startProcess(
       name,
-      options.resetPassword && name === "broker-1" ? [...words, "--reset-password"] : words,
+      options.resetPassword && name === "broker-1" ? [...args, "--reset-password"] : args,
       io,
     );
     const listeners: Member["listeners"] = new Promise((resolve) => {
       node.child.once("message", resolve).once("close", () => resolve([]));
     });
-    return { name, words, port, metricsPort, node, listeners };
+    return { name, words: args, port, metricsPort, node, listeners };
   };
   const controllers: Member[] = [];
   if (options.controllers === undefined) {
     controllers.push(begin("controller", first + 1, ["--role", "controller", "--node-id", "100"]));
     if (!(await controllers[0]!.node.hasStarted)) return 1;
   }
-  const flags = brokerWords(options, first + 1);
+  const flags = brokerArgs(options, first + 1);
   const members = Array.from({ length: brokers }, (_, index) =>
     begin(
       `broker-${index + 1}`,
@@ -90,7 +103,7 @@ export async function startCluster(
 }
 
 /** Returns the arguments that only the brokers get. */
-function brokerWords(
+function brokerArgs(
   { controllers, retentionTotal }: StartOptions,
   controllerPort: number,
 ): string[] {
@@ -105,7 +118,7 @@ async function readSettings(
 ): Promise<{ shared: string[]; firstMetricsPort: number | undefined }> {
   const entries = secure?.entries ?? (await configEntries(options, readText));
   return {
-    shared: sharedWords(options, entries, secure),
+    shared: sharedArgs(options, entries, secure),
     firstMetricsPort: metricsPortOf(options, entries),
   };
 }
@@ -128,17 +141,17 @@ function metricsPortOf(
  * Returns the arguments shared by all nodes. The user's settings, including those in a file,
  * override the replication defaults for the cluster size.
  */
-function sharedWords(
+function sharedArgs(
   options: StartOptions,
-  own: readonly ConfigEntry[],
+  clusterSettings: readonly ConfigEntry[],
   secure: SecureStart | undefined,
 ): string[] {
-  const sized = replicaSettings(options.brokers ?? 1).filter((setting) =>
-    own.every(({ key }) => !setting.startsWith(`${key}=`)),
+  const replicaDefaults = replicaSettings(options.brokers ?? 1).filter((setting) =>
+    clusterSettings.every(({ key }) => !setting.startsWith(`${key}=`)),
   );
   return [
     ...(options.config === undefined ? [] : ["--config", options.config]),
-    ...[...sized, ...options.set].flatMap((setting) => ["--set", setting]),
+    ...[...replicaDefaults, ...options.set].flatMap((setting) => ["--set", setting]),
     ...(secure === undefined ? [] : ["--secure", "--secure-dir", secure.directory.path]),
     ...options.host.flatMap((host) => ["--host", host]),
     ...(options.insecureListen ? ["--insecure-listen"] : []),
@@ -195,9 +208,9 @@ async function serve(
       io.err(`  ${commandName} ${shellLine(words)}`);
     });
   }
-  const keeper = runtime.clock.keepAlive();
+  const keepAlive = runtime.clock.keepAlive();
   if (!stop.aborted) await once(stop, "abort");
-  keeper.cancel();
+  keepAlive.cancel();
 }
 
 /** Returns replication defaults: 3 replicas with min ISR 2, or fewer for a smaller cluster. */
@@ -217,8 +230,8 @@ function replicaSettings(brokers: number): string[] {
 }
 
 /** Starts a node, and prints its log with its name as a prefix. */
-function startProcess(name: string, words: readonly string[], io: StartOutput): NaruProcess {
-  const node = new NaruProcess(words, { env: { ...process.env, [MEMBER_VARIABLE]: name } });
+function startProcess(name: string, args: readonly string[], io: StartOutput): NaruProcess {
+  const node = new NaruProcess(args, { env: { ...process.env, [MEMBER_VARIABLE]: name } });
   // Kill the node if this process exits early, as it does on a second signal.
   process.setMaxListeners(process.getMaxListeners() + 1);
   process.once("exit", () => void node.kill());

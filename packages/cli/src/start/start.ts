@@ -125,8 +125,14 @@ async function plainEntries(
   { logger }: StartOutput,
 ): Promise<readonly ConfigEntry[]> {
   const warn = (message: string): void => advise({ logger }, "NARU_CONFIGURATION", message);
-  const given = [...(await configEntries(options, readText, { warn })), ...clusterEntries(options)];
-  const entries = withHostListeners(options, [...given, ...voterEntries(options, given)]);
+  const userEntries = [
+    ...(await configEntries(options, readText, { warn })),
+    ...clusterEntries(options),
+  ];
+  const entries = withHostListeners(options, [
+    ...userEntries,
+    ...voterEntries(options, userEntries),
+  ]);
   return options.preset?.apply(entries) ?? entries;
 }
 
@@ -204,7 +210,7 @@ async function runBroker(
 
 /** Returns an error message if the flags conflict. */
 function checkFlags(options: StartOptions): string | undefined {
-  const isGiven = {
+  const isSet = {
     "--console": wantsConsole(options),
     "--schema-registry": wantsRegistry(options),
     "--memory": options.memory,
@@ -220,15 +226,15 @@ function checkFlags(options: StartOptions): string | undefined {
     "--controllers": options.controllers !== undefined,
   };
 
-  const conflict = conflictingFlags.find((flags) => flags.every((flag) => isGiven[flag]));
+  const conflict = conflictingFlags.find((flags) => flags.every((flag) => isSet[flag]));
   if (conflict !== undefined)
     return `${conflict.join(" and ")} cannot be used together. Remove one of them.`;
 
-  if (options.resetPassword && isGiven["--role"])
+  if (options.resetPassword && isSet["--role"])
     return "--reset-password can only be used when starting a broker.";
   if (options.allowNoAuthorizer && options.restoreFrom.length === 0)
     return "--allow-no-authorizer requires --restore-from.";
-  if (options.restoreFrom.length > 0 && !isGiven["--role"]) {
+  if (options.restoreFrom.length > 0 && !isSet["--role"]) {
     return "--restore-from rebuilds a controller's data directory and requires --role controller.";
   }
 

@@ -2,14 +2,14 @@ import type { Services } from "../services.ts";
 import type { StartOutput } from "./start-output.ts";
 
 /** A running broker or controller. */
-interface Running {
+interface RunningNode {
   readonly closed: Promise<void>;
   close(): Promise<void>;
 }
 
 /** Waits for a stop signal or a disk failure, and then closes the node. */
 export async function untilStopped(
-  running: Running,
+  running: RunningNode,
   { stop }: Pick<Services, "stop">,
   io: StartOutput,
 ): Promise<number> {

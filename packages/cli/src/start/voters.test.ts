@@ -8,8 +8,8 @@ import { voterEntries } from "./voters.ts";
 /** Returns these settings of a node on the machine b.example.com. */
 function settings(flags: Partial<StartOptions>, ...keys: string[]) {
   const options = { host: [], set: [], ...flags } as StartOptions;
-  const given = setEntries(options.set);
-  const entries = [...given, ...voterEntries(options, given, "b.example.com")];
+  const userEntries = setEntries(options.set);
+  const entries = [...userEntries, ...voterEntries(options, userEntries, "b.example.com")];
   return keys.map((key) => settingOf(withHostListeners(options, entries), key));
 }
 

@@ -32,20 +32,22 @@ export function votersIn(entries: readonly ConfigEntry[]): Voters | undefined {
   if (!isCombined(entries)) return undefined;
   const key = "controller.quorum.voters";
   const all = parseVoters(key, settingOf(entries, key) ?? "");
-  const own = all.find(({ id }) => id === nodeIdIn(entries));
-  return own && { own, others: all.filter((each) => each !== own) };
+  const localVoter = all.find(({ id }) => id === nodeIdIn(entries));
+  return localVoter && { own: localVoter, others: all.filter((each) => each !== localVoter) };
 }
 
-/** Returns the settings of --voters. `given` are the other settings that the user has passed. */
+/** Returns the settings of --voters. `userEntries` are the other settings that the user has passed. */
 export function voterEntries(
   { voters, host }: Pick<StartOptions, "voters" | "host">,
-  given: readonly ConfigEntry[],
+  userEntries: readonly ConfigEntry[],
   machineName = hostname(),
 ): ConfigEntry[] {
   if (voters === undefined) return [];
   const all = votersOfFlag(voters);
-  const hasId = given.some(({ key }) => key === "node.id" || key === "broker.id");
-  const nodeId = hasId ? nodeIdIn(given) : idOfMachine(all, host.length > 0 ? host : [machineName]);
+  const hasId = userEntries.some(({ key }) => key === "node.id" || key === "broker.id");
+  const nodeId = hasId
+    ? nodeIdIn(userEntries)
+    : idOfMachine(all, host.length > 0 ? host : [machineName]);
   return Object.entries({
     "process.roles": "broker,controller",
     "node.id": String(nodeId),

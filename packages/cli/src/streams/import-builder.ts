@@ -12,12 +12,12 @@ const SOURCE = "@naru/source";
 /** Imports a user's module and returns the StreamsBuilder that it exports. */
 export async function importBuilder({
   file,
-  export: wanted,
+  export: exportName,
 }: Pick<DescribeOptions, "file" | "export">): Promise<StreamsBuilder> {
   const exported = await importModule(file);
   // Detect builders by their methods, because the module may use another copy of the package.
   const names = Object.keys(exported).filter(
-    (name) => name === (wanted ?? name) && typeof exported[name]?.globalTable === "function",
+    (name) => name === (exportName ?? name) && typeof exported[name]?.globalTable === "function",
   );
   if (new Set(names.map((name) => exported[name])).size === 1)
     return exported[names[0]!] as StreamsBuilder;
@@ -25,18 +25,18 @@ export async function importBuilder({
     throw new Error(`${file} exports the builders ${names.join(", ")}. Choose one with --export.`);
   throw new Error(
     `${file} does not export a matching StreamsBuilder. Add: export const ` +
-      `${wanted ?? "builder"} = new StreamsBuilder();`,
+      `${exportName ?? "builder"} = new StreamsBuilder();`,
   );
 }
 
 async function importModule(file: string): Promise<Exports> {
-  const own = usesCheckout(file) ? [SOURCE] : [];
+  const sourceConditions = usesCheckout(file) ? [SOURCE] : [];
   // The hook matters only in a checkout. Node 20 has no `registerHooks`.
   const hooks = nodeModule.registerHooks?.({
     resolve(specifier, context, next) {
       if (!/^@?naru\//.test(specifier)) return next(specifier, context);
       const others = [...context.conditions].filter((each) => each !== SOURCE);
-      return next(specifier, { ...context, conditions: [...own, ...others] });
+      return next(specifier, { ...context, conditions: [...sourceConditions, ...others] });
     },
   });
   try {

@@ -65,8 +65,8 @@ export async function stoppedApplication(
     if (!ids.includes(applicationId) || isInput(topic)) return [];
 
     // Indirect evidence does not rule out an existing group with a longer ID.
-    const longer = possibleOwners(topic, []).filter((id) => id.length > applicationId.length);
-    return [...new Set([...ids, ...longer.filter((id) => groupIds.includes(id))])];
+    const longerIds = possibleOwners(topic, []).filter((id) => id.length > applicationId.length);
+    return [...new Set([...ids, ...longerIds.filter((id) => groupIds.includes(id))])];
   };
   return { hasGroup, groupIds, topics, read, ownersOf, removeMembers };
 }

@@ -17,9 +17,9 @@ export async function alterTopic(
   io: Io,
 ): Promise<number> {
   const { replicationFactor: count, throttle } = options;
-  const wrong = wrongFlags(options);
-  if (wrong !== undefined) {
-    io.err(wrong);
+  const problem = flagProblem(options);
+  if (problem !== undefined) {
+    io.err(problem);
     return 1;
   }
   const exitCode = altersInPlace(options) ? await alterInPlace(options, services, io) : 0;
@@ -34,7 +34,7 @@ function altersInPlace({ partitions, config, deleteConfig }: AlterOptions): bool
   return partitions !== undefined || config.length + deleteConfig.length > 0;
 }
 
-function wrongFlags(options: AlterOptions): string | undefined {
+function flagProblem(options: AlterOptions): string | undefined {
   const { name, all, replicationFactor: count, throttle } = options;
   if (all === Boolean(name)) return "topic alter: expected either the name of a topic or --all.";
   if (all && altersInPlace(options)) return "--all can only be used with --replication-factor.";

@@ -62,11 +62,11 @@ async function describe(admin: ToolAdmin, topic: TopicView): Promise<Description
     admin.listOffsets(name, "earliest"),
     admin.listOffsets(name, "latest"),
   ]);
-  const own = (resource?.configs ?? []).filter((config) => config.configSource === ON_TOPIC);
+  const overrides = (resource?.configs ?? []).filter((config) => config.configSource === ON_TOPIC);
   return {
     name,
     topicId,
-    configs: Object.fromEntries(own.map((config) => [config.name, config.value ?? ""])),
+    configs: Object.fromEntries(overrides.map((config) => [config.name, config.value ?? ""])),
     partitions: topic.partitions.map(({ index, leaderId, replicas, isr }) => ({
       partition: index,
       leader: leaderId,
@@ -81,8 +81,8 @@ async function describe(admin: ToolAdmin, topic: TopicView): Promise<Description
 /** The DescribeConfigs source of a topic-level override (DYNAMIC_TOPIC_CONFIG). */
 const ON_TOPIC = 1;
 
-function print(description: Description, isFurther: boolean, io: Io): void {
-  if (isFurther) io.out("");
+function print(description: Description, needsSeparator: boolean, io: Io): void {
+  if (needsSeparator) io.out("");
   const { name, topicId } = description;
   io.out(topicId === ZERO_UUID ? name : `${name}  (id ${topicId})`);
   for (const [key, value] of Object.entries(description.configs)) io.out(`  ${key}=${value}`);

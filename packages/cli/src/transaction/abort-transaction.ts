@@ -55,46 +55,46 @@ async function abortOf(cluster: Cluster, id: string): Promise<string | undefined
 /** Validates the flags and aborts a hanging transaction, or returns an error message. */
 async function abortHanging(
   cluster: Cluster,
-  word: string,
+  arg: string,
   startOffset: number | undefined,
 ): Promise<string | undefined> {
-  const [, topic = "", digits] = /^(.+):(\d+)$/.exec(word) ?? [];
-  if (digits === undefined) return `--partition: found '${word}', expected TOPIC:N.`;
+  const [, topic = "", digits] = /^(.+):(\d+)$/.exec(arg) ?? [];
+  if (digits === undefined) return `--partition: found '${arg}', expected TOPIC:N.`;
   if (startOffset === undefined) {
     return "--start-offset is required with --partition. Use the offset reported by 'transaction find-hanging'.";
   }
-  const where = { topic, partition: Number(digits) };
+  const topicPartition = { topic, partition: Number(digits) };
   const view = (await cluster.refresh([topic])).topics.get(topic);
   if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
-  if (!view.partitions.some(({ index }) => index === where.partition)) {
-    return `--partition: '${word}' does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
+  if (!view.partitions.some(({ index }) => index === topicPartition.partition)) {
+    return `--partition: '${arg}' does not exist. Run 'naru topic describe ${topic}' to list partitions.`;
   }
-  return abortAt(cluster, where, startOffset);
+  return abortAt(cluster, topicPartition, startOffset);
 }
 
 /** Aborts the transaction that starts at `startOffset`, or returns an error message. */
 async function abortAt(
   cluster: Cluster,
-  where: TopicPartition,
+  topicPartition: TopicPartition,
   startOffset: number,
 ): Promise<string | undefined> {
   const admin = new PublicAdmin(cluster);
-  const [found] = await admin.describeProducers([where]).catch(throwFirstFailure);
+  const [found] = await admin.describeProducers([topicPartition]).catch(throwFirstFailure);
   const open = found?.producers.filter((each) => each.transactionStartOffset !== undefined) ?? [];
   const producer = open.find((each) => each.transactionStartOffset === startOffset);
   if (producer === undefined) {
     const starts = open.map((each) => each.transactionStartOffset).join(", ");
     return (
-      `No open transaction starts at offset ${startOffset} in ${nameOf(where)}. Start ` +
+      `No open transaction starts at offset ${startOffset} in ${nameOf(topicPartition)}. Start ` +
       `offsets of open transactions: ${starts === "" ? "none" : starts}.`
     );
   }
 
-  const id = await committableId(cluster, { ...where, producer });
+  const id = await committableId(cluster, { ...topicPartition, producer });
   if (id !== undefined) {
     return (
       `This transaction is not hanging. Transactional ID '${id}' could still commit it without ` +
-      `its records in ${nameOf(where)}. Use --id to abort the whole transaction.`
+      `its records in ${nameOf(topicPartition)}. Use --id to abort the whole transaction.`
     );
   }
 
@@ -105,7 +105,7 @@ async function abortAt(
     producerEpoch,
     coordinatorEpoch: Math.max(0, coordinatorEpoch),
   };
-  await admin.abortTransaction({ ...where, ...spec });
+  await admin.abortTransaction({ ...topicPartition, ...spec });
   return undefined;
 }
 

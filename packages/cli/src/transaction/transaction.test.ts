@@ -64,8 +64,8 @@ test("find-hanging and list report empty results", async () => {
 
 /** Creates a transactional ID as a side effect of force-terminating it with Kafka's tool. */
 async function makeId(rig: CommandRig, id: string): Promise<void> {
-  const words = `--bootstrap-server localhost:9092 forceTerminateTransaction --transactionalId ${id}`;
-  assert.equal((await rig.kafkaTool("kafka-transactions", words)).code, 0);
+  const argLine = `--bootstrap-server localhost:9092 forceTerminateTransaction --transactionalId ${id}`;
+  assert.equal((await rig.kafkaTool("kafka-transactions", argLine)).code, 0);
 }
 
 const failures = [

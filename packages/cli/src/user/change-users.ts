@@ -12,8 +12,8 @@ export async function createUser(
   io: Io,
 ): Promise<number> {
   const { name: user, mechanism } = options;
-  const given = await readPassword(options.passwordFile, services, io);
-  const password = given ?? newPassword(services.runtime.random);
+  const suppliedPassword = await readPassword(options.passwordFile, services, io);
+  const password = suppliedPassword ?? newPassword(services.runtime.random);
   return withKafka(services, options, async (kafka) => {
     const admin = kafka.admin();
     if ((await mechanismsOf(admin, user)).includes(mechanism)) {
@@ -22,7 +22,7 @@ export async function createUser(
       );
     }
     await admin.alterUserScramCredentials([{ user, mechanism, password }]);
-    printResult(`Created user ${user}.`, given === undefined ? password : undefined, io);
+    printResult(`Created user ${user}.`, suppliedPassword === undefined ? password : undefined, io);
     return 0;
   });
 }
@@ -35,10 +35,12 @@ export async function alterUser(
 ): Promise<number> {
   const { name: user } = options;
   const quotas = quotasOf(options);
-  const given = await readPassword(options.passwordFile, services, io);
+  const suppliedPassword = await readPassword(options.passwordFile, services, io);
   const generated =
-    options.newPassword && given === undefined ? newPassword(services.runtime.random) : undefined;
-  const password = given ?? generated;
+    options.newPassword && suppliedPassword === undefined
+      ? newPassword(services.runtime.random)
+      : undefined;
+  const password = suppliedPassword ?? generated;
   if (password === undefined && Object.keys(quotas).length === 0) {
     throw new Error("Nothing to alter: expected --new-password, --password-file or a quota.");
   }

@@ -67,13 +67,13 @@ function protocolOf({ hasTls }: ClientLogin): string {
 }
 
 function javaScript(
-  where: string,
+  addressOption: string,
   { hasTls, ca, mechanism, user, password }: ClientLogin,
 ): string[] {
   const secret = password === undefined ? "process.env.KAFKA_PASSWORD" : quoted(password);
   return [
     "const kafka = new Kafka({",
-    `  ${where},`,
+    `  ${addressOption},`,
     `  sasl: { mechanism: "${mechanism}", username: ${quoted(user)}, password: ${secret} },`,
     `  ssl: ${ca === undefined ? hasTls : `{ ca: ${quoted(ca)} }`},`,
     "});",

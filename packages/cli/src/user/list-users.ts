@@ -31,9 +31,12 @@ export async function listUsers(options: ListOptions, services: Services, io: Io
     ]);
   });
   const mechanisms = new Map(
-    users.map(({ user, credentials }) => [user, credentials.map((one) => one.mechanism)]),
+    users.map(({ user, credentials }) => [
+      user,
+      credentials.map((credential) => credential.mechanism),
+    ]),
   );
-  const quotas = new Map(limited.map((one) => [one.entity.user ?? "<default>", one.quotas]));
+  const quotas = new Map(limited.map((quota) => [quota.entity.user ?? "<default>", quota.quotas]));
   const rows = [...new Set([...mechanisms.keys(), ...quotas.keys()])].toSorted().map((name) => ({
     name,
     mechanisms: mechanisms.get(name) ?? [],

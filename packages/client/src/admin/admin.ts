@@ -290,15 +290,15 @@ export class Admin extends ClusterAdmin {
     options?: ListGroupOffsetsOptions,
   ): Promise<GroupOffset[][]>;
   listConsumerGroupOffsets(
-    asked: string | GroupOffsetsSpec | readonly GroupOffsetsSpec[],
+    groups: string | GroupOffsetsSpec | readonly GroupOffsetsSpec[],
     options: ListGroupOffsetsOptions = {},
   ): Promise<GroupOffset[] | GroupOffset[][]> {
     const call = listConsumerGroupOffsetsOf(this.#cluster, options);
-    if (typeof asked === "string") {
-      return callForOne(this.#cluster, { groupId: asked }, call, options);
+    if (typeof groups === "string") {
+      return callForOne(this.#cluster, { groupId: groups }, call, options);
     }
-    if ("groupId" in asked) return callForOne(this.#cluster, asked, call, options);
-    return callForEach(this.#cluster, asked, call, options);
+    if ("groupId" in groups) return callForOne(this.#cluster, groups, call, options);
+    return callForEach(this.#cluster, groups, call, options);
   }
 
   /** Commits offsets for an empty group, or on behalf of one of its members. */

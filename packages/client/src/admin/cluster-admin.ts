@@ -136,8 +136,8 @@ export class ClusterAdmin {
   describeFeatures(
     options: AdminCallOptions & { readonly nodeId?: number | undefined } = {},
   ): Promise<ClusterFeatures> {
-    const what = "admin: features were not described";
-    return withOptions(this.#cluster, what, options, () =>
+    const failure = "admin: features were not described";
+    return withOptions(this.#cluster, failure, options, () =>
       describeFeatures(this.#cluster, options.nodeId),
     );
   }
@@ -147,10 +147,10 @@ export class ClusterAdmin {
     updates: readonly FeatureUpdate[],
     { validateOnly = false, ...options }: CreateTopicsOptions = {},
   ): Promise<void> {
-    const place = { ...anyBroker, retriableErrors: transientErrors };
+    const route = { ...anyBroker, retriableErrors: transientErrors };
     return callAt(
       this.#cluster,
-      { failed: "features were not updated", place },
+      { failed: "features were not updated", place: route },
       options,
       (nodeId) => updateFeatures(this.#cluster, nodeId, updates, { validateOnly }),
     );
@@ -161,8 +161,8 @@ export class ClusterAdmin {
     brokerIds: readonly number[],
     options: AdminCallOptions = {},
   ): Promise<BrokerLogDirs[]> {
-    const asked = brokerIds.map((brokerId) => ({ brokerId }));
-    return callForEach(this.#cluster, asked, describeLogDirsOf(this.#cluster), options);
+    const requested = brokerIds.map((brokerId) => ({ brokerId }));
+    return callForEach(this.#cluster, requested, describeLogDirsOf(this.#cluster), options);
   }
 
   /** Returns the log directory of each replica. */

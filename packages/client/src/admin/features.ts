@@ -45,15 +45,15 @@ export async function describeFeatures(
   cluster: Cluster,
   nodeId?: number,
 ): Promise<ClusterFeatures> {
-  const answer =
+  const response =
     nodeId === undefined
       ? await cluster.requestAny(apiVersionsCall, SOFTWARE)
       : await cluster.requestNode(nodeId, apiVersionsCall, SOFTWARE);
-  throwIfFailed("features", outcomeOf("features", answer.errorCode, null));
+  throwIfFailed("features", outcomeOf("features", response.errorCode, null));
   const finalized = new Map(
-    answer.finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]),
+    response.finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]),
   );
-  const features = answer.supportedFeatures.map(({ name, minVersion, maxVersion }) => ({
+  const features = response.supportedFeatures.map(({ name, minVersion, maxVersion }) => ({
     name,
     supportedMin: minVersion,
     supportedMax: maxVersion,
@@ -61,7 +61,7 @@ export async function describeFeatures(
   }));
   return {
     features: features.toSorted((a, b) => (a.name < b.name ? -1 : 1)),
-    epoch: answer.finalizedFeaturesEpoch,
+    epoch: response.finalizedFeaturesEpoch,
   };
 }
 

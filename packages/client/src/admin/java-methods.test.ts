@@ -36,16 +36,16 @@ const ours = "createTopic deleteTopic describeTopic";
 test("Admin has every method of Java's Admin except the listed omissions", () => {
   const isThere = (name: string): boolean => name in Admin.prototype;
   assert.deepEqual(
-    words(served).filter((name) => !isThere(name)),
+    splitNames(served).filter((name) => !isThere(name)),
     [],
   );
-  assert.deepEqual(Object.values(left).flatMap(words).filter(isThere), []);
+  assert.deepEqual(Object.values(left).flatMap(splitNames).filter(isThere), []);
   const all = [Admin.prototype, Object.getPrototypeOf(Admin.prototype) as object]
     .flatMap((prototype) => Object.getOwnPropertyNames(prototype))
     .filter((name) => name !== "constructor");
-  assert.deepEqual(all.toSorted(), [...words(served), ...words(ours)].toSorted());
+  assert.deepEqual(all.toSorted(), [...splitNames(served), ...splitNames(ours)].toSorted());
 });
 
-function words(text: string): string[] {
+function splitNames(text: string): string[] {
   return text.trim().split(/\s+/);
 }

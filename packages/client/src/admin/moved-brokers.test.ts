@@ -29,14 +29,16 @@ async function start(): Promise<{ cluster: ScriptedCluster; admin: Admin }> {
 test("only the failed partitions are retried, on their new leader", async () => {
   const { cluster, admin } = await start();
   cluster.topics.set("t", { leaders: [1, 1] });
-  const asked: (readonly number[])[] = [];
+  const requests: (readonly number[])[] = [];
   cluster.on(
     apis.DeleteRecords,
     script(decodeDeleteRecordsRequest, encodeDeleteRecordsResponse, ({ topics }) => {
-      const isFirst = asked.length === 0;
-      asked.push(topics.flatMap(({ partitions }) => partitions.map((each) => each.partitionIndex)));
+      const isFirst = requests.length === 0;
+      requests.push(
+        topics.flatMap(({ partitions }) => partitions.map((each) => each.partitionIndex)),
+      );
       if (isFirst) cluster.topics.set("t", { leaders: [1, 2] });
-      const answers = topics.map(({ name, partitions }) => ({
+      const results = topics.map(({ name, partitions }) => ({
         name,
         partitions: partitions.map(({ partitionIndex, offset }) => ({
           partitionIndex,
@@ -44,7 +46,7 @@ test("only the failed partitions are retried, on their new leader", async () => 
           errorCode: codeOf(isFirst && partitionIndex === 1 ? "NOT_LEADER_OR_FOLLOWER" : "NONE"),
         })),
       }));
-      return { throttleTimeMs: 0, topics: answers };
+      return { throttleTimeMs: 0, topics: results };
     }),
   );
   const partitions = [0, 1].map((partition) => ({ topic: "t", partition, beforeOffset: 5 }));
@@ -56,7 +58,7 @@ test("only the failed partitions are retried, on their new leader", async () => 
       [1, 5],
     ],
   );
-  assert.deepEqual(asked, [[0, 1], [1]]);
+  assert.deepEqual(requests, [[0, 1], [1]]);
   const names = cluster.asked.filter((each) => each.startsWith("DeleteRecords"));
   assert.deepEqual(names, ["DeleteRecords@1", "DeleteRecords@2"]);
 });
@@ -93,11 +95,11 @@ test("deleting a group is retried on the new coordinator after NOT_COORDINATOR",
 
 test("a call rejects after timeoutMs even if the broker never responds", async () => {
   const { cluster, admin } = await start();
-  let isAsked = false;
+  let isRequested = false;
   cluster.on(
     apis.CreateTopics,
     script(decodeCreateTopicsRequest, encodeCreateTopicsResponse, () => {
-      isAsked = true;
+      isRequested = true;
       return "silent";
     }),
   );
@@ -105,7 +107,7 @@ test("a call rejects after timeoutMs even if the broker never responds", async (
   const created = admin.createTopic({ name: "t" }, { timeoutMs: 500.5 });
   await assert.rejects(cluster.run(created), { code: "TIMED_OUT" });
   assert.equal(Math.floor(cluster.sim.clock.monotonicMs() - beganMs), 500);
-  assert.equal(isAsked, true);
+  assert.equal(isRequested, true);
 });
 
 test("when one broker times out, only its partitions are reported as failed", async () => {
@@ -115,11 +117,11 @@ test("when one broker times out, only its partitions are reported as failed", as
     apis.DeleteRecords,
     script(decodeDeleteRecordsRequest, encodeDeleteRecordsResponse, ({ topics }) => {
       const { name, partitions } = topics[0]!;
-      const answers = partitions.map(({ partitionIndex, offset }) => {
+      const results = partitions.map(({ partitionIndex, offset }) => {
         return { partitionIndex, lowWatermark: offset, errorCode: 0 };
       });
       const isSilent = partitions[0]?.partitionIndex === 0;
-      return isSilent ? "silent" : { throttleTimeMs: 0, topics: [{ name, partitions: answers }] };
+      return isSilent ? "silent" : { throttleTimeMs: 0, topics: [{ name, partitions: results }] };
     }),
   );
   const partitions = [0, 1].map((partition) => ({ topic: "t", partition, beforeOffset: 5 }));

@@ -16,18 +16,18 @@ export function outcomeOf(name: string, errorCode: number, message: string | nul
 }
 
 /** Throws if the outcome is an error, using the broker's message when there is one. */
-export function throwIfFailed(what: string, { error, message }: Outcome): void {
+export function throwIfFailed(description: string, { error, message }: Outcome): void {
   if (error === "NONE") return;
-  throw new ProtocolError(error, message ?? `${what}: the broker returned ${error}.`);
+  throw new ProtocolError(error, message ?? `${description}: the broker returned ${error}.`);
 }
 
 /** Converts per-item values and errors to outcomes. Rethrows errors that are not item errors. */
-export function outcomesOf(names: readonly string[], answers: readonly unknown[]): Outcome[] {
-  return answers.map((answer, index) => {
+export function outcomesOf(names: readonly string[], results: readonly unknown[]): Outcome[] {
+  return results.map((result, index) => {
     const name = names[index] ?? "";
-    if (!isError(answer)) return { name, error: "NONE", message: null };
-    const { code, brokerMessage } = answer as Error & Partial<ItemError>;
-    if (code === undefined || brokerMessage === undefined) throw answer;
+    if (!isError(result)) return { name, error: "NONE", message: null };
+    const { code, brokerMessage } = result as Error & Partial<ItemError>;
+    if (code === undefined || brokerMessage === undefined) throw result;
     return { name, error: code, message: brokerMessage };
   });
 }

@@ -130,12 +130,12 @@ export class ToolAdmin {
 
   /** Returns outcomes named like `orders-0`, with ELECTION_NOT_NEEDED if the leader is correct. */
   async electLeaders(request: ElectionRequest): Promise<Outcome[]> {
-    const answers = await viaController(this.#cluster, "leaders were not elected", (nodeId) =>
+    const results = await viaController(this.#cluster, "leaders were not elected", (nodeId) =>
       askForElections(this.#cluster, nodeId, request, {}),
     );
-    return outcomesOf([...answers.keys()], [...answers.values()]).map((outcome) => {
-      const answer = answers.get(outcome.name)!;
-      if (isError(answer) || answer.isElected) return outcome;
+    return outcomesOf([...results.keys()], [...results.values()]).map((outcome) => {
+      const result = results.get(outcome.name)!;
+      if (isError(result) || result.isElected) return outcome;
       return { ...outcome, error: "ELECTION_NOT_NEEDED" };
     });
   }
@@ -163,8 +163,8 @@ export class ToolAdmin {
 
   async alterConfigs(alteration: ConfigAlteration): Promise<Outcome> {
     const [nodeId] = await configOwner.find(this.#cluster, [alteration], 1);
-    const answers = await alterConfigsOf(this.#cluster, {}).ask(nodeId as number, [alteration]);
-    return outcomesOf([alteration.name], answers)[0]!;
+    const results = await alterConfigsOf(this.#cluster, {}).ask(nodeId as number, [alteration]);
+    return outcomesOf([alteration.name], results)[0]!;
   }
 
   async listConfigResources(type: ConfigResource["type"]): Promise<string[]> {
@@ -176,17 +176,17 @@ export class ToolAdmin {
   }
 
   async alterClientQuotas(alteration: ClientQuotaAlteration): Promise<void> {
-    const answers = await alterClientQuotasOf(this.#cluster, {}).ask(ANY_BROKER, [alteration]);
-    throwIfFailed("quotas", outcomesOf(["quotas"], answers)[0]!);
+    const results = await alterClientQuotasOf(this.#cluster, {}).ask(ANY_BROKER, [alteration]);
+    throwIfFailed("quotas", outcomesOf(["quotas"], results)[0]!);
   }
 
   /** Describes SCRAM credentials. A user without any is reported with RESOURCE_NOT_FOUND. */
   async describeScramCredentials(users?: readonly string[]): Promise<ScramDescription[]> {
-    const answers = await askForCredentials(this.#cluster, ANY_BROKER, users);
-    const names = users ?? answers.map((answer) => (isError(answer) ? "" : answer.user));
-    return outcomesOf(names, answers).map((outcome, index) => {
-      const answer = answers[index]!;
-      return { ...outcome, credentials: isError(answer) ? [] : answer.credentials };
+    const results = await askForCredentials(this.#cluster, ANY_BROKER, users);
+    const names = users ?? results.map((result) => (isError(result) ? "" : result.user));
+    return outcomesOf(names, results).map((outcome, index) => {
+      const result = results[index]!;
+      return { ...outcome, credentials: isError(result) ? [] : result.credentials };
     });
   }
 
@@ -350,6 +350,6 @@ export interface ScramDescription extends Outcome {
   readonly credentials: readonly ScramCredentialInfo[];
 }
 
-function namesOf(things: readonly { readonly name: string }[]): string[] {
-  return things.map(({ name }) => name);
+function namesOf(items: readonly { readonly name: string }[]): string[] {
+  return items.map(({ name }) => name);
 }

@@ -9,13 +9,13 @@ const NOT_IN_HOST = /[\s"';/，]/;
  * in brackets.
  */
 export function parseBootstrapServers(servers: string | readonly string[]): BrokerAddress[] {
-  const words = (typeof servers === "string" ? servers.split(",") : servers)
-    .map((word) => word.trim())
-    .filter((word) => word !== "");
-  if (words.length === 0) throw invalidAddress("");
-  return words.map((word) => {
+  const entries = (typeof servers === "string" ? servers.split(",") : servers)
+    .map((entry) => entry.trim())
+    .filter((entry) => entry !== "");
+  if (entries.length === 0) throw invalidAddress("");
+  return entries.map((entry) => {
     // As in Java, a listener prefix such as PLAINTEXT:// is dropped and selects no protocol.
-    const address = word.replace(/^[\w%.-]*:\/\//, "");
+    const address = entry.replace(/^[\w%.-]*:\/\//, "");
     const colon = address.lastIndexOf(":");
     // As in Java, ":9092" means localhost.
     const host = address.slice(0, colon).replace(/^\[(.*)\]$/, "$1") || "localhost";
@@ -27,17 +27,17 @@ export function parseBootstrapServers(servers: string | readonly string[]): Brok
       port < 1 ||
       port > 65_535
     ) {
-      throw invalidAddress(word);
+      throw invalidAddress(entry);
     }
     return { host, port };
   });
 }
 
-function invalidAddress(word: string): ConfigError {
+function invalidAddress(entry: string): ConfigError {
   return new ConfigError([
     wrongValue({
       key: "bootstrap.servers",
-      value: word,
+      value: entry,
       rule: "host:port, such as localhost:9092",
     }),
   ]);

@@ -9,10 +9,10 @@ test("the client uses the highest version that an older broker supports", async 
   cluster.topics.set("t", { leaders: [1] });
   cluster.versions.set(apis.Metadata.key, { min: 0, max: 4 });
   const seen: number[] = [];
-  const answer = cluster.scripts.get(apis.Metadata.key)!;
+  const originalScript = cluster.scripts.get(apis.Metadata.key)!;
   cluster.on(apis.Metadata, (reader, writer, version) => {
     seen.push(version);
-    return answer(reader, writer, version);
+    return originalScript(reader, writer, version);
   });
   const view = await cluster.run(cluster.client().refresh(null));
   assert.deepEqual([...view.topics.keys()], ["t"]);
@@ -31,10 +31,10 @@ test("a request without a common API version fails locally, and the error has bo
 test("a request timeout closes the connection, and the next request reconnects", async () => {
   const cluster = await ScriptedCluster.start();
   let silences = 1;
-  const answer = cluster.scripts.get(apis.Metadata.key)!;
+  const originalScript = cluster.scripts.get(apis.Metadata.key)!;
   cluster.on(apis.Metadata, (reader, writer, version) => {
     silences -= 1;
-    return silences >= 0 ? Promise.resolve("silent") : answer(reader, writer, version);
+    return silences >= 0 ? Promise.resolve("silent") : originalScript(reader, writer, version);
   });
   const client = cluster.client({ requestTimeoutMs: 2_000 });
   await assert.rejects(cluster.run(client.refresh(null)), { code: "TIMED_OUT" });

@@ -120,7 +120,7 @@ export class Cluster {
       logger: this.logger,
       metadataMaxAgeMs: options.metadataMaxAgeMs ?? METADATA_MAX_AGE_MS,
       retryBackoffMs: retry.backoffMs,
-      requestMetadata: (topics, asked) => this.#requestMetadata(topics, asked),
+      requestMetadata: (topics, requestOptions) => this.#requestMetadata(topics, requestOptions),
     });
     this.#publishTestHooks();
   }

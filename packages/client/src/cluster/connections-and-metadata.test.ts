@@ -17,8 +17,8 @@ import { silentLogger } from "@naru/runtime";
 import { Cluster } from "./cluster.ts";
 import { intervalsOf, ScriptedCluster, script, TOPIC_ID } from "../scripted-broker.fixture.ts";
 
-function asksOf(cluster: ScriptedCluster, api: string): string[] {
-  return cluster.asked.filter((asked) => asked.startsWith(`${api}@`));
+function requestsTo(cluster: ScriptedCluster, api: string): string[] {
+  return cluster.asked.filter((entry) => entry.startsWith(`${api}@`));
 }
 
 describe("metadata updates", () => {
@@ -33,7 +33,7 @@ describe("metadata updates", () => {
         client.updates.update(["c"]),
       ]),
     );
-    assert.equal(asksOf(brokers, "Metadata").length, 2);
+    assert.equal(requestsTo(brokers, "Metadata").length, 2);
     assert.deepEqual([...client.metadata.topics.keys()].toSorted(), ["a", "b", "c"]);
     client.close();
   });
@@ -52,7 +52,7 @@ describe("metadata updates", () => {
     client.close();
   });
 
-  for (const [followedTopics, asked] of [
+  for (const [followedTopics, expected] of [
     [["awaited"], ["new", "awaited"]],
     ["all", ["new", "all"]],
   ] as const) {
@@ -60,18 +60,18 @@ describe("metadata updates", () => {
       const brokers = await ScriptedCluster.start();
       const requests: string[] = [];
       const missing = { errorCode: codeOf("UNKNOWN_TOPIC_OR_PARTITION"), topicId: TOPIC_ID };
-      const answer = ({ topics }: MetadataRequest): MetadataResponseDraft => {
+      const respond = ({ topics }: MetadataRequest): MetadataResponseDraft => {
         const names = topics?.map(({ name }) => name!);
         requests.push(names?.join() ?? "all");
-        const answers = names?.map((name) => ({ ...missing, name, partitions: [] })) ?? [];
-        return { brokers: [], clusterId: "c", controllerId: 1, topics: answers };
+        const results = names?.map((name) => ({ ...missing, name, partitions: [] })) ?? [];
+        return { brokers: [], clusterId: "c", controllerId: 1, topics: results };
       };
-      brokers.on(apis.Metadata, script(decodeMetadataRequest, encodeMetadataResponse, answer));
+      brokers.on(apis.Metadata, script(decodeMetadataRequest, encodeMetadataResponse, respond));
       const client = brokers.client();
       client.updates.follow({ followedTopics });
       await brokers.run(client.updates.update(["new"], { allowAutoTopicCreation: true }));
       if (requests.length === 1) await brokers.run(client.updates.update());
-      assert.deepEqual(requests, asked);
+      assert.deepEqual(requests, expected);
       assert.equal(client.metadata.errorOf("new"), "UNKNOWN_TOPIC_OR_PARTITION");
       client.close();
     });
@@ -80,12 +80,12 @@ describe("metadata updates", () => {
   test("disable auto-creation for a topic that became known while the request was queued", async () => {
     const brokers = await ScriptedCluster.start();
     const mayCreate: boolean[] = [];
-    const answer = ({ allowAutoTopicCreation }: MetadataRequest): MetadataResponseDraft => {
+    const respond = ({ allowAutoTopicCreation }: MetadataRequest): MetadataResponseDraft => {
       mayCreate.push(allowAutoTopicCreation);
       const topics = [{ errorCode: 0, topicId: TOPIC_ID, name: "a", partitions: [] }];
       return { brokers: [], clusterId: "c", controllerId: 1, topics };
     };
-    brokers.on(apis.Metadata, script(decodeMetadataRequest, encodeMetadataResponse, answer));
+    brokers.on(apis.Metadata, script(decodeMetadataRequest, encodeMetadataResponse, respond));
     const client = brokers.client();
     const update = (): Promise<unknown> =>
       client.updates.update(["a"], { allowAutoTopicCreation: true });
@@ -99,11 +99,11 @@ describe("metadata updates", () => {
     const warnings: string[] = [];
     const warn = (message: string): void => void warnings.push(message);
     const client = brokers.client({ logger: { ...silentLogger, warn } });
-    const answer = brokers.scripts.get(apis.Metadata.key)!;
+    const originalScript = brokers.scripts.get(apis.Metadata.key)!;
     brokers.on(apis.Metadata, async () => "hang-up");
     await brokers.run(client.updates.update());
     await brokers.run(client.updates.update());
-    brokers.on(apis.Metadata, answer);
+    brokers.on(apis.Metadata, originalScript);
     await brokers.run(client.updates.update());
     assert.equal(warnings.length, 2);
     assert.match(warnings[0]!, /^metadata: .*broker1:9092.* Retrying\.$/);
@@ -199,7 +199,7 @@ describe("connections", () => {
     const client = brokers.client({ bootstrapServers: "nobody:9092,broker2:9092" });
     await brokers.run(client.refresh([]));
     await brokers.run(client.refresh([]));
-    assert.deepEqual(asksOf(brokers, "Metadata"), ["Metadata@2", "Metadata@1"]);
+    assert.deepEqual(requestsTo(brokers, "Metadata"), ["Metadata@2", "Metadata@1"]);
     client.close();
   });
 
@@ -212,7 +212,7 @@ describe("connections", () => {
     const client = brokers.client({ bootstrapServers: "broker1:9092,broker2:9092" });
     await brokers.run(client.refresh([]));
     await brokers.run(client.refresh([]));
-    assert.deepEqual(asksOf(brokers, "Metadata"), ["Metadata@1", "Metadata@2", "Metadata@2"]);
+    assert.deepEqual(requestsTo(brokers, "Metadata"), ["Metadata@1", "Metadata@2", "Metadata@2"]);
     client.close();
   });
 });
@@ -261,14 +261,14 @@ test("a coordinator is cached until it returns NOT_COORDINATOR", async () => {
   assert.equal((await brokers.run(client.coordinators.find(key))).nodeId, 1);
   nodeId = 2;
   assert.equal((await brokers.run(client.coordinators.find(key))).nodeId, 1);
-  const asked = await brokers.run(
+  const pending = await brokers.run(
     client.coordinators.with(key, async (coordinator) => {
       if (coordinator.nodeId !== 2) throw new ProtocolError("NOT_COORDINATOR");
       return coordinator.nodeId;
     }),
   );
-  assert.equal(asked, 2);
-  assert.equal(asksOf(brokers, "FindCoordinator").length, 2);
+  assert.equal(pending, 2);
+  assert.equal(requestsTo(brokers, "FindCoordinator").length, 2);
   client.close();
 });
 

@@ -136,7 +136,7 @@ export class Connections {
       if (signal.aborted) connection.close();
       return connection;
     } catch (error) {
-      if (!signal.aborted) this.#failed(name);
+      if (!signal.aborted) this.#onFailed(name);
       throw error;
     } finally {
       slot.opening = undefined;
@@ -164,7 +164,7 @@ export class Connections {
     return limitMs >= 0 && connection.idleMs > limitMs + SWEEP_DELAY_MAX_MS;
   }
 
-  #failed(name: string): void {
+  #onFailed(name: string): void {
     const { runtime, reconnectBackoffMs, reconnectBackoffMaxMs } = this.#options;
     const count = (this.#failures.get(name)?.count ?? 0) + 1;
     const backoff = { initialMs: reconnectBackoffMs, maxMs: reconnectBackoffMaxMs };

@@ -164,21 +164,21 @@ export class MetadataUpdates {
   async #request(round: Round): Promise<void> {
     const { metadata } = this.#options;
     const followed = Array.from(this.#followers, ({ followedTopics }) => followedTopics);
-    const isAll = followed.includes("all");
+    const followsAll = followed.includes("all");
     const used = followed.flatMap((each) => (each === "all" ? [] : [...each]));
     // A known topic may have been deleted since, and must not be recreated by a refresh.
     const creatable = [...round.creatable].filter((name) => metadata.topic(name) === undefined);
     // A request for all topics does not report a missing one, so the named topics come first.
     const others = new Set(round.names);
-    if (!isAll) for (const name of used) others.add(name);
+    if (!followsAll) for (const name of used) others.add(name);
     for (const name of creatable) others.delete(name);
     const requests: Promise<ClusterView>[] = [];
     if (creatable.length > 0)
       requests.push(this.#options.requestMetadata(creatable, { allowAutoTopicCreation: true }));
-    if (others.size > 0 || (creatable.length === 0 && !isAll))
+    if (others.size > 0 || (creatable.length === 0 && !followsAll))
       requests.push(this.#options.requestMetadata([...others], { allowAutoTopicCreation: false }));
     for (const view of await Promise.all(requests)) metadata.merge(view);
-    if (isAll) await this.#requestAll(used);
+    if (followsAll) await this.#requestAll(used);
 
     this.#refreshed = new Set([...round.names, ...used]);
   }
@@ -192,8 +192,9 @@ export class MetadataUpdates {
     const omitted = [...new Set(used)].filter(
       (name) => !all.topics.has(name) && metadata.errorOf(name) !== "UNKNOWN_TOPIC_OR_PARTITION",
     );
-    const named = omitted.length > 0 ? await this.#options.requestMetadata(omitted, options) : all;
-    metadata.mergeAll({ ...all, topics: new Map([...all.topics, ...named.topics]) });
+    const omittedMetadata =
+      omitted.length > 0 ? await this.#options.requestMetadata(omitted, options) : all;
+    metadata.mergeAll({ ...all, topics: new Map([...all.topics, ...omittedMetadata.topics]) });
   }
 }
 

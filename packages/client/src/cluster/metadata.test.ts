@@ -4,7 +4,7 @@ import { ZERO_UUID, type ErrorName } from "@naru/protocol";
 import type { ClusterView, TopicView } from "./cluster-view.ts";
 import { Metadata } from "./metadata.ts";
 
-interface Said {
+interface TopicSpec {
   readonly name?: string;
   readonly topicId?: string;
   readonly error?: ErrorName;
@@ -17,7 +17,7 @@ function topic({
   topicId = "id-1",
   error = "NONE",
   leaders = [],
-}: Said): TopicView {
+}: TopicSpec): TopicView {
   const partitions = leaders.map(([leaderId, leaderEpoch], index) => {
     return { index, error: "NONE" as const, leaderId, leaderEpoch, replicas: [], isr: [] };
   });
@@ -25,8 +25,8 @@ function topic({
   return { name, topicId, isInternal: false, error, partitions, order };
 }
 
-function response(...topics: readonly Said[]): ClusterView {
-  const views = topics.map((said) => topic(said));
+function response(...topics: readonly TopicSpec[]): ClusterView {
+  const views = topics.map((spec) => topic(spec));
   return {
     clusterId: "c",
     controllerId: 1,
@@ -35,7 +35,7 @@ function response(...topics: readonly Said[]): ClusterView {
   };
 }
 
-function metadata(...topics: readonly Said[]): Metadata {
+function metadata(...topics: readonly TopicSpec[]): Metadata {
   const known = new Metadata();
   known.merge(response(...topics));
   return known;

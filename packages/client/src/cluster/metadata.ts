@@ -116,14 +116,14 @@ export class Metadata {
    * Returns whether it was applied.
    */
   learnLeader(
-    where: { readonly topic: string; readonly partition: number },
+    topicPartition: { readonly topic: string; readonly partition: number },
     leader: { readonly leaderId: number; readonly leaderEpoch: number },
   ): boolean {
-    const topic = this.#topics.get(where.topic);
-    const known = topic?.partitions[where.partition];
+    const topic = this.#topics.get(topicPartition.topic);
+    const known = topic?.partitions[topicPartition.partition];
     if (topic === undefined || known === undefined) return false;
     if (leader.leaderId < 0 || leader.leaderEpoch <= known.leaderEpoch) return false;
-    const partitions = topic.partitions.with(where.partition, { ...known, ...leader });
+    const partitions = topic.partitions.with(topicPartition.partition, { ...known, ...leader });
     this.#topics.set(topic.name, { ...topic, partitions });
     this.#version += 1;
     return true;

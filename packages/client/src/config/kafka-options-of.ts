@@ -51,22 +51,25 @@ export function kafkaOptionsOf(
     notes,
   );
   const read = (table: ConfigTable, entries: readonly ConfigEntry[]): Options => {
-    const own = entries.filter(({ key }) => !Object.hasOwn(properties, key));
-    const judged = judgeProperties(table, withoutOverridden(inEffect(own), options));
-    problems.push(...judged.problems);
-    for (const note of judged.notes) notes.add(note);
-    return judged.options;
+    const remainingEntries = entries.filter(({ key }) => !Object.hasOwn(properties, key));
+    const validated = judgeProperties(
+      table,
+      withoutOverridden(withoutEmptySecurity(remainingEntries), options),
+    );
+    problems.push(...validated.problems);
+    for (const note of validated.notes) notes.add(note);
+    return validated.options;
   };
   const { side, logger = stderrLogger() } = options;
   const common = read(allConfigs, settings.common);
   const sideOf = (name: "producer" | "consumer"): Side => {
     if (side !== undefined && side !== name) return { options: {}, shared: {} };
     const table = sideConfigs[name];
-    const own = read({ ...commonConfigs, ...table }, settings[name]);
+    const clientOptions = read({ ...commonConfigs, ...table }, settings[name]);
     return {
-      options: within(table, { ...common, ...own }),
+      options: pickKeys(table, { ...common, ...clientOptions }),
       // A setting made for only the producer or the consumer must not apply to the other.
-      shared: { ...common, ...(side === name ? own : without(table, own)) },
+      shared: { ...common, ...(side === name ? clientOptions : omitKeys(table, clientOptions)) },
     };
   };
   const [producer, consumer] = [sideOf("producer"), sideOf("consumer")];
@@ -78,10 +81,11 @@ export function kafkaOptionsOf(
     shared = mergeShared({ producer: shared, streams: read(commonConfigs, streams) }, found);
   }
   const { tls, sasl } = securityOf(shared, found);
-  if (problems.length > 0) throw new ConfigError(problems.map((each) => located(each, settings)));
+  if (problems.length > 0)
+    throw new ConfigError(problems.map((each) => withLocation(each, settings)));
   for (const note of notes) advise({ logger }, "NARU_CONFIGURATION", note);
   return {
-    ...within(clientConfigs, shared),
+    ...pickKeys(clientConfigs, shared),
     ssl: options.ssl ?? tls,
     sasl: options.sasl ?? sasl,
     logger: options.logger,
@@ -107,7 +111,7 @@ interface Side {
 }
 
 /** An empty security setting counts as unset, as in `sasl.mechanism=${MECHANISM:}`. */
-function inEffect(entries: readonly ConfigEntry[]): ConfigEntry[] {
+function withoutEmptySecurity(entries: readonly ConfigEntry[]): ConfigEntry[] {
   const last = new Map(entries.map((entry) => [entry.key, entry]));
   return [...last.values()]
     .filter(({ key, value }) => value.trim() !== "" || !/^(?:sasl|ssl)\.(?!endpoint)/.test(key))
@@ -119,19 +123,19 @@ function isNoPlainSerde({ key, value }: ConfigEntry): boolean {
 }
 
 /** Returns the options that are defined in `table`. */
-function within(table: ConfigTable, options: Options): Options {
+function pickKeys(table: ConfigTable, options: Options): Options {
   const names = new Set(Object.keys(table).map(camelCase));
   return Object.fromEntries(Object.entries(options).filter(([name]) => names.has(name)));
 }
 
 /** Returns the options that are not defined in `table`. */
-function without(table: ConfigTable, options: Options): Options {
+function omitKeys(table: ConfigTable, options: Options): Options {
   const names = new Set(Object.keys(table).map(camelCase));
   return Object.fromEntries(Object.entries(options).filter(([name]) => !names.has(name)));
 }
 
 /** Adds the file and line to a problem that names only its key. */
-function located(problem: ConfigProblem, settings: FileSettings): ConfigProblem {
+function withLocation(problem: ConfigProblem, settings: FileSettings): ConfigProblem {
   const { common, producer, consumer, streams = [] } = settings;
   const entry = [...common, ...streams, ...consumer, ...producer].findLast(
     ({ key }) => key === problem.key,

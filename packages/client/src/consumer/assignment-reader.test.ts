@@ -147,9 +147,9 @@ test("a diverging epoch that ends at the fetch offset is not treated as truncati
   let isFirst = true;
   broker.answer = () => {
     const divergingEpoch = { epoch: 2, endOffset: 5 };
-    const answer = isFirst ? { divergingEpoch } : { records: batch(5, 3) };
+    const response = isFirst ? { divergingEpoch } : { records: batch(5, 3) };
     isFirst = false;
-    return answer;
+    return response;
   };
   consumer.seek({ topic: "t", partition: 0, offset: 5 });
   assert.equal((await broker.cluster.run(consumer.poll())).length, 3);

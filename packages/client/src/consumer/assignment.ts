@@ -100,10 +100,10 @@ export class Assignment {
    */
   add(partitions: readonly TopicPartition[]): AssignedPartition[] {
     const added: AssignedPartition[] = [];
-    for (const place of partitions) {
-      if (this.find(place) !== undefined) continue;
+    for (const topicPartition of partitions) {
+      if (this.find(topicPartition) !== undefined) continue;
 
-      const partition = new AssignedPartition(place, this.#changed);
+      const partition = new AssignedPartition(topicPartition, this.#changed);
       added.push(partition);
       partition.readOrder = this.#lastReadOrder += 1;
       this.#partitions.set(partition.name, partition);
@@ -161,7 +161,7 @@ export class Assignment {
       this.unprocessed.add(this.#current!);
       return record;
     }
-    return this.#nextOfOthers();
+    return this.#nextFromOtherPartitions();
   }
 
   /**
@@ -197,7 +197,7 @@ export class Assignment {
     return { partition, records };
   }
 
-  #nextOfOthers(): RecordView | undefined {
+  #nextFromOtherPartitions(): RecordView | undefined {
     for (const partition of this.buffered) {
       const record = partition.next("any fetch");
       if (record === undefined) continue;

@@ -47,6 +47,8 @@ export function subscriptionOf(topics: Topics<string | Topic>): Subscription {
 
 /** Returns the topics that have serdes, keyed by name. */
 export function serdesOf(topics: Topics<string | Topic>): ReadonlyMap<string, Topic> {
-  const given = Array.isArray(topics) ? (topics as readonly (string | Topic)[]) : [];
-  return new Map(given.flatMap((each) => (typeof each === "string" ? [] : [[each.name, each]])));
+  const topicList = Array.isArray(topics) ? (topics as readonly (string | Topic)[]) : [];
+  return new Map(
+    topicList.flatMap((each) => (typeof each === "string" ? [] : [[each.name, each]])),
+  );
 }

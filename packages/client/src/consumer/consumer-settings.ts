@@ -107,11 +107,12 @@ export function consumerSettings(
     listenerLogger,
     ...keys
   } = options;
-  const given = strategy === undefined || typeof strategy === "string" ? [] : [strategy].flat();
-  const own = given.filter((each) => typeof each !== "string");
+  const strategies =
+    strategy === undefined || typeof strategy === "string" ? [] : [strategy].flat();
+  const customAssignors = strategies.filter((each) => typeof each !== "string");
   const byName = (name: string): PartitionAssignor | undefined =>
-    own.find((each) => each.name === name) ?? assignorNamed(name);
-  const names = given.map((each) => (typeof each === "string" ? each : each.name));
+    customAssignors.find((each) => each.name === name) ?? assignorNamed(name);
+  const names = strategies.map((each) => (typeof each === "string" ? each : each.name));
   const { values } = readOptions(
     consumerConfigs,
     {

@@ -204,16 +204,16 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     const { assignment } = this.#reader;
     if (Array.isArray(target)) {
       const offsets = target as readonly OffsetToCommit[];
-      const partitions = offsets.map((place) => assignment.find(place));
+      const partitions = offsets.map((entry) => assignment.find(entry));
       await this.#membership.commits.commit(offsets, options);
       for (const [index, { offset }] of offsets.entries()) partitions[index]?.doneUpTo(offset);
       return;
     }
 
-    const place = target as Place | undefined;
+    const seekTarget = target as Place | undefined;
     const { commits } = this.#membership;
-    if (place === undefined) await commits.commitDelivered(options);
-    else await commits.commitThrough(place, this.#findUnlessMoved(place), options);
+    if (seekTarget === undefined) await commits.commitDelivered(options);
+    else await commits.commitThrough(seekTarget, this.#findUnlessMoved(seekTarget), options);
   }
 
   /**
@@ -474,22 +474,25 @@ export class Consumer<R extends AnyRecord = ConsumerRecord> implements AsyncIter
     };
   }
 
-  #setPaused(places: readonly TopicPartition[], isPaused: boolean): void {
+  #setPaused(partitions: readonly TopicPartition[], isPaused: boolean): void {
     const { assignment } = this.#reader;
-    for (const place of places) {
-      const partition = this.#findUnlessMoved(place) ?? assignment.findRevoked(place);
+    for (const topicPartition of partitions) {
+      const partition =
+        this.#findUnlessMoved(topicPartition) ?? assignment.findRevoked(topicPartition);
       if (partition !== undefined) partition.isPaused = isPaused;
     }
   }
 
   /** Returns undefined for a reassigned partition, because a rebalance can happen at any time. */
-  #findUnlessMoved(place: TopicPartition): AssignedPartition | undefined {
+  #findUnlessMoved(topicPartition: TopicPartition): AssignedPartition | undefined {
     const { assignment } = this.#reader;
-    if (assignment.hasMoved(place)) return undefined;
+    if (assignment.hasMoved(topicPartition)) return undefined;
 
-    const found = assignment.find(place);
+    const found = assignment.find(topicPartition);
     if (found !== undefined) return found;
-    throw new RangeError(`${place.topic}-${place.partition} is not assigned to this consumer.`);
+    throw new RangeError(
+      `${topicPartition.topic}-${topicPartition.partition} is not assigned to this consumer.`,
+    );
   }
 }
 

@@ -71,15 +71,19 @@ export async function askLeaders(
     ({ topic, partition }) => cluster.metadata.leaderOf(topic, partition) ?? -1,
   );
   const outcomes = await Promise.all(
-    Array.from(byLeader, async ([leaderId, asked]): Promise<Outcome> => {
+    Array.from(byLeader, async ([leaderId, leaderQueries]): Promise<Outcome> => {
       if (leaderId === -1)
-        return { found: [], open: asked, error: noLeaderError(cluster.metadata, asked[0]!) };
+        return {
+          found: [],
+          open: leaderQueries,
+          error: noLeaderError(cluster.metadata, leaderQueries[0]!),
+        };
       try {
-        const outcome = await askLeader(cluster, asked, { leaderId, isCommittedOnly });
+        const outcome = await queryLeader(cluster, leaderQueries, { leaderId, isCommittedOnly });
         onFound?.(outcome.found);
         return outcome;
       } catch (error) {
-        return { found: [], open: asked, error: error as Error };
+        return { found: [], open: leaderQueries, error: error as Error };
       }
     }),
   );
@@ -90,12 +94,12 @@ export async function askLeaders(
   };
 }
 
-async function askLeader(
+async function queryLeader(
   cluster: Cluster,
-  asked: readonly OffsetQuery[],
+  leaderQueries: readonly OffsetQuery[],
   { leaderId, isCommittedOnly }: { readonly leaderId: number; readonly isCommittedOnly: boolean },
 ): Promise<Outcome> {
-  const queries = asked.map(({ topic, partition, timestamp }) => {
+  const queries = leaderQueries.map(({ topic, partition, timestamp }) => {
     const currentLeaderEpoch = cluster.metadata.partition(topic, partition)?.leaderEpoch;
     return { topic, partition, timestamp, currentLeaderEpoch };
   });
@@ -104,11 +108,11 @@ async function askLeader(
   const found: OffsetAndTimestamp[] = [];
   const open: OffsetQuery[] = [];
   let failure: Error | undefined;
-  for (const query of asked) {
-    const said = resultOf(query);
-    const error = said === undefined ? "UNKNOWN_SERVER_ERROR" : errorByCode(said.errorCode);
-    if (said !== undefined && error === "NONE") {
-      const { offset, timestamp, leaderEpoch } = said;
+  for (const query of leaderQueries) {
+    const result = resultOf(query);
+    const error = result === undefined ? "UNKNOWN_SERVER_ERROR" : errorByCode(result.errorCode);
+    if (result !== undefined && error === "NONE") {
+      const { offset, timestamp, leaderEpoch } = result;
       found.push({
         topic: query.topic,
         partition: query.partition,

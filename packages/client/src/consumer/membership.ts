@@ -147,9 +147,9 @@ export class Membership implements PartitionOwner {
 
     this.#isAssigned = true;
     const kept = new Set(partitions.map(({ topic, partition }) => `${topic}-${partition}`));
-    const gone = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));
-    await this.commits.beforeLeaving(gone);
-    this.reader.assignment.remove(gone);
+    const deleted = [...this.reader.assignment.partitions].filter(({ name }) => !kept.has(name));
+    await this.commits.beforeLeaving(deleted);
+    this.reader.assignment.remove(deleted);
     this.reader.addedPartitions.retain(() => false);
     this.reader.recreatedTopics.retain(() => false);
     this.reader.add(partitions);
@@ -307,15 +307,15 @@ export class Membership implements PartitionOwner {
 
     await this.commits.beforeLeaving(revoked);
     await this.commits.restartRecreated();
-    this.#giveUp(partitions);
+    this.#relinquish(partitions);
   }
 
   async #lose(partitions: readonly TopicPartition[]): Promise<void> {
-    this.#giveUp(partitions);
+    this.#relinquish(partitions);
     await this.#call("onPartitionsLost", partitions);
   }
 
-  #giveUp(partitions: readonly TopicPartition[]): void {
+  #relinquish(partitions: readonly TopicPartition[]): void {
     const { assignment } = this.reader;
     const assigned = partitions.flatMap((each) => assignment.find(each) ?? []);
     this.startingOffsets.warnIfSkipped(assigned, { isClosing: this.#left !== undefined });
@@ -373,13 +373,14 @@ export class Membership implements PartitionOwner {
   #watchPolls(): void {
     const { maxPollIntervalMs } = this.#options.settings;
     // Compare against the deadline itself, because the remaining time may be lost to rounding.
-    const isOver = (): boolean => this.#clock.monotonicMs() >= this.#polledMs + maxPollIntervalMs;
+    const isExpired = (): boolean =>
+      this.#clock.monotonicMs() >= this.#polledMs + maxPollIntervalMs;
     const leftMs = this.#polledMs + maxPollIntervalMs - this.#clock.monotonicMs();
     this.#pollTimer?.cancel();
     this.#pollTimer = this.#clock.schedule(leftMs, () => {
       // A caller that is waiting for records counts as polling.
       if (this.reader.isAwaited) this.#polledMs = this.#clock.monotonicMs();
-      if (isOver()) void this.#onPollTimeout();
+      if (isExpired()) void this.#onPollTimeout();
       else this.#watchPolls();
     });
   }
@@ -396,7 +397,7 @@ export class Membership implements PartitionOwner {
     );
     const partitions = [...this.reader.assignment.partitions];
     this.#isAssigned = false;
-    this.#giveUp(partitions);
+    this.#relinquish(partitions);
     this.reader.assignment.unprocessed.rewind();
     this.#isStarted = false;
     this.#isLeavingLate = true;

@@ -72,14 +72,14 @@ export class OffsetCommits {
 
   /** Marks a partition as processed through a record or batch, and commits its offset. */
   async commitThrough(
-    place: Place,
+    field: Place,
     partition: AssignedPartition | undefined,
     options: { readonly signal?: AbortSignal | undefined },
   ): Promise<void> {
-    if (partition === undefined) throw movedBeforeCommit(place);
-    if (!isOfTopic(place, partition.topicId)) throw deletedBeforeCommit(place);
+    if (partition === undefined) throw movedBeforeCommit(field);
+    if (!isOfTopic(field, partition.topicId)) throw deletedBeforeCommit(field);
 
-    const last = lastOffsetOf(place);
+    const last = lastOffsetOf(field);
     partition.done = Math.max(partition.done, last + 1);
 
     // `done` covers trailing transaction markers, but also any later records that were read ahead.
@@ -168,7 +168,7 @@ export class OffsetCommits {
     const { cluster, member, assignment } = this.#options;
     // A partition may be replaced while the request is in flight.
     const partitions = offsets.map((each) => assignment.find(each));
-    await this.#traced(offsets, member.commit(offsets, options));
+    await this.#traceCommit(offsets, member.commit(offsets, options));
 
     const atMs = cluster.runtime.clock.monotonicMs();
     for (const [index, sent] of offsets.entries()) {
@@ -180,21 +180,21 @@ export class OffsetCommits {
   }
 
   /** Awaits a commit and publishes its result on the diagnostics channel. */
-  async #traced(offsets: readonly OffsetToCommit[], commit: Promise<void>): Promise<void> {
+  async #traceCommit(offsets: readonly OffsetToCommit[], commit: Promise<void>): Promise<void> {
     const { clock } = this.#options.cluster.runtime;
     const { groupId } = this.#options.settings;
     const beganMs = clock.monotonicMs();
-    const tell = (error: Error | undefined): void => {
+    const publish = (error: Error | undefined): void => {
       if (!commits.hasSubscribers) return;
       commits.publish({ groupId, offsets, durationMs: clock.monotonicMs() - beganMs, error });
     };
     try {
       await commit;
     } catch (error) {
-      tell(toError(error));
+      publish(toError(error));
       throw error;
     }
-    tell(undefined);
+    publish(undefined);
   }
 
   /** With auto-commit, commits before partitions are revoked or the consumer closes. */

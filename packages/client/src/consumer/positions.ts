@@ -64,7 +64,7 @@ export class Positions {
         found.committed = offset;
         found.lastCommit = { leaderEpoch, metadata, atMs };
         found.metadata = metadata;
-        this.#resolved(found);
+        this.#onResolved(found);
       }
 
       const restarted = unknown.filter((each) => each.startsAtLogStart && !each.hasPosition);
@@ -110,15 +110,15 @@ export class Positions {
     return fresh;
   }
 
-  #resolved(partition: AssignedPartition): void {
+  #onResolved(partition: AssignedPartition): void {
     this.#pending.delete(partition);
     this.#errorReporter.recovered(partition.name);
     this.#options.onChange();
   }
 
-  async #run(partitions: readonly AssignedPartition[], look: () => Promise<void>): Promise<void> {
+  async #run(partitions: readonly AssignedPartition[], lookUp: () => Promise<void>): Promise<void> {
     try {
-      await look();
+      await lookUp();
       for (const { name } of partitions) this.#errorReporter.recovered(name);
     } catch (error) {
       const failure = toError(error);
@@ -174,7 +174,7 @@ export class Positions {
   }
 
   /** Applies `auto.offset.reset`. Returns whether a reset took place. */
-  async #reset(partitions: readonly AssignedPartition[], why: string): Promise<boolean> {
+  async #reset(partitions: readonly AssignedPartition[], reason: string): Promise<boolean> {
     const { cluster, settings, onError } = this.#options;
     const { autoOffsetReset: reset } = settings;
     const [first] = partitions;
@@ -182,7 +182,7 @@ export class Positions {
     if (reset === "none") {
       for (const partition of partitions) partition.retryAtMs = Number.POSITIVE_INFINITY;
       const text =
-        `${first.name}: ${why}, and autoOffsetReset is none. Seek to an offset, or set ` +
+        `${first.name}: ${reason}, and autoOffsetReset is none. Seek to an offset, or set ` +
         "autoOffsetReset to earliest or latest.";
       onError(ofPartition(new ProtocolError("OFFSET_OUT_OF_RANGE", text), first));
       return false;
@@ -221,7 +221,7 @@ export class Positions {
           if (queried !== EARLIEST && position < 0) this.#options.onStartByTime?.(assigned);
           assigned.move(found.offset, found.leaderEpoch);
           if (queried === LATEST && position < 0) this.#warnIfAdded(assigned);
-          this.#resolved(assigned);
+          this.#onResolved(assigned);
         } else if (timestamp !== LATEST && timestamp !== EARLIEST) atEnd.push(assigned);
       }
       if (atEnd.length > 0)

@@ -14,13 +14,13 @@ import { script, ScriptedCluster, TOPIC_ID } from "../scripted-broker.fixture.ts
 import { Consumer } from "./consumer.ts";
 import type { ConsumerOptions } from "./consumer-options.ts";
 
-type Answer = (fetchOffset: number, partition: number) => Partial<PartitionDraft> | undefined;
+type Responder = (fetchOffset: number, partition: number) => Partial<PartitionDraft> | undefined;
 
 /** A broker with one topic, "t", whose log starts at offset 0. */
 export class Broker {
   readonly cluster: ScriptedCluster;
   /** Returns the fetch response for a partition, or undefined if there is no new data. */
-  answer: Answer = () => undefined;
+  answer: Responder = () => undefined;
   end = 10;
   lookup: ErrorName = "NONE";
 

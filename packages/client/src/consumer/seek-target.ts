@@ -8,24 +8,24 @@ export type Place =
   | (TopicPartition & { readonly records: readonly { readonly offset: number }[] });
 
 /** Returns the offset to seek to. Throws a RangeError for an invalid offset. */
-export function firstOffsetOf(place: Place): number {
-  const offset = "records" in place ? (endsOf(place.records).first?.offset ?? 0) : place.offset;
+export function firstOffsetOf(field: Place): number {
+  const offset = "records" in field ? (endsOf(field.records).first?.offset ?? 0) : field.offset;
   if (Number.isSafeInteger(offset) && offset >= 0) return offset;
   throw new RangeError(
-    `${place.topic}-${place.partition}: the offset is ${offset} of type ` +
+    `${field.topic}-${field.partition}: the offset is ${offset} of type ` +
       `${typeof offset}, expected a non-negative integer. To seek to the start or end of a ` +
       "partition, use seekToBeginning or seekToEnd.",
   );
 }
 
 /** Returns the offset of the last record that a commit covers. */
-export function lastOffsetOf(place: Place): number {
-  return "records" in place ? (endsOf(place.records).last?.offset ?? -1) : place.offset;
+export function lastOffsetOf(field: Place): number {
+  return "records" in field ? (endsOf(field.records).last?.offset ?? -1) : field.offset;
 }
 
 /** Returns false for a record or batch that was read from an earlier topic of the same name. */
-export function isOfTopic(place: Place, topicId: string | undefined): boolean {
-  const record = "records" in place ? (endsOf(place.records).first ?? {}) : place;
+export function isOfTopic(field: Place, topicId: string | undefined): boolean {
+  const record = "records" in field ? (endsOf(field.records).first ?? {}) : field;
   const readId: unknown = Reflect.get(record, TOPIC_ID);
   return readId === undefined || topicId === undefined || readId === topicId;
 }

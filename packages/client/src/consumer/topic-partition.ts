@@ -7,7 +7,7 @@ export interface TopicPartition {
 /** Returns a function that finds an item by its topic and partition in constant time. */
 export function indexByPartition<Item extends TopicPartition>(
   items: Iterable<Item>,
-): (place: TopicPartition) => Item | undefined {
+): (topicPartition: TopicPartition) => Item | undefined {
   const index = new Map(Array.from(items, (item) => [`${item.topic}-${item.partition}`, item]));
   return ({ topic, partition }) => index.get(`${topic}-${partition}`);
 }

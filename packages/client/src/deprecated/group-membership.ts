@@ -45,7 +45,7 @@ export class GroupMembership {
   #memberId = "";
   #generationId = -1;
   #topics: readonly string[];
-  #isLeft = false;
+  #hasLeft = false;
 
   constructor(cluster: Cluster, options: GroupMembershipOptions) {
     this.#cluster = sharedCluster(cluster);
@@ -77,8 +77,8 @@ export class GroupMembership {
   /** Returns false when the member must commit and rejoin. */
   async heartbeat(): Promise<boolean> {
     const { groupId } = this.#options;
-    const response = await this.#ask(heartbeatCall, { groupId, ...this.#identity() });
-    return this.#isFine(response.errorCode);
+    const response = await this.#request(heartbeatCall, { groupId, ...this.#identity() });
+    return this.#isOkOrRejoinable(response.errorCode);
   }
 
   /** Commits offsets. Returns false when the member must rejoin. */
@@ -93,7 +93,7 @@ export class GroupMembership {
   /** Leaves the group, and fails a pending `join`. A static member sends no LeaveGroup request. */
   async leave(): Promise<void> {
     const { groupId, groupInstanceId } = this.#options;
-    this.#isLeft = true;
+    this.#hasLeft = true;
     this.#cluster.closeLane(this.#lane);
     if (this.#memberId === "" || groupInstanceId !== null) return;
     const members = [{ memberId: this.#memberId, groupInstanceId: null }];
@@ -118,7 +118,7 @@ export class GroupMembership {
       rackId: null,
       userData: null,
     });
-    const response = await this.#ask(joinGroupCall, {
+    const response = await this.#request(joinGroupCall, {
       groupId,
       sessionTimeoutMs,
       rebalanceTimeoutMs: maxPollIntervalMs,
@@ -131,7 +131,7 @@ export class GroupMembership {
       this.#memberId = response.memberId;
       return undefined;
     }
-    if (!this.#isFine(response.errorCode)) return undefined;
+    if (!this.#isOkOrRejoinable(response.errorCode)) return undefined;
     this.#memberId = response.memberId;
     this.#generationId = response.generationId;
     return response;
@@ -139,14 +139,14 @@ export class GroupMembership {
 
   async #sync(joined: JoinGroupResponse): Promise<AssignedTopic[] | undefined> {
     const isLeader = joined.leader === joined.memberId && !joined.skipAssignment;
-    const response = await this.#ask(syncGroupCall, {
+    const response = await this.#request(syncGroupCall, {
       groupId: this.#options.groupId,
       ...this.#identity(),
       protocolType: CONSUMERS,
       protocolName: joined.protocolName,
       assignments: isLeader ? await this.#assign(joined) : [],
     });
-    if (!this.#isFine(response.errorCode)) return undefined;
+    if (!this.#isOkOrRejoinable(response.errorCode)) return undefined;
     const { partitions } = readAssignment(response.assignment);
     return Array.from(
       groupBy(partitions, ({ topic }) => topic),
@@ -168,12 +168,12 @@ export class GroupMembership {
     }));
   }
 
-  #ask<Draft, Response extends { errorCode: number }>(
+  #request<Draft, Response extends { errorCode: number }>(
     call: ApiCall<Draft, Response>,
     request: Draft,
   ): Promise<Response> {
     return withCoordinator(this.#cluster, this.#options.groupId, async ({ nodeId }) => {
-      if (this.#isLeft) throw new ClosedError("the member has left the group.");
+      if (this.#hasLeft) throw new ClosedError("the member has left the group.");
       const response = await this.#cluster.requestNode(nodeId, call, request, {
         lane: this.#lane,
         timeoutMs: this.#options.maxPollIntervalMs + 5_000,
@@ -183,7 +183,7 @@ export class GroupMembership {
     });
   }
 
-  #isFine(errorCode: number): boolean {
+  #isOkOrRejoinable(errorCode: number): boolean {
     const error = errorByCode(errorCode);
     return error === "NONE" || this.#mayRejoin(error);
   }

@@ -112,10 +112,12 @@ export class PartitionReader {
     this.#reader.close();
   }
 
-  #find(where: TopicPartition): AssignedPartition {
-    const found = this.#reader.assignment.find(where);
+  #find(topicPartition: TopicPartition): AssignedPartition {
+    const found = this.#reader.assignment.find(topicPartition);
     if (found !== undefined) return found;
-    throw new TypeError(`${where.topic}-${where.partition} is not assigned to this reader`);
+    throw new TypeError(
+      `${topicPartition.topic}-${topicPartition.partition} is not assigned to this reader`,
+    );
   }
 
   #take(): FetchedRecord[] {

@@ -226,11 +226,11 @@ export class BatchOutcomes {
         return;
       case "renumber":
         this.#renumbered.add(queue);
-        this.reportDelay(queue, produceError(this.#placeOf(batch), result));
+        this.reportDelay(queue, produceError(this.#errorLocationOf(batch), result));
         this.#retry(batch);
         return;
       case "retry":
-        this.reportDelay(queue, produceError(this.#placeOf(batch), result));
+        this.reportDelay(queue, produceError(this.#errorLocationOf(batch), result));
         this.#retry(batch);
         return;
       case "failed":
@@ -239,8 +239,8 @@ export class BatchOutcomes {
   }
 
   #failRejected(batch: ProducerBatch, result: PartitionResponse): void {
-    const place = this.#placeOf(batch);
-    this.#abandon(batch, produceError(place, result), recordErrorOf(place, result));
+    const errorLocation = this.#errorLocationOf(batch);
+    this.#abandon(batch, produceError(errorLocation, result), recordErrorOf(errorLocation, result));
     this.#release(batch);
   }
 
@@ -332,20 +332,20 @@ export class BatchOutcomes {
     }
   }
 
-  #placeOf({ queue, sentTo }: ProducerBatch): ErrorPlace {
+  #errorLocationOf({ queue, sentTo }: ProducerBatch): ErrorPlace {
     return this.#options.cluster.metadata.placeOf(queue, sentTo);
   }
 
   #expiredError(batch: ProducerBatch): TimeoutError {
     const { topic, partition, lastError } = batch.queue;
     const { deliveryTimeoutMs } = this.#options.settings;
-    const doubt = batch.mayHaveBeenWritten ? " They may have been written." : "";
+    const caveat = batch.mayHaveBeenWritten ? " They may have been written." : "";
     const last = lastError === undefined ? "" : ` Last error: ${messageOf(lastError)}`;
     return new TimeoutError(
       `${topic}-${partition}: ${batch.count} records were not delivered within ` +
         `${deliveryTimeoutMs} ms (delivery.timeout.ms), in ${batch.attempts} attempts. The ` +
-        `records have expired.${doubt}${last}`,
-      { ...this.#placeOf(batch), cause: lastError },
+        `records have expired.${caveat}${last}`,
+      { ...this.#errorLocationOf(batch), cause: lastError },
     );
   }
 }

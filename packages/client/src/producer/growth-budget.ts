@@ -55,8 +55,8 @@ export class GrowthBudget {
 
     // A prompt response is only a lower bound, because a small request measures the latency.
     const scaledBytes = (bytes * this.#targetMs) / Math.max(1, durationMs);
-    const isPrompt = durationMs <= this.#targetMs;
-    this.#budgetBytes = isPrompt ? Math.max(this.#budgetBytes, scaledBytes) : scaledBytes;
+    const isWithinTarget = durationMs <= this.#targetMs;
+    this.#budgetBytes = isWithinTarget ? Math.max(this.#budgetBytes, scaledBytes) : scaledBytes;
   }
 
   /**

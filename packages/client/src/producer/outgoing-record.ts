@@ -47,27 +47,27 @@ export function topicNameOf({ topic }: ProducerRecord<string | Topic>): string {
 
 /** Converts a record to its serialized form. Throws if a field has the wrong type. */
 export function outgoingRecord(
-  given: ProducerRecord<string | Topic>,
+  input: ProducerRecord<string | Topic>,
   { call, index, nowMs, headers: added }: SendContext,
 ): OutgoingRecord | PendingRecord {
-  const { topic } = given;
-  const timestamp = optionalInteger(given, "timestamp") ?? nowMs;
-  const partition = optionalInteger(given, "partition") ?? -1;
-  if (given.value === undefined) {
+  const { topic } = input;
+  const timestamp = optionalInteger(input, "timestamp") ?? nowMs;
+  const partition = optionalInteger(input, "partition") ?? -1;
+  if (input.value === undefined) {
     throw new TypeError(
-      `topic ${topicNameOf(given)}: a record has no value. Use null for a tombstone.`,
+      `topic ${topicNameOf(input)}: a record has no value. Use null for a tombstone.`,
     );
   }
-  warnOfLazyCopy(given);
-  const originalKey = forwardedKey(given);
-  const headers = headersOf(given, added);
+  warnOfLazyCopy(input);
+  const originalKey = forwardedKey(input);
+  const headers = headersOf(input, added);
   if (typeof topic === "string") {
-    const key = checked(topic, "key", originalKey ?? given.key ?? null);
-    const value = checked(topic, "value", given.value);
+    const key = checkPayload(topic, "key", originalKey ?? input.key ?? null);
+    const value = checkPayload(topic, "value", input.value);
     return { timestamp, key, value, headers, call, index, partition, isPlaced: false };
   }
-  const shown = recordHeaders(headers ?? []);
-  const { key: plainKey, value: plainValue } = given;
+  const headersView = recordHeaders(headers ?? []);
+  const { key: plainKey, value: plainValue } = input;
   const record = {
     timestamp,
     key: null,
@@ -82,29 +82,29 @@ export function outgoingRecord(
     record.headers = record.headers?.filter((header) => header.key !== key) ?? [];
     if (value !== undefined) record.headers.push({ key, value });
   };
-  const ofKey = { topic: topic.name, isKey: true, headers: shown, setHeader };
-  const ofValue = { topic: topic.name, isKey: false, headers: shown, setHeader };
-  const serializeKey = (): unknown => originalKey ?? serialized(topic.key, plainKey, ofKey);
+  const keyContext = { topic: topic.name, isKey: true, headers: headersView, setHeader };
+  const valueContext = { topic: topic.name, isKey: false, headers: headersView, setHeader };
+  const serializeKey = (): unknown => originalKey ?? serializePart(topic.key, plainKey, keyContext);
   const key = serializeKey();
-  const value = serialized(topic.value, plainValue, ofValue);
+  const value = serializePart(topic.value, plainValue, valueContext);
   if (key instanceof Promise || value instanceof Promise) {
     const filled = async (...parts: [key: unknown, value: unknown]): Promise<void> =>
       fill(record, topic.name, ...(await Promise.all(parts)));
     const serializeAgain = (): Promise<void> =>
-      filled(serializeKey(), serialized(topic.value, plainValue, ofValue));
+      filled(serializeKey(), serializePart(topic.value, plainValue, valueContext));
     return { record, ready: filled(key, value), serializeAgain };
   }
   fill(record, topic.name, key, value);
   return record;
 }
 
-function serialized(
+function serializePart(
   serde: Serde<unknown, unknown>,
-  plain: unknown,
+  value: unknown,
   context: SerdeContext,
 ): unknown {
-  if (plain === null || plain === undefined) return null;
-  const payload = serde.serialize(plain, context);
+  if (value === null || value === undefined) return null;
+  const payload = serde.serialize(value, context);
   // If the value's serde throws synchronously, the key's promise is never awaited.
   if (payload instanceof Promise) payload.catch(() => {});
   return payload;
@@ -116,11 +116,11 @@ function fill(
   key: unknown,
   value: unknown,
 ): void {
-  record.key = checked(topic, "key", key);
-  record.value = checked(topic, "value", value);
+  record.key = checkPayload(topic, "key", key);
+  record.value = checkPayload(topic, "value", value);
 }
 
-function checked(topic: string, part: string, payload: unknown): Payload | null {
+function checkPayload(topic: string, part: string, payload: unknown): Payload | null {
   if (payload === null || isPayload(payload)) return payload;
 
   const serde = `a serde, as in topic("${topic}", { ${part}: serdes.json() })`;
@@ -143,24 +143,24 @@ function isPayload(value: unknown): value is Payload {
 
 /** Returns the record's partition or timestamp, or undefined if unset. Throws for a non-integer. */
 function optionalInteger(
-  given: ProducerRecord<string | Topic>,
+  record: ProducerRecord<string | Topic>,
   part: "partition" | "timestamp",
 ): number | undefined {
-  const number = (part === "partition" ? given.partition : given.timestamp) ?? undefined;
+  const number = (part === "partition" ? record.partition : record.timestamp) ?? undefined;
   if (number === undefined || Number.isSafeInteger(number)) return number;
   throw new TypeError(
-    `topic ${topicNameOf(given)}: the ${part} is ${String(number)} of type ` +
+    `topic ${topicNameOf(record)}: the ${part} is ${String(number)} of type ` +
       `${typeof number}, expected an integer.`,
   );
 }
 
 /** Returns the record's own headers, followed by those added by tracers. */
 function headersOf(
-  given: ProducerRecord<string | Topic>,
+  record: ProducerRecord<string | Topic>,
   added: SendContext["headers"],
 ): HeaderToWrite[] | undefined {
-  const own = given.headers === undefined ? undefined : headersToWrite(given.headers);
-  return added === undefined ? own : [...(own ?? []), ...headersToWrite(added)];
+  const userHeaders = record.headers === undefined ? undefined : headersToWrite(record.headers);
+  return added === undefined ? userHeaders : [...(userHeaders ?? []), ...headersToWrite(added)];
 }
 
 function headersToWrite(headers: HeadersInit): HeaderToWrite[] {

@@ -82,18 +82,18 @@ export function partitionResponses(
 
 /** Returns the error for a rejected batch, with the broker's message if it sent one. */
 export function produceError(
-  place: ErrorPlace,
+  errorLocation: ErrorPlace,
   { errorCode, errorMessage }: PartitionResponse,
 ): ProtocolError {
   const error = errorByCode(errorCode);
   const reason = errorMessage ?? `Produce failed with ${error}.`;
-  const message = `${place.topic}-${place.partition}: ${reason}${idempotenceAdvice(error)}`;
-  return new ProtocolError(error, message, place);
+  const message = `${errorLocation.topic}-${errorLocation.partition}: ${reason}${idempotenceAdvice(error)}`;
+  return new ProtocolError(error, message, errorLocation);
 }
 
 /** Returns a lookup of each record's error, if the broker identified invalid records (KIP-467). */
 export function recordErrorOf(
-  place: ErrorPlace,
+  errorLocation: ErrorPlace,
   { errorCode, recordErrors }: PartitionResponse,
 ): (index: number) => Error | undefined {
   if (recordErrors.length === 0) return () => undefined;
@@ -101,16 +101,18 @@ export function recordErrorOf(
   const reasons = new Map(
     recordErrors.map((record) => [record.batchIndex, record.batchIndexErrorMessage]),
   );
-  const name = `${place.topic}-${place.partition}`;
+  const name = `${errorLocation.topic}-${errorLocation.partition}`;
   const code = errorByCode(errorCode);
   const ownError = (index: number): Error => {
     const reason = reasons.get(index) ?? "the broker rejected this record as invalid.";
-    return new ProtocolError(code, `${name}: ${reason}`, place);
+    return new ProtocolError(code, `${name}: ${reason}`, errorLocation);
   };
 
   // Only the errors of valid records have a `cause`, so callers can distinguish them.
   const cause = ownError(recordErrors[0]!.batchIndex);
   const message = `${name}: not written, because another record in its batch was invalid.`;
   return (index) =>
-    reasons.has(index) ? ownError(index) : new ProtocolError(code, message, { ...place, cause });
+    reasons.has(index)
+      ? ownError(index)
+      : new ProtocolError(code, message, { ...errorLocation, cause });
 }

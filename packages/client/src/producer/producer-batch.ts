@@ -14,7 +14,12 @@ import type { NumberedBatch, PartitionSequences, ProducerIdentity } from "./part
 /** Receives the outcome of each record of one `send` call. */
 export interface SendCall {
   /** `logAppendTimeMs` is -1 unless the topic uses LogAppendTime. `offset` is -1 if unknown. */
-  delivered(index: number, where: TopicPartition, offset: number, logAppendTimeMs: number): void;
+  delivered(
+    index: number,
+    topicPartition: TopicPartition,
+    offset: number,
+    logAppendTimeMs: number,
+  ): void;
   failed(index: number, error: Error, mayHaveBeenWritten: boolean): void;
 }
 

@@ -82,11 +82,15 @@ export function producerSettings(
   // A long shared timeout is no error. It is shortened below to fit the delivery timeout.
   allKeys.requestTimeoutMs ??= Math.min(sharedTimeoutMs, REQUEST_TIMEOUT_MS);
   const { partitionerClass, ...keys } = allKeys;
-  const own = typeof partitionerClass === "function" ? partitionerClass : undefined;
-  const { values, given } = readOptions(producerConfigs, own === undefined ? allKeys : keys, {
-    place: "producer options",
-    checks: checksOf(options),
-  });
+  const customPartitioner = typeof partitionerClass === "function" ? partitionerClass : undefined;
+  const { values, given } = readOptions(
+    producerConfigs,
+    customPartitioner === undefined ? allKeys : keys,
+    {
+      place: "producer options",
+      checks: checksOf(options),
+    },
+  );
 
   const requestTimeoutMs = requestTimeoutOf(options, values, sharedTimeoutMs);
   const lingerMs = given.has("lingerMs") ? values.lingerMs : undefined;
@@ -104,9 +108,9 @@ export function producerSettings(
     compressionLevel: levelOf(values),
     deliveryTimeoutMs: Math.max(values.deliveryTimeoutMs, (lingerMs ?? 0) + requestTimeoutMs),
     partitioner:
-      own === undefined
+      customPartitioner === undefined
         ? partitionerNamed(values.partitionerClass)!
-        : () => new CustomPartitioner(own),
+        : () => new CustomPartitioner(customPartitioner),
   };
 }
 

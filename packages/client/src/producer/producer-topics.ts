@@ -33,7 +33,7 @@ export class ProducerTopics {
 
   /** Returns the state of a topic, or undefined while it has no metadata. */
   get(name: string): ProducerTopic | undefined {
-    return this.#known.get(name) ?? this.#learn(name);
+    return this.#known.get(name) ?? this.#loadFromMetadata(name);
   }
 
   /** Returns the state of a recently used topic, without creating it. */
@@ -97,7 +97,7 @@ export class ProducerTopics {
     return error !== undefined && !isRetriable(error);
   }
 
-  #learn(name: string): ProducerTopic | undefined {
+  #loadFromMetadata(name: string): ProducerTopic | undefined {
     const { clock, random } = this.#options.cluster.runtime;
     const view = this.#options.cluster.metadata.topic(name);
     if (view === undefined || view.partitions.length === 0) return undefined;

@@ -59,9 +59,9 @@ test("a key maps to the same partition as in Kafka's clients", async () => {
 
 test("a custom partitioner is called once per record, unless the record has an explicit partition", async () => {
   const [cluster, produce] = await startLeaders([1, 1, 1]);
-  const asked: unknown[] = [];
+  const calls: unknown[] = [];
   const partitionerClass = (record: PartitionedRecord): number => {
-    asked.push(record);
+    calls.push(record);
     return 2;
   };
   const producer = new Producer(cluster.client(), { partitionerClass });
@@ -75,7 +75,7 @@ test("a custom partitioner is called once per record, unless the record has an e
       [2, ["a"]],
     ]),
   );
-  assert.equal(asked.length, 1);
+  assert.equal(calls.length, 1);
 });
 
 test("a batch waits for linger.ms, unless flush is called", async () => {
@@ -122,10 +122,12 @@ test("a batch that follows an expired batch is written once the leader recovers"
   await cluster.run(producer.send({ topic: "t", value: "first" }));
   // Both batches are in flight when their connection times out.
   produce.errors.push("silent", "silent", ...Array<Fault>(50).fill("NOT_ENOUGH_REPLICAS"));
-  const givenUp = assert.rejects(producer.send({ topic: "t", value: "a" }), { code: "TIMED_OUT" });
+  const abandoned = assert.rejects(producer.send({ topic: "t", value: "a" }), {
+    code: "TIMED_OUT",
+  });
   await cluster.run(cluster.sim.clock.after(900));
   const sent = producer.send({ topic: "t", value: "b" });
-  await cluster.run(givenUp);
+  await cluster.run(abandoned);
   produce.errors.length = 0;
   await cluster.run(sent);
   assert.deepEqual(produce.written.get(0), ["first", "b"]);
@@ -161,9 +163,9 @@ test("a retriable error is retried on the new leader, and order is preserved", a
   cluster.topics.set("t", { leaders: [2] });
   produce.errors.push("NOT_LEADER_OR_FOLLOWER", "NOT_ENOUGH_REPLICAS");
   await cluster.run(Promise.all(words(9).map((value) => producer.send({ topic: "t", value }))));
-  const asked = cluster.asked.filter((name) => name.startsWith("Produce"));
-  assert.equal(asked[0], "Produce@1");
-  assert.equal(asked.at(-1), "Produce@2");
+  const produceRequests = cluster.asked.filter((name) => name.startsWith("Produce"));
+  assert.equal(produceRequests[0], "Produce@1");
+  assert.equal(produceRequests.at(-1), "Produce@2");
   assert.deepEqual(produce.written.get(0), ["before", ...words(9)]);
 });
 
@@ -182,15 +184,15 @@ test("a response completes its batch even if the topic has since left the metada
 test("a batch is retried after a disconnect and after a request timeout", async () => {
   const [cluster, produce] = await startLeaders();
   produce.errors.push("hang-up", "silent");
-  const told: string[] = [];
-  const logger = { ...silentLogger, warn: (line: string) => void told.push(line) };
+  const logged: string[] = [];
+  const logger = { ...silentLogger, warn: (line: string) => void logged.push(line) };
   const client = cluster.client({ requestTimeoutMs: 3_000, logger });
   const producer = new Producer(client, { requestTimeoutMs: 3_000 });
   const { offset } = await cluster.run(producer.send({ topic: "t", value: "x" }));
   assert.equal(offset, 0);
-  assert.equal(told.length, 2);
-  assert.match(told[0] ?? "", /^producer: broker1:9092: .* Retrying\.$/);
-  assert.equal(told[1], "producer: recovered.");
+  assert.equal(logged.length, 2);
+  assert.match(logged[0] ?? "", /^producer: broker1:9092: .* Retrying\.$/);
+  assert.equal(logged[1], "producer: recovered.");
   assert.deepEqual(produce.values, ["x", "x", "x"]);
 });
 

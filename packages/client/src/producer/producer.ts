@@ -288,8 +288,8 @@ export class Producer implements MetadataFollower {
 
   #failUndelivered(timeoutMs: number): void {
     const { isBrokerClosed } = this.#cluster.testHooks;
-    const when = isBrokerClosed ? "before the test broker was closed" : `within ${timeoutMs} ms`;
-    const message = `the producer was closed, and this record was not delivered ${when}.`;
+    const timing = isBrokerClosed ? "before the test broker was closed" : `within ${timeoutMs} ms`;
+    const message = `the producer was closed, and this record was not delivered ${timing}.`;
     const unwritten = new ClosedError(message);
     const inDoubt = new ClosedError(`${message} It may have been written.`);
 

@@ -81,7 +81,7 @@ export class RecordIntake {
 
     // The waiting records are tracked only if a signal can cancel them.
     const waiting: WaitingRecord[] | undefined = signal === undefined ? undefined : [];
-    const sent = isMany(records)
+    const sent = isRecordArray(records)
       ? this.#sendMany(records, waiting)
       : this.#sendOne(records, waiting);
     if (signal !== undefined && waiting !== undefined) this.#cancelOnAbort(waiting, signal, sent);
@@ -336,6 +336,6 @@ export class RecordIntake {
   }
 }
 
-function isMany(records: AnyRecords): records is readonly ProducerRecord<string | Topic>[] {
+function isRecordArray(records: AnyRecords): records is readonly ProducerRecord<string | Topic>[] {
   return Array.isArray(records);
 }

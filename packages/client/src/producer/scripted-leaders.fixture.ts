@@ -119,9 +119,9 @@ export class ScriptedLeaders {
     const log = this.written.get(partition) ?? [];
     this.written.set(partition, log);
     const producer = this.#producer(partition, batch);
-    const said = producer === undefined ? "new" : check(producer, batch);
-    if (typeof said === "number") return { error: "NONE", offset: said };
-    if (said !== "new") return { error: said, offset: -1 };
+    const verdict = producer === undefined ? "new" : check(producer, batch);
+    if (typeof verdict === "number") return { error: "NONE", offset: verdict };
+    if (verdict !== "new") return { error: verdict, offset: -1 };
     const offset = log.length;
     const records = readRecords(batch);
     log.push(...records.map(({ value }) => String(value)));

@@ -48,14 +48,14 @@ export class StreamSend implements SendCall {
   }
 
   delivered(): void {
-    this.#settled();
+    this.#onSettled();
   }
 
   failed(_: number, error: Error, mayHaveBeenWritten: boolean): void {
     if (!mayHaveBeenWritten) this.#unwrittenCount += 1;
     this.#failure ??= error;
     this.stopReading?.();
-    this.#settled();
+    this.#onSettled();
   }
 
   /**
@@ -72,7 +72,7 @@ export class StreamSend implements SendCall {
     }
   }
 
-  #settled(): void {
+  #onSettled(): void {
     this.#openCount -= 1;
     this.#wake?.();
   }

@@ -24,8 +24,13 @@ export class SingleSend implements SendCall {
     this.#reject(sendError(error, mayHaveBeenWritten));
   }
 
-  delivered(_: number, where: TopicPartition, offset: number, logAppendTimeMs: number): void {
-    const { topic, partition } = where;
+  delivered(
+    _: number,
+    topicPartition: TopicPartition,
+    offset: number,
+    logAppendTimeMs: number,
+  ): void {
+    const { topic, partition } = topicPartition;
     const timestamp = logAppendTimeMs < 0 ? this.#timestamp : logAppendTimeMs;
     this.#resolve({ topic, partition, offset, timestamp });
   }
@@ -34,7 +39,7 @@ export class SingleSend implements SendCall {
 /** A `send` of several records. Its single promise settles after all records have. */
 export class ManySend implements SendCall, SentRecords {
   readonly length: number;
-  readonly #places: (TopicPartition | undefined)[];
+  readonly #partitions: (TopicPartition | undefined)[];
   readonly #offsets: number[];
   readonly #timestamps: number[];
   readonly #failures = new Map<number, Error>();
@@ -51,32 +56,37 @@ export class ManySend implements SendCall, SentRecords {
     this.length = timestamps.length;
     this.#timestamps = timestamps;
     this.#offsets = timestamps.map(() => -1);
-    this.#places = timestamps.map(() => undefined);
+    this.#partitions = timestamps.map(() => undefined);
     this.#openCount = timestamps.length;
     this.#resolve = resolve;
     this.#reject = reject;
   }
 
-  delivered(index: number, where: TopicPartition, offset: number, logAppendTimeMs: number): void {
-    this.#places[index] = where;
+  delivered(
+    index: number,
+    topicPartition: TopicPartition,
+    offset: number,
+    logAppendTimeMs: number,
+  ): void {
+    this.#partitions[index] = topicPartition;
     this.#offsets[index] = offset;
     if (logAppendTimeMs >= 0) this.#timestamps[index] = logAppendTimeMs;
-    this.#settled();
+    this.#onSettled();
   }
 
   failed(index: number, error: Error, mayHaveBeenWritten: boolean): void {
     this.#failures.set(index, sendError(error, mayHaveBeenWritten));
     if (!mayHaveBeenWritten) this.#unwrittenCount += 1;
-    this.#settled();
+    this.#onSettled();
   }
 
   at(index: number): RecordMetadata | undefined {
     const from = index < 0 ? this.length + index : index;
-    const place = this.#places[from];
-    if (place === undefined) return undefined;
+    const topicPartition = this.#partitions[from];
+    if (topicPartition === undefined) return undefined;
     return {
-      topic: place.topic,
-      partition: place.partition,
+      topic: topicPartition.topic,
+      partition: topicPartition.partition,
       offset: this.#offsets[from]!,
       timestamp: this.#timestamps[from]!,
     };
@@ -86,7 +96,7 @@ export class ManySend implements SendCall, SentRecords {
     for (let index = 0; index < this.length; index += 1) yield this.at(index)!;
   }
 
-  #settled(): void {
+  #onSettled(): void {
     this.#openCount -= 1;
     if (this.#openCount > 0) return;
     if (this.#failures.size === 0) this.#resolve(this);

@@ -39,17 +39,22 @@ class TracedSend implements SendCall {
     this.#beganMs = clock.monotonicMs();
   }
 
-  delivered(index: number, where: TopicPartition, offset: number, logAppendTimeMs: number): void {
-    this.#settled({ partition: where.partition, offset, error: undefined });
-    this.#call.delivered(index, where, offset, logAppendTimeMs);
+  delivered(
+    index: number,
+    topicPartition: TopicPartition,
+    offset: number,
+    logAppendTimeMs: number,
+  ): void {
+    this.#finish({ partition: topicPartition.partition, offset, error: undefined });
+    this.#call.delivered(index, topicPartition, offset, logAppendTimeMs);
   }
 
   failed(index: number, error: Error, mayHaveBeenWritten: boolean): void {
-    this.#settled({ partition: -1, offset: -1, error });
+    this.#finish({ partition: -1, offset: -1, error });
     this.#call.failed(index, error, mayHaveBeenWritten);
   }
 
-  #settled(outcome: Omit<SendOutcome, "durationMs">): void {
+  #finish(outcome: Omit<SendOutcome, "durationMs">): void {
     this.#onSettled({ ...outcome, durationMs: this.#clock.monotonicMs() - this.#beganMs });
   }
 }

@@ -9,7 +9,7 @@ export function hasWriteWithoutAcks({ batches }: PartitionQueue): boolean {
  * A rejected acks=0 write closes the connection, which would lose the writes that it overtook.
  */
 export function oldestWrites(queues: PartitionQueue[]): PartitionQueue[] {
-  queues.sort((one, other) => one.batches[0]!.id - other.batches[0]!.id);
+  queues.sort((queue, other) => queue.batches[0]!.id - other.batches[0]!.id);
   const { writeSettings } = queues[0]!.batches[0]!;
 
   let waitingId = Infinity;

@@ -49,12 +49,12 @@ export abstract class RecordData implements AnyRecord {
     this.serializedValueSize = view.serializedValueSize;
     Object.defineProperty(this, "raw", RecordData.#raw);
     try {
-      this.key = handled(parts.key);
+      this.key = suppressUnhandledRejection(parts.key);
     } catch {
       Object.defineProperty(this, "key", { enumerable: false, get: () => parts.key });
     }
     try {
-      this.value = handled(parts.value);
+      this.value = suppressUnhandledRejection(parts.value);
     } catch {
       Object.defineProperty(this, "value", { enumerable: false, get: () => parts.value });
     }
@@ -112,7 +112,7 @@ function readable(parts: RecordParts, part: keyof RecordParts, fallback?: () => 
 }
 
 /** A serde without `async: true` may return a promise that the application never awaits. */
-function handled(part: unknown): unknown {
+function suppressUnhandledRejection(part: unknown): unknown {
   if (part instanceof Promise) part.catch(() => {});
   return part;
 }

@@ -26,7 +26,7 @@ const bigint: Serde<bigint | number, bigint> = {
 
 const long: Serde<number> = {
   serialize: (value) => {
-    if (!Number.isSafeInteger(value)) throw beyondNumber(value);
+    if (!Number.isSafeInteger(value)) throw unsafeIntegerError(value);
     const written = Buffer.allocUnsafe(8);
     written.writeInt32BE(Math.floor(value / 2 ** 32));
     written.writeUInt32BE(value >>> 0, 4);
@@ -35,12 +35,12 @@ const long: Serde<number> = {
   deserialize: (written) => {
     checkLength(written, 8);
     const value = written.readInt32BE() * 2 ** 32 + written.readUInt32BE(4);
-    if (!Number.isSafeInteger(value)) throw beyondNumber(written.readBigInt64BE());
+    if (!Number.isSafeInteger(value)) throw unsafeIntegerError(written.readBigInt64BE());
     return value;
   },
 };
 
-function beyondNumber(found: number | bigint): RangeError {
+function unsafeIntegerError(found: number | bigint): RangeError {
   return new RangeError(
     `serdes.long: found ${found}, expected an integer within 2^53 of zero. Use ` +
       "serdes.bigint for the full 64-bit range.",
@@ -58,23 +58,23 @@ export const serdes = {
   /** JSON. With a schema, values are validated when serialized and when deserialized. */
   json,
   /** A 16-bit integer, compatible with Java's ShortSerializer. */
-  short: fixed(2, "writeInt16BE", "readInt16BE"),
+  short: fixedSizeSerde(2, "writeInt16BE", "readInt16BE"),
   /** A 32-bit integer, compatible with Java's IntegerSerializer. */
-  integer: fixed(4, "writeInt32BE", "readInt32BE"),
+  integer: fixedSizeSerde(4, "writeInt32BE", "readInt32BE"),
   /** A 64-bit integer, compatible with Java's LongSerializer. Throws a RangeError beyond 2^53. */
   long,
   /** The same eight bytes as `long`, read as a bigint. */
   bigint,
   /** A 32-bit floating-point number, compatible with Java's FloatSerializer. */
-  float: fixed(4, "writeFloatBE", "readFloatBE"),
+  float: fixedSizeSerde(4, "writeFloatBE", "readFloatBE"),
   /** A 64-bit floating-point number, compatible with Java's DoubleSerializer. */
-  double: fixed(8, "writeDoubleBE", "readDoubleBE"),
+  double: fixedSizeSerde(8, "writeDoubleBE", "readDoubleBE"),
 };
 
 type Write = "writeInt32BE" | "writeInt16BE" | "writeDoubleBE" | "writeFloatBE";
 type Read = "readInt32BE" | "readInt16BE" | "readDoubleBE" | "readFloatBE";
 
-function fixed(size: number, write: Write, read: Read): Serde<number> {
+function fixedSizeSerde(size: number, write: Write, read: Read): Serde<number> {
   return {
     serialize: (value) => {
       const bytes = Buffer.allocUnsafe(size);

@@ -23,7 +23,7 @@ export interface AcquiredRecords {
  * an unreadable batch or after the last batch are released instead.
  */
 export function readAcquired(
-  where: TopicPartition,
+  topicPartition: TopicPartition,
   data: Pick<PartitionData, "records" | "acquiredRecords">,
   options: ReadOptions,
 ): AcquiredRecords {
@@ -47,7 +47,7 @@ export function readAcquired(
     skipTo(batch.baseOffset, "gap");
     if (batch.lastOffset < next) continue;
     const chunk = new FetchedChunk(
-      where,
+      topicPartition,
       { records, abortedTransactions: null },
       { ...options, fetchOffset: next, isCommittedOnly: false },
     );
@@ -60,7 +60,7 @@ export function readAcquired(
       }
       skipTo(batch.nextOffset, "gap");
     } catch (cause) {
-      result.error ??= unreadableBatchError(where, batch, cause);
+      result.error ??= unreadableBatchError(topicPartition, batch, cause);
       skipTo(batch.nextOffset, "release");
     }
   }
@@ -76,14 +76,18 @@ function* batchesIn(bytes: Uint8Array): Iterable<{ batch: RecordBatch; records: 
   }
 }
 
-function unreadableBatchError(where: TopicPartition, batch: RecordBatch, cause: unknown): Error {
+function unreadableBatchError(
+  topicPartition: TopicPartition,
+  batch: RecordBatch,
+  cause: unknown,
+): Error {
   const code = isProtocolError(cause) ? cause.code : "CORRUPT_MESSAGE";
   const advice =
     code === "MESSAGE_TOO_LARGE"
       ? "Increase maxDecompressedBatchBytes."
       : "Inspect the log with kafka-dump-log.";
   const message =
-    `${where.topic}-${where.partition}: the record batch at offset ${batch.baseOffset} cannot be ` +
+    `${topicPartition.topic}-${topicPartition.partition}: the record batch at offset ${batch.baseOffset} cannot be ` +
     `read (${code}). Its records are released, and archived at the delivery limit. ${advice}`;
-  return ofPartition(new ProtocolError(code, message, { cause }), where);
+  return ofPartition(new ProtocolError(code, message, { cause }), topicPartition);
 }

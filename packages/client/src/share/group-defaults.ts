@@ -10,12 +10,12 @@ export async function checkGroupDefaults(
   groupId: string,
   defaults: ConsumerKeyOptions,
 ): Promise<void> {
-  const given = groupConfigOptions.filter(({ option }) => defaults[option] !== undefined);
-  if (given.length === 0) return;
+  const configured = groupConfigOptions.filter(({ option }) => defaults[option] !== undefined);
+  if (configured.length === 0) return;
   const [config] = await new Admin(cluster)
     .describeConfigs([{ type: "group", name: groupId }])
     .catch(() => []);
-  for (const { option, key } of given) {
+  for (const { option, key } of configured) {
     const value = config?.entries.get(key)?.value ?? "not readable";
     if (value === defaults[option]) continue;
     advise(

@@ -31,8 +31,8 @@ export class PartitionLocks {
   #skipped: readonly AcknowledgedRange[] = [];
   #retryAtMs = 0;
 
-  constructor(place: SharePartition, monitor: ShareMonitor) {
-    this.place = place;
+  constructor(sharePartition: SharePartition, monitor: ShareMonitor) {
+    this.place = sharePartition;
     this.#monitor = monitor;
   }
 
@@ -47,7 +47,7 @@ export class PartitionLocks {
   /** Adds a lock. If the offset is already locked, the earlier lock has expired at the broker. */
   add(lock: AcquisitionLock): void {
     const earlier = this.#locks.get(lock.offset);
-    if (earlier !== undefined) this.#expired([earlier]);
+    if (earlier !== undefined) this.#onExpired([earlier]);
     this.#locks.set(lock.offset, lock);
   }
 
@@ -61,7 +61,7 @@ export class PartitionLocks {
     const expired = this.all.filter(
       ({ state, term }) => state !== "sent" && term.expiresAtMs <= nowMs,
     );
-    if (expired.length > 0) this.#expired(expired);
+    if (expired.length > 0) this.#onExpired(expired);
   }
 
   /** Returns the queued acknowledgements, and marks them as sent. */
@@ -128,7 +128,7 @@ export class PartitionLocks {
     this.settle(this.all, error);
   }
 
-  #expired(locks: readonly AcquisitionLock[]): void {
+  #onExpired(locks: readonly AcquisitionLock[]): void {
     const { topic, partition } = this.place;
     const message =
       `${topic}-${partition}: the record lock expired before an acknowledgement was confirmed. ` +

@@ -59,18 +59,18 @@ class ScriptedShareLeader {
       script(decodeShareFetchRequest, encodeShareFetchResponse, (request) => {
         this.fetches.push(request);
         const forgotten = request.forgottenTopicsData.flatMap(({ partitions }) => partitions);
-        return this.#answer("fetch", request, forgotten);
+        return this.#respond("fetch", request, forgotten);
       }),
     );
     cluster.on(
       apis.ShareAcknowledge,
       script(decodeShareAcknowledgeRequest, encodeShareAcknowledgeResponse, (request) =>
-        this.#answer(request.isRenewAck ? "renew" : "acknowledge", request, []),
+        this.#respond(request.isRenewAck ? "renew" : "acknowledge", request, []),
       ),
     );
   }
 
-  #answer(
+  #respond(
     name: string,
     { shareSessionEpoch, topics }: Pick<ShareFetchRequest, "shareSessionEpoch" | "topics">,
     forgotten: readonly number[],

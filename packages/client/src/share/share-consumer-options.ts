@@ -33,7 +33,7 @@ export const groupConfigOptions = [
   { option: "isolationLevel", key: "share.isolation.level" },
 ] as const;
 
-const PLACE = "share consumer options";
+const SOURCE = "share consumer options";
 const NO_OFFSETS = "A share group acknowledges records instead of committing offsets.";
 const BROKER_ASSIGNS = "The group coordinator assigns the partitions.";
 const NO_OWNERSHIP = "Members of a share group do not own partitions. Use onAssignment.";
@@ -63,7 +63,10 @@ export function shareSettings(options: ShareConsumerOptions<string | Topic>): Sh
   const { topics, onAssignment: _, maxDecompressedBatchBytes, ...keys } = options;
   const problems = Object.entries(consumerOnlyOptions)
     .filter(([key]) => Reflect.get(keys, key) !== undefined)
-    .map(([key, why]) => ({ key, problem: `${key} does not apply to a share group. ${why}` }));
+    .map(([key, reason]) => ({
+      key,
+      problem: `${key} does not apply to a share group. ${reason}`,
+    }));
   if (typeof keys.groupId !== "string" || keys.groupId.trim() === "") {
     problems.push({ key: "groupId", problem: "groupId is required. Name the share group." });
   }
@@ -72,9 +75,9 @@ export function shareSettings(options: ShareConsumerOptions<string | Topic>): Sh
     problems.push({ key: "topics", problem });
   }
   if (problems.length > 0)
-    throw new ConfigError(problems.map((each) => ({ ...each, source: PLACE })));
+    throw new ConfigError(problems.map((each) => ({ ...each, source: SOURCE })));
   return {
-    ...readOptions(shareConsumerConfigs, keys, { place: PLACE }).values,
+    ...readOptions(shareConsumerConfigs, keys, { place: SOURCE }).values,
     groupId: keys.groupId,
     maxDecompressedBatchBytes: checkedBatchLimit(maxDecompressedBatchBytes),
   };

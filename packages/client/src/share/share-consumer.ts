@@ -243,8 +243,8 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     this.#current = [];
   }
 
-  #acknowledge(given: R | Iterable<R>, type: AcknowledgeType): Promise<void> {
-    const records = (Symbol.iterator in given ? [...given] : [given]) as (LockedRecord & R)[];
+  #acknowledge(input: R | Iterable<R>, type: AcknowledgeType): Promise<void> {
+    const records = (Symbol.iterator in input ? [...input] : [input]) as (LockedRecord & R)[];
     for (const { lock, topic, partition, offset } of records) {
       if (!(lock instanceof AcquisitionLock)) {
         throw new TypeError(`${type} expects records that a share consumer has delivered.`);

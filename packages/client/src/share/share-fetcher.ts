@@ -111,7 +111,7 @@ export class ShareFetcher implements LockSession {
   }
 
   /** Sets the partitions to fetch, and drops the locks of partitions that have a new leader. */
-  assign(places: readonly SharePartition[]): void {
+  assign(partitions: readonly SharePartition[]): void {
     const { cluster, monitor } = this.#options;
     for (const each of this.#all) {
       each.isAssigned = false;
@@ -119,10 +119,11 @@ export class ShareFetcher implements LockSession {
       if (leaderId === undefined || leaderId === this.#nodeId) continue;
       each.loseAll(partitionError(each.place, "NOT_LEADER_OR_FOLLOWER"));
     }
-    for (const place of places) {
-      const partition = this.#partitions.get(keyOf(place)) ?? new PartitionLocks(place, monitor);
+    for (const sharePartition of partitions) {
+      const partition =
+        this.#partitions.get(keyOf(sharePartition)) ?? new PartitionLocks(sharePartition, monitor);
       partition.isAssigned = true;
-      this.#partitions.set(keyOf(place), partition);
+      this.#partitions.set(keyOf(sharePartition), partition);
     }
     this.wake();
   }
@@ -157,7 +158,7 @@ export class ShareFetcher implements LockSession {
     this.#dropLostLocks();
     const request = this.#nextRequest();
     if (request !== undefined)
-      await request.catch((error: unknown) => this.#failed(toError(error)));
+      await request.catch((error: unknown) => this.#onFailed(toError(error)));
     this.#isRunning = false;
     this.isFetching = false;
     if (request === undefined) return;
@@ -216,9 +217,9 @@ export class ShareFetcher implements LockSession {
         errorCode: data.acknowledgeErrorCode,
         errorMessage: data.acknowledgeErrorMessage,
       };
-      if (hasRanges(part)) this.#acknowledged(part, result);
+      if (hasRanges(part)) this.#onAcknowledged(part, result);
       if ((data?.errorCode ?? 0) === 0) errorReporter.recovered(keyOf(part.partition.place));
-      return data === undefined ? [] : this.#fetched(part.partition, data, term);
+      return data === undefined ? [] : this.#onFetched(part.partition, data, term);
     });
     if (sink !== undefined && locks.length >= maxRecords) this.#linger.start(locks, fetchMs);
     const all = [...results.values()];
@@ -226,7 +227,7 @@ export class ShareFetcher implements LockSession {
     else if (all.every(({ acquiredRecords }) => acquiredRecords.length === 0)) this.#backOff();
   }
 
-  #fetched(partition: PartitionLocks, data: PartitionData, term: LockTerm): AcquisitionLock[] {
+  #onFetched(partition: PartitionLocks, data: PartitionData, term: LockTerm): AcquisitionLock[] {
     const { buffer, settings, monitor, serdes } = this.#options;
     const { place } = partition;
     const error = this.#handleError(partition, data);
@@ -255,10 +256,13 @@ export class ShareFetcher implements LockSession {
 
   async #acknowledge(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
     const results = byPartition((await session.acknowledge(parts)).responses);
-    for (const part of parts) this.#acknowledged(part, results.get(keyOf(part.partition.place)));
+    for (const part of parts) this.#onAcknowledged(part, results.get(keyOf(part.partition.place)));
   }
 
-  #acknowledged({ partition, locks }: PartitionRequest, result: PartitionResult | undefined): void {
+  #onAcknowledged(
+    { partition, locks }: PartitionRequest,
+    result: PartitionResult | undefined,
+  ): void {
     const { settings, errorReporter } = this.#options;
     const operation = `acknowledge ${keyOf(partition.place)}`;
     const error = this.#handleError(partition, result);
@@ -351,7 +355,7 @@ export class ShareFetcher implements LockSession {
     this.#closing?.resolve();
   }
 
-  #failed(error: Error): void {
+  #onFailed(error: Error): void {
     this.#endSession(error);
     if (this.#closing !== undefined) return;
 

@@ -120,7 +120,7 @@ export class ShareMember {
     } catch (error) {
       if (signal.aborted) return;
       if (isRetriable(error)) this.#heartbeats.start(this.#options.settings.retryBackoffMs);
-      else this.#failed(toError(error));
+      else this.#onFailed(toError(error));
     }
   }
 
@@ -145,7 +145,7 @@ export class ShareMember {
     this.#publish();
   }
 
-  #failed(error: Error): void {
+  #onFailed(error: Error): void {
     const { settings, onError } = this.#options;
     this.#heartbeats.stop();
     this.#isStarted = false;

@@ -34,13 +34,13 @@ export class ShareMonitor {
   }
 
   /** Records that locks were confirmed or, with an error, lost. */
-  settled(place: TopicPartition, locks: readonly AcquisitionLock[], error?: Error): void {
+  settled(topicPartition: TopicPartition, locks: readonly AcquisitionLock[], error?: Error): void {
     if (error !== undefined && locks.length > 0) {
       this.#lostCount += locks.length;
-      this.#logLoss(place, locks.length, error);
+      this.#logLoss(topicPartition, locks.length, error);
     }
     const acknowledged = locks.filter(({ type }) => type !== undefined);
-    if (acknowledged.length > 0) this.acknowledged(place, acknowledged, error);
+    if (acknowledged.length > 0) this.acknowledged(topicPartition, acknowledged, error);
   }
 
   /** Logs one warning for all partitions that lose locks together, with the first cause. */
@@ -52,10 +52,10 @@ export class ShareMonitor {
 
     void Promise.resolve().then(() => {
       const total = [...this.#unlogged.values()].reduce((sum, each) => sum + each);
-      const where = this.#unlogged.size === 1 ? name : `${this.#unlogged.size} partitions`;
+      const location = this.#unlogged.size === 1 ? name : `${this.#unlogged.size} partitions`;
       this.#unlogged.clear();
       this.#logger.warn(
-        `share group ${this.#groupId}: lost ${total} record lock(s) in ${where}. ` +
+        `share group ${this.#groupId}: lost ${total} record lock(s) in ${location}. ` +
           `The records may be redelivered. ${error.message}`,
       );
     });

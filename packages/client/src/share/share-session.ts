@@ -79,7 +79,9 @@ export class ShareSession {
       })),
     };
     const timeoutMs = cluster.requestTimeoutMs + maxWaitMs;
-    return this.#checked(await this.#connection.request(shareFetchCall, request, { timeoutMs }));
+    return this.#checkResponse(
+      await this.#connection.request(shareFetchCall, request, { timeoutMs }),
+    );
   }
 
   async acknowledge(
@@ -87,7 +89,7 @@ export class ShareSession {
     { isRenewAck = false } = {},
   ): Promise<ShareAcknowledgeResponse> {
     const request = { ...this.#nextHeader(), isRenewAck, topics: topicsOf(parts) };
-    return this.#checked(await this.#connection.request(shareAcknowledgeCall, request));
+    return this.#checkResponse(await this.#connection.request(shareAcknowledgeCall, request));
   }
 
   /** Ends the session at the broker, which releases any remaining records. */
@@ -105,7 +107,7 @@ export class ShareSession {
     return { groupId: settings.groupId, memberId, shareSessionEpoch };
   }
 
-  #checked<Response extends ShareAcknowledgeResponse>(response: Response): Response {
+  #checkResponse<Response extends ShareAcknowledgeResponse>(response: Response): Response {
     const { cluster, settings } = this.#member;
     const error = errorByCode(response.errorCode);
     if (error === "UNSUPPORTED_VERSION") throw unsupportedError(settings.groupId);
@@ -117,9 +119,9 @@ export class ShareSession {
 
 function topicsOf(parts: readonly PartitionRequest[]): ShareFetchRequestFetchTopic[] {
   const byTopic = groupBy(parts, ({ partition }) => partition.place.topicId);
-  return Array.from(byTopic, ([topicId, ofTopic]) => ({
+  return Array.from(byTopic, ([topicId, topicPartitions]) => ({
     topicId,
-    partitions: ofTopic.map(({ partition, ranges }) => ({
+    partitions: topicPartitions.map(({ partition, ranges }) => ({
       partitionIndex: partition.place.partition,
       acknowledgementBatches: acknowledgementBatches(ranges),
     })),

@@ -64,7 +64,7 @@ export class IdRenewal {
       this.#errorReporter.recovered();
       this.#schedule(this.#intervalMs);
     } else if (api === "Renewal") {
-      this.#failed(error);
+      this.#onFailed(error);
     }
   }
 
@@ -82,7 +82,7 @@ export class IdRenewal {
 
     this.#timer = this.#options.cluster.runtime.clock.schedule(delayMs, () => {
       this.#schedule(this.#intervalMs);
-      this.#renew().catch((error: unknown) => this.#failed(toError(error)));
+      this.#renew().catch((error: unknown) => this.#onFailed(toError(error)));
     });
   }
 
@@ -102,20 +102,20 @@ export class IdRenewal {
    */
   async #checkEpoch(): Promise<boolean> {
     const machine = this.#machine;
-    const own = machine.identity!;
+    const identity = machine.identity!;
     const { producerId, producerEpoch } = await this.requests.describe();
 
-    if (this.#hasStopped || !machine.isIdle || machine.identity !== own) return false;
-    if (producerId === own.producerId && producerEpoch === own.producerEpoch) return true;
+    if (this.#hasStopped || !machine.isIdle || machine.identity !== identity) return false;
+    if (producerId === identity.producerId && producerEpoch === identity.producerEpoch) return true;
     // A former coordinator may report an earlier epoch, which proves nothing.
-    if (producerId !== own.producerId || producerEpoch < own.producerEpoch) return false;
+    if (producerId !== identity.producerId || producerEpoch < identity.producerEpoch) return false;
 
     const key = { type: "transactional id", id: this.#options.transactionalId } as const;
     machine.fail(fencedError(key, "PRODUCER_FENCED"));
     return false;
   }
 
-  #failed(error: Error): void {
+  #onFailed(error: Error): void {
     this.#timer?.cancel();
     if (this.#hasStopped || FINAL_CODES.some((code) => hasCode(error, code))) return;
 

@@ -64,7 +64,7 @@ export class ScriptedCoordinator {
     cluster.on(
       apis.InitProducerId,
       script(decodeInitProducerIdRequest, encodeInitProducerIdResponse, (request, version) =>
-        this.#answer(request, `InitProducerId ${version} ${nameOf(request)}`, (errorCode) => {
+        this.#respond(request, `InitProducerId ${version} ${nameOf(request)}`, (errorCode) => {
           this.#epoch += 1;
           return { errorCode, producerId: PRODUCER_ID, producerEpoch: this.#epoch };
         }),
@@ -74,7 +74,7 @@ export class ScriptedCoordinator {
       apis.EndTxn,
       script(decodeEndTxnRequest, encodeEndTxnResponse, (request, version) => {
         const outcome = request.committed ? "commit" : "abort";
-        return this.#answer(
+        return this.#respond(
           request,
           `EndTxn ${version} ${outcome} ${nameOf(request)}`,
           (errorCode) => {
@@ -99,7 +99,7 @@ export class ScriptedCoordinator {
         decodeAddPartitionsToTxnRequest,
         encodeAddPartitionsToTxnResponse,
         (request, version) =>
-          this.#answer(request, `AddPartitionsToTxn ${version}`, (partitionErrorCode) => ({
+          this.#respond(request, `AddPartitionsToTxn ${version}`, (partitionErrorCode) => ({
             resultsByTopicV3AndBelow: request.v3AndBelowTopics.map(({ name, partitions }) => ({
               name,
               resultsByPartition: partitions.map((partitionIndex) => ({
@@ -113,7 +113,7 @@ export class ScriptedCoordinator {
     cluster.on(
       apis.AddOffsetsToTxn,
       script(decodeAddOffsetsToTxnRequest, encodeAddOffsetsToTxnResponse, (request, version) =>
-        this.#answer(request, `AddOffsetsToTxn ${version} ${request.groupId}`, (errorCode) => ({
+        this.#respond(request, `AddOffsetsToTxn ${version} ${request.groupId}`, (errorCode) => ({
           errorCode,
         })),
       ),
@@ -124,9 +124,9 @@ export class ScriptedCoordinator {
         const { groupId, memberId, generationId, topics } = request;
         const [first] = topics[0]!.partitions;
         const { committedOffset: offset, committedLeaderEpoch: epoch } = first!;
-        const place = epoch < 0 ? offset : `${offset} after epoch ${epoch}`;
-        const words = `${groupId} ${memberId}/${generationId} at ${place}`;
-        return this.#answer(request, `TxnOffsetCommit ${version} ${words}`, (errorCode) => ({
+        const location = epoch < 0 ? offset : `${offset} after epoch ${epoch}`;
+        const summary = `${groupId} ${memberId}/${generationId} at ${location}`;
+        return this.#respond(request, `TxnOffsetCommit ${version} ${summary}`, (errorCode) => ({
           topics: topics.map(({ name, partitions }) => ({
             name,
             partitions: partitions.map(({ partitionIndex }) => ({ partitionIndex, errorCode })),
@@ -136,14 +136,14 @@ export class ScriptedCoordinator {
     );
   }
 
-  #answer<Response extends object>(
+  #respond<Response extends object>(
     request: object,
-    heard: string,
+    summary: string,
     respond: (errorCode: number) => Response,
   ): (Response & { throttleTimeMs: number }) | "hang-up" | "silent" {
-    this.heard.push(heard);
+    this.heard.push(summary);
     this.arrivalsMs.push(this.#cluster.nowMs);
-    const api = heard.split(" ")[0]!;
+    const api = summary.split(" ")[0]!;
     this.lastRequests.set(api, request);
     const fault = this.faults.get(api)?.shift() ?? "NONE";
     if (fault === "hang-up" || fault === "silent") return fault;

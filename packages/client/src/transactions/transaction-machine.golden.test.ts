@@ -14,18 +14,18 @@ const group = { groupId: "g", memberId: "m", generationId: 3, groupInstanceId: n
 class Conversation {
   readonly heard: string[] = [];
   readonly #machine = new TransactionMachine("t");
-  #asked: TransactionRequest | undefined;
+  #pendingRequest: TransactionRequest | undefined;
   #last = "";
 
   /**
    * Runs a command such as `answer 7/0 version=2`, `answer PRODUCER_FENCED` or `write orders-0`.
    */
   perform(line: string): void {
-    const [name = "", word = "", more = ""] = line.split(" ");
+    const [name = "", arg = "", more = ""] = line.split(" ");
     const act = this.#actions[name];
     assert.ok(act !== undefined, `no command is called ${name}`);
     try {
-      act(word, more);
+      act(arg, more);
     } catch (error) {
       this.heard.push(`  refused: ${(error as Error).message}`);
     }
@@ -44,10 +44,10 @@ class Conversation {
     "batch-fails": (code) => this.#machine.failSequenced(new ProtocolError(code as ErrorName)),
     commit: () => this.#machine.commit(),
     abort: () => this.#machine.abort(),
-    answer: (word, more) => {
-      const request = this.#asked!;
-      this.#asked = undefined;
-      this.#machine.answered(request, answerOf(word, more));
+    answer: (arg, more) => {
+      const request = this.#pendingRequest!;
+      this.#pendingRequest = undefined;
+      this.#machine.answered(request, resultOf(arg, more));
     },
   };
 
@@ -57,17 +57,18 @@ class Conversation {
     const now = `${state}${name}`;
     if (now !== this.#last) this.heard.push(now);
     this.#last = now;
-    if (this.#asked !== undefined) return;
-    this.#asked = this.#machine.next();
-    if (this.#asked !== undefined) this.heard.push(`  -> ${described(this.#asked)}`);
+    if (this.#pendingRequest !== undefined) return;
+    this.#pendingRequest = this.#machine.next();
+    if (this.#pendingRequest !== undefined)
+      this.heard.push(`  -> ${described(this.#pendingRequest)}`);
   }
 }
 
-function answerOf(word: string, more: string): Parameters<TransactionMachine["answered"]>[1] {
-  const [producerId, producerEpoch] = word.split("/").map(Number);
-  if (word === "NONE") return {};
-  if (word === "nothing") return { error: new TimeoutError("no answer within 60000 ms.") };
-  if (producerEpoch === undefined) return { error: new ProtocolError(word as ErrorName) };
+function resultOf(arg: string, more: string): Parameters<TransactionMachine["answered"]>[1] {
+  const [producerId, producerEpoch] = arg.split("/").map(Number);
+  if (arg === "NONE") return {};
+  if (arg === "nothing") return { error: new TimeoutError("no answer within 60000 ms.") };
+  if (producerEpoch === undefined) return { error: new ProtocolError(arg as ErrorName) };
   return {
     identity: { producerId: producerId!, producerEpoch },
     isVersion2: more === "version=2",

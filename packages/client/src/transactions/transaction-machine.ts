@@ -204,24 +204,24 @@ export class TransactionMachine {
     }
   }
 
-  answered(request: TransactionRequest, answer: TransactionAnswer): void {
+  answered(request: TransactionRequest, result: TransactionAnswer): void {
     if (this.#state === "FatalError") return;
     switch (request.api) {
       case "InitProducerId":
-        this.#initialized(answer);
+        this.#onInitialized(result);
         return;
       case "EndTxn":
-        this.#finished(request, answer);
+        this.#onFinished(request, result);
         return;
       case "Renewal":
-        this.#renewed(request, answer);
+        this.#onRenewed(request, result);
         return;
       default:
-        this.#addition(request, answer.error);
+        this.#addition(request, result.error);
     }
   }
 
-  #renewed({ isAwaited }: RenewalRequest, { error, identity }: TransactionAnswer): void {
+  #onRenewed({ isAwaited }: RenewalRequest, { error, identity }: TransactionAnswer): void {
     // The next write reports an expired id, which only some transactions can recover from.
     if (error === undefined || hasCode(error, EXPIRED)) {
       this.#identity = identity ?? this.#identity;
@@ -271,7 +271,7 @@ export class TransactionMachine {
     this.#enter("Initializing");
   }
 
-  #initialized({ error, identity, isVersion2 = false }: TransactionAnswer): void {
+  #onInitialized({ error, identity, isVersion2 = false }: TransactionAnswer): void {
     if (error === undefined) {
       this.#identity = identity;
       this.#isVersion2 = isVersion2;
@@ -299,8 +299,8 @@ export class TransactionMachine {
     if (!this.#isOpen) this.#complete();
   }
 
-  #finished({ isCommit }: { readonly isCommit: boolean }, answer: TransactionAnswer): void {
-    const { error, identity } = answer;
+  #onFinished({ isCommit }: { readonly isCommit: boolean }, result: TransactionAnswer): void {
+    const { error, identity } = result;
     if (error === undefined) {
       this.#identity = identity ?? this.#identity;
       // Sequence numbers restart with a new epoch.

@@ -147,12 +147,12 @@ test("closing the producer interrupts the retry backoff of a transaction request
     const closed = new Error("closed");
     coordinator.fail("TxnOffsetCommit", error);
     cluster.sim.clock.schedule(5, () => closing.abort(closed));
-    const answer = await send({
+    const result = await send({
       api: "TxnOffsetCommit",
       group,
       currentGroup: () => group,
       offsets,
     });
-    assert.deepEqual([answer.error, cluster.nowMs], [closed, 5], error);
+    assert.deepEqual([result.error, cluster.nowMs], [closed, 5], error);
   }
 });

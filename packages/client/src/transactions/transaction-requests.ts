@@ -83,7 +83,9 @@ export class TransactionRequests {
           return await this.#addPartitions(signature, request.partitions);
         case "AddOffsetsToTxn": {
           const draft = { ...signature, groupId: request.groupId };
-          await this.#ask(this.#key, addOffsetsToTxnCall, draft, ({ errorCode }) => [errorCode]);
+          await this.#request(this.#key, addOffsetsToTxnCall, draft, ({ errorCode }) => [
+            errorCode,
+          ]);
           return {};
         }
         case "TxnOffsetCommit":
@@ -101,7 +103,7 @@ export class TransactionRequests {
   /** Returns the id and epoch that the coordinator has for the transactional id. */
   async describe(): Promise<ProducerIdentity> {
     const draft = { transactionalIds: [this.#options.transactionalId] };
-    const response = await this.#ask(this.#key, describeTransactionsCall, draft, (described) =>
+    const response = await this.#request(this.#key, describeTransactionsCall, draft, (described) =>
       described.transactionStates.map(({ errorCode }) => errorCode),
     );
     return identityIn(response.transactionStates[0]!);
@@ -126,7 +128,7 @@ export class TransactionRequests {
   async #initialize(signature: Signature): Promise<TransactionAnswer> {
     const { cluster, transactionTimeoutMs } = this.#options;
     const draft = { ...signature, transactionTimeoutMs };
-    const response = await this.#ask(this.#key, initProducerIdCall, draft, ({ errorCode }) => [
+    const response = await this.#request(this.#key, initProducerIdCall, draft, ({ errorCode }) => [
       errorCode,
     ]);
     const { features } = await cluster.withRetries("features", () => describeFeatures(cluster));
@@ -142,15 +144,19 @@ export class TransactionRequests {
       v3AndBelowTransactionalId: transactionalId,
       v3AndBelowProducerId: producerId,
       v3AndBelowProducerEpoch: producerEpoch,
-      v3AndBelowTopics: byTopic(partitions).map(([name, ofTopic]) => ({
+      v3AndBelowTopics: byTopic(partitions).map(([name, topicPartitions]) => ({
         name,
-        partitions: ofTopic.map(({ partition }) => partition),
+        partitions: topicPartitions.map(({ partition }) => partition),
       })),
     };
-    await this.#ask(this.#key, addPartitionsCall, draft, ({ resultsByTopicV3AndBelow: results }) =>
-      results.flatMap(({ resultsByPartition }) =>
-        resultsByPartition.map(({ partitionErrorCode }) => partitionErrorCode),
-      ),
+    await this.#request(
+      this.#key,
+      addPartitionsCall,
+      draft,
+      ({ resultsByTopicV3AndBelow: results }) =>
+        results.flatMap(({ resultsByPartition }) =>
+          resultsByPartition.map(({ partitionErrorCode }) => partitionErrorCode),
+        ),
     );
     return {};
   }
@@ -180,9 +186,9 @@ export class TransactionRequests {
     { isVersion2 }: ProducerContext,
   ): Promise<TransactionAnswer> {
     const { groupId, memberId, generationId, groupInstanceId } = group;
-    const topics = byTopic(offsets).map(([name, ofTopic]) => ({
+    const topics = byTopic(offsets).map(([name, topicPartitions]) => ({
       name,
-      partitions: ofTopic.map(({ partition, offset, leaderEpoch = -1, metadata = "" }) => ({
+      partitions: topicPartitions.map(({ partition, offset, leaderEpoch = -1, metadata = "" }) => ({
         partitionIndex: partition,
         committedOffset: offset,
         committedLeaderEpoch: leaderEpoch,
@@ -190,8 +196,10 @@ export class TransactionRequests {
       })),
     }));
     const draft = { ...signature, groupId, memberId, generationId, groupInstanceId, topics };
-    const call = isVersion2 ? commitOffsetsCall : upTo(OLDER_TXN_OFFSET_COMMIT, commitOffsetsCall);
-    await this.#ask({ type: "group", id: groupId }, call, draft, (response) =>
+    const call = isVersion2
+      ? commitOffsetsCall
+      : withMaxVersion(OLDER_TXN_OFFSET_COMMIT, commitOffsetsCall);
+    await this.#request({ type: "group", id: groupId }, call, draft, (response) =>
       response.topics.flatMap(({ partitions }) => partitions.map(({ errorCode }) => errorCode)),
     );
     return {};
@@ -202,14 +210,14 @@ export class TransactionRequests {
     { isCommit: committed }: { readonly isCommit: boolean },
     { isVersion2 }: ProducerContext,
   ): Promise<TransactionAnswer> {
-    const call = isVersion2 ? endTxnCall : upTo(OLDER_END_TXN, endTxnCall);
+    const call = isVersion2 ? endTxnCall : withMaxVersion(OLDER_END_TXN, endTxnCall);
     const draft = { ...signature, committed };
-    const response = await this.#ask(this.#key, call, draft, ({ errorCode }) => [errorCode]);
+    const response = await this.#request(this.#key, call, draft, ({ errorCode }) => [errorCode]);
     return response.producerId === NO_IDENTITY.producerId ? {} : { identity: identityIn(response) };
   }
 
   /** Sends a request, and retries it until it succeeds, fails permanently or times out. */
-  async #ask<Draft, Response>(
+  async #request<Draft, Response>(
     key: CoordinatorKey,
     call: ApiCall<Draft, Response>,
     draft: Draft,
@@ -223,7 +231,7 @@ export class TransactionRequests {
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
       for (let count = 1; ; count += 1) {
         const response = await cluster.requestNode(nodeId, call, draft);
-        const error = decisive(errorsOf(response));
+        const error = rootError(errorsOf(response));
         if (error === "NONE") return response;
 
         const failure = refusalOf(key, call.api.name, error);
@@ -249,7 +257,7 @@ export class TransactionRequests {
 
 const NO_IDENTITY: ProducerIdentity = { producerId: -1, producerEpoch: -1 };
 
-function upTo<Draft, Response>(
+function withMaxVersion<Draft, Response>(
   maxStableVersion: number,
   call: ApiCall<Draft, Response>,
 ): ApiCall<Draft, Response> {
@@ -257,7 +265,7 @@ function upTo<Draft, Response>(
 }
 
 /** Returns the root error. If one partition fails, the others report OPERATION_NOT_ATTEMPTED. */
-function decisive(errorCodes: readonly number[]): ErrorName {
+function rootError(errorCodes: readonly number[]): ErrorName {
   const errors = errorCodes.map(errorByCode).filter((error) => error !== "NONE");
   return errors.find((error) => error !== "OPERATION_NOT_ATTEMPTED") ?? errors[0] ?? "NONE";
 }
@@ -285,9 +293,9 @@ function byTopic<Partition extends TopicPartition>(
 ): [string, Partition[]][] {
   const topics = new Map<string, Partition[]>();
   for (const each of partitions) {
-    const ofTopic = topics.get(each.topic);
-    if (ofTopic === undefined) topics.set(each.topic, [each]);
-    else ofTopic.push(each);
+    const topicPartitions = topics.get(each.topic);
+    if (topicPartitions === undefined) topics.set(each.topic, [each]);
+    else topicPartitions.push(each);
   }
   return [...topics];
 }

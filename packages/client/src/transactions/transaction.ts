@@ -9,7 +9,7 @@ import type { TransactionalIdentity } from "./transactional-identity.ts";
 
 /** The producer operations that a transaction uses. */
 export interface TransactionRecords {
-  send(given: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords>;
+  send(input: AnyRecords, options?: SendOptions): Promise<RecordMetadata | SentRecords>;
   /** Resolves when all sent records are acknowledged or have failed. */
   flush(): Promise<void>;
 }
@@ -47,13 +47,13 @@ export class Transaction implements AsyncDisposable {
   }
 
   /** Sends records like `Producer.send`. A failed send that is not awaited fails the commit. */
-  readonly send = ((given: AnyRecords, options?: SendOptions) => {
+  readonly send = ((input: AnyRecords, options?: SendOptions) => {
     if (this.#isClosed) return Promise.reject(sendError(this.#closedError(), false));
     const { identity, records } = this.#options;
     const { error: failure } = this;
     const sent =
       failure === undefined
-        ? records.send(given, options)
+        ? records.send(input, options)
         : Promise.reject(sendError(failure, false));
     sent.catch((error: unknown) => identity.fail(toError(error)));
     return sent;
@@ -87,7 +87,7 @@ export class Transaction implements AsyncDisposable {
    */
   commit(options: CallOptions = {}): Promise<void> {
     return this.#end(options, async () => {
-      await this.#settled();
+      await this.#untilSettled();
       await this.#options.identity.commit();
     });
   }
@@ -97,7 +97,7 @@ export class Transaction implements AsyncDisposable {
     const { identity } = this.#options;
     return this.#end(options, async () => {
       identity.fail(new ProtocolError("TRANSACTION_ABORTABLE", "abort was called."));
-      await this.#settled();
+      await this.#untilSettled();
       await identity.abort();
     });
   }
@@ -116,19 +116,19 @@ export class Transaction implements AsyncDisposable {
   }
 
   /** Closes the transaction to new writes, and runs commits and aborts one at a time. */
-  async #end(options: CallOptions, how: () => Promise<void>): Promise<void> {
+  async #end(options: CallOptions, finish: () => Promise<void>): Promise<void> {
     options.signal?.throwIfAborted();
     this.#isClosed = true;
     const ended = this.#ending.then(async () => {
       if (this.#hasEnded) throw this.#closedError();
-      await how();
+      await finish();
       this.#hasEnded = true;
     });
     this.#ending = ended.catch(() => undefined);
     await abortable(options, () => ended);
   }
 
-  async #settled(): Promise<void> {
+  async #untilSettled(): Promise<void> {
     await this.#options.records.flush();
     await Promise.all(this.#offsets);
   }

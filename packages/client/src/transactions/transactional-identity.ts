@@ -69,7 +69,7 @@ export class TransactionalIdentity implements IdentitySource {
 
   batchFailed(error: Error): void {
     this.#machine.failSequenced(error);
-    this.#changed();
+    this.#onChanged();
   }
 
   /** Acquires a producer id and epoch, which ends any transaction left by an earlier producer. */
@@ -89,7 +89,7 @@ export class TransactionalIdentity implements IdentitySource {
   /** Fails the transaction, so that it can only be aborted. */
   fail(error: Error): void {
     this.#machine.fail(error);
-    this.#changed();
+    this.#onChanged();
   }
 
   async commitOffsets(commit: GroupOffsets): Promise<void> {
@@ -102,13 +102,13 @@ export class TransactionalIdentity implements IdentitySource {
   /** Resolves when the commit is confirmed. All sends must have completed. */
   async commit(): Promise<void> {
     this.#machine.commit();
-    await this.#ended("Committing");
+    await this.#untilEnded("Committing");
   }
 
   /** Aborts the transaction. Call it after `fail`, once no batch is in flight. */
   async abort(): Promise<void> {
     this.#machine.abort();
-    await this.#ended("Aborting");
+    await this.#untilEnded("Aborting");
   }
 
   /** Fails the transaction and cancels pending requests. */
@@ -117,7 +117,7 @@ export class TransactionalIdentity implements IdentitySource {
     this.#closing.abort(new ClosedError("the producer is closed."));
   }
 
-  async #ended(from: "Committing" | "Aborting"): Promise<void> {
+  async #untilEnded(from: "Committing" | "Aborting"): Promise<void> {
     void this.#run();
     await this.#until(() => this.#machine.state !== from);
     const { state, error } = this.#machine;
@@ -134,24 +134,24 @@ export class TransactionalIdentity implements IdentitySource {
       const { identity, isVersion2 } = this.#machine;
       const isBackground = due.api === "Renewal" && !due.isAwaited;
       const requests = isBackground ? this.#renewal.requests : this.#requests;
-      const answer = await requests.send(due, { identity, isVersion2 });
+      const result = await requests.send(due, { identity, isVersion2 });
 
-      this.#machine.answered(due, answer);
-      this.#renewal.answered(due, answer);
-      this.#changed();
+      this.#machine.answered(due, result);
+      this.#renewal.answered(due, result);
+      this.#onChanged();
     }
     this.#isRunning = false;
   }
 
-  #changed(): void {
+  #onChanged(): void {
     const waiting = this.#waiting;
     this.#waiting = [];
     for (const resolve of waiting) resolve();
     this.#options.onChange();
   }
 
-  async #until(isOver: () => boolean, signal?: AbortSignal): Promise<void> {
-    while (!isOver()) {
+  async #until(isDone: () => boolean, signal?: AbortSignal): Promise<void> {
+    while (!isDone()) {
       if (signal?.aborted === true) throw toError(signal.reason);
       let forget = (): void => {};
       await new Promise<void>((resolve) => {

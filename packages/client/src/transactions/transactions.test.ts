@@ -87,7 +87,7 @@ test("requests are retried after disconnects and transient coordinator errors", 
   coordinator.fail("EndTxn", "hang-up", "NOT_COORDINATOR");
   const producer = new Producer(cluster.client(), options);
   await cluster.run(producer.transaction((tx) => tx.sendOffsets(offsets, group)));
-  const names = coordinator.heard.map((heard) => heard.split(" ")[0]);
+  const names = coordinator.heard.map((summary) => summary.split(" ")[0]);
   const expected = { InitProducerId: 3, TxnOffsetCommit: 2, EndTxn: 3 };
   for (const [name, count] of Object.entries(expected)) {
     assert.equal(names.filter((each) => each === name).length, count, name);

@@ -46,7 +46,7 @@ function accepted(call: Call): Scenario {
 }
 
 /** Like `accepted`, for a response whose failed form has no items. */
-function answered(call: Call, items: object): Scenario {
+function respondingWith(call: Call, items: object): Scenario {
   return {
     ...accepted(call),
     handle: (request) =>
@@ -104,7 +104,7 @@ checkReactions(table, {
   DescribeGroups: real((admin) => admin.describeClassicGroups(["g"], options)),
   ConsumerGroupDescribe: real((admin) => admin.describeConsumerGroups(["g"], options)),
   DeleteGroups: accepted((admin) => admin.deleteConsumerGroups(["g"], options)),
-  LeaveGroup: answered(
+  LeaveGroup: respondingWith(
     (admin) => admin.removeMembersFromConsumerGroup("g", { ...options, groupInstanceIds: ["i"] }),
     { members: [{ memberId: "", groupInstanceId: "i", errorCode: 0 }] },
   ),
@@ -121,17 +121,17 @@ checkReactions(table, {
   OffsetCommit: accepted((admin) =>
     admin.alterConsumerGroupOffsets("g", [{ ...where, offset: 0 }], options),
   ),
-  OffsetDelete: answered((admin) => admin.deleteConsumerGroupOffsets("g", [where], options), {
+  OffsetDelete: respondingWith((admin) => admin.deleteConsumerGroupOffsets("g", [where], options), {
     topics: [{ name: "t", partitions }],
   }),
 
   ShareGroupDescribe: accepted((admin) => admin.describeShareGroups(["s"], options)),
   DescribeShareGroupOffsets: accepted((admin) => admin.listShareGroupOffsets("s", options)),
-  AlterShareGroupOffsets: answered(
+  AlterShareGroupOffsets: respondingWith(
     (admin) => admin.alterShareGroupOffsets("s", [{ ...where, startOffset: 0 }], options),
     shareTopics,
   ),
-  DeleteShareGroupOffsets: answered(
+  DeleteShareGroupOffsets: respondingWith(
     (admin) => admin.deleteShareGroupOffsets("s", ["t"], options),
     shareTopics,
   ),

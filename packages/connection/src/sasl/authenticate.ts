@@ -27,16 +27,16 @@ export type SendRequest = <Draft, Response>(
 export async function authenticate(
   sasl: SaslOptions | CustomLogin,
   runtime: Runtime,
-  ask: SendRequest,
+  send: SendRequest,
   broker: { readonly host: string; readonly port: number },
   logger?: Logger,
 ): Promise<number> {
   const problem = "converse" in sasl ? undefined : problemOf(sasl);
   if (problem !== undefined) throw loginError(problem);
-  await handshake(sasl.mechanism, ask);
+  await handshake(sasl.mechanism, send);
   let sessionMs = 0;
   const exchange: Exchange = async (authBytes) => {
-    const response = await ask(saslAuthenticateCall, { authBytes });
+    const response = await send(saslAuthenticateCall, { authBytes });
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       const reason = response.errorMessage ?? error;
@@ -47,12 +47,12 @@ export async function authenticate(
   };
   await ("converse" in sasl
     ? sasl.converse(exchange, broker)
-    : converse(sasl, runtime, exchange, broker, logger));
+    : runMechanism(sasl, runtime, exchange, broker, logger));
   return sessionMs;
 }
 
-async function handshake(mechanism: string, ask: SendRequest): Promise<void> {
-  const { errorCode, mechanisms } = await ask(saslHandshakeCall, { mechanism });
+async function handshake(mechanism: string, send: SendRequest): Promise<void> {
+  const { errorCode, mechanisms } = await send(saslHandshakeCall, { mechanism });
   const error = errorByCode(errorCode);
   if (error === "NONE") return;
   if (error === "ILLEGAL_SASL_STATE") {
@@ -71,7 +71,7 @@ function rejection(error: ErrorName, message: string): Error {
   return isPermanent ? new ProtocolError(error, message) : new ConnectionError(message);
 }
 
-function converse(
+function runMechanism(
   sasl: SaslOptions,
   runtime: Runtime,
   exchange: Exchange,

@@ -10,8 +10,8 @@ const credentials = {
   secretAccessKey: "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY",
 };
 
-async function urlOf(given: MskIamOptions["credentials"]): Promise<URL> {
-  const { value } = await mskIamToken({ region: "eu-west-1", credentials: given })(sim);
+async function urlOf(source: MskIamOptions["credentials"]): Promise<URL> {
+  const { value } = await mskIamToken({ region: "eu-west-1", credentials: source })(sim);
   assert.match(value, /^[\w-]+$/);
   return new URL(Buffer.from(value, "base64url").toString());
 }

@@ -30,7 +30,7 @@ export interface MskIamOptions {
     | (() => ExpiringCredentials | Promise<ExpiringCredentials>);
 }
 
-const LIFE_SECONDS = 900;
+const LIFETIME_SECONDS = 900;
 const SERVICE = "kafka-cluster";
 const ALGORITHM = "AWS4-HMAC-SHA256";
 const USER_AGENT = `naru/${SOFTWARE.clientSoftwareVersion}`;
@@ -64,7 +64,7 @@ function presignedUrl(
     "X-Amz-Algorithm": ALGORITHM,
     "X-Amz-Credential": `${accessKeyId}/${scope}`,
     "X-Amz-Date": time,
-    "X-Amz-Expires": `${lifeSecondsOf(credentials, nowMs)}`,
+    "X-Amz-Expires": `${lifetimeSecondsOf(credentials, nowMs)}`,
     ...(sessionToken === undefined ? {} : { "X-Amz-Security-Token": sessionToken }),
     "X-Amz-SignedHeaders": "host",
   });
@@ -80,15 +80,15 @@ function presignedUrl(
   return `https://${host}/?${query}&${unsigned}`;
 }
 
-function lifeSecondsOf(credentials: ExpiringCredentials, nowMs: number): number {
+function lifetimeSecondsOf(credentials: ExpiringCredentials, nowMs: number): number {
   const expiration = credentials.expiration as { getTime?(): number } | undefined;
   const expiresAtMs = expiration?.getTime?.() ?? Number.NaN;
-  if (Number.isNaN(expiresAtMs)) return LIFE_SECONDS;
+  if (Number.isNaN(expiresAtMs)) return LIFETIME_SECONDS;
 
   const leftSeconds = Math.floor((expiresAtMs - nowMs) / 1_000);
   if (leftSeconds < 1)
     throw new Error("the AWS credentials have expired. Use a provider that renews them.");
-  return Math.min(leftSeconds, LIFE_SECONDS);
+  return Math.min(leftSeconds, LIFETIME_SECONDS);
 }
 
 /** Builds a query string. Signing requires the caller to pass the names in byte order. */

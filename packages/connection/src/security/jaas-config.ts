@@ -14,14 +14,14 @@ const OPTION = new RegExp(
 const controlEscapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };
 
 /** Common mistakes before the options, and after the last valid option. The first match wins. */
-const moduleMistakes: readonly (readonly [RegExp, string])[] = [
+const moduleDiagnostics: readonly (readonly [RegExp, string])[] = [
   [/^\s*$/, "the value is not set"],
   [/^\s*["']/, "the whole value is in quotes. Remove them"],
   [/^\s*\w+\s*\{/, "the value is a section of a JAAS file. Use only the text between the braces"],
   [/^\s*[\w$]+\.[\w.$]+(?:\s|;|$)/, "the control flag 'required' is missing after the class name"],
   [/^/, "the value does not start with the class of a login module"],
 ];
-const optionMistakes: readonly (readonly [RegExp, string])[] = [
+const optionDiagnostics: readonly (readonly [RegExp, string])[] = [
   [
     /^$/,
     "the final semicolon is missing. To continue a line, end it with a backslash and no space after it",
@@ -41,7 +41,7 @@ const optionMistakes: readonly (readonly [RegExp, string])[] = [
 /** Parses one login module. A `problem` never quotes the text, because it contains secrets. */
 export function readJaasConfig(text: string): LoginModule | { readonly problem: string } {
   const [begin = "", className] = MODULE.exec(text) ?? [];
-  if (className === undefined) return mistakeIn(text, moduleMistakes);
+  if (className === undefined) return diagnose(text, moduleDiagnostics);
   const options = new Map<string, string>();
   let end = begin.length;
   for (const [option, name = "", ...values] of text.slice(end).matchAll(OPTION)) {
@@ -53,7 +53,7 @@ export function readJaasConfig(text: string): LoginModule | { readonly problem: 
     end += option.length;
   }
   const rest = text.slice(end);
-  return /^;\s*$/.test(rest) ? { className, options } : mistakeIn(rest, optionMistakes);
+  return /^;\s*$/.test(rest) ? { className, options } : diagnose(rest, optionDiagnostics);
 }
 
 /** Parses one login module. Returns undefined if the text is malformed. */
@@ -62,8 +62,8 @@ export function parseJaasConfig(text: string): LoginModule | undefined {
   return "problem" in module ? undefined : module;
 }
 
-function mistakeIn(text: string, mistakes: typeof moduleMistakes): { readonly problem: string } {
-  return { problem: mistakes.find(([pattern]) => pattern.test(text))![1] };
+function diagnose(text: string, rules: typeof moduleDiagnostics): { readonly problem: string } {
+  return { problem: rules.find(([pattern]) => pattern.test(text))![1] };
 }
 
 function unescape(text: string): string {

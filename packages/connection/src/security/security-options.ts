@@ -32,8 +32,8 @@ export function securityOptions(
   readFile: ReadFile,
   warn: (message: string) => void = () => {},
 ): SecurityOptions {
-  const own = Object.entries(options).filter(([name]) => names.has(name));
-  const { values } = readOptions(securityConfigs, Object.fromEntries(own), {
+  const securityEntries = Object.entries(options).filter(([name]) => names.has(name));
+  const { values } = readOptions(securityConfigs, Object.fromEntries(securityEntries), {
     place: "security settings",
   });
   const protocol = values.securityProtocol.toUpperCase();

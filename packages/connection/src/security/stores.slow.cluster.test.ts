@@ -18,9 +18,9 @@ after(() => fs.rmSync(directory, { recursive: true }));
 
 const fileOf = (name: string): Buffer => fs.readFileSync(`${directory}/${name}`);
 
-function keytool(store: string, words: string): string {
+function keytool(store: string, argLine: string): string {
   const type = store.endsWith(".jks") ? "JKS" : "PKCS12";
-  const line = `${words} -keystore ${store} -storetype ${type} -storepass ${PASSWORD} -noprompt`;
+  const line = `${argLine} -keystore ${store} -storetype ${type} -storepass ${PASSWORD} -noprompt`;
   const options = { cwd: directory, encoding: "utf8", stdio: "pipe" } as const;
   return execFileSync("keytool", ["-J-XX:TieredStopAtLevel=1", ...line.split(" ")], options);
 }

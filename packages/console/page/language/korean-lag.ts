@@ -27,21 +27,21 @@ export const koreanLagMessages: LagWords = {
       `${partition} 읽기가 오프셋 ${offset}에서 막혀 있습니다.`,
     rebalances: ({ count, withinMs }) =>
       `${koreanDuration(withinMs)} 동안 리밸런스가 ${count}번 일어났습니다.`,
-    standsStill: ({ partition, offset, forMs, member, commits, ...more }) => {
+    standsStill: ({ partition, offset, forMs, member, commits, ...rest }) => {
       const does =
         commits === null
           ? ""
           : commits
             ? " 같은 오프셋만 반복해서 커밋합니다."
             : " 커밋이 없습니다.";
-      const who = member === null ? "" : ` 담당 멤버: ${member}.`;
-      const where = more.isUncommitted ? "첫 커밋 전에" : `오프셋 ${offset}에서`;
+      const memberLabel = member === null ? "" : ` 담당 멤버: ${member}.`;
+      const location = rest.isUncommitted ? "첫 커밋 전에" : `오프셋 ${offset}에서`;
       return [
-        `${partition} 파티션이 ${where} ${koreanDuration(forMs)}째 멈춰 있습니다.${does}${who}`,
-        more.isLastRecord && "파티션의 끝부분만 커밋되지 않았습니다.",
-        more.othersAdvance && "이 멤버의 다른 파티션은 진행 중입니다.",
-        more.alsoStuck && `멈춘 파티션은 모두 ${more.alsoStuck + 1}개입니다.`,
-        more.rebalances && `그동안 리밸런스가 ${more.rebalances}번 이상 일어났습니다.`,
+        `${partition} 파티션이 ${location} ${koreanDuration(forMs)}째 멈춰 있습니다.${does}${memberLabel}`,
+        rest.isLastRecord && "파티션의 끝부분만 커밋되지 않았습니다.",
+        rest.othersAdvance && "이 멤버의 다른 파티션은 진행 중입니다.",
+        rest.alsoStuck && `멈춘 파티션은 모두 ${rest.alsoStuck + 1}개입니다.`,
+        rest.rebalances && `그동안 리밸런스가 ${rest.rebalances}번 이상 일어났습니다.`,
       ]
         .filter(Boolean)
         .join(" ");
@@ -98,16 +98,16 @@ export const koreanLagMessages: LagWords = {
   },
   notices: {
     unlisted: () => "응답하지 않는 코디네이터가 있어 일부 그룹이 빠졌을 수 있습니다.",
-    brokerFailed: (why) => `마지막 조회에서 실패한 요청이 있습니다: ${why}`,
+    brokerFailed: (reason) => `마지막 조회에서 실패한 요청이 있습니다: ${reason}`,
     denied: (right) => `모니터에 ${right} 권한이 없어 나머지만 표시합니다.`,
     noCommitTimes: (right) =>
       `모니터에 ${right} 권한이 없어, 같은 오프셋을 반복 커밋하는 그룹과 커밋하지 않는 그룹을 구분하지 못합니다.`,
     noSqlite: (version) =>
       `Node ${version}에는 node:sqlite가 없어 이력을 저장하지 않습니다. 22.13 이상이 필요합니다.`,
-    historyInMemory: (why) => `이력을 메모리에만 저장합니다: ${why}`,
+    historyInMemory: (reason) => `이력을 메모리에만 저장합니다: ${reason}`,
     historyDamaged: (file) => `손상된 이력 파일을 ${file} 위치로 옮기고 새로 기록합니다.`,
     historyShared: (file) => `다른 모니터가 ${file} 파일에 기록 중이어서 읽기만 합니다.`,
-    historyFailed: (why) => `이력을 읽거나 쓸 수 없습니다: ${why}`,
+    historyFailed: (reason) => `이력을 읽거나 쓸 수 없습니다: ${reason}`,
   },
   groupLimit: ({ limit, isReached }) =>
     isReached

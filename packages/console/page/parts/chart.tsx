@@ -15,8 +15,8 @@ export function Chart({
   const plot = useRef<ReturnType<typeof plotIn>>(null);
   const [isListed, setListed] = useState(false);
   useEffect(() => {
-    const made = (plot.current = plotIn(box.current!, plotted));
-    return () => made.destroy();
+    const created = (plot.current = plotIn(box.current!, plotted));
+    return () => created.destroy();
   }, []);
   useEffect(() => plot.current!.setData(dataOf(history, plotted)), [history]);
   const { lines, format } = plotted;
@@ -31,13 +31,13 @@ export function Chart({
   ];
   const summaries = lines.map(({ label, field }) => {
     const values = history.points.flatMap((point) => point[field] ?? []);
-    const words = t(
+    const summary = t(
       "from {0} to {1}, maximum {2}",
       format(values[0] ?? null),
       format(values.at(-1) ?? null),
       format(Math.max(0, ...values)),
     );
-    return lines.length === 1 ? words : `${t(label)} ${words}`;
+    return lines.length === 1 ? summary : `${t(label)} ${summary}`;
   });
   return (
     <figure class="chart">

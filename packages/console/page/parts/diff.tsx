@@ -17,13 +17,17 @@ export function Diff({ before, after }: { before: string; after: string }): VNod
   return (
     <pre class="diff" tabIndex={0}>
       {changes.map(({ value, added, removed }) => {
-        if (added) return <ins>{marked("+", value)}</ins>;
-        return removed ? <del>{marked("-", value)}</del> : <span>{marked(" ", value)}</span>;
+        if (added) return <ins>{prefixLines("+", value)}</ins>;
+        return removed ? (
+          <del>{prefixLines("-", value)}</del>
+        ) : (
+          <span>{prefixLines(" ", value)}</span>
+        );
       })}
     </pre>
   );
 }
 
-function marked(sign: string, lines: string): string {
+function prefixLines(sign: string, lines: string): string {
   return lines.replace(/[^\n]*\n/g, `${sign} $&`);
 }

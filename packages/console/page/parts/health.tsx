@@ -4,7 +4,7 @@ import type { GroupRow } from "../../src/api.ts";
 import { count, t, waiting, type Text } from "../language/language.ts";
 import type { Column } from "./table.tsx";
 
-const looks: Readonly<Record<Health, readonly [Text, string]>> = {
+const badges: Readonly<Record<Health, readonly [Text, string]>> = {
   losing: ["Losing", "bad"],
   down: ["Down", "bad"],
   stalled: ["Stalled", "bad"],
@@ -16,11 +16,11 @@ const looks: Readonly<Record<Health, readonly [Text, string]>> = {
 };
 
 function toneOf(health: Health): string {
-  return looks[health][1];
+  return badges[health][1];
 }
 
 export function HealthBadge({ health }: { health: Health }): VNode {
-  return <span class={`badge ${toneOf(health)}`}>{t(looks[health][0])}</span>;
+  return <span class={`badge ${toneOf(health)}`}>{t(badges[health][0])}</span>;
 }
 
 export function Sparkline(group: GroupRow): VNode | null {

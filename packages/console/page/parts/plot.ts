@@ -66,7 +66,7 @@ export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot 
     ms: 1,
     cursor: { y: false, drag: { x: false }, sync: { key: "history" } },
     scales: {
-      y: { range: (_, __, most) => [0, Math.max(isDuration ? 4 * SECOND_MS : 4, most * 1.1)] },
+      y: { range: (_, __, max) => [0, Math.max(isDuration ? 4 * SECOND_MS : 4, max * 1.1)] },
     },
     axes: [
       {

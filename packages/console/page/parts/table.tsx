@@ -38,7 +38,7 @@ export function Table<Row>(props: TableProps<Row>): VNode {
   const by = columns.find((column) => column.sort === queryParam("sort"));
   const valueOf = (row: Row): number => Number(by!.sortValue?.(row) ?? row[by!.sort!] ?? -1);
   const sorted = by === undefined ? rows : rows.toSorted((a, b) => valueOf(b) - valueOf(a));
-  const more = (): void => {
+  const showMore = (): void => {
     setLimit(2 * limit);
     props.onMore?.(2 * limit);
   };
@@ -68,7 +68,7 @@ export function Table<Row>(props: TableProps<Row>): VNode {
       {total > limit && (
         <div class="card-foot">
           {t("{0} of {1}", count(limit), count(total))}
-          <button onClick={more}>{t("Show more")}</button>
+          <button onClick={showMore}>{t("Show more")}</button>
         </div>
       )}
     </>

@@ -25,12 +25,12 @@ export function Payload({ title, shown }: { title: Text; shown: Shown | null }):
       {shown?.isCut === true && (
         <p class="note warn">{t("Only the beginning of {0} is shown.", size(shown.bytes))}</p>
       )}
-      {shown === null ? <i class="hint">null</i> : <pre tabIndex={0}>{laidOut(shown)}</pre>}
+      {shown === null ? <i class="hint">null</i> : <pre tabIndex={0}>{renderPayload(shown)}</pre>}
     </section>
   );
 }
 
-function laidOut({ format, text, isCut }: Shown): ComponentChild {
+function renderPayload({ format, text, isCut }: Shown): ComponentChild {
   if (format === "hex") return text.replace(/../g, "$& ");
   return structured.has(format) && !isCut ? indentedTokens(text).map(highlighted) : text;
 }

@@ -9,11 +9,11 @@ import { RECORDS_CHANGED } from "./use-search.ts";
 
 /** Returns whether the record can be edited in the form without changing any of its bytes. */
 export function isEditable({ key, value, headers, headerCount }: RecordDetail): boolean {
-  const fits = (shown: Shown | null, forbidden: RegExp): boolean =>
-    shown !== null &&
-    ["text", "json"].includes(shown.format) &&
-    !forbidden.test(shown.text) &&
-    new TextEncoder().encode(shown.text).length === shown.bytes;
+  const fits = (payload: Shown | null, forbidden: RegExp): boolean =>
+    payload !== null &&
+    ["text", "json"].includes(payload.format) &&
+    !forbidden.test(payload.text) &&
+    new TextEncoder().encode(payload.text).length === payload.bytes;
   return (
     (key === null || fits(key, /^$|[\r\n]/)) &&
     fits(value, /\r/) &&
@@ -39,7 +39,7 @@ export function ProduceForm({
 }): VNode {
   const send = async (field: FieldOf): Promise<void> => {
     const value = field("tombstone") === "" ? field("value") : null;
-    const place = await change("produce", {
+    const produced = await change("produce", {
       topic,
       partition: field("partition"),
       encoding: field("encoding"),
@@ -48,7 +48,7 @@ export function ProduceForm({
       headers: pairsOf(field("headers")),
     });
     onDone();
-    showProduced(place);
+    showProduced(produced);
   };
   const headers = old?.headers.map(({ name, value }) => `${name}=${value!.text}`).join("\n");
   return (

@@ -16,11 +16,11 @@ export function TransactionBadge({ transaction }: ShownRecord): VNode | null {
   );
 }
 
-export function RecordDrawer(asked: RecordLocation & Formats): VNode {
-  const query = useQuery("record", asked, { once: true });
+export function RecordDrawer(params: RecordLocation & Formats): VNode {
+  const query = useQuery("record", params, { once: true });
   return (
     <Dialog
-      title={t("Partition {0}, offset {1}", asked.partition, asked.offset)}
+      title={t("Partition {0}, offset {1}", params.partition, params.offset)}
       look="drawer"
       onClose={() => setQueryParams({ record: "" })}
     >
@@ -28,7 +28,7 @@ export function RecordDrawer(asked: RecordLocation & Formats): VNode {
         {(record) => (
           <>
             <p class="tools hint">
-              {asked.topic} · {exactTime(record.timestampMs)}
+              {params.topic} · {exactTime(record.timestampMs)}
               <TransactionBadge {...record} />
             </p>
             {record.deadLetter && <DeadLetter {...record.deadLetter} />}
@@ -40,7 +40,7 @@ export function RecordDrawer(asked: RecordLocation & Formats): VNode {
                 {() => (
                   <Form
                     action="Produce"
-                    onSubmit={() => change("produceAgain", asked).then(showProduced)}
+                    onSubmit={() => change("produceAgain", params).then(showProduced)}
                   >
                     <p>
                       {t(
@@ -52,7 +52,7 @@ export function RecordDrawer(asked: RecordLocation & Formats): VNode {
               </Action>
               {isEditable(record) && (
                 <Action title="Edit and produce">
-                  {(close) => <ProduceForm topic={asked.topic} old={record} onDone={close} />}
+                  {(close) => <ProduceForm topic={params.topic} old={record} onDone={close} />}
                 </Action>
               )}
             </div>

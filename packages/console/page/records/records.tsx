@@ -8,7 +8,7 @@ import { RecordDrawer, TransactionBadge } from "./record-drawer.tsx";
 import { SearchForm } from "./search-form.tsx";
 import { useSearch, type Searching } from "./use-search.ts";
 
-const placeOf = ({ partition, offset }: ShownRecord): string => `${partition}:${offset}`;
+const recordId = ({ partition, offset }: ShownRecord): string => `${partition}:${offset}`;
 
 const columns: Column<ShownRecord>[] = [
   {
@@ -23,7 +23,7 @@ const columns: Column<ShownRecord>[] = [
     cell: (record) => (
       <a
         class="whole-row"
-        href={linkWith({ record: placeOf(record) })}
+        href={linkWith({ record: recordId(record) })}
         aria-label={t("Partition {0}, offset {1}", record.partition, record.offset)}
       >
         {record.offset}
@@ -77,7 +77,7 @@ export function Records({
   const searching = useSearch(search);
   const { records, state, rest } = searching;
   const [partition = 0, offset] = queryParam("record").split(":").map(Number);
-  const waits = search.from === "live" ? "Waiting for new records…" : "Loading…";
+  const waitingText = search.from === "live" ? "Waiting for new records…" : "Loading…";
   return (
     <div class="card">
       <SearchForm search={search} partitions={partitions} onSame={searching.run} />
@@ -90,9 +90,9 @@ export function Records({
         label="Records"
         columns={columns}
         rows={records}
-        keyOf={placeOf}
+        keyOf={recordId}
         rowsAtFirst={Infinity}
-        empty={state === "running" ? waits : "No records were found."}
+        empty={state === "running" ? waitingText : "No records were found."}
       />
       {rest.length > 0 && (
         <div class="card-foot">

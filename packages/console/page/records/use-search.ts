@@ -53,12 +53,12 @@ export function useSearch(search: Omit<Search, "rest">): Searching {
   };
   const run: Searching["run"] = (rest = []) => void read(rest);
   useLayoutEffect(() => {
-    const again = (): void => run();
+    const rerun = (): void => run();
     run();
-    if (!isLive) document.addEventListener(RECORDS_CHANGED, again);
+    if (!isLive) document.addEventListener(RECORDS_CHANGED, rerun);
     return () => {
       running.current.abort();
-      document.removeEventListener(RECORDS_CHANGED, again);
+      document.removeEventListener(RECORDS_CHANGED, rerun);
     };
   }, [JSON.stringify(search)]);
   const stop = (): void => {

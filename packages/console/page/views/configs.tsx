@@ -27,7 +27,7 @@ const columns: Column<ConfigRow>[] = [
     cell: (row) => (
       <span class="tools">
         <code>{row.isSensitive ? t("(secret)") : (row.value ?? NONE)}</code>
-        <small>{inWords(row)}</small>
+        <small>{humanReadable(row)}</small>
       </span>
     ),
   },
@@ -42,7 +42,7 @@ const columns: Column<ConfigRow>[] = [
 ];
 
 /** Formats a duration or size setting for display, such as `7 d` for 604800000. */
-function inWords({ name, value }: ConfigRow): string {
+function humanReadable({ name, value }: ConfigRow): string {
   const number = Number(value);
   if (!Number.isSafeInteger(number) || number < 1_000) return "";
   return name.endsWith(".ms") ? duration(number) : name.endsWith(".bytes") ? size(number) : "";

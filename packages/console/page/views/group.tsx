@@ -195,7 +195,7 @@ function Charts({ history }: { history: LagHistory }): VNode {
 }
 
 function Members({ members, partitions, state, isShareGroup = false }: GroupLag): VNode {
-  const held = Map.groupBy(partitions, ({ member }) => member?.memberId);
+  const partitionsByMember = Map.groupBy(partitions, ({ member }) => member?.memberId);
   const columns: Column<Member>[] = [
     {
       title: "Member",
@@ -213,13 +213,13 @@ function Members({ members, partitions, state, isShareGroup = false }: GroupLag)
     {
       title: "Partitions",
       look: "number",
-      cell: ({ memberId }) => held.get(memberId)?.length ?? 0,
+      cell: ({ memberId }) => partitionsByMember.get(memberId)?.length ?? 0,
     },
     {
       title: "Lag",
       look: "number",
       cell: ({ memberId }) => {
-        const lags = (held.get(memberId) ?? []).flatMap(({ lag }) => lag ?? []);
+        const lags = (partitionsByMember.get(memberId) ?? []).flatMap(({ lag }) => lag ?? []);
         return lags.length === 0 ? NONE : count(lags.reduce((sum, lag) => sum + lag));
       },
     },

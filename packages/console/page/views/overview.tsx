@@ -26,15 +26,15 @@ export function Overview(): VNode {
 }
 
 function Cluster(facts: Facts): VNode {
-  const troubled = facts.troubledGroups;
-  const hiddenCount = facts.troubledGroupCount - troubled.length;
+  const unhealthy = facts.troubledGroups;
+  const hiddenCount = facts.troubledGroupCount - unhealthy.length;
   const others = facts.worstGroups.filter(
-    ({ groupId }) => !troubled.some((each) => each.groupId === groupId),
+    ({ groupId }) => !unhealthy.some((each) => each.groupId === groupId),
   );
   const columns = topicColumns.filter(({ sort }) => sort !== "bytes");
   return (
     <>
-      {troubled.length + facts.ailingTopics.length === 0 ? (
+      {unhealthy.length + facts.ailingTopics.length === 0 ? (
         <p class="note good all-well">
           <Icon name="check" />
           {t("All consumer groups are healthy, and all replicas are in sync.")}
@@ -46,7 +46,7 @@ function Cluster(facts: Facts): VNode {
             hiddenCount > 0 && <a href={link("groups")}>{t("{0} more", count(hiddenCount))}</a>
           }
         >
-          {troubled.length > 0 && <GroupTable label="Needs attention" rows={troubled} />}
+          {unhealthy.length > 0 && <GroupTable label="Needs attention" rows={unhealthy} />}
           {facts.ailingTopics.map((topic) => (
             <div class="verdict">
               <p>
@@ -66,7 +66,7 @@ function Cluster(facts: Facts): VNode {
           ["Brokers", facts.brokers],
         ]}
       />
-      {(others.length > 0 || troubled.length === 0) && (
+      {(others.length > 0 || unhealthy.length === 0) && (
         <Card title="Groups" tools={<a href={link("groups")}>{t("All groups")}</a>}>
           <GroupTable rows={others} />
         </Card>
@@ -84,7 +84,7 @@ function Cluster(facts: Facts): VNode {
 }
 
 function FirstSteps({ bootstrapServers }: Facts): VNode {
-  const there = serverFlag(bootstrapServers);
+  const serverArg = serverFlag(bootstrapServers);
   const steps = [
     ["Create a topic", "naru topic create greetings --partitions 3"],
     ["Write a record", "echo hello | naru produce greetings"],
@@ -103,10 +103,10 @@ function FirstSteps({ bootstrapServers }: Facts): VNode {
           )}
         </p>
         <ol class="steps">
-          {steps.map(([what, line]) => (
+          {steps.map(([title, line]) => (
             <li>
-              <strong>{t(what)}</strong>
-              <CommandLine line={line + there} />
+              <strong>{t(title)}</strong>
+              <CommandLine line={line + serverArg} />
             </li>
           ))}
         </ol>

@@ -38,11 +38,11 @@ export function history({ view, input, monitor }: HandlerContext): LagHistory {
       "This history includes a topic on which you lack the DESCRIBE permission. Select a topic that you can access.",
     );
   }
-  return smoothed(monitor.history(groupId, { topic, spanMs: input.integer("spanMs") }));
+  return smoothRates(monitor.history(groupId, { topic, spanMs: input.integer("spanMs") }));
 }
 
 /** Averages rates over a trailing minute, because commits do not align with polling intervals. */
-function smoothed({ stepMs, points }: LagHistory): LagHistory {
+function smoothRates({ stepMs, points }: LagHistory): LagHistory {
   const count = Math.ceil(MINUTE_MS / stepMs);
   const meanAt = (index: number, field: "inPerSecond" | "outPerSecond"): number | null => {
     const near = points

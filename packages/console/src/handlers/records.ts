@@ -88,12 +88,17 @@ export async function produceAgain(call: HandlerContext): Promise<RecordLocation
 }
 
 async function open({ input, caller, filterWorkers, signal }: HandlerContext): Promise<Opened> {
-  const place = input.place();
-  const range = { partition: place.partition, low: place.offset, high: place.offset + 1 };
-  const chunk = await fetchChunk(caller.kafka, { topic: place.topic, range, maxBytes: 1, signal });
+  const location = input.place();
+  const range = { partition: location.partition, low: location.offset, high: location.offset + 1 };
+  const chunk = await fetchChunk(caller.kafka, {
+    topic: location.topic,
+    range,
+    maxBytes: 1,
+    signal,
+  });
   const request = {
     ...formatsOf(input),
-    topic: place.topic,
+    topic: location.topic,
     mode: "text",
     filter: "",
     keeps: "whole",
@@ -104,7 +109,7 @@ async function open({ input, caller, filterWorkers, signal }: HandlerContext): P
   throw httpError(
     404,
     warnings[0] ??
-      `${place.topic}-${place.partition} has no record at offset ${place.offset}: it may have been deleted.`,
+      `${location.topic}-${location.partition} has no record at offset ${location.offset}: it may have been deleted.`,
   );
 }
 

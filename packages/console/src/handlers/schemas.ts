@@ -37,7 +37,7 @@ export async function subject(call: HandlerContext): Promise<SubjectDetail> {
   const versions = await rest.request<number[]>("GET", path);
   const version = call.input.optionalInteger("version") ?? versions.at(-1)!;
   const base = call.input.optionalInteger("base") ?? versions.findLast((each) => each < version);
-  const [shown, compared, config] = await Promise.all([
+  const [selected, compared, config] = await Promise.all([
     read(version),
     base === undefined ? null : read(base),
     // Reading the configuration can require a separate permission.
@@ -48,7 +48,12 @@ export async function subject(call: HandlerContext): Promise<SubjectDetail> {
       )
       .catch(() => undefined),
   ]);
-  return { versions, shown, base: compared, compatibility: config?.compatibilityLevel ?? null };
+  return {
+    versions,
+    shown: selected,
+    base: compared,
+    compatibility: config?.compatibilityLevel ?? null,
+  };
 }
 
 /** Returns the subjects that TopicNameStrategy selects for a topic, if they exist. */
@@ -85,7 +90,7 @@ function restOf({ registry }: HandlerContext): RestClient {
 
 /** The console reads with its own credentials, so a user sees only their topics' subjects. */
 async function visibility({ caller }: HandlerContext): Promise<(subject: string) => boolean> {
-  const sight = await caller.sight();
+  const visible = await caller.sight();
   return (name) =>
-    sight === undefined || sight.topics.has(name.slice(0, Math.max(0, name.lastIndexOf("-"))));
+    visible === undefined || visible.topics.has(name.slice(0, Math.max(0, name.lastIndexOf("-"))));
 }

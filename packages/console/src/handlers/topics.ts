@@ -11,31 +11,31 @@ import { groups } from "./groups.ts";
 type Topic = NonNullable<ReturnType<LagView["topic"]>>;
 
 const OVERVIEW_ROWS = 8;
-const TROUBLED_ROWS = 50;
+const UNHEALTHY_ROWS_MAX = 50;
 const orders = ["name", "partitions", "records", "bytes", "inPerSecond", "readers", "lag"] as const;
 
 export function overview(call: HandlerContext): Overview {
   const { view, caller } = call;
   const all = rowsOf(call, view.topics());
-  const own = all.filter(({ name }) => !isInternal(name));
+  const userTopics = all.filter(({ name }) => !isInternal(name));
   const groupRows = groups(call);
-  const troubled = groupRows.filter(needsAttention);
+  const unhealthy = groupRows.filter(needsAttention);
   return {
     bootstrapServers: clusterBehind(caller.kafka).bootstrapServers,
     brokers: view.brokers.size,
-    topics: own.length,
-    partitions: sum(own, (row) => row.partitions),
-    inPerSecond: sum(own, (row) => row.inPerSecond),
+    topics: userTopics.length,
+    partitions: sum(userTopics, (row) => row.partitions),
+    inPerSecond: sum(userTopics, (row) => row.inPerSecond),
     groups: groupRows.length,
     unread: sum(groupRows, (row) => (row.health === "abandoned" ? 0 : row.unread)),
-    troubledGroupCount: troubled.length,
-    troubledGroups: troubled.slice(0, TROUBLED_ROWS),
+    troubledGroupCount: unhealthy.length,
+    troubledGroups: unhealthy.slice(0, UNHEALTHY_ROWS_MAX),
     worstGroups: groupRows.slice(0, OVERVIEW_ROWS),
     ailingTopics: all
       .filter((row) => row.leaderless + row.underReplicated > 0)
       .sort((a, b) => b.leaderless - a.leaderless)
       .slice(0, OVERVIEW_ROWS),
-    busiestTopics: own
+    busiestTopics: userTopics
       .sort((a, b) => b.inPerSecond - a.inPerSecond || b.records - a.records)
       .slice(0, OVERVIEW_ROWS),
   };
@@ -81,19 +81,19 @@ export async function topic(call: HandlerContext): Promise<TopicDetail> {
 }
 
 export async function createTopic({ input, caller }: HandlerContext): Promise<null> {
-  const asked = {
+  const request = {
     name: input.text("topic"),
     numPartitions: input.optionalInteger("partitions"),
     replicationFactor: input.optionalInteger("replicas"),
     configs: Object.fromEntries(input.pairs("configs")),
   };
-  await caller.admin.createTopic(asked, CALL_TIMEOUT);
+  await caller.admin.createTopic(request, CALL_TIMEOUT);
   return null;
 }
 
 export async function addPartitions({ input, caller }: HandlerContext): Promise<null> {
   await caller.admin.createPartitions(
-    [{ name: changeable(input.text("topic")), totalCount: input.integer("partitions") }],
+    [{ name: requireEditable(input.text("topic")), totalCount: input.integer("partitions") }],
     CALL_TIMEOUT,
   );
   return null;
@@ -110,7 +110,7 @@ export async function configureTopic({ input, caller }: HandlerContext): Promise
 }
 
 export async function deleteTopic({ input, caller }: HandlerContext): Promise<null> {
-  await caller.admin.deleteTopic(changeable(input.confirmed("topic")), CALL_TIMEOUT);
+  await caller.admin.deleteTopic(requireEditable(input.confirmed("topic")), CALL_TIMEOUT);
   return null;
 }
 
@@ -120,7 +120,7 @@ export async function emptyTopic({ input, caller }: HandlerContext): Promise<nul
 }
 
 /** Rejects coordinator topics. Kafka allows these changes, but groups would lose their offsets. */
-function changeable(name: string): string {
+function requireEditable(name: string): string {
   if (isCoordinatorTopic(name))
     throw httpError(
       403,
@@ -182,7 +182,7 @@ function rowsOf(call: HandlerContext, found: readonly Topic[]): TopicRow[] {
       inPerSecond: sum(partitions, ({ inPerSecond }) => inPerSecond),
       readers: readers.length,
       lag: lags.length === 0 ? null : Math.max(...lags),
-      unread: readers.reduce((most, { unread }) => Math.max(most, unread ?? 0), 0),
+      unread: readers.reduce((max, { unread }) => Math.max(max, unread ?? 0), 0),
     };
   });
 }

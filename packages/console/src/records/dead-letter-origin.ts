@@ -7,7 +7,7 @@ const TEXT_LENGTH = 2_000;
 
 /** Returns a dead letter's origin and error from its headers, or null for any other record. */
 export function deadLetterOrigin(
-  place: RecordLocation,
+  location: RecordLocation,
   headers: readonly RecordHeader[],
   bootstrapServers: string,
 ): RecordDetail["deadLetter"] {
@@ -15,11 +15,11 @@ export function deadLetterOrigin(
     headers.map(({ key, value }) => [key, value && bufferOf(value)]),
   );
   // Records in retry topics have the same headers, but are not dead letters yet.
-  if (origin === undefined || /[.-]retry(-\d+)*$/.test(place.topic)) return null;
-  const there = serverFlag(bootstrapServers);
+  if (origin === undefined || /[.-]retry(-\d+)*$/.test(location.topic)) return null;
+  const serverArg = serverFlag(bootstrapServers);
   return {
     ...origin,
     error: failure && `${failure.name}: ${failure.message}`.slice(0, TEXT_LENGTH),
-    redrive: `naru dlt redrive ${place.topic} --at ${place.partition}:${place.offset}${there}`,
+    redrive: `naru dlt redrive ${location.topic} --at ${location.partition}:${location.offset}${serverArg}`,
   };
 }

@@ -35,9 +35,13 @@ export async function fetchChunk(
 ): Promise<Chunk> {
   const cluster = clusterBehind(kafka);
   const { partition, low, high } = range;
-  const ask = (how: { isCommitted: boolean }): Promise<FetchedBatches> =>
-    fetchBatches(cluster, { topic, partition, offset: low, maxBytes, ...how }, { signal, ...LANE });
-  const stable = await ask({ isCommitted: true });
+  const send = (options: { isCommitted: boolean }): Promise<FetchedBatches> =>
+    fetchBatches(
+      cluster,
+      { topic, partition, offset: low, maxBytes, ...options },
+      { signal, ...LANE },
+    );
+  const stable = await send({ isCommitted: true });
   if (stable.error === "OFFSET_OUT_OF_RANGE") {
     // Retention has deleted the offset, or the log was truncated.
     const { offset } = (
@@ -51,7 +55,7 @@ export async function fetchChunk(
     };
   }
   const isOpen = low >= stable.lastStableOffset;
-  const { batches, aborted } = isOpen ? await ask({ isCommitted: false }) : stable;
+  const { batches, aborted } = isOpen ? await send({ isCommitted: false }) : stable;
   const stateOf = (batch: RecordBatch): ShownRecord["transaction"] =>
     aborted.has(batch) ? "aborted" : isOpen && batch.isTransactional ? "open" : null;
   const wanted = batches.filter((batch) => !batch.isControl && batch.baseOffset < high);

@@ -48,7 +48,7 @@ export class RecordDecoder {
     try {
       if (format === "registry") return this.#bySchema(bufferOf(bytes), schemaHeader(record, part));
       return (
-        (format === "auto" ? this.#recognized(record, part) : undefined) ??
+        (format === "auto" ? this.#decodeKnownFormat(record, part) : undefined) ??
         decodePlain(bytes, format)
       );
     } catch (error) {
@@ -56,7 +56,7 @@ export class RecordDecoder {
     }
   }
 
-  #recognized(record: RawRecord, part: "key" | "value"): Decoded | undefined {
+  #decodeKnownFormat(record: RawRecord, part: "key" | "value"): Decoded | undefined {
     const internal =
       record.key && internalTopics.get(this.#request.topic)?.(record.key, record.value);
     if (internal)

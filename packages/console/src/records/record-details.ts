@@ -17,9 +17,9 @@ export function shownRecord(
   decoder: RecordDecoder,
   length = LINE_LENGTH,
 ): ShownRecord {
-  const { headers: _, key, value, ...place } = record;
+  const { headers: _, key, value, ...metadata } = record;
   return {
-    ...place,
+    ...metadata,
     key: cut(key, decoder.decode(record, "key"), length),
     value: cut(value, decoder.decode(record, "value"), length),
   };

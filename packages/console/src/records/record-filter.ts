@@ -80,12 +80,12 @@ function byExpression(
 ): Filter {
   const evaluate = celEnvironment.parse(expression);
   // Decode only the fields that the expression references.
-  const named = Object.entries(recordFields).filter(([name]) =>
+  const usedFields = Object.entries(recordFields).filter(([name]) =>
     new RegExp(`\\b${name}\\b`).test(expression),
   );
   return (raw) => {
     const record: Record<string, unknown> = {};
-    for (const [name, fieldOf] of named) record[name] = fieldOf(raw, decoder);
+    for (const [name, fieldOf] of usedFields) record[name] = fieldOf(raw, decoder);
     // Disable stack traces. A missing field throws for each record, and they would dominate the
     // cost.
     const { stackTraceLimit } = Error;

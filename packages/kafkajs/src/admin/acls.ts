@@ -130,16 +130,16 @@ function isTextOrAbsent(value: unknown): boolean {
 
 function checkList(
   list: readonly AclFilter[],
-  what: string,
+  kind: string,
   isRightText: (value: unknown) => boolean,
 ): void {
-  checkArray(list, `Invalid ${what} array`);
-  check(list.length > 0, `Empty ${what} array`);
+  checkArray(list, `Invalid ${kind} array`);
+  check(list.length > 0, `Empty ${kind} array`);
   for (const field of textFields) {
     checkEach(
       list,
       (each) => isRightText(each[field]),
-      `Invalid ${what} array, the ${field}s have to be a valid string`,
+      `Invalid ${kind} array, the ${field}s have to be a valid string`,
     );
   }
   for (const [field, values, name] of enumFields) {

@@ -32,11 +32,11 @@ interface Result extends Resource {
 
 export async function describeConfigs(
   link: ClusterLink,
-  { resources: given, includeSynonyms }: ArgumentOf<"describeConfigs">,
+  { resources: requested, includeSynonyms }: ArgumentOf<"describeConfigs">,
 ): Promise<DescribeConfigResponse> {
-  checkResources(given);
-  checkField(given, "configNames", (names) => Array.isArray(names ?? []));
-  const resources = given.map(({ type, name, configNames }) => ({
+  checkResources(requested);
+  checkField(requested, "configNames", (names) => Array.isArray(names ?? []));
+  const resources = requested.map(({ type, name, configNames }) => ({
     resourceType: type,
     resourceName: name,
     configurationKeys: configNames?.length ? configNames : null,
@@ -72,18 +72,18 @@ export async function describeConfigs(
 export async function alterConfigs(
   link: ClusterLink,
   {
-    resources: given,
+    resources: requested,
     validateOnly = false,
   }: { resources: IResourceConfig[]; validateOnly?: boolean },
 ): Promise<{ resources: Result[] }> {
-  checkResources(given);
-  checkField(given, "configEntries", Array.isArray);
+  checkResources(requested);
+  checkField(requested, "configEntries", Array.isArray);
   checkEach(
-    given,
+    requested,
     ({ configEntries }) => configEntries.every(({ name, value }) => isText(name) && isText(value)),
     (resource) => `Invalid resource config value: ${JSON.stringify(resource)}`,
   );
-  const resources = given.map(({ type, name, configEntries }) => ({
+  const resources = requested.map(({ type, name, configEntries }) => ({
     resourceType: type,
     resourceName: name,
     configs: configEntries,
@@ -95,19 +95,19 @@ export async function alterConfigs(
     ({ responses }) => responses,
   );
   if (!validateOnly)
-    await waitUntilVisible(link, PROPAGATION_MS, () => hasValues(link, given.at(-1)!));
+    await waitUntilVisible(link, PROPAGATION_MS, () => hasValues(link, requested.at(-1)!));
   return { resources: results.map(outcomeOf) };
 }
 
 async function hasValues(link: ClusterLink, resource: IResourceConfig): Promise<boolean> {
-  const wanted = new Map(resource.configEntries.map(({ name, value }) => [name, value]));
+  const requested = new Map(resource.configEntries.map(({ name, value }) => [name, value]));
   const { resources } = await describeConfigs(link, {
     resources: [resource],
     includeSynonyms: false,
   });
   return resources[0]!.configEntries.every(
     ({ configName, configValue, isSensitive }) =>
-      isSensitive || configValue === (wanted.get(configName) ?? configValue),
+      isSensitive || configValue === (requested.get(configName) ?? configValue),
   );
 }
 
@@ -125,7 +125,7 @@ async function requestOwners<
   const byOwner = groupBy(request.resources, ({ resourceType, resourceName }) =>
     BROKER_TYPES.includes(resourceType) ? resourceName : undefined,
   );
-  const asked = Array.from(byOwner, ([broker, resources]) => {
+  const requests = Array.from(byOwner, ([broker, resources]) => {
     const part = { ...request, resources };
     if (broker === undefined) return requestController(link, call, part, entriesOf);
     return link.call(async (cluster) => {
@@ -135,7 +135,7 @@ async function requestOwners<
       return entriesOf(await cluster.requestNode(Number(broker), call, part));
     });
   });
-  const results = (await Promise.all(asked)).flat();
+  const results = (await Promise.all(requests)).flat();
   throwFirstError(results);
   return results;
 }
@@ -154,11 +154,11 @@ function checkResources(resources: readonly ResourceConfigQuery[]): void {
 function checkField<Item, Field extends keyof Item & string>(
   resources: readonly Item[],
   field: Field,
-  isRight: (value: Item[Field]) => unknown,
+  isValid: (value: Item[Field]) => unknown,
 ): void {
   checkEach(
     resources,
-    (resource) => isRight(resource[field]),
+    (resource) => isValid(resource[field]),
     (resource) =>
       `Invalid resource ${field} ${String(resource[field])}: ${JSON.stringify(resource)}`,
   );

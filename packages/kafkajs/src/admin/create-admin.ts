@@ -31,10 +31,10 @@ export function createAdmin(context: KafkaContext, config: AdminConfig): Admin {
   const open = new Set<Promise<unknown>>();
   const bound =
     <Arguments extends unknown[], Result>(
-      call: (link: ClusterLink, ...given: Arguments) => Promise<Result>,
+      call: (link: ClusterLink, ...args: Arguments) => Promise<Result>,
     ) =>
-    (...given: Arguments): Promise<Result> => {
-      const result = call(link, ...given);
+    (...args: Arguments): Promise<Result> => {
+      const result = call(link, ...args);
       open.add(result);
       return result.finally(() => open.delete(result));
     };

@@ -10,10 +10,10 @@ import { fetchTopicOffsets, partitionsOf } from "./topic-offsets.ts";
 
 export async function fetchOffsets(
   link: ClusterLink,
-  { groupId, topics: given, resolveOffsets = false }: ArgumentOf<"fetchOffsets">,
+  { groupId, topics: requested, resolveOffsets = false }: ArgumentOf<"fetchOffsets">,
 ): ReturnType<Admin["fetchOffsets"]> {
   check(groupId, `Invalid groupId ${groupId}`);
-  const names = given ?? [];
+  const names = requested ?? [];
   check(Array.isArray(names), "Expected topics array to be set");
   const lists = await atCoordinator(link, groupId, async (cluster, { nodeId }) => {
     const topics = await Promise.all(
@@ -54,11 +54,11 @@ export async function resetOffsets(
 
 export async function setOffsets(
   link: ClusterLink,
-  { groupId, topic, partitions: given }: OffsetList & { groupId: string },
+  { groupId, topic, partitions: requested }: OffsetList & { groupId: string },
 ): Promise<void> {
   checkNames(groupId, topic);
-  check(given?.length, "Invalid partitions");
-  const partitions = given.map((each) => {
+  check(requested?.length, "Invalid partitions");
+  const partitions = requested.map((each) => {
     const { partition, offset } = validatedOffset({ topic, ...each }, EARLIEST);
     return {
       partitionIndex: partition,

@@ -77,7 +77,8 @@ export function describeGroup(link: ClusterLink, groupId: string): Promise<Group
           memberAssignment: Buffer.from(memberAssignment),
         }),
       ),
-      ...(groupState === "Dead" && (await ofConsumerProtocol(cluster, groupId, coordinator))),
+      ...(groupState === "Dead" &&
+        (await describeConsumerProtocolGroup(cluster, groupId, coordinator))),
     };
   });
 }
@@ -111,7 +112,7 @@ export async function deleteGroups(
 }
 
 /** Describes a KIP-848 group, which DescribeGroups reports as Dead. */
-async function ofConsumerProtocol(
+async function describeConsumerProtocolGroup(
   cluster: Cluster,
   groupId: string,
   coordinator: CoordinatorMetadata["coordinator"],

@@ -19,11 +19,11 @@ import { checkTopicList } from "./topics.ts";
 
 export async function alterPartitionReassignments(
   link: ClusterLink,
-  { topics: given, timeout }: ArgumentOf<"alterPartitionReassignments">,
+  { topics: requested, timeout }: ArgumentOf<"alterPartitionReassignments">,
 ): Promise<void> {
-  checkTopicList(given);
-  for (const each of given) checkReassignment(each);
-  const topics = given.map(({ topic, partitionAssignment }) => ({
+  checkTopicList(requested);
+  for (const each of requested) checkReassignment(each);
+  const topics = requested.map(({ topic, partitionAssignment }) => ({
     name: topic,
     partitions: partitionAssignment.map(({ partition, replicas }) => ({
       partitionIndex: partition,
@@ -34,7 +34,7 @@ export async function alterPartitionReassignments(
     link,
     alterPartitionReassignmentsCall,
     { topics, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
-    (whole) => [whole],
+    (result) => [result],
   );
   const { errorCode, responses } = response!;
   if (errorCode !== 0) throw new KafkaJSAlterPartitionReassignmentsError(protocolError(errorCode));
@@ -56,10 +56,10 @@ export async function alterPartitionReassignments(
 
 export async function listPartitionReassignments(
   link: ClusterLink,
-  { topics: given, timeout }: ArgumentOf<"listPartitionReassignments"> = {},
+  { topics: requested, timeout }: ArgumentOf<"listPartitionReassignments"> = {},
 ): Promise<ListPartitionReassignmentsResponse> {
-  checkTopicList(given ?? []);
-  const topics = given?.map(({ topic, partitions }) => {
+  checkTopicList(requested ?? []);
+  const topics = requested?.map(({ topic, partitions }) => {
     const invalid = `Invalid partition array: ${String(partitions)} for topic: ${topic}`;
     check(Array.isArray(partitions), invalid);
     checkEach(
@@ -73,7 +73,7 @@ export async function listPartitionReassignments(
     link,
     listPartitionReassignmentsCall,
     { topics: topics ?? null, timeoutMs: numberOf(timeout, CONTROLLER_MS) },
-    (whole) => [whole],
+    (result) => [result],
   );
   throwFirstError(responses);
   // KafkaJS returns `name` and `partition`, but declares `topic` and `partitionIndex`. Support

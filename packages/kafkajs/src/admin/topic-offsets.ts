@@ -87,8 +87,8 @@ async function deleteAtLeaders(
     ([partition]) => cluster.metadata.leaderOf(topic, partition) ?? -1,
   );
   const failed = [];
-  for (const [leaderId, some] of byLeader) {
-    const partitions = some.map(([partitionIndex, offset]) => ({
+  for (const [leaderId, leaderPartitions] of byLeader) {
+    const partitions = leaderPartitions.map(([partitionIndex, offset]) => ({
       partitionIndex,
       offset: offsetOf(offset),
     }));

@@ -150,8 +150,8 @@ export function checkTopic(topic: string): void {
 }
 
 /** Throws unless the list is an array that names each topic once. */
-export function checkTopicList(list: readonly { topic: string }[], what = "topics"): void {
-  const invalid = `Invalid ${what} array`;
+export function checkTopicList(list: readonly { topic: string }[], description = "topics"): void {
+  const invalid = `Invalid ${description} array`;
   checkArray(list, invalid);
   const names = list.map(({ topic }) => topic);
   checkEach(names, isText, `${invalid}, the topic names have to be a valid string`);

@@ -53,9 +53,9 @@ export function assignerCluster(
     fetchTopicsOffset: (topics) =>
       link.call((cluster) =>
         Promise.all(
-          topics.map(async ({ topic, ...asked }) => {
-            const timestamp = asked.fromTimestamp ?? defaultOffset(asked);
-            const partitions = asked.partitions.map(({ partition }) => partition);
+          topics.map(async ({ topic, ...query }) => {
+            const timestamp = query.fromTimestamp ?? defaultOffset(query);
+            const partitions = query.partitions.map(({ partition }) => partition);
             return {
               topic,
               partitions: await offsetsAt(cluster, {

@@ -21,7 +21,7 @@ export const AssignerProtocol = {
   MemberMetadata: {
     encode({ version, topics, userData }: Draft<MemberMetadata>): Buffer {
       const draft = { topics, userData: bytesOf(userData) };
-      return written(version, (writer) =>
+      return encodeVersioned(version, (writer) =>
         encodeConsumerProtocolSubscription(writer, draft, FORMAT),
       );
     },
@@ -39,7 +39,9 @@ export const AssignerProtocol = {
         partitions,
       }));
       const draft = { assignedPartitions, userData: bytesOf(userData) };
-      return written(version, (writer) => encodeConsumerProtocolAssignment(writer, draft, FORMAT));
+      return encodeVersioned(version, (writer) =>
+        encodeConsumerProtocolAssignment(writer, draft, FORMAT),
+      );
     },
     /** Returns null for a member that the leader did not assign anything. */
     decode(bytes: Buffer): MemberAssignment | null {
@@ -59,7 +61,7 @@ function bytesOf(userData: Buffer | string | null = ""): Buffer | null {
   return typeof userData === "string" ? Buffer.from(userData) : userData;
 }
 
-function written(version: number, encode: (writer: Writer) => void): Buffer {
+function encodeVersioned(version: number, encode: (writer: Writer) => void): Buffer {
   const writer = new Writer(INITIAL_BYTES);
   writer.int16(version);
   encode(writer);

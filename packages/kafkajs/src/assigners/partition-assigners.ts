@@ -81,7 +81,7 @@ function assignRoundRobin(
     seats[turn % seats.length]!.partitions.push(partition);
     turn += 1;
   }
-  return seats.filter((seat) => seat.partitions.length > 0);
+  return seats.filter((share) => share.partitions.length > 0);
 }
 
 /** Returns a member's topics, or an empty list if its subscription has a custom format. */
@@ -131,7 +131,10 @@ export function assignorOf(
 export function byTopic(partitions: readonly TopicPartition[]): Assignment {
   const topics = groupBy(partitions, ({ topic }) => topic);
   return Object.fromEntries(
-    Array.from(topics, ([topic, some]) => [topic, some.map(({ partition }) => partition)]),
+    Array.from(topics, ([topic, topicPartitions]) => [
+      topic,
+      topicPartitions.map(({ partition }) => partition),
+    ]),
   );
 }
 

@@ -41,8 +41,8 @@ export async function clusterOptions(
 }
 
 /** Converts an option to an integer. KafkaJS accepts fractions and numeric strings. */
-export function numberOf(given: number | string | null | undefined, fallback: number): number {
-  const value = Number(given ?? fallback);
+export function numberOf(input: number | string | null | undefined, fallback: number): number {
+  const value = Number(input ?? fallback);
   return Number.isNaN(value) ? fallback : Math.trunc(value);
 }
 

@@ -44,7 +44,7 @@ export function loginOf(
   root: Logger,
 ): CustomLogin {
   const credentials: Credentials = sasl;
-  need(credentials.mechanism, "SASL: Missing mechanism");
+  requireValue(credentials.mechanism, "SASL: Missing mechanism");
   const mechanism = sasl.mechanism.toUpperCase();
   const logger = root.namespace(`SaslAuthenticator-${mechanism}`);
   return {
@@ -61,7 +61,7 @@ export function loginOf(
         );
       }
       const login = builtIn[mechanism];
-      need(login, `SASL ${mechanism}: Missing authenticationProvider`);
+      requireValue(login, `SASL ${mechanism}: Missing authenticationProvider`);
       return login(credentials, exchange, runtime);
     },
   };
@@ -69,23 +69,28 @@ export function loginOf(
 
 const builtIn: Readonly<Record<string, BuiltIn>> = {
   async PLAIN({ authorizationIdentity = "", username, password }, exchange) {
-    for (const part of [username, password]) need(part, "SASL Plain: Invalid username or password");
-    await named("PLAIN", exchange(joined([authorizationIdentity, username, password])));
+    for (const part of [username, password])
+      requireValue(part, "SASL Plain: Invalid username or password");
+    await withMechanismErrors(
+      "PLAIN",
+      exchange(joinWithNul([authorizationIdentity, username, password])),
+    );
   },
   "SCRAM-SHA-256": scram(256),
   "SCRAM-SHA-512": scram(512),
   async OAUTHBEARER({ oauthBearerProvider }, exchange, runtime) {
-    need(oauthBearerProvider, "SASL OAUTHBEARER: Missing OAuth bearer token provider");
+    requireValue(oauthBearerProvider, "SASL OAUTHBEARER: Missing OAuth bearer token provider");
     const login = tokenLogins.get(oauthBearerProvider) ?? tokenLoginOf(oauthBearerProvider);
     tokenLogins.set(oauthBearerProvider, login);
-    await named("OAUTHBEARER", oauthBearerLogin(login, runtime, exchange));
+    await withMechanismErrors("OAUTHBEARER", oauthBearerLogin(login, runtime, exchange));
   },
   async AWS(sasl, exchange) {
     const fields = ["authorizationIdentity", "accessKeyId", "secretAccessKey"] as const;
-    for (const field of fields) need(sasl[field] || undefined, `SASL AWS-IAM: Missing ${field}`);
-    await named(
+    for (const field of fields)
+      requireValue(sasl[field] || undefined, `SASL AWS-IAM: Missing ${field}`);
+    await withMechanismErrors(
       "AWS-IAM",
-      exchange(joined([...fields.map((field) => sasl[field]), sasl.sessionToken])),
+      exchange(joinWithNul([...fields.map((field) => sasl[field]), sasl.sessionToken])),
     );
   },
 };
@@ -95,7 +100,7 @@ function tokenLoginOf(provider: TokenProvider): TokenLogin {
     mechanism: "OAUTHBEARER",
     async token() {
       const token = await provider();
-      need(token.value, "SASL OAUTHBEARER: Invalid OAuth bearer token");
+      requireValue(token.value, "SASL OAUTHBEARER: Invalid OAuth bearer token");
       return token;
     },
   };
@@ -128,9 +133,9 @@ function scram(bits: 256 | 512): BuiltIn {
   const name = `SCRAM SHA${bits}`;
   const missing = `SASL ${name} authentication: Invalid username or password`;
   return async ({ username, password }, exchange, runtime) => {
-    need(username, missing);
-    need(password, missing);
-    await named(
+    requireValue(username, missing);
+    requireValue(password, missing);
+    await withMechanismErrors(
       name,
       scramLogin({ mechanism: `SCRAM-SHA-${bits}`, username, password }, runtime, exchange),
     );
@@ -141,17 +146,17 @@ function scram(bits: 256 | 512): BuiltIn {
 function withLengths(exchange: Exchange): SaslAuthenticate {
   return async ({ request, response }) => {
     const message = (await request.encode()).subarray(LENGTH_BYTES);
-    const answer = await exchange(message).catch((error: unknown) => {
+    const result = await exchange(message).catch((error: unknown) => {
       throw Object.assign(translate(error), { message: reasonOf(error) });
     });
     if (!response) return undefined;
-    const framed = Buffer.alloc(LENGTH_BYTES + answer.length);
-    framed.set(answer, framed.writeInt32BE(answer.length));
+    const framed = Buffer.alloc(LENGTH_BYTES + result.length);
+    framed.set(result, framed.writeInt32BE(result.length));
     return response.parse(await response.decode(framed));
   };
 }
 
-async function named(mechanism: string, login: Promise<unknown>): Promise<void> {
+async function withMechanismErrors(mechanism: string, login: Promise<unknown>): Promise<void> {
   try {
     await login;
   } catch (error) {
@@ -167,10 +172,10 @@ function reasonOf(error: unknown): string {
   return messageOf(error).replace(/^the \S+ login failed: /, "");
 }
 
-function joined(parts: readonly (string | undefined)[]): Buffer {
+function joinWithNul(parts: readonly (string | undefined)[]): Buffer {
   return Buffer.from(parts.join("\0"));
 }
 
-function need<Value>(value: Value, message: string): asserts value is NonNullable<Value> {
+function requireValue<Value>(value: Value, message: string): asserts value is NonNullable<Value> {
   if (value === undefined || value === null) throw new KafkaJSSASLAuthenticationError(message);
 }

@@ -164,7 +164,7 @@ export class BatchCall {
         this.#begin(reader.offset, nowMs);
         await handler(payload);
       } catch (error) {
-        throw this.#logged(error, "eachMessage", String(reader.offset));
+        throw this.#logHandlerError(error, "eachMessage", String(reader.offset));
       } finally {
         this.#end();
       }
@@ -191,8 +191,8 @@ export class BatchCall {
     const payload: EachBatchPayload = {
       batch,
       // Resolving the last message also covers trailing markers, or the lag would never reach 0.
-      resolveOffset: (given) => {
-        const offset = offsetOf(given);
+      resolveOffset: (rawOffset) => {
+        const offset = offsetOf(rawOffset);
         this.#resolve(offset === lastMessage ? endOffset : Math.max(0, offset + 1));
       },
       heartbeat: this.#heartbeat,
@@ -214,7 +214,7 @@ export class BatchCall {
       this.#begin(Number(batch.messages[0]!.offset), clock.monotonicMs());
       await handler(payload);
     } catch (error) {
-      throw this.#logged(error, "eachBatch", batch.firstOffset());
+      throw this.#logHandlerError(error, "eachBatch", batch.firstOffset());
     } finally {
       this.#end();
     }
@@ -313,7 +313,7 @@ export class BatchCall {
     };
   }
 
-  #logged(error: unknown, handler: string, offset: string | null): unknown {
+  #logHandlerError(error: unknown, handler: string, offset: string | null): unknown {
     if (error instanceof KafkaJSError) return error;
     const { topic, partition } = this.held.assigned;
     const { stack } = failureOf(error);

@@ -97,9 +97,11 @@ export class Commits {
 
   /** Commits `topics`, or by default the offsets that are resolved when the commit is sent. */
   commit(topics?: OffsetList[]): Promise<void> {
-    const named = flatOffsets(topics ?? []).flatMap((place) => this.#held.get(nameOf(place)) ?? []);
+    const requested = flatOffsets(topics ?? []).flatMap(
+      (topicPartition) => this.#held.get(nameOf(topicPartition)) ?? [],
+    );
     return this.#enqueue(() => {
-      if (named.some(({ assigned }) => assigned.isGone || assigned.isRecreated))
+      if (requested.some(({ assigned }) => assigned.isGone || assigned.isRecreated))
         throw protocolError("REBALANCE_IN_PROGRESS");
       return this.#send(topics ?? this.uncommitted().topics);
     });
@@ -108,7 +110,7 @@ export class Commits {
   /** With `autoCommit`, commits the resolved offsets. Rejects only on a fatal error. */
   commitAutomatically(): Promise<void> {
     this.hasFailed = false;
-    return this.#automatically(async () => {
+    return this.#autoCommit(async () => {
       await this.#send(this.uncommitted().topics);
       await this.#sendStartingOffsets();
     });
@@ -119,15 +121,15 @@ export class Commits {
    * have no commit. Otherwise the next owner would start at a later end, and skip records.
    */
   commitStartingOffsets(): Promise<void> {
-    return this.#automatically(() => this.#sendStartingOffsets());
+    return this.#autoCommit(() => this.#sendStartingOffsets());
   }
 
   /** With `autoCommit`, commits offsets for the partitions' next owner. Emits no event. */
   async handOver(offsets: readonly OffsetToCommit[]): Promise<void> {
-    if (offsets.length > 0) await this.#automatically(() => this.#request(offsets));
+    if (offsets.length > 0) await this.#autoCommit(() => this.#request(offsets));
   }
 
-  async #automatically(send: () => Promise<void>): Promise<void> {
+  async #autoCommit(send: () => Promise<void>): Promise<void> {
     if (!this.isAutomatic) return;
     try {
       await this.#enqueue(send);
@@ -152,7 +154,7 @@ export class Commits {
   /** Records offsets that a transaction has committed. */
   readonly note = (groupId: string, offsets: readonly OffsetToCommit[]): void => {
     if (groupId !== this.#member.metadata.groupId) return;
-    for (const place of offsets) this.#held.get(nameOf(place))?.committed(place.offset);
+    for (const entry of offsets) this.#held.get(nameOf(entry))?.committed(entry.offset);
   };
 
   /** Cancels the commits that are still being retried. */
@@ -180,7 +182,7 @@ export class Commits {
 
   async #request(offsets: readonly OffsetToCommit[]): Promise<void> {
     // A partition may be replaced while the request is in flight.
-    const held = offsets.map((place) => this.#held.get(nameOf(place)));
+    const held = offsets.map((entry) => this.#held.get(nameOf(entry)));
     await this.#member
       .commit(offsets, this.#ending)
       .catch((error: unknown) => Promise.reject(commitError(error)));

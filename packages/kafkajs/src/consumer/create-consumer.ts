@@ -33,7 +33,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
   const link = new ClusterLink(context, "consumer", { ...config, retry });
   const { logger, events } = link;
   const cluster = assignerCluster(link, { isCommittedOnly: !config.readUncommitted });
-  const life = new ConsumerLifecycle(
+  const lifecycle = new ConsumerLifecycle(
     link,
     settings,
     partitionAssigners.map((create) => create({ groupId, logger, cluster })),
@@ -43,7 +43,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     (topicPartitions: PartitionChoice[] = []): void => {
       checkChoices(topicPartitions, verb);
       const isPaused = verb === "pause";
-      initialized(life.flowControl).set(topicPartitions, { isPaused });
+      requireInitialized(lifecycle.flowControl).set(topicPartitions, { isPaused });
       logger
         .namespace("ConsumerGroup")
         .info(
@@ -52,23 +52,23 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
         );
     };
   return {
-    connect: () => life.connect(),
-    disconnect: () => life.disconnect(),
-    subscribe: (subscription) => subscribe(link, life, subscription),
-    stop: () => life.stop(),
-    run: (runConfig = {}) => life.run(runConfig),
-    commitOffsets: (offsets) => commitOffsets(link, life, offsets),
-    seek(given) {
-      const place = validatedOffset(given, EARLIEST);
-      const flowControl = initialized(life.flowControl);
-      const group = life.current?.group;
-      const name = nameOf(place);
-      if (!group?.dispatcher.isCallerStale(name)) flowControl.seek(name, place.offset);
+    connect: () => lifecycle.connect(),
+    disconnect: () => lifecycle.disconnect(),
+    subscribe: (subscription) => subscribe(link, lifecycle, subscription),
+    stop: () => lifecycle.stop(),
+    run: (runConfig = {}) => lifecycle.run(runConfig),
+    commitOffsets: (offsets) => commitOffsets(link, lifecycle, offsets),
+    seek(target) {
+      const seekTarget = validatedOffset(target, EARLIEST);
+      const flowControl = requireInitialized(lifecycle.flowControl);
+      const group = lifecycle.current?.group;
+      const name = nameOf(seekTarget);
+      if (!group?.dispatcher.isCallerStale(name)) flowControl.seek(name, seekTarget.offset);
     },
     describeGroup: () => describeGroup(link, groupId),
     pause: pauseOrResume("pause"),
     paused() {
-      const start = life.current;
+      const start = lifecycle.current;
       const paused =
         start?.group?.assignment.filter((each) => start.flowControl.isPaused(each)) ?? [];
       return Object.entries(byTopic(paused)).map(([topic, partitions]) => ({ topic, partitions }));
@@ -80,66 +80,66 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
   };
 }
 
-function initialized<State>(state: State | undefined): State {
+function requireInitialized<State>(state: State | undefined): State {
   check(state, "Consumer group was not initialized, consumer#run must be called first");
   return state;
 }
 
 async function subscribe(
   link: ClusterLink,
-  life: ConsumerLifecycle,
+  lifecycle: ConsumerLifecycle,
   {
     topic,
     topics,
     fromBeginning = false,
   }: Partial<ConsumerSubscribeTopic & ConsumerSubscribeTopics>,
 ): Promise<void> {
-  check(life.current === undefined, "Cannot subscribe to topic while consumer is running");
+  check(lifecycle.current === undefined, "Cannot subscribe to topic while consumer is running");
   check(topic || topics, 'Missing required argument "topics"');
-  const wanted = topics ?? [topic!];
-  check(Array.isArray(wanted), 'Argument "topics" must be an array');
+  const requested = topics ?? [topic!];
+  check(Array.isArray(requested), 'Argument "topics" must be an array');
   checkEach(
-    wanted,
+    requested,
     (each) => isText(each) || each instanceof RegExp,
     (each) =>
       `Invalid topic ${String(each)} (${typeof each}), the topic name has to be a String or a RegExp`,
   );
-  const existing = wanted.every(isText) ? [] : await listTopics(link);
+  const existing = requested.every(isText) ? [] : await listTopics(link);
   // Use `search`, because `test` with the g flag is stateful and would skip every other topic.
-  const names = wanted.flatMap((each) =>
+  const names = requested.flatMap((each) =>
     isText(each) ? each : existing.filter((name) => name.search(each) >= 0),
   );
-  const added = names.filter((name) => !life.subscriptions.has(name));
+  const added = names.filter((name) => !lifecycle.subscriptions.has(name));
   // Subscribe before the metadata request, because applications call `run` without awaiting this.
-  for (const name of names) life.subscriptions.set(name, fromBeginning);
+  for (const name of names) lifecycle.subscriptions.set(name, fromBeginning);
   try {
     await followTopics(link, names);
   } catch (error) {
     // The application may catch this and run with its other topics. This one would fail every join.
     if (error instanceof KafkaJSProtocolError && !error.retriable)
-      for (const name of added) life.subscriptions.delete(name);
+      for (const name of added) lifecycle.subscriptions.delete(name);
     throw error;
   }
 }
 
 async function commitOffsets(
   link: ClusterLink,
-  life: ConsumerLifecycle,
-  given: TopicPartitionOffsetAndMetadata[] = [],
+  lifecycle: ConsumerLifecycle,
+  requested: TopicPartitionOffsetAndMetadata[] = [],
 ): Promise<void> {
-  const offsets = given.map(({ metadata = null, ...rest }) => {
-    const place = validatedOffset(rest);
+  const offsets = requested.map(({ metadata = null, ...rest }) => {
+    const entry = validatedOffset(rest);
     check(
       metadata === null || isText(metadata),
       `Invalid offset metadata, expected string or null, received ${metadata}`,
     );
-    return { ...place, offset: String(place.offset), metadata };
+    return { ...entry, offset: String(entry.offset), metadata };
   });
-  const start = initialized(life.current);
+  const start = requireInitialized(lifecycle.current);
   await start.joined;
   try {
     // Reject it here. The coordinator would accept it, because the member has since rejoined.
-    if (offsets.some((place) => start.group?.dispatcher.isCallerStale(nameOf(place))))
+    if (offsets.some((entry) => start.group?.dispatcher.isCallerStale(nameOf(entry))))
       throw protocolError("REBALANCE_IN_PROGRESS");
     await start.group?.commits.commit(offsetLists(offsets));
   } catch (thrown) {
@@ -154,9 +154,9 @@ function checkChoices(choices: readonly (PartitionChoice | undefined)[], verb: s
   for (const choice of choices) {
     check(choice?.topic, `Invalid topic ${shown(choice)}`);
     const { partitions = [] } = choice;
-    const isRight = Array.isArray(partitions) && !partitions.map(Number).some(Number.isNaN);
+    const isValid = Array.isArray(partitions) && !partitions.map(Number).some(Number.isNaN);
     check(
-      isRight,
+      isValid,
       `Array of valid partitions required to ${verb} specific partitions instead of ${String(partitions)}`,
     );
   }

@@ -145,7 +145,7 @@ export class Dispatcher {
       await call.run();
       held.succeeded();
     } catch (error) {
-      this.#failed(held, failureOf(error));
+      this.#onFailed(held, failureOf(error));
     }
     // Apply the handler's seek first, so that a backward seek does not commit the end of the batch.
     if (!held.assigned.isGone) this.#applyFlowControl(held);
@@ -155,7 +155,7 @@ export class Dispatcher {
     this.revisit([held.name]);
   }
 
-  #failed(held: HeldPartition, error: Failure): void {
+  #onFailed(held: HeldPartition, error: Failure): void {
     const { link, onCrash } = this.#options;
     const isFailure = !meansRejoin(error);
     const attempt = isFailure ? held.failed() : 0;

@@ -23,11 +23,11 @@ export class FlowControl {
 
   set(choices: readonly PartitionChoice[], { isPaused }: { isPaused: boolean }): void {
     for (const { topic, partitions } of choices) {
-      const whole = {
+      const topicState = {
         isPaused: isPaused && partitions === undefined,
         exceptions: new Set<number>(),
       };
-      const state = (partitions && this.#topics.get(topic)) ?? whole;
+      const state = (partitions && this.#topics.get(topic)) ?? topicState;
       this.#topics.set(topic, state);
       for (const partition of partitions?.map(Number) ?? []) {
         if (state.isPaused === isPaused) state.exceptions.delete(partition);

@@ -24,9 +24,9 @@ export function validatedOffset(
   check(topic, `Invalid topic ${topic}`);
   const index = numberOf(partition, Number.NaN);
   check(!Number.isNaN(index), `Invalid partition, expected a number received ${partition}`);
-  const place = { topic, partition: index, offset: offsetOf(offset) };
-  check(place.offset >= offsetMin, "Offset must not be a negative number");
-  return place;
+  const position = { topic, partition: index, offset: offsetOf(offset) };
+  check(position.offset >= offsetMin, "Offset must not be a negative number");
+  return position;
 }
 
 export function flatOffsets(lists: readonly OffsetList[]): OffsetToCommit[] {
@@ -43,6 +43,9 @@ export function offsetLists(
 ): OffsetList[] {
   return Array.from(
     groupBy(offsets, ({ topic }) => topic),
-    ([topic, some]) => ({ topic, partitions: some.map(({ topic: _topic, ...rest }) => rest) }),
+    ([topic, topicPartitions]) => ({
+      topic,
+      partitions: topicPartitions.map(({ topic: _topic, ...rest }) => rest),
+    }),
   );
 }

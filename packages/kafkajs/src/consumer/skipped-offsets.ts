@@ -2,7 +2,7 @@ import type { AssignedPartition } from "@naru/client/parts";
 import type { Logger } from "../../types/index.js";
 import type { HeldPartition } from "./assigned-partition.ts";
 
-type Released = Pick<AssignedPartition, "topicId" | "position" | "highWatermark">;
+type ReleasedPartition = Pick<AssignedPartition, "topicId" | "position" | "highWatermark">;
 
 /**
  * Warns of the offsets that a restart or rebalance skips in partitions without a committed offset.
@@ -13,7 +13,7 @@ type Released = Pick<AssignedPartition, "topicId" | "position" | "highWatermark"
 export class SkippedOffsets {
   readonly #logger: Logger;
   readonly #groupId: string;
-  readonly #released = new Map<string, Released>();
+  readonly #released = new Map<string, ReleasedPartition>();
 
   constructor(logger: Logger, groupId: string) {
     this.#logger = logger;
@@ -48,7 +48,10 @@ export class SkippedOffsets {
   }
 }
 
-function endOfSkipped(released: Released, assigned: AssignedPartition | undefined): number {
+function endOfSkipped(
+  released: ReleasedPartition,
+  assigned: AssignedPartition | undefined,
+): number {
   // Another member starts at the last known high watermark or later.
   if (assigned === undefined || !assigned.hasPosition) return released.highWatermark;
   if (assigned.topicId !== released.topicId) return -1;

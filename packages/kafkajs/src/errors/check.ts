@@ -1,18 +1,18 @@
 import { KafkaJSNonRetriableError } from "./error-classes.ts";
 
-/** Throws unless `isRight` is truthy. Untyped callers can pass any value as an argument. */
-export function check(isRight: unknown, message: string): asserts isRight {
-  if (!isRight) throw new KafkaJSNonRetriableError(message);
+/** Throws unless `isValid` is truthy. Untyped callers can pass any value as an argument. */
+export function check(isValid: unknown, message: string): asserts isValid {
+  if (!isValid) throw new KafkaJSNonRetriableError(message);
 }
 
 /** Throws for the first invalid item. */
 export function checkEach<Item>(
   items: readonly Item[],
-  isRight: (item: Item) => unknown,
+  isValid: (item: Item) => unknown,
   message: string | ((item: Item) => string),
 ): void {
   for (const item of items) {
-    if (!isRight(item)) check(false, typeof message === "string" ? message : message(item));
+    if (!isValid(item)) check(false, typeof message === "string" ? message : message(item));
   }
 }
 
@@ -31,8 +31,8 @@ export function isText(value: unknown): value is string {
 }
 
 /** Parses an offset given as a string, number, bigint or Long. */
-export function offsetOf(given: unknown): number {
-  const text = String(given);
+export function offsetOf(input: unknown): number {
+  const text = String(input);
   const offset = /^\s*-?\d+\s*$/.test(text) ? Number(text) : Number.NaN;
   if (!Number.isSafeInteger(offset))
     check(false, `Invalid offset, expected a long received ${text}`);

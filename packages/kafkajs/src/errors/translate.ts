@@ -20,10 +20,10 @@ import { errorTexts, formerNames } from "./error-texts.ts";
 
 /** Creates a protocol error, with KafkaJS's name and message where it has them. */
 export function protocolError(nameOrCode: ErrorName | number): KafkaJSProtocolError {
-  const given = typeof nameOrCode === "number" ? errorByCode(nameOrCode) : nameOrCode;
+  const errorName = typeof nameOrCode === "number" ? errorByCode(nameOrCode) : nameOrCode;
   // Applications check for INVALID_PRODUCER_EPOCH, which brokers return to KafkaJS's old API
   // versions.
-  const name = given === "PRODUCER_FENCED" ? "INVALID_PRODUCER_EPOCH" : given;
+  const name = errorName === "PRODUCER_FENCED" ? "INVALID_PRODUCER_EPOCH" : errorName;
   const { retriable, description } = errors[name];
   const message = errorTexts[name] ?? description;
   return new KafkaJSProtocolError({

@@ -20,16 +20,16 @@ const MISSING_PARTITION_MS = 10_000;
 /** Creates a KafkaJS producer. As in KafkaJS, its methods do not depend on `this`. */
 export function createProducer(context: KafkaContext, config: ProducerConfig): Producer {
   const link = new ClusterLink(context, "producer", config);
-  const life = new ProducerLifecycle(link, config);
+  const lifecycle = new ProducerLifecycle(link, config);
   const isIdempotent = config.idempotent ?? false;
   return {
-    connect: () => life.connect(),
-    disconnect: () => life.disconnect(),
+    connect: () => lifecycle.connect(),
+    disconnect: () => lifecycle.disconnect(),
     isIdempotent: () => isIdempotent,
     events: link.events.names<"producer">(),
     on: link.events.on,
-    ...sendFunctions({ sender: life.sender, isIdempotent }),
-    transaction: () => life.transaction(),
+    ...sendFunctions({ sender: lifecycle.sender, isIdempotent }),
+    transaction: () => lifecycle.transaction(),
     logger: () => link.logger,
   };
 }

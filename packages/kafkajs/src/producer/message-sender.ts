@@ -69,7 +69,7 @@ export class MessageSender {
       const outcome = new SendOutcome((error, results) => {
         if (error === undefined) resolve(writeSettings.acks === 0 ? [] : results);
         else reject(sendError(this.#failure(error), outcome.mayHaveBeenWritten));
-        this.#ended();
+        this.#onEnded();
       });
       // A send that waits for a retry may have no socket to keep the process alive.
       if (this.#openCount === 0) this.#alive = this.#link.clock.keepAlive();
@@ -119,12 +119,12 @@ export class MessageSender {
   }
 
   #writeLater(
-    given: readonly TopicMessages[],
+    topicMessages: readonly TopicMessages[],
     writeSettings: WriteSettings,
     outcome: SendOutcome,
   ): void {
     // Copy the arrays, because the application may reuse them as soon as `send` returns.
-    const topics = given.map(({ topic, messages }) => ({ topic, messages: [...messages] }));
+    const topics = topicMessages.map(({ topic, messages }) => ({ topic, messages: [...messages] }));
     const loads = topics
       .filter((each) => !this.#isKnown(each))
       .map(({ topic }) => this.#load(topic));
@@ -167,7 +167,7 @@ export class MessageSender {
   ): void {
     const writes: Write[] = [];
     try {
-      for (const each of topics) this.#place(each, writes);
+      for (const each of topics) this.#partitionMessages(each, writes);
     } catch (error) {
       outcome.failed(toError(error));
       return;
@@ -177,7 +177,7 @@ export class MessageSender {
     outcome.done();
   }
 
-  #place({ topic, messages }: TopicMessages, writes: Write[]): void {
+  #partitionMessages({ topic, messages }: TopicMessages, writes: Write[]): void {
     const partitions = partitionMetadata(this.#cluster, topic);
     if (partitions.length === 0) throw protocolError("UNKNOWN_TOPIC_OR_PARTITION");
     const nowMs = this.#link.clock.nowMs();
@@ -226,7 +226,7 @@ export class MessageSender {
     );
   }
 
-  #ended(): void {
+  #onEnded(): void {
     this.#openCount -= 1;
     if (this.#openCount > 0) return;
     this.#alive?.cancel();

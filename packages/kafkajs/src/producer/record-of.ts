@@ -23,20 +23,20 @@ export function recordOf(
 
 function headersOf(headers: IHeaders): HeaderToWrite[] {
   const all: HeaderToWrite[] = [];
-  for (const [key, given] of Object.entries(headers)) {
-    for (const value of Array.isArray(given) ? given : [given]) {
+  for (const [key, values] of Object.entries(headers)) {
+    for (const value of Array.isArray(values) ? values : [values]) {
       if (value !== undefined) all.push({ key, value: payloadOf(value, `header "${key}"`) });
     }
   }
   return all;
 }
 
-function payloadOf(given: unknown, part: string): Uint8Array | string | null {
-  if (given === undefined || given === null) return null;
-  if (typeof given === "string" || Buffer.isBuffer(given)) return given;
-  if (ArrayBuffer.isView(given))
-    return new Uint8Array(given.buffer, given.byteOffset, given.byteLength);
+function payloadOf(input: unknown, part: string): Uint8Array | string | null {
+  if (input === undefined || input === null) return null;
+  if (typeof input === "string" || Buffer.isBuffer(input)) return input;
+  if (ArrayBuffer.isView(input))
+    return new Uint8Array(input.buffer, input.byteOffset, input.byteLength);
   throw new TypeError(
-    `The ${part} of a message is of type ${typeof given}, expected a string, a Buffer or null`,
+    `The ${part} of a message is of type ${typeof input}, expected a string, a Buffer or null`,
   );
 }

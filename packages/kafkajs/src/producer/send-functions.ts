@@ -39,7 +39,7 @@ export function sendFunctions({
       );
       for (const each of topics) checkMessages(each);
 
-      return sender().send(topics.length > 1 ? merged(topics) : topics, options);
+      return sender().send(topics.length > 1 ? mergeByTopic(topics) : topics, options);
     } catch (error) {
       return Promise.reject(sendError(toError(error), false));
     }
@@ -53,16 +53,16 @@ export function sendFunctions({
 function checkMessages({ topic, messages }: TopicMessages): void {
   if (!Array.isArray(messages))
     check(false, `Invalid messages array [${String(messages)}] for topic "${topic}"`);
-  const wrong = messages.find(hasNoValue);
-  if (wrong)
-    check(false, `Invalid message without value for topic "${topic}": ${JSON.stringify(wrong)}`);
+  const invalid = messages.find(hasNoValue);
+  if (invalid)
+    check(false, `Invalid message without value for topic "${topic}": ${JSON.stringify(invalid)}`);
 }
 
 function hasNoValue({ value }: Message): boolean {
   return value === undefined;
 }
 
-function merged(topics: readonly TopicMessages[]): TopicMessages[] {
+function mergeByTopic(topics: readonly TopicMessages[]): TopicMessages[] {
   return Array.from(
     groupBy(topics, ({ topic }) => topic),
     ([topic, parts]) => ({ topic, messages: parts.flatMap(({ messages }) => messages) }),

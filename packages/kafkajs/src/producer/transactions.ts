@@ -94,14 +94,14 @@ export class Transactions {
     for (const listener of this.#context.offsetListeners) listener(groupId, offsets);
   }
 
-  async #end(progress: Progress, how: "commit" | "abort"): Promise<void> {
+  async #end(progress: Progress, outcome: "commit" | "abort"): Promise<void> {
     check(progress.state === "open" || progress.state === "failed", ENDED);
     progress.state = "ending";
     try {
       await Promise.allSettled([this.#sender.flush(), ...progress.offsets]);
-      if (how === "abort")
+      if (outcome === "abort")
         this.#identity.fail(new ProtocolError("TRANSACTION_ABORTABLE", "abort was called."));
-      await this.#identity[how]();
+      await this.#identity[outcome]();
       progress.state = "ended";
     } catch (error) {
       progress.state = "failed";

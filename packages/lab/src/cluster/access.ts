@@ -26,11 +26,11 @@ export function connect(
       ({ key }) => key in clientConfigs || !(key in producerConfigs || key in consumerConfigs),
     )
     .map(({ key, value, line }) => ({ key, value, source: `client properties, line ${line}` }));
-  const own = Object.entries(role?.settings[role.side] ?? {}).map(([key, value]) => {
+  const roleSettings = Object.entries(role?.settings[role.side] ?? {}).map(([key, value]) => {
     return { key, value, source: `${role?.side} settings` };
   });
   const options = kafkaOptionsOf(
-    { common, producer: own, consumer: own },
+    { common, producer: roleSettings, consumer: roleSettings },
     { side: role?.side, logger: silentLogger },
   );
   const { bootstrapServers } = access;

@@ -14,7 +14,7 @@ const DELETE_TIMEOUT_MS = 15_000;
 export class LabTopics {
   readonly admin: Admin;
   readonly #kafka: Kafka;
-  readonly #own: OwnBrokers | undefined;
+  readonly #managedBrokers: OwnBrokers | undefined;
   readonly #prefix: string;
   readonly #topics: string[] = [];
   readonly #groups: string[] = [];
@@ -24,7 +24,7 @@ export class LabTopics {
 
   constructor(cluster: LabCluster) {
     this.#kafka = connect(cluster);
-    this.#own = cluster.own;
+    this.#managedBrokers = cluster.own;
     this.admin = this.#kafka.admin();
     this.#prefix = `${LAB_PREFIX}${cluster.runtime.random.integer(2 ** 31).toString(36)}`;
   }
@@ -32,7 +32,7 @@ export class LabTopics {
   /** Creates a topic; with `brokerIds`, its replicas are on those brokers only. */
   async create(settings: Settings, brokerIds?: readonly number[]): Promise<string> {
     const name = this.#newName();
-    const { partitions: _, "replication.factor": __, ...own } = settings.topic;
+    const { partitions: _, "replication.factor": __, ...topicConfigs } = settings.topic;
     const [numPartitions, replicationFactor] = [
       partitionCountOf(settings),
       replicaCountOf(settings),
@@ -49,7 +49,7 @@ export class LabTopics {
           };
     // Tracks the name first, because a request that times out may still create the topic.
     this.#topics.push(name);
-    await this.#createWith({ name, ...placement }, own);
+    await this.#createWith({ name, ...placement }, topicConfigs);
     return name;
   }
 
@@ -85,7 +85,7 @@ export class LabTopics {
   /** Deletes all created topics and groups. The error names any topics that remain. */
   async close(): Promise<void> {
     try {
-      this.#own?.checkAlive();
+      this.#managedBrokers?.checkAlive();
       await this.#deleteAll();
     } finally {
       await this.abandon();
@@ -95,7 +95,7 @@ export class LabTopics {
   /** Cleans up after a failure. Rejects with the cause, and names any topics that remain. */
   async closeAfter(cause: unknown): Promise<never> {
     const left = await this.close().catch(messageOf);
-    this.#own?.checkAlive();
+    this.#managedBrokers?.checkAlive();
     throw left === undefined ? cause : new Error(`${messageOf(cause)} Then ${left}`, { cause });
   }
 

@@ -49,16 +49,16 @@ export function goalLineup(
   const { first, on } = baselineOf(baseline);
   const combined = orders.map((order) => ({ name: order.join(","), ...combineGoals(order) }));
   const { consumer } = first.settings;
-  const obstacleOf = (setting: Setting & Partial<GoalSetting>): string | undefined => {
+  const skipReasonOf = (setting: Setting & Partial<GoalSetting>): string | undefined => {
     if (setting.key === "session.timeout.ms" && consumer["group.protocol"] === "consumer") {
       return "a client cannot set it with group.protocol=consumer";
     }
     const condition =
       setting.when === undefined ? undefined : `it is advised only if ${setting.when}`;
-    return obstacle(setting, baseline) ?? condition;
+    return unsupportedReason(setting, baseline) ?? condition;
   };
   const applied = combined.map(({ name, settings }) => {
-    return { name, changes: settings.filter((setting) => obstacleOf(setting) === undefined) };
+    return { name, changes: settings.filter((setting) => skipReasonOf(setting) === undefined) };
   });
   const reduced = applied.flatMap(({ name, changes }) =>
     changes.flatMap((setting): Candidate[] => {
@@ -83,7 +83,7 @@ export function goalLineup(
     ],
     notMeasured: reasons(
       [...baseline.changes, ...combined.flatMap(({ settings }) => settings)],
-      obstacleOf,
+      skipReasonOf,
     ),
     contradictions: combined.flatMap(({ contradictions }) => contradictions),
   };
@@ -93,36 +93,41 @@ export function goalLineup(
 export function sweepLineup(baseline: Baseline, values: readonly (readonly Setting[])[]): Lineup {
   const { first, on } = baselineOf(baseline);
   const swept = values[0]![0]!;
-  const reason = obstacle(swept, baseline);
+  const reason = unsupportedReason(swept, baseline);
   if (reason !== undefined) throw new Error(`${swept.key} cannot be measured: ${reason}.`);
   return {
     contestants: [
       first,
       ...values.map((changes) => ({ name: settingText(changes[0]!), settings: on(changes) })),
     ],
-    notMeasured: reasons(baseline.changes, (setting) => obstacle(setting, baseline)),
+    notMeasured: reasons(baseline.changes, (setting) => unsupportedReason(setting, baseline)),
     contradictions: [],
     sweptKey: swept.key,
   };
 }
 
 function baselineOf(baseline: Baseline) {
-  const changes = baseline.changes.filter((setting) => obstacle(setting, baseline) === undefined);
+  const changes = baseline.changes.filter(
+    (setting) => unsupportedReason(setting, baseline) === undefined,
+  );
   const on = (...layers: (readonly Setting[])[]): Settings => layeredSettings(changes, ...layers);
   return { first: { name: baseline.name, settings: on() }, on };
 }
 
-function obstacle({ scope, key }: Setting, { brokerObstacle }: Baseline): string | undefined {
+function unsupportedReason(
+  { scope, key }: Setting,
+  { brokerObstacle }: Baseline,
+): string | undefined {
   const row = everyGoalSetting.find((each) => each.scope === scope && each.key === key);
   return row?.notMeasured ?? (scope === "broker" ? brokerObstacle(key) : undefined);
 }
 
 function reasons(
   settings: readonly Setting[],
-  obstacleOf: (setting: Setting) => string | undefined,
+  skipReasonOf: (setting: Setting) => string | undefined,
 ): string[] {
   const lines = settings.flatMap((setting) => {
-    const reason = obstacleOf(setting);
+    const reason = skipReasonOf(setting);
     return reason === undefined ? [] : `${setting.key} (${setting.scope}): ${reason}`;
   });
   return [...new Set(lines)];

@@ -20,7 +20,7 @@ export interface Comparison {
 
 /** Compares each candidate with the baseline. */
 export function compare(plan: Plan, findings: Findings): Comparison {
-  const withheld = whyNoVerdicts(plan, findings);
+  const withheld = noVerdictsReason(plan, findings);
   const rows = rowsOf(plan, findings).map((row) =>
     withheld === undefined ? withVerdicts(row) : row,
   );
@@ -46,7 +46,10 @@ function withVerdicts(row: Row): Row {
   return { ...row, figures: [baseline, ...figures] };
 }
 
-function whyNoVerdicts({ isQuick }: Plan, { throughput, latency }: Findings): string | undefined {
+function noVerdictsReason(
+  { isQuick }: Plan,
+  { throughput, latency }: Findings,
+): string | undefined {
   if (isQuick) return "No verdicts: --quick has too few rounds to tell a difference from noise.";
   if (latency.length < ROUND_COUNT) return "No verdicts: not all rounds were run.";
   const differs = <Turn>(

@@ -18,16 +18,16 @@ const harms: Readonly<Record<Goal, string>> = {
 };
 
 /** Attributes a goal's result to its settings. Returns no lines without the `--why` candidates. */
-export function explain(contestants: readonly Candidate[], rows: readonly Row[]): string[] {
-  const effects = contestants.flatMap(({ without }, candidateIndex): Effect[] => {
+export function explain(candidates: readonly Candidate[], rows: readonly Row[]): string[] {
+  const effects = candidates.flatMap(({ without }, candidateIndex): Effect[] => {
     if (without === undefined) return [];
-    const whole = contestants.findIndex(({ name }) => name === without.goal);
+    const whole = candidates.findIndex(({ name }) => name === without.goal);
     // If both candidates have acks=1, it is random which one loses records when a leader is killed.
     const isRandomOutcome = ({ goal, failure }: Row): boolean =>
       goal === "durability" &&
       failure === "leader killed" &&
       [whole, candidateIndex].every(
-        (each) => contestants[each]!.settings.producer["acks"] !== "all",
+        (each) => candidates[each]!.settings.producer["acks"] !== "all",
       );
     const differences = rows
       .filter((row) => !isRandomOutcome(row))
@@ -39,13 +39,13 @@ export function explain(contestants: readonly Candidate[], rows: readonly Row[])
       });
     return [{ ...without, differences }];
   });
-  return [...groupBy(effects, ({ goal }) => goal)].flatMap(([goal, own]) => {
+  return [...groupBy(effects, ({ goal }) => goal)].flatMap(([goal, goalEffects]) => {
     const isMeasured = (wanted: string): boolean =>
       rows.some((row) => row.goal === wanted && !row.isDetail && row.notMeasured === undefined);
     const verdict = goal.split(",").every(isMeasured)
-      ? conclusion(own)
+      ? conclusion(goalEffects)
       : "no conclusion, because the goal itself was not measured.";
-    return [...own.map(effectLine), `${goal}: ${verdict}`];
+    return [...goalEffects.map(effectLine), `${goal}: ${verdict}`];
   });
 }
 
@@ -59,7 +59,7 @@ function effectLine({ goal, setting, differences }: Effect): string {
 
 function conclusion(effects: readonly Effect[]): string {
   const useful = effects.filter((effect) =>
-    goalsThatAre("better", effect).some((goal) => effect.goal.split(",").includes(goal)),
+    goalsWithVerdict("better", effect).some((goal) => effect.goal.split(",").includes(goal)),
   );
   const others = effects.filter((effect) => !useful.includes(effect));
   const idle = others.filter(({ differences }) => differences.length === 0);
@@ -77,15 +77,16 @@ function conclusion(effects: readonly Effect[]): string {
 
 function isUnclear(effect: Effect): boolean {
   return (
-    goalsThatAre("inconclusive", effect).some((goal) => effect.goal.split(",").includes(goal)) ||
-    !effect.differences.some(({ verdict }) => isDifference(verdict))
+    goalsWithVerdict("inconclusive", effect).some((goal) =>
+      effect.goal.split(",").includes(goal),
+    ) || !effect.differences.some(({ verdict }) => isDifference(verdict))
   );
 }
 
 /** Describes a setting that has an effect, but does not help its own goal. */
 function uselessSentence(effect: Effect): string {
-  const helped = goalsThatAre("better", effect).join(" and ");
-  const harm = goalsThatAre("worse", effect)
+  const helped = goalsWithVerdict("better", effect).join(" and ");
+  const harm = goalsWithVerdict("worse", effect)
     .map((goal) => ` and ${harms[goal]}`)
     .join("");
   return helped === ""
@@ -93,7 +94,7 @@ function uselessSentence(effect: Effect): string {
     : `${settingText(effect.setting)} helps only ${helped}${harm}.`;
 }
 
-function goalsThatAre(kind: Verdict["kind"], { differences }: Effect): Goal[] {
+function goalsWithVerdict(kind: Verdict["kind"], { differences }: Effect): Goal[] {
   const found = differences.filter(({ verdict }) => verdict.kind === kind);
   return [...new Set(found.map(({ row }) => row.goal))];
 }

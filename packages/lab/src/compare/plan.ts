@@ -35,7 +35,7 @@ export interface Plan extends Lineup, PlanOptions {
 
 /** Divides the time budget between speed measurements and failure trials. */
 export function planOf(
-  lineup: Lineup,
+  candidateSet: Lineup,
   options: PlanOptions,
   stage: Omit<FailureStage, "run">,
 ): Plan {
@@ -47,15 +47,16 @@ export function planOf(
       : stage.impossible;
   const planned = failureNames.filter((name) => skipped[name] === undefined);
   const simulationMs = isSimulated && planned.length > 0 ? timeMs * SIMULATION_SHARE : 0;
-  const realMs = sum(planned.map((name) => failures[name].realMs)) * lineup.contestants.length;
+  const realMs =
+    sum(planned.map((name) => failures[name].realMs)) * candidateSet.contestants.length;
   const failuresMs = isSimulated ? simulationMs : realMs * (failureCount ?? 1);
   const roundCount = options.isQuick ? QUICK_ROUND_COUNT : ROUND_COUNT;
   // Throughput and latency have separate rounds, and each round measures the baseline twice.
-  const turnCount = 2 * (1 + roundCount) * (1 + lineup.contestants.length);
+  const turnCount = 2 * (1 + roundCount) * (1 + candidateSet.contestants.length);
   const turnMs = Math.max(TURN_MS_MIN, (timeMs - simulationMs) / turnCount - TURN_SET_UP_MS);
   const totalMs = turnCount * (turnMs + TURN_SET_UP_MS) + failuresMs;
   return {
-    ...lineup,
+    ...candidateSet,
     ...options,
     failureCount,
     roundCount,

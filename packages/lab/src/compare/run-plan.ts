@@ -113,13 +113,13 @@ async function runFailures(plan: Plan, lab: Laboratory, findings: Findings): Pro
     const outcomes: TrialOutcome[] = [];
     (findings.trials[name] ??= []).push(outcomes);
     next.count += 1;
-    for (const contestant of plan.contestants) {
-      lab.onProgress(plan.isSimulated ? "simulated failures" : `${name}: ${contestant.name}`);
-      const outcome = await trial({ name, contestant, seed: next.count }, lab, findings);
+    for (const candidate of plan.contestants) {
+      lab.onProgress(plan.isSimulated ? "simulated failures" : `${name}: ${candidate.name}`);
+      const outcome = await trial({ name, contestant: candidate, seed: next.count }, lab, findings);
       outcomes.push(outcome);
       if (outcome.audit === undefined && !plan.isSimulated) {
         throw new Error(
-          `the cluster had not recovered 2 minutes after "${name}" with ${contestant.name}.`,
+          `the cluster had not recovered 2 minutes after "${name}" with ${candidate.name}.`,
         );
       }
     }
@@ -137,12 +137,12 @@ function trial(
   { stage, signal }: Laboratory,
   { troubles }: Findings,
 ): Promise<TrialOutcome> {
-  const chance = new SimulatedRandom(seed).next();
+  const roll = new SimulatedRandom(seed).next();
   const onLeftover = (error: unknown): void => {
     if (signal.aborted) throw error;
     troubles.push(`After "${name}" ${messageOf(error)}`);
   };
   return stage.run({ seed, brokerSettings: settings.broker }, (cluster) =>
-    runTrial(failures[name], { cluster, settings, chance, signal, onLeftover }),
+    runTrial(failures[name], { cluster, settings, chance: roll, signal, onLeftover }),
   );
 }

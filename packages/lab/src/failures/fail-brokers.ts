@@ -11,7 +11,7 @@ const REQUEST_LIMIT_MS = 5_000;
 /** Runs a failure script, waits for the cluster to recover, and audits the topic's records. */
 export async function failBrokers(
   trial: Trial,
-  script: (scene: ScriptContext) => Promise<void>,
+  script: (context: ScriptContext) => Promise<void>,
 ): Promise<TrialOutcome> {
   const { cluster, settings, signal, writer, topics, topic } = trial;
   const { clock } = cluster.runtime;
@@ -21,12 +21,12 @@ export async function failBrokers(
   writer.onAcknowledged = (partition) => gaps.record(partition);
   await runScript(trial, script);
   const { tickCount } = ledger;
-  const isBack = await recovered(
+  const hasRecovered = await recovered(
     trial,
     () => ledger.hasReached("acknowledged", tickCount) && isInSync(trial),
   );
   const gapSeconds = gaps.longestSeconds;
-  if (!isBack) return { gapSeconds, audit: undefined };
+  if (!hasRecovered) return { gapSeconds, audit: undefined };
   await writer.close(REQUEST_LIMIT_MS);
   // With acks=1 the newest records may still be above the high watermark, and would count as lost.
   await topics.mark(topic, settings, signal);
@@ -41,7 +41,7 @@ export async function failBrokers(
 /** Runs the script, and restarts any broker that is still down, even if the script throws. */
 async function runScript(
   trial: Trial,
-  script: (scene: ScriptContext) => Promise<void>,
+  script: (context: ScriptContext) => Promise<void>,
 ): Promise<void> {
   const { cluster, signal } = trial;
   const down = new Set<number>();
@@ -49,11 +49,11 @@ async function runScript(
     for (const id of brokerIds) down.delete(id);
     await Promise.all(brokerIds.map((id) => cluster.start(id)));
   };
-  const takeDown: ScriptContext["takeDown"] = async (how, brokerIds) => {
+  const takeDown: ScriptContext["takeDown"] = async (method, brokerIds) => {
     signal.throwIfAborted();
     await Promise.all(
       brokerIds.map(async (id) => {
-        await (cluster[how]?.(id) ?? cluster.kill(id));
+        await (cluster[method]?.(id) ?? cluster.kill(id));
         down.add(id);
       }),
     );

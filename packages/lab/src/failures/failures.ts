@@ -10,7 +10,7 @@ export interface ScriptContext {
   readonly wait: (ms: number) => Promise<void>;
   /** Takes all given brokers down concurrently. */
   readonly takeDown: (
-    how: "kill" | "stop" | "losePower",
+    method: "kill" | "stop" | "losePower",
     brokerIds: readonly number[],
   ) => Promise<void>;
   readonly start: (brokerIds: readonly number[]) => Promise<void>;
@@ -23,7 +23,7 @@ export interface Failure {
   /** Relative share of the time budget for simulated failures. */
   readonly weight: number;
   /** Injects the broker failures. A scenario without a script kills a consumer instead. */
-  readonly script?: (scene: ScriptContext) => Promise<void>;
+  readonly script?: (context: ScriptContext) => Promise<void>;
 }
 
 /** Age at which Linux writes dirty pages to disk (vm.dirty_expire_centisecs). */

@@ -61,10 +61,11 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
     members = members.filter((member) => member !== victim);
     watch.gaps = new GapTracker(clock, partitionCount);
     victim.machine.kill();
-    const isBack = await catchUp(ledger.tickCount);
+    const hasRecovered = await catchUp(ledger.tickCount);
     const gapSeconds = watch.gaps.longestSeconds;
     await writer.close(CLOSE_LIMIT_MS);
-    if (!isBack || !(await catchUp(ledger.tickCount - 1))) return { gapSeconds, audit: undefined };
+    if (!hasRecovered || !(await catchUp(ledger.tickCount - 1)))
+      return { gapSeconds, audit: undefined };
     const audit = ledger.audit();
     return { gapSeconds, audit: { ...audit, doubledCount: audit.doubledCount - doubledBefore } };
   } finally {

@@ -38,12 +38,12 @@ export function profile<const Order extends readonly [Goal, ...Goal[]]>(
   ...order: Order
 ): Profile<Order[number]> {
   const { settings, contradictions } = combineGoals(order.flatMap(parseGoals));
-  const within = (wanted: Scope) =>
+  const settingsIn = (wanted: Scope) =>
     settings.filter(({ scope, when }) => scope === wanted && when === undefined);
   const options = (scope: Scope): object =>
-    Object.fromEntries(within(scope).map(({ key, value }) => [camelCase(key), value]));
+    Object.fromEntries(settingsIn(scope).map(({ key, value }) => [camelCase(key), value]));
   const texts = (scope: Scope): Record<string, string> =>
-    Object.fromEntries(within(scope).map(({ key, value }) => [key, String(value)]));
+    Object.fromEntries(settingsIn(scope).map(({ key, value }) => [key, String(value)]));
   const { "replication.factor": replicas, ...configs } = texts("topic");
   return {
     producer: options("producer"),

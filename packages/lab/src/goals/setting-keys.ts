@@ -126,12 +126,12 @@ export class SettingKeys {
       if (value === "" && scope === "topic" && definition !== count) return { scope, key, value };
       const { problem } = parseConfigValue(key, definition, value);
       if (problem !== undefined) refuse(problem);
-      return { scope, key, value: normalized(key, value.trim()) };
+      return { scope, key, value: normalizeValue(key, value.trim()) };
     });
   }
 }
 
-function normalized(key: string, value: string): string {
+function normalizeValue(key: string, value: string): string {
   if (key === "acks" && value === "-1") return "all";
   return /^(true|false|all|consumer|classic)$/i.test(value) ? value.toLowerCase() : value;
 }

@@ -26,9 +26,11 @@ export function layeredSettings(...layers: readonly (readonly Setting[])[]): Set
   const settings = byScope([...kafkaDefaults, ...layers.flat()]);
   // As in the Java producer, a conflicting setting disables idempotence. If idempotence is set in
   // the same or a later layer, it stays enabled and the client rejects the combination.
-  const askedAt = layers.findLastIndex((layer) => layer.some(({ key }) => key === IDEMPOTENCE));
+  const idempotenceLayer = layers.findLastIndex((layer) =>
+    layer.some(({ key }) => key === IDEMPOTENCE),
+  );
   const endedAt = layers.findLastIndex((layer) => layer.some(disablesIdempotence));
-  if (endedAt > askedAt && listSettings(settings).some(disablesIdempotence)) {
+  if (endedAt > idempotenceLayer && listSettings(settings).some(disablesIdempotence)) {
     settings.producer[IDEMPOTENCE] = "false";
   }
   if (settings.consumer["group.protocol"] === "consumer") {

@@ -135,10 +135,10 @@ export class Load implements AsyncDisposable {
   /** Divides `pace` between the producing agents, in proportion to their producer counts. */
   #shares(pace: Pace): Pace[] {
     const count = this.producerCount;
-    return splitRoundRobin(indexes(count), this.#agents.producing.length).map((own) => ({
+    return splitRoundRobin(indexes(count), this.#agents.producing.length).map((share) => ({
       ...pace,
-      recordsPerSecond: (pace.recordsPerSecond * own.length) / count,
-      recordCountMax: sum(own.map((index) => Math.floor((pace.recordCountMax + index) / count))),
+      recordsPerSecond: (pace.recordsPerSecond * share.length) / count,
+      recordCountMax: sum(share.map((index) => Math.floor((pace.recordCountMax + index) / count))),
     }));
   }
 

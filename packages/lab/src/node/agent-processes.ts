@@ -34,7 +34,7 @@ export function agentProcesses(clock: Clock, count: number): Agents & Disposable
 
 /** Returns this process's Node.js flags, without heap size and inspector flags. */
 export function portableExecArgv(): string[] {
-  return process.execArgv.filter((word) => !/^--(max-\w+-space-size|inspect)/.test(word));
+  return process.execArgv.filter((arg) => !/^--(max-\w+-space-size|inspect)/.test(arg));
 }
 
 function agentProcess(originMs: number): LoadAgent & { kill(): void } {

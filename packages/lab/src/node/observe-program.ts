@@ -18,13 +18,13 @@ export interface Observation {
 
 /** Runs a Node.js program with a heap configuration for up to `runMs`. Rejects if it fails. */
 export async function observeProgram(
-  [command = "", ...words]: readonly string[],
+  [command = "", ...args]: readonly string[],
   { heap, runMs, clock, signal }: Observation,
 ): Promise<HeapRun> {
   using log = new GcLog();
   const NODE_OPTIONS = `${process.env["NODE_OPTIONS"] ?? ""} ${log.options(heap)}`;
   // Uses a new process group, so that children (of `npm start`, for example) are stopped too.
-  const child = spawn(command, words, {
+  const child = spawn(command, args, {
     env: { ...process.env, NODE_OPTIONS },
     stdio: ["ignore", "ignore", "pipe"],
     detached: true,
@@ -35,15 +35,15 @@ export async function observeProgram(
   });
   child.on("error", ({ message }) => (state.stderr = message));
   child.on("close", () => (state.isClosed = true));
-  const closes = (limitMs: number, until = new AbortController().signal): Promise<boolean> =>
+  const closesWithin = (limitMs: number, until = new AbortController().signal): Promise<boolean> =>
     waitUntil(() => state.isClosed, { clock, signal: until, limitMs, everyMs: 20 });
   const fromMs = clock.monotonicMs();
   try {
-    if ((await closes(runMs, signal)) && child.exitCode !== 0) {
+    if ((await closesWithin(runMs, signal)) && child.exitCode !== 0) {
       const lines = state.stderr.trim().split("\n");
-      const said = lines.find((line) => /^(FATAL|\w*Error)/.test(line)) ?? lines.at(-1);
+      const errorLine = lines.find((line) => /^(FATAL|\w*Error)/.test(line)) ?? lines.at(-1);
       throw new Error(
-        `the program ended with ${child.signalCode ?? `exit code ${child.exitCode}`}. ${said}`,
+        `the program ended with ${child.signalCode ?? `exit code ${child.exitCode}`}. ${errorLine}`,
       );
     }
     const memoryBytes = log.memoryBytes();
@@ -54,15 +54,15 @@ export async function observeProgram(
     }
     return { pausesMs: log.pausesMs(), elapsedMs: clock.monotonicMs() - fromMs, memoryBytes };
   } finally {
-    for (const ending of ["SIGTERM", "SIGKILL"] as const) {
+    for (const exitSignal of ["SIGTERM", "SIGKILL"] as const) {
       if (state.isClosed) break;
       try {
-        process.kill(-child.pid!, ending);
+        process.kill(-child.pid!, exitSignal);
       } catch {
         // Windows has no process groups, or the group has just exited.
-        child.kill(ending);
+        child.kill(exitSignal);
       }
-      await closes(STOP_LIMIT_MS);
+      await closesWithin(STOP_LIMIT_MS);
     }
   }
 }

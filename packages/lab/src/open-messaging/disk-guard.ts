@@ -30,8 +30,8 @@ export class DiskGuard {
     if ((this.recordCountMax - acknowledged) * diskBytes > bytesMax * 0.75) return;
     try {
       await this.#deleteConsumed();
-      const room = Math.floor((bytesMax - (await this.#usedBytes())) / diskBytes);
-      this.recordCountMax = Math.max(this.recordCountMax, acknowledged + room);
+      const fittingCount = Math.floor((bytesMax - (await this.#usedBytes())) / diskBytes);
+      this.recordCountMax = Math.max(this.recordCountMax, acknowledged + fittingCount);
     } catch {
       // The limit stays unchanged if authorization fails or a broker is unavailable.
     }

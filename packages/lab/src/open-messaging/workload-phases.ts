@@ -60,9 +60,9 @@ export class WorkloadPhases {
       recordCountMax: guard.recordCountMax,
     });
     try {
-      await this.#during("warm-up", workload.warmupDurationMinutes * MINUTE_MS);
+      await this.#runPhase("warm-up", workload.warmupDurationMinutes * MINUTE_MS);
       if (workload.consumerBacklogSizeGB > 0) await this.#buildAndDrain();
-      await this.#during("test", workload.testDurationMinutes * MINUTE_MS);
+      await this.#runPhase("test", workload.testDurationMinutes * MINUTE_MS);
       const { failed, failure } = await load.sample();
       return { periods, trouble: failure && `${failed} records failed: ${failure}` };
     } catch (error) {
@@ -71,7 +71,7 @@ export class WorkloadPhases {
     }
   }
 
-  async #during(phase: Phase, ms: number): Promise<void> {
+  async #runPhase(phase: Phase, ms: number): Promise<void> {
     if (ms === 0) return;
     const untilMs = this.#parts.clock.monotonicMs() + ms;
     let sample = await this.#step(phase);

@@ -109,7 +109,7 @@ export function readWorkload(file: SettingsFile): Workload & Unknown {
     ],
   ];
   const problems = rules
-    .filter(([, holds]) => !holds)
+    .filter(([, isValid]) => !isValid)
     .map(
       ([name, , expected]) => `${name} is ${JSON.stringify(workload[name])}, expected ${expected}.`,
     );

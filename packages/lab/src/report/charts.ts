@@ -17,7 +17,7 @@ export function barChart(row: Row, names: readonly string[]): Markup {
       <rect class="${toneOf(figure)}" y="${y + 20}" height="14" width="${x(figure?.value ?? 0)}"/>
       ${figure?.values.map((value) => markup`<circle cx="${x(value)}" cy="${y + 27}" r="2"/>`)}`;
   });
-  return framed(row, names.length * BAR_PITCH, bars);
+  return chartFrame(row, names.length * BAR_PITCH, bars);
 }
 
 /** Draws a line chart of a sweep, with evenly spaced values. The baseline is a dashed line. */
@@ -47,7 +47,7 @@ export function curveChart(row: Row, names: readonly string[]): Markup {
   const key = names[1]?.split("=")[0];
   const legend = markup`<text x="50%" y="${BOTTOM + 40}" text-anchor="middle">${key} (dashed: ${names[0]})</text>`;
   const levels = [level("axis", 0), baseline && level("baseline", baseline.value)];
-  return framed(row, BOTTOM + 46, [markup`${levels}${segments}${points}${legend}`]);
+  return chartFrame(row, BOTTOM + 46, [markup`${levels}${segments}${points}${legend}`]);
 }
 
 export function toneOf(figure: Figure | undefined): string {
@@ -65,7 +65,7 @@ function scaleOf({ figures }: Row): (value: number) => number {
   return (value) => (highest > 0 ? value / highest : 0);
 }
 
-function framed(row: Row, height: number, content: readonly Markup[]): Markup {
+function chartFrame(row: Row, height: number, content: readonly Markup[]): Markup {
   return markup`<figure><figcaption>${rowTitle(row)}</figcaption>
     <svg role="img" aria-label="${rowTitle(row)}" width="100%" height="${height}">${content}</svg>
     </figure>`;

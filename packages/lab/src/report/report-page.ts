@@ -92,11 +92,11 @@ function rangeText(figure: Figure | undefined): string | undefined {
   return low === high ? undefined : `${low} to ${high}`;
 }
 
-function settingsTable(contestants: readonly Candidate[]): Markup {
+function settingsTable(candidates: readonly Candidate[]): Markup {
   const lines = scopes.flatMap((scope) => {
-    const keys = new Set(contestants.flatMap(({ settings }) => Object.keys(settings[scope])));
+    const keys = new Set(candidates.flatMap(({ settings }) => Object.keys(settings[scope])));
     return [...keys].map((key) => {
-      const values = contestants.map(({ settings }) => settings[scope][key] ?? "default");
+      const values = candidates.map(({ settings }) => settings[scope][key] ?? "default");
       return {
         title: markup`<span class="faint">${scope}</span> ${key}`,
         cells: values.map(
@@ -105,14 +105,14 @@ function settingsTable(contestants: readonly Candidate[]): Markup {
       };
     });
   });
-  return table(contestants, lines);
+  return table(candidates, lines);
 }
 
 function table(
-  contestants: readonly Candidate[],
+  candidates: readonly Candidate[],
   lines: readonly { title: Markup; cells: Markup[] }[],
 ): Markup {
-  const head = contestants.map(({ name }) => markup`<th scope="col">${name}</th>`);
+  const head = candidates.map(({ name }) => markup`<th scope="col">${name}</th>`);
   const body = lines.map(
     ({ title, cells }) => markup`<tr><th scope="row">${title}</th>${cells}</tr>\n`,
   );

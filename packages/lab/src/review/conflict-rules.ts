@@ -64,19 +64,19 @@ export const startupRules: readonly Rule[] = [
 export const conflictRules: readonly Rule[] = [
   ...["default.replication.factor", "replication.factor"].map((key): Rule => ({
     keys: ["min.insync.replicas", key],
-    applies: (least, count) => count === "1" && Number(least) > 1,
+    applies: (minInSync, count) => count === "1" && Number(minInSync) > 1,
     effect: "One replica cannot meet this minimum.",
     fix: `Set ${key}=3.`,
   })),
   {
     keys: ["acks", "min.insync.replicas"],
-    applies: (acks, least) => acks !== "all" && Number(least) > 1,
+    applies: (acks, minInSync) => acks !== "all" && Number(minInSync) > 1,
     effect: "The producer does not wait for those replicas.",
     fix: "Set acks=all.",
   },
   {
     keys: ["min.insync.replicas", "unclean.leader.election.enable"],
-    applies: (least, isUnclean) => Number(least) > 1 && isUnclean === "true",
+    applies: (minInSync, isUnclean) => Number(minInSync) > 1 && isUnclean === "true",
     effect:
       "The first rejects writes to protect records, and the second discards records to accept writes.",
     fix: "Choose one goal.",

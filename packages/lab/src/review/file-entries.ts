@@ -65,27 +65,27 @@ type Target = Pick<FileEntry, "key" | "scopes">;
 const CONTROLLER_KEY =
   /^(controller\.|log\.dirs|default\.replication|min\.insync|unclean\.|num\.partitions)/;
 
-const ofBroker = (key: string): Target => ({ key, scopes: ["broker"] });
-const ofNothing = (key: string): Target => ({ key, scopes: [] });
-const ofConnect = (key: string): Target => prefixedTarget(key) ?? ofNothing(key);
+const brokerTarget = (key: string): Target => ({ key, scopes: ["broker"] });
+const unscopedTarget = (key: string): Target => ({ key, scopes: [] });
+const connectTarget = (key: string): Target => prefixedTarget(key) ?? unscopedTarget(key);
 
 const targets: Readonly<Record<FileKind, (key: string) => Target>> = {
   client: (key) => ({ key }),
-  spring: ofNothing,
+  spring: unscopedTarget,
   streams: streamsTarget,
-  connect: ofConnect,
-  connector: ofConnect,
+  connect: connectTarget,
+  connector: connectTarget,
   librdkafka: (key) => ({ key: librdkafkaAliases.get(key) ?? key, scopes: CLIENTS }),
-  broker: ofBroker,
-  zookeeper: ofBroker,
-  "broker-only": ofBroker,
-  controller: (key) => (CONTROLLER_KEY.test(key) ? ofBroker(key) : ofNothing(key)),
-  scala: ofNothing,
+  broker: brokerTarget,
+  zookeeper: brokerTarget,
+  "broker-only": brokerTarget,
+  controller: (key) => (CONTROLLER_KEY.test(key) ? brokerTarget(key) : unscopedTarget(key)),
+  scala: unscopedTarget,
 };
 
 function streamsTarget(key: string): Target {
   // Kafka Streams does not pass these keys to its consumers.
-  if (/enable\.auto\.commit$|group\.protocol$/.test(key)) return ofNothing(key);
+  if (/enable\.auto\.commit$|group\.protocol$/.test(key)) return unscopedTarget(key);
   return prefixedTarget(key) ?? { key, scopes: isStreamsKey(key) ? ["streams"] : CLIENTS };
 }
 

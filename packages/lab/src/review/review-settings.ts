@@ -55,7 +55,7 @@ export function reviewSettings(file: Configuration): Review {
   const settings = listSettings(byScope(readable.flatMap((entry) => entry.settings))).map(
     (setting) => tradeOff(setting, fileKinds[kind].defaults),
   );
-  const tunedFor = mostServed(settings).filter(
+  const tunedFor = bestServedGoals(settings).filter(
     (goal) => failures.length === 0 && !risks.some((risk) => risk.goal === goal),
   );
   const skipped = entries.filter((entry) => !isReviewed(entry, file)).map(({ name }) => name);
@@ -75,7 +75,7 @@ function findingsOf(rule: Rule, values: EffectiveValues, kind: FileKind): Findin
   return [{ evidence: texts.join(", "), effect, fix }];
 }
 
-function mostServed(settings: readonly ReviewedSetting[]): Goal[] {
+function bestServedGoals(settings: readonly ReviewedSetting[]): Goal[] {
   const scoreOf = (goal: Goal): number =>
     settings.filter(({ serves, isDefault }) => !isDefault && serves.includes(goal)).length;
   const best = Math.max(1, ...goals.map(scoreOf));

@@ -39,7 +39,7 @@ const quorums = [
 export const quorumRules = quorums.map(([minIsr, replicas, writes]): RiskRule => ({
   goal: "availability",
   keys: [minIsr, replicas],
-  applies: (least, count) => Number(count) > 1 && Number(least) >= Number(count),
+  applies: (minInSync, count) => Number(count) > 1 && Number(minInSync) >= Number(count),
   effect: `While one replica is down, ${writes} fail on its partitions.`,
   fix: `Use ${replicas}=3 with ${minIsr}=2.`,
 }));
@@ -50,7 +50,7 @@ const replication: readonly RiskRule[] = [
   {
     goal: "durability",
     keys: [MIN_ISR],
-    applies: (least) => least === "1",
+    applies: (minInSync) => minInSync === "1",
     effect: "Even with acks=all, an acknowledged record can be on one broker only.",
     fix: `Set ${MIN_ISR}=2 once topics have three replicas.`,
   },

@@ -64,7 +64,7 @@ export function sizeLines(terms: SizeTerms): string[] {
   const { unit, arriving, headroomPercent, perServer, threadsPerServer, perPartition } = terms;
   const size = sizeTopic(terms);
   const rate = (perSecond: number): string => rateText({ perSecond, unit });
-  const over = (divisor: number): string =>
+  const quotientText = (divisor: number): string =>
     `${rate(size.target)} / ${rate(divisor)}`.replaceAll("/s", "");
   const perThread = perServer / threadsPerServer;
   const byKey =
@@ -82,13 +82,13 @@ export function sizeLines(terms: SizeTerms): string[] {
     ],
     [
       "needed",
-      `${over(perThread)} = ${countText(size.threads, "thread")}, on ${countText(size.servers, "server")}`,
+      `${quotientText(perThread)} = ${countText(size.threads, "thread")}, on ${countText(size.servers, "server")}`,
     ],
     perPartition === undefined
       ? []
       : [
           "producers",
-          `${rate(perPartition)} a partition: ${over(perPartition)} = ${countText(size.partitionsForProducers, "partition")}`,
+          `${rate(perPartition)} a partition: ${quotientText(perPartition)} = ${countText(size.partitionsForProducers, "partition")}`,
         ],
     [
       "partitions",

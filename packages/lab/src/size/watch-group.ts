@@ -52,7 +52,8 @@ export async function watchGroup(admin: Admin, watch: GroupWatch): Promise<Group
     await clock.after(POLL_INTERVAL_MS, signal);
   }
   const rates = [...commits.values()].flatMap((series) => laggingRate(series) ?? []);
-  if (rates.length === 0) throw new Error(`group ${groupId} ${whyNoLimit([...commits.values()])}`);
+  if (rates.length === 0)
+    throw new Error(`group ${groupId} ${noLimitReason([...commits.values()])}`);
   const perHost = [...groupBy(members, ({ host }) => host).values()].map(({ length }) => length);
   return {
     perMember: median(rates),
@@ -74,15 +75,17 @@ async function pollMembers(admin: Admin, { groupId, partitions, clock, signal }:
     admin.listOffsets(partitions, { signal, isolationLevel: "read_committed" }).then(byPartition),
   ]);
   return (group?.members ?? []).flatMap((member) => {
-    const own =
+    const topicAssignment =
       member.assignment.find(({ topic }) => topic === partitions[0]?.topic)?.partitions ?? [];
-    const offsets = own.map((partition) => ({
+    const offsets = topicAssignment.map((partition) => ({
       committed: Math.max(committed.get(partition) ?? 0, starts.get(partition) ?? 0),
       end: ends.get(partition) ?? 0,
     }));
     // A change of a member's assignment starts a new series.
-    const key = `${member.memberId} ${own.join()}`;
-    return own.length === 0 ? [] : { member, key, commit: { atMs: clock.monotonicMs(), offsets } };
+    const key = `${member.memberId} ${topicAssignment.join()}`;
+    return topicAssignment.length === 0
+      ? []
+      : { member, key, commit: { atMs: clock.monotonicMs(), offsets } };
   });
 }
 
@@ -116,7 +119,7 @@ function laggingRate(series: readonly Commit[]): number | undefined {
   return (sum(lagging.map(({ count }) => count)) * 1_000) / laggingMs;
 }
 
-function whyNoLimit(all: readonly (readonly Commit[])[]): string {
+function noLimitReason(all: readonly (readonly Commit[])[]): string {
   const manualAdvice = "Alternatively, specify the rate: --per-server 30/s --threads 100.";
   if (all.length === 0)
     return `has no member that reads this topic. Start a consumer and rerun this command. ${manualAdvice}`;

@@ -40,7 +40,7 @@ export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
     const first = samples.findLast(({ atMs }) => atMs <= start.atMs + elapsedMs * WARM_UP_SHARE)!;
     const isCutShort = last.acknowledged >= recordCountMax;
     if ((isCutShort || elapsedMs >= turnMs) && last.bytes > first.bytes) {
-      return { ...between(first, last), isCutShort };
+      return { ...throughputBetween(first, last), isCutShort };
     }
     if (elapsedMs > turnMs + OVERTIME_MS_MAX) {
       throw new Error(`no test record arrived for ${OVERTIME_MS_MAX} ms. Is the cluster down?`);
@@ -56,7 +56,7 @@ async function sampleOf(turn: Turn): Promise<Sample> {
   return { ...sample, bytes, brokerCpuSeconds: turn.brokerCpuSeconds() };
 }
 
-function between(first: Sample, last: Sample): Omit<ThroughputTurn, "isCutShort"> {
+function throughputBetween(first: Sample, last: Sample): Omit<ThroughputTurn, "isCutShort"> {
   const elapsedMs = last.atMs - first.atMs;
   const bytes = last.bytes - first.bytes;
   const perGb = (secondsOf: (sample: Sample) => number | undefined): number | undefined => {

@@ -37,7 +37,7 @@ export interface SpeedBenchParts {
 }
 
 /** How a measurement consumes its records. Manual assignment avoids the initial rebalance. */
-type Reading = "assigned" | "in a group" | "not at all";
+type ConsumeMode = "assigned" | "in a group" | "not at all";
 
 /** Runs speed measurements on a cluster, one at a time, each on its own temporary topic. */
 export class SpeedBench {
@@ -88,7 +88,7 @@ export class SpeedBench {
   async #turn<Result>(
     settings: Settings,
     turnMs: number,
-    reading: Reading,
+    reading: ConsumeMode,
     measure: (turn: Turn) => Promise<Result>,
   ): Promise<Result> {
     const { cluster, signal } = this.#parts;
@@ -145,7 +145,7 @@ export class SpeedBench {
     );
   }
 
-  async #load(topics: LabTopics, settings: Settings, reading: Reading): Promise<Load> {
+  async #load(topics: LabTopics, settings: Settings, reading: ConsumeMode): Promise<Load> {
     const { cluster, agents, payloads, signal } = this.#parts;
     const topic = await topics.create(settings);
     await topics.mark(topic, settings, signal);

@@ -17,7 +17,7 @@ export function batchAttempts(
   policy: FailurePolicy,
   copies: ForwardingWriter,
 ): PlainProcess {
-  const judge = async ({ delivery, thrown }: FailedRecord): Promise<Verdict> => {
+  const decide = async ({ delivery, thrown }: FailedRecord): Promise<Verdict> => {
     const failureOutcome = await policy.failed(delivery, thrown);
     return isCopy(failureOutcome) ? copies.write(delivery, failureOutcome) : failureOutcome;
   };
@@ -26,9 +26,9 @@ export function batchAttempts(
     delivery.beginAttempt();
     const failed = await failuresOf(call, delivery);
     if (delivery.isAbandoned) return "stop";
-    const judged = failed.map(async (each) => {
-      return { delivery: each.delivery, verdict: await judge(each) };
+    const decisions = failed.map(async (each) => {
+      return { delivery: each.delivery, verdict: await decide(each) };
     });
-    return combinedOutcome(delivery, await Promise.all(judged));
+    return combinedOutcome(delivery, await Promise.all(decisions));
   };
 }

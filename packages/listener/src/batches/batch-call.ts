@@ -57,7 +57,7 @@ export class BatchCall {
     const failures = Array.from(batch.failures, ([index, thrown]) => {
       return { offset: records[index]!.offset, thrown };
     });
-    return failedIn(delivery, [...refusals, ...failures]);
+    return failedRecords(delivery, [...refusals, ...failures]);
   }
 
   /** Throws one of the handler's errors. A `Hold` takes precedence over the others. */
@@ -75,7 +75,7 @@ export class BatchCall {
   }
 }
 
-function failedIn(
+function failedRecords(
   delivery: Delivery,
   failures: readonly { readonly offset: number; readonly thrown: unknown }[],
 ): readonly FailedRecord[] {

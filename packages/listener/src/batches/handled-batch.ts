@@ -15,7 +15,7 @@ export class HandledBatch implements ListenerBatch {
   readonly #recordCount: number;
   #lowestIndex = Infinity;
   #isModified = false;
-  #isOver = false;
+  #hasEnded = false;
 
   constructor(delivery: Delivery, records: readonly HandledRecord[], messages: readonly unknown[]) {
     this.topic = delivery.record.topic;
@@ -38,7 +38,7 @@ export class HandledBatch implements ListenerBatch {
     if (!Number.isInteger(index) || index < 0 || index >= length) {
       throw new RangeError(`batch.fail: found index ${index}, expected 0 to ${length - 1}.`);
     }
-    if (this.#isOver) {
+    if (this.#hasEnded) {
       throw new TypeError(
         "batch.fail: called after the handler's promise resolved. Call it before the handler " +
           "returns.",
@@ -59,7 +59,7 @@ export class HandledBatch implements ListenerBatch {
 
   /** Called when the handler has returned. Later calls to `fail` throw. */
   end(): void {
-    this.#isOver = true;
+    this.#hasEnded = true;
   }
 
   /** Whether an index passed to `fail` may refer to either the original or a modified array. */

@@ -33,10 +33,10 @@ export function before(end: number, ranges: readonly OffsetRange[]): OffsetRange
  * Returns undefined if the ranges do not fit into offset metadata.
  */
 export function progressOf(offset: number, done: readonly OffsetRange[]): Progress | undefined {
-  const [first, ...beyond] = unionOf([{ from: 0, to: offset }], done);
-  const metadata = encodeOffsetMetadata(first!.to, beyond);
-  const isWhole = decodeOffsetMetadata(first!.to, metadata).length === beyond.length;
-  return isWhole ? { offset: first!.to, metadata } : undefined;
+  const [first, ...remaining] = unionOf([{ from: 0, to: offset }], done);
+  const metadata = encodeOffsetMetadata(first!.to, remaining);
+  const isComplete = decodeOffsetMetadata(first!.to, metadata).length === remaining.length;
+  return isComplete ? { offset: first!.to, metadata } : undefined;
 }
 
 /** Tests whether offsets are in one of the sorted ranges. Offsets must be passed in order. */

@@ -62,7 +62,7 @@ export async function redrive(
     const { count, topics } = options.dryRun === true ? chosen : sent;
     return { count, topics };
   } catch (error) {
-    throw hasBegun ? interrupted(topic, `${sent.count} of ${chosen.count}`, error) : error;
+    throw hasBegun ? interruptedError(topic, `${sent.count} of ${chosen.count}`, error) : error;
   } finally {
     await producer.close();
   }
@@ -103,8 +103,8 @@ async function send(
     } catch (error) {
       const cause = toError(error);
       const { topic, partition, offset } = records[index]!;
-      const place = `${topic}-${partition} at offset ${offset}`;
-      return { index, error: new Error(`${place} was not sent: ${cause.message}`, { cause }) };
+      const location = `${topic}-${partition} at offset ${offset}`;
+      return { index, error: new Error(`${location} was not sent: ${cause.message}`, { cause }) };
     }
   }
   return undefined;
@@ -121,10 +121,10 @@ function noRecord({ record, origin }: DeadLetter): DeadLettersError {
   );
 }
 
-function interrupted(topic: string, howMany: string, cause: unknown): DeadLettersError {
+function interruptedError(topic: string, countText: string, cause: unknown): DeadLettersError {
   return new DeadLettersError(
     "INTERRUPTED",
-    `dead letters of ${topic}: ${howMany} were redriven. The rest are still pending, ` +
+    `dead letters of ${topic}: ${countText} were redriven. The rest are still pending, ` +
       `although up to ${BATCH_RECORDS_MAX} of them may also have been sent. ` +
       toError(cause).message,
     { cause },

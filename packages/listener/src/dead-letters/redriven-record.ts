@@ -26,7 +26,7 @@ const GROUP = "kafka_dlt-original-consumer-group";
  */
 export function redrivenRecord(letter: DeadLetter, route: Route, nowMs: number): ProducerRecord {
   const { key, value, headers } = letter.record;
-  const own = headers.filter(([name]) => !ADDED.test(name));
+  const originalHeaders = headers.filter(([name]) => !ADDED.test(name));
   const { topic } = route;
   const isChain = route.isRetry || topic === letter.origin?.topic;
   const partition = letter.origin?.partition ?? -1;
@@ -37,7 +37,9 @@ export function redrivenRecord(letter: DeadLetter, route: Route, nowMs: number):
       isChain && partition >= 0 && partition < route.partitionCount ? partition : undefined,
     key,
     value,
-    headers: route.isRetry ? [...own, ...originOf(headers), ...failedOnce(route, nowMs)] : own,
+    headers: route.isRetry
+      ? [...originalHeaders, ...originOf(headers), ...failedOnce(route, nowMs)]
+      : originalHeaders,
   };
 }
 

@@ -52,15 +52,15 @@ export class Routes {
 
   async #find(letter: DeadLetter): Promise<Route> {
     const { topic: source, groupId } = letter.origin ?? {};
-    const own = source === undefined ? undefined : await this.#firstOf(source, groupId);
-    const topic = this.#to ?? own?.name;
+    const sourceRoute = source === undefined ? undefined : await this.#firstOf(source, groupId);
+    const topic = this.#to ?? sourceRoute?.name;
     if (topic === undefined) throw noRetryTopic(letter);
     const { partitions } = await this.#kafka.admin().describeTopic(topic);
     return {
       topic,
       partitionCount: partitions.length,
       isRetry: source !== undefined && retryTopicsOf(source, [topic]).length > 0,
-      groupId: own === undefined ? undefined : groupId,
+      groupId: sourceRoute === undefined ? undefined : groupId,
     };
   }
 
@@ -107,12 +107,12 @@ export class Routes {
 }
 
 function noRetryTopic({ record, origin }: DeadLetter): DeadLettersError {
-  const where = `${record.topic}-${record.partition} at offset ${record.offset}`;
+  const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
   const source = origin === undefined ? "an unknown topic" : origin.topic;
   const of = origin?.groupId === undefined ? "" : ` of group ${origin.groupId}`;
   return new DeadLettersError(
     "NO_RETRY_TOPIC",
-    `${where}: the record came from ${source}, and the first retry topic${of} cannot be ` +
+    `${location}: the record came from ${source}, and the first retry topic${of} cannot be ` +
       "determined. Nothing was sent. A destination topic is required.",
   );
 }

@@ -32,13 +32,13 @@ export class Matches {
 
   has(letter: DeadLetter): boolean {
     const { key, error, where } = this.#filter;
-    const isMeant =
+    const isSelected =
       !this.isOver &&
       (key === undefined || letter.record.key?.toString() === key) &&
       (error === undefined || letter.hasError(error)) &&
       (where === undefined || where(letter));
-    if (isMeant) this.#left -= 1;
-    return isMeant;
+    if (isSelected) this.#left -= 1;
+    return isSelected;
   }
 }
 
@@ -63,7 +63,7 @@ export async function select(
   for (const partition of partitions) {
     if (matches.isOver) break;
     const choice = new Selection(partition);
-    await chooseIn(choice, reader, matches, choosing);
+    await selectFromPartition(choice, reader, matches, choosing);
     choosing.signal?.throwIfAborted();
     if (choice.progressUpTo(partition.end, partition) === undefined) throw tooScattered(choice);
     if (choice.count > 0) choices.push(choice);
@@ -71,7 +71,7 @@ export async function select(
   return choices;
 }
 
-async function chooseIn(
+async function selectFromPartition(
   choice: Selection,
   reader: UnhandledReader,
   matches: Matches,

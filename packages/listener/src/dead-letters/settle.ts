@@ -19,7 +19,7 @@ export interface SettleOptions extends DeadLetterFilter {
 }
 
 /** Callbacks that run on the selected dead letters before they are committed as handled. */
-interface Settling {
+interface SettleCallbacks {
   /** Called with each selected dead letter, before anything is changed. */
   readonly chosen?: (letter: DeadLetter) => Promise<void>;
   /** Processes one batch, which is then committed. Without it, a partition is committed at once. */
@@ -43,7 +43,7 @@ export async function settle(
   kafka: Kafka,
   topic: string,
   { dryRun = false, confirm, signal, ...filter }: SettleOptions,
-  { chosen, use }: Settling,
+  { chosen, use }: SettleCallbacks,
 ): Promise<number> {
   const reader = new UnhandledReader(kafka);
   try {
@@ -89,7 +89,7 @@ interface UseStep extends Step {
 
 async function useAll(
   { choice, partition, reader, claim, signal }: UseStep,
-  use: NonNullable<Settling["use"]>,
+  use: NonNullable<SettleCallbacks["use"]>,
 ): Promise<void> {
   const { ranges } = choice;
   const isChosen = new RangeWalk(ranges);

@@ -58,7 +58,7 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
     topic,
     count,
     oldest: count === 0 ? undefined : oldest,
-    errors: Array.from(errors, ([name, its]) => ({ name, count: its })).toSorted(
+    errors: Array.from(errors, ([name, occurrences]) => ({ name, count: occurrences })).toSorted(
       (a, b) => b.count - a.count || (a.name < b.name ? -1 : 1),
     ),
     isExact,

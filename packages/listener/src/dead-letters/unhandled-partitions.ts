@@ -31,13 +31,19 @@ export async function unhandledPartitions(
     admin.listOffsets(partitions, { isolationLevel: "read_committed" }),
     admin.listConsumerGroupOffsets({ groupId: redriveGroupOf(topic), partitions }),
   ]);
-  return partitions.map((place, index) => {
+  return partitions.map((topicPartition, index) => {
     const group = committed[index]!;
     // Retention may have deleted more than was redriven.
     const offset = Math.max(group.offset, starts[index]!.offset);
     const done = decodeOffsetMetadata(group.offset, group.metadata)
       .filter(({ to }) => to > offset)
       .map(({ from, to }) => ({ from: Math.max(from, offset), to }));
-    return { ...place, offset, done, end: ends[index]!.offset, isKnown: group.offset >= 0 };
+    return {
+      ...topicPartition,
+      offset,
+      done,
+      end: ends[index]!.offset,
+      isKnown: group.offset >= 0,
+    };
   });
 }

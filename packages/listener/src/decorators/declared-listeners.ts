@@ -6,13 +6,13 @@ import { marksOf } from "./method-decorator.ts";
 export type DeclaredListener = readonly [
   topics: ListenerTopics<string | Topic>,
   options: ListenerOptions,
-  handler: Called,
+  handler: AnyMethod,
 ];
 
-type Called = (...args: unknown[]) => unknown;
+type AnyMethod = (...args: unknown[]) => unknown;
 
 /** Returns the function to call for a decorated method. */
-export type HandlerOf = (method: string | symbol) => Called;
+export type HandlerOf = (method: string | symbol) => AnyMethod;
 
 /** Returns whether any method of this object or prototype has a listener decorator. */
 export function isDecorated(consumer: object): boolean {
@@ -39,8 +39,8 @@ export function declaredListeners(
     if (KafkaListener !== undefined) {
       const { topics, ...options } = KafkaListener;
       const retry = RetryableTopic === undefined ? {} : { retryableTopic: RetryableTopic };
-      const own = RetryableTopic !== undefined || isDeadForAll ? dead : {};
-      listeners.push([topics, { ...options, ...retry, ...own }, handlerOf(name)]);
+      const listenerDltHandler = RetryableTopic !== undefined || isDeadForAll ? dead : {};
+      listeners.push([topics, { ...options, ...retry, ...listenerDltHandler }, handlerOf(name)]);
     } else if (RetryableTopic !== undefined) {
       errors.push(`${String(name)} has @RetryableTopic, but no @KafkaListener that names a topic.`);
     }
@@ -52,8 +52,8 @@ export function declaredListeners(
 
 /** Resolves each method at call time, so that a test can replace it. */
 function methodsOf(consumer: object): HandlerOf {
-  const methods = consumer as Readonly<Record<string | symbol, Called>>;
+  const methods = consumer as Readonly<Record<string | symbol, AnyMethod>>;
   return (name) =>
-    (...words) =>
-      methods[name]!(...words);
+    (...args) =>
+      methods[name]!(...args);
 }

@@ -40,22 +40,24 @@ const decorated = new WeakMap<object, Set<string>>();
 /** Creates a decorator that attaches this metadata to a method. */
 export function methodDecorator<Method>(marks: MethodMarks): ListenerDecorator<Method> {
   const [decorator = ""] = Object.keys(marks);
-  return (target: unknown, where?: unknown, descriptor?: unknown): void => {
+  return (target: unknown, descriptorOrContext?: unknown, descriptor?: unknown): void => {
     const { kind, name, method } =
-      typeof where === "object" && where !== null
-        ? standardPlace(target, where as ClassMethodDecoratorContext)
-        : legacyPlace(target, where, descriptor);
-    const place = `@${decorator} on the ${kind} ${String(name)}`;
+      typeof descriptorOrContext === "object" && descriptorOrContext !== null
+        ? standardTarget(target, descriptorOrContext as ClassMethodDecoratorContext)
+        : legacyTarget(target, descriptorOrContext, descriptor);
+    const label = `@${decorator} on the ${kind} ${String(name)}`;
     if (kind !== "method") {
-      throw new TypeError(`${place}: expected a method that is neither static nor private.`);
+      throw new TypeError(`${label}: expected a method that is neither static nor private.`);
     }
-    refuseSecond(method, decorator, place);
+    refuseSecond(method, decorator, label);
 
-    if (typeof where !== "object") {
+    if (typeof descriptorOrContext !== "object") {
       recordOriginals(target as object, name, method);
       return mark(target as object, name, marks);
     }
-    (where as ClassMethodDecoratorContext).addInitializer(function markObject(this: unknown) {
+    (descriptorOrContext as ClassMethodDecoratorContext).addInitializer(function markObject(
+      this: unknown,
+    ) {
       mark(this as object, name, marks);
     });
   };
@@ -102,30 +104,30 @@ function ownMarks(holder: object): Marks | undefined {
   return Object.hasOwn(holder, MARKS) ? (holder as { [MARKS]: Marks })[MARKS] : undefined;
 }
 
-function refuseSecond(method: object, decorator: string, place: string): void {
+function refuseSecond(method: object, decorator: string, label: string): void {
   const decorators = decorated.get(method) ?? new Set();
   if (decorators.has(decorator)) {
-    throw new TypeError(`${place}: the method already has this decorator. Apply it only once.`);
+    throw new TypeError(`${label}: the method already has this decorator. Apply it only once.`);
   }
   decorated.set(method, decorators.add(decorator));
 }
 
-interface Place {
+interface DecoratorTarget {
   /** "method" if valid. Otherwise the kind of target, for the error message. */
   readonly kind: string;
   readonly name: string | symbol;
   readonly method: object;
 }
 
-function standardPlace(target: unknown, context: ClassMethodDecoratorContext): Place {
+function standardTarget(target: unknown, context: ClassMethodDecoratorContext): DecoratorTarget {
   const { name, kind, static: isStatic, private: isPrivate } = context;
   const prefix = `${isStatic ? "static " : ""}${isPrivate ? "private " : ""}`;
   return { kind: `${prefix}${kind}`, name, method: target as object };
 }
 
-function legacyPlace(target: unknown, name: unknown, descriptor: unknown): Place {
+function legacyTarget(target: unknown, name: unknown, descriptor: unknown): DecoratorTarget {
   const method = (descriptor as PropertyDescriptor | undefined)?.value as unknown;
-  const of = (kind: string): Place => ({
+  const of = (kind: string): DecoratorTarget => ({
     kind,
     name: name as string | symbol,
     method: method as object,

@@ -11,21 +11,26 @@ const nameOf = ({ topic, partition }: TopicPartition): string => `${topic}-${par
 function setUp(scene: ListenerScene, offsets: Record<string, number>) {
   const state = { offsets, calls: [] as string[], error: undefined as Error | undefined };
   const admin = {
-    async listOffsets(places: { spec: string }[], { isolationLevel = "" }) {
+    async listOffsets(queries: { spec: string }[], { isolationLevel = "" }) {
       state.calls.push("log offsets");
       const end = isolationLevel === "read_committed" ? 8 : 9;
-      return places.map((place) => ({ ...place, offset: place.spec === "earliest" ? 3 : end }));
+      return queries.map((query) => ({ ...query, offset: query.spec === "earliest" ? 3 : end }));
     },
     async listConsumerGroupOffsets(query: { groupId: string; partitions: TopicPartition[] }) {
       state.calls.push(`offsets of ${query.groupId}`);
-      return query.partitions.map((place) =>
-        nameOf(place) in offsets ? { ...place, offset: offsets[nameOf(place)] } : undefined,
+      return query.partitions.map((topicPartition) =>
+        nameOf(topicPartition) in offsets
+          ? { ...topicPartition, offset: offsets[nameOf(topicPartition)] }
+          : undefined,
       );
     },
-    async alterConsumerGroupOffsets(id: string, given: (TopicPartition & { offset: number })[]) {
+    async alterConsumerGroupOffsets(
+      id: string,
+      committed: (TopicPartition & { offset: number })[],
+    ) {
       state.calls.push(`commit for ${id}`);
       if (state.error !== undefined) throw state.error;
-      for (const each of given) offsets[nameOf(each)] = each.offset;
+      for (const each of committed) offsets[nameOf(each)] = each.offset;
     },
   };
   return { state, kafka: scene.kafka({ admin: () => admin }) };

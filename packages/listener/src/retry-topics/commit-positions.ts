@@ -28,7 +28,7 @@ export async function commitPositions(
   // records between the two calls. In this order its commit is seen. In the reverse order it would
   // be overwritten with a later offset, and the forwarded records would be skipped.
   const positions = await admin.listOffsets(
-    partitions.map((place) => ({ ...place, spec })),
+    partitions.map((topicPartition) => ({ ...topicPartition, spec })),
     { isolationLevel: "read_committed" },
   );
   const committed = await admin.listConsumerGroupOffsets({ groupId, partitions });

@@ -34,14 +34,16 @@ export class DeadLetterRetries implements FailurePolicy {
     const error = failureOf(thrown);
     const { message } = error;
     events.emit("failed", { record, attempt, error });
-    const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
+    const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     if (dltStrategy === "FAIL_ON_ERROR" || isReject(thrown)) {
-      logger.error(`listener: dltHandler failed for ${place} and will not be retried. ${message}`);
+      logger.error(
+        `listener: dltHandler failed for ${location} and will not be retried. ${message}`,
+      );
       return "done";
     }
     const delayMs = delayBefore(attempt + 1, BACKOFF);
     logger.error(
-      `listener: dltHandler failed for ${place} and will be retried in ${delayMs} ms. ${message}`,
+      `listener: dltHandler failed for ${location} and will be retried in ${delayMs} ms. ${message}`,
     );
     return { retryAtMs: clock.monotonicMs() + delayMs };
   }

@@ -161,10 +161,10 @@ function missingTopics(
   );
 }
 
-type Coded = Error & { readonly code?: string };
+type CodedError = Error & { readonly code?: string };
 
 /** Returns the failures of a batch request by index. Rethrows an error of the whole request. */
-function failuresOf(error: unknown): ReadonlyMap<number, Coded> {
+function failuresOf(error: unknown): ReadonlyMap<number, CodedError> {
   if (!isErrorNamed(error, "PartialFailureError")) throw error;
   return (error as PartialFailureError).failures;
 }

@@ -90,9 +90,9 @@ export class RetryTopics {
         ? "is dropped because there is no dead-letter topic"
         : `was sent to dead-letter topic ${copy.topic}`
       : `will be retried in ${delayMs} ms from ${copy?.topic}`;
-    const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
+    const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     logger[level](
-      `listener: ${place} failed on attempt ${attempt} and ${action}. ${failure.message}`,
+      `listener: ${location} failed on attempt ${attempt} and ${action}. ${failure.message}`,
     );
 
     if (isDead) events.emit("dead", { record, error: failure, topic: copy?.topic });

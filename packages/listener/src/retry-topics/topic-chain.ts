@@ -94,13 +94,13 @@ export function chainProblem(options: RetryableTopicOptions): string | undefined
     return `the delay before attempt ${tooLong + 2} would be unbounded. Set backoff.maxDelay.`;
   }
   const suffixes = new Set<string>();
-  const twice = [...retries, ...deadLetters].find(({ suffix }) => {
+  const duplicate = [...retries, ...deadLetters].find(({ suffix }) => {
     const isKnown = suffixes.has(suffix);
     suffixes.add(suffix);
     return isKnown;
   });
-  if (twice === undefined) return undefined;
-  return `two of its topics would have the suffix '${twice.suffix}'.`;
+  if (duplicate === undefined) return undefined;
+  return `two of its topics would have the suffix '${duplicate.suffix}'.`;
 }
 
 function deadLetterTopics(options: RetryableTopicOptions): DeadLetterTopic[] {

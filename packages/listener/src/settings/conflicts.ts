@@ -41,9 +41,9 @@ const conflicts: readonly Conflict[] = [
 
   (listener) => {
     if (listener.retryableTopic === undefined) return undefined;
-    const obstacle = noRetryTopics(listener);
-    if (obstacle === undefined) return undefined;
-    return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${obstacle}` };
+    const blocker = noRetryTopics(listener);
+    if (blocker === undefined) return undefined;
+    return { key: "retryableTopic", problem: `retryableTopic cannot be used: ${blocker}` };
   },
 
   ({ retryableTopic }) => {
@@ -79,10 +79,11 @@ const conflicts: readonly Conflict[] = [
   ({ dltHandler, retryableTopic }) => {
     if (dltHandler === undefined) return undefined;
     if (retryableTopic !== undefined && retryableTopic.dltStrategy !== "NO_DLT") return undefined;
-    const why = retryableTopic === undefined ? "without retryableTopic" : "with dltStrategy NO_DLT";
+    const reason =
+      retryableTopic === undefined ? "without retryableTopic" : "with dltStrategy NO_DLT";
     return {
       key: "dltHandler",
-      problem: `dltHandler is never called: ${why} there is no dead-letter topic.`,
+      problem: `dltHandler is never called: ${reason} there is no dead-letter topic.`,
     };
   },
 
@@ -133,7 +134,7 @@ export function noRetryTopics({
 /** Returns the options of a `listen` call that a share group cannot honour. */
 export function findShareConflicts(
   settings: ListenerSettings,
-  own: ListenerOptions,
+  userOptions: ListenerOptions,
 ): ConfigProblem[] {
   if (settings.groupType !== "share") return [];
   const reasons = {
@@ -144,7 +145,7 @@ export function findShareConflicts(
       settings.transactional === true &&
       "acknowledgements cannot be part of a transaction. Use a consumer group.",
     commitIntervalMs:
-      own.commitIntervalMs !== undefined &&
+      userOptions.commitIntervalMs !== undefined &&
       settings.retryableTopic === undefined &&
       "each record is acknowledged as soon as it is processed. Remove the option.",
   };

@@ -1,7 +1,7 @@
 import type { ListenerOptions } from "../listener-options.ts";
 import type { Subscription } from "./subscription.ts";
 
-type Defaulted =
+type DefaultedOption =
   | "concurrency"
   | "ordering"
   | "commitIntervalMs"
@@ -13,11 +13,11 @@ type Defaulted =
   | "observationEnabled";
 
 /** The resolved options of a listener, with defaults applied. */
-export type ListenerSettings = Omit<ListenerOptions, Defaulted | "id"> & {
-  readonly [Name in Defaulted]: NonNullable<ListenerOptions[Name]>;
+export type ListenerSettings = Omit<ListenerOptions, DefaultedOption | "id"> & {
+  readonly [Name in DefaultedOption]: NonNullable<ListenerOptions[Name]>;
 } & { readonly id: string; readonly topics: Subscription };
 
-export const defaultSettings: Pick<ListenerSettings, Defaulted> = {
+export const defaultSettings: Pick<ListenerSettings, DefaultedOption> = {
   concurrency: 1,
   ordering: "partition",
   commitIntervalMs: 1_000,

@@ -86,13 +86,13 @@ export function validateOptions(
       return { key, problem: `${key} is not a known option.${hint}` };
     }
     if (!rule.holds(value)) {
-      return { key, problem: `${key} is ${shown(value)}, expected ${rule.expected}.` };
+      return { key, problem: `${key} is ${describeValue(value)}, expected ${rule.expected}.` };
     }
     return rule.inner === undefined ? [] : validateOptions(value as object, rule.inner, `${key}.`);
   });
 }
 
-function shown(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value === "string") return `'${value}'`;
   if (Array.isArray(value)) return "a list";
   if (typeof value === "function" || (typeof value === "object" && value !== null)) {

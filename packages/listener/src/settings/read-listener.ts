@@ -33,15 +33,15 @@ export function readListener(call: ListenCall): ListenerSettings {
   const name = groupId ?? subscriptionText(topics);
   const isTaken = others.some(({ id }) => id === name);
   const id = options.id ?? (isTaken ? `${name}/${subscriptionText(topics)}` : name);
-  const own = given(options);
-  if (own.groupType === "share") own.ordering ??= "none";
-  const defaults = defaultsFor({ ...own, topics, groupId }, { common, handler });
-  const settings = { ...defaults, ...own, id, groupId, topics };
+  const userOptions = definedOptions(options);
+  if (userOptions.groupType === "share") userOptions.ordering ??= "none";
+  const defaults = defaultsFor({ ...userOptions, topics, groupId }, { common, handler });
+  const settings = { ...defaults, ...userOptions, id, groupId, topics };
   const problems = [
     ...validateOptions(options, listenerRules),
     ...validateHandler(handler, settings),
     ...findConflicts(settings, others),
-    ...findShareConflicts(settings, own),
+    ...findShareConflicts(settings, userOptions),
     ...validateConsumer(kafka, settings),
   ];
   if (problems.length === 0) return settings;
@@ -50,22 +50,25 @@ export function readListener(call: ListenCall): ListenerSettings {
 
 /** Returns a listener's defaults, without the shared options that it cannot support. */
 function defaultsFor(
-  own: ListenerOptions & Pick<ListenerSettings, "topics">,
+  userOptions: ListenerOptions & Pick<ListenerSettings, "topics">,
   { common, handler }: Pick<ListenCall, "common" | "handler">,
 ): typeof defaultSettings & ListenerOptions {
-  const shared = { ...given(common) };
-  if (noRetryTopics({ ...own, groupId: own.groupId }) !== undefined) delete shared.retryableTopic;
-  const { groupId, ordering = "partition" } = own;
+  const shared = { ...definedOptions(common) };
+  if (noRetryTopics({ ...userOptions, groupId: userOptions.groupId }) !== undefined)
+    delete shared.retryableTopic;
+  const { groupId, ordering = "partition" } = userOptions;
   const canCommit = groupId !== undefined && ordering === "partition" && !(handler instanceof URL);
   if (!canCommit) delete shared.transactional;
-  const isTransactional = own.transactional ?? shared.transactional;
+  const isTransactional = userOptions.transactional ?? shared.transactional;
   return { ...(isTransactional === true ? transactionalSettings : defaultSettings), ...shared };
 }
 
-type Given = { -readonly [Name in keyof ListenerOptions]?: NonNullable<ListenerOptions[Name]> };
+type DefinedOptions = {
+  -readonly [Name in keyof ListenerOptions]?: NonNullable<ListenerOptions[Name]>;
+};
 
 /** Removes options whose value is undefined. */
-function given(options: ListenerOptions): Given {
+function definedOptions(options: ListenerOptions): DefinedOptions {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
 }
 

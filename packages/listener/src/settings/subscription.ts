@@ -11,10 +11,10 @@ export interface Subscription {
 
 export function subscriptionOf(topics: ListenerTopics<string | Topic>): Subscription {
   if (topics instanceof RegExp) return { names: [], pattern: topics, serdes: new Map() };
-  const given = [topics].flat() as readonly (string | Topic)[];
-  const typed = given.filter((each) => typeof each === "object");
+  const topicList = [topics].flat() as readonly (string | Topic)[];
+  const typed = topicList.filter((each) => typeof each === "object");
   return {
-    names: [...new Set(given.map((each) => (typeof each === "object" ? each.name : each)))],
+    names: [...new Set(topicList.map((each) => (typeof each === "object" ? each.name : each)))],
     pattern: undefined,
     serdes: new Map(typed.map((each) => [each.name, each])),
   };
@@ -27,13 +27,16 @@ export function isValidSubscription({ names, pattern }: Subscription): boolean {
 }
 
 /** Returns a topic or pattern that both subscriptions read, or undefined if none is known. */
-export function sharedTopic(one: Subscription, other: Subscription): string | undefined {
+export function sharedTopic(subscription: Subscription, other: Subscription): string | undefined {
   const isRead = (name: string, by: Subscription): boolean =>
     by.names.includes(name) || (by.pattern !== undefined && name.search(by.pattern) >= 0);
   const name =
-    one.names.find((each) => isRead(each, other)) ?? other.names.find((each) => isRead(each, one));
-  if (name !== undefined || one.pattern === undefined) return name;
-  return String(one.pattern) === String(other.pattern) ? String(one.pattern) : undefined;
+    subscription.names.find((each) => isRead(each, other)) ??
+    other.names.find((each) => isRead(each, subscription));
+  if (name !== undefined || subscription.pattern === undefined) return name;
+  return String(subscription.pattern) === String(other.pattern)
+    ? String(subscription.pattern)
+    : undefined;
 }
 
 /** Formats a subscription for a message. */

@@ -25,8 +25,8 @@ export class BlockedPartitions {
 
   constructor(options: ShareContainerOptions, deliveries: ShareDeliveries) {
     const { logger, runtime } = options.kafka;
-    const what = `listener ${options.name}: checking for blocked partitions`;
-    this.#errorReporter = new ErrorReporter(logger, what, runtime.clock);
+    const operation = `listener ${options.name}: checking for blocked partitions`;
+    this.#errorReporter = new ErrorReporter(logger, operation, runtime.clock);
     this.#options = options;
     this.#deliveries = deliveries;
   }
@@ -40,8 +40,8 @@ export class BlockedPartitions {
       });
   }
 
-  delivered(place: TopicPartition): void {
-    this.#active.add(nameOf(place));
+  delivered(topicPartition: TopicPartition): void {
+    this.#active.add(nameOf(topicPartition));
     this.#schedule();
   }
 
@@ -70,7 +70,7 @@ export class BlockedPartitions {
     const { jobs, isPaused } = this.#deliveries;
     const isWaiting = (job: Job): boolean => job.hasFailed || (isPaused && !job.isRunning);
     const oldest = [...groupBy(jobs, ({ record }) => nameOf(record))]
-      .filter(([place, all]) => !this.#active.has(place) && all.every(isWaiting))
+      .filter(([partitionName, all]) => !this.#active.has(partitionName) && all.every(isWaiting))
       .map(([, all]) => all.reduce((a, b) => (b.record.offset < a.record.offset ? b : a)));
     this.#active.clear();
     const ends = await kafka

@@ -95,20 +95,21 @@ export class HandlerQueue {
     const [oldest] = this.#waiting;
     if (suspect === undefined) return oldest;
 
-    const isBusy = this.#running.size > 0 || reader.isFetching || this.#unconfirmed().length > 0;
+    const isBusy =
+      this.#running.size > 0 || reader.isFetching || this.#unconfirmedLocks().length > 0;
     return isBusy ? undefined : suspect;
   }
 
   async #resume(elapsedMs: number): Promise<void> {
     if (elapsedMs >= BLOCKING_MS) {
-      const confirmed = Promise.allSettled(this.#unconfirmed().map((lock) => lock.result()));
+      const confirmed = Promise.allSettled(this.#unconfirmedLocks().map((lock) => lock.result()));
       await waitAtMost(this.#options.clock, elapsedMs * BLOCKING_WAIT_FRACTION, confirmed);
     }
     this.#isYielding = false;
     this.startNext();
   }
 
-  #unconfirmed(): AcquisitionLock[] {
+  #unconfirmedLocks(): AcquisitionLock[] {
     return this.#options.reader.locks.filter(({ type }) => type !== undefined);
   }
 }

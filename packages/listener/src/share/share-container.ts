@@ -28,8 +28,8 @@ export class ShareContainer implements Container {
 
   get workers(): PartitionState[] {
     const { isPaused } = this;
-    return (this.#consumer?.assignment ?? []).map((place) => ({
-      ...place,
+    return (this.#consumer?.assignment ?? []).map((topicPartition) => ({
+      ...topicPartition,
       isPaused,
       position: -1,
     }));

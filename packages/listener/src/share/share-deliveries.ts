@@ -80,9 +80,9 @@ export class ShareDeliveries {
     this.#backpressure.restartDelay();
     for (const record of records) {
       if (isBatch && !limits.isLate(record.deliveryCount)) batch.push(record);
-      else this.#acquired([record]);
+      else this.#onAcquired([record]);
     }
-    if (batch.length > 0) this.#acquired(batch.toSorted((a, b) => a.offset - b.offset));
+    if (batch.length > 0) this.#onAcquired(batch.toSorted((a, b) => a.offset - b.offset));
   }
 
   /** Starts a job if one may start. */
@@ -107,7 +107,7 @@ export class ShareDeliveries {
     this.advance();
   }
 
-  #acquired(records: readonly AcquiredRecord[]): void {
+  #onAcquired(records: readonly AcquiredRecord[]): void {
     const { kafka, name, events } = this.#options;
     const job = this.#open(new Delivery(records[0]!, { records }, records.at(-1)!.offset + 1));
     const { record } = job;

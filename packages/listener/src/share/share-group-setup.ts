@@ -10,12 +10,12 @@ export function shareConsumerOptions(
   consumer: ConsumerOptions,
 ): ShareConsumerOptions {
   const { autoOffsetReset: _reset, isolationLevel: _level, ...keys } = consumer;
-  const given = Object.entries(keys).filter(([, value]) => value !== undefined);
+  const configured = Object.entries(keys).filter(([, value]) => value !== undefined);
   return {
     ...shareDefaults(kafka.defaults.consumer),
     // An expired lock would use up a delivery attempt. handlerTimeoutMs limits a handler instead.
     maxLockRenewalMs: Number.MAX_SAFE_INTEGER,
-    ...(Object.fromEntries(given) as typeof keys as ShareConsumerOptions),
+    ...(Object.fromEntries(configured) as typeof keys as ShareConsumerOptions),
     shareAcknowledgementMode: "explicit",
   };
 }

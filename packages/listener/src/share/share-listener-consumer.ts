@@ -68,7 +68,7 @@ export class ShareListenerConsumer {
       cluster,
       {
         ...shareConsumerOptions(kafka, options.consumer),
-        onAssignment: (partitions) => this.#assigned(partitions),
+        onAssignment: (partitions) => this.#onAssigned(partitions),
       },
       {},
       {
@@ -80,7 +80,11 @@ export class ShareListenerConsumer {
         },
       },
     ));
-    this.deliveries = new ShareDeliveries({ ...options, reader, onChange: () => this.#changed() });
+    this.deliveries = new ShareDeliveries({
+      ...options,
+      reader,
+      onChange: () => this.#onChanged(),
+    });
     this.blocked = new BlockedPartitions(options, this.deliveries);
     this.#keepAlive = this.#clock.keepAlive();
     cluster.clients.add(this.#client);
@@ -137,7 +141,7 @@ export class ShareListenerConsumer {
     else this.#reader.join();
   }
 
-  #changed(): void {
+  #onChanged(): void {
     this.#reader.wake();
     const isDrained =
       this.#closing.signal.aborted && this.deliveries.jobs.size === 0 && !this.#reader.isFetching;
@@ -156,12 +160,12 @@ export class ShareListenerConsumer {
     try {
       buffer.check();
     } catch (error) {
-      if (!this.#closing.signal.aborted) this.#failed(toError(error));
+      if (!this.#closing.signal.aborted) this.#onFailed(toError(error));
     }
     this.deliveries.advance();
   }
 
-  #failed(error: Error): void {
+  #onFailed(error: Error): void {
     const { kafka, name } = this.#options;
     if (this.#reader.assignment === undefined || hasCode(error, "CLOSED")) {
       if (!hasCode(error, "CLOSED"))
@@ -182,7 +186,7 @@ export class ShareListenerConsumer {
     );
   }
 
-  #assigned(assignment: readonly TopicPartition[]): void {
+  #onAssigned(assignment: readonly TopicPartition[]): void {
     const { events } = this.#options;
     const [before, after] = [new Set(this.assignment.map(nameOf)), new Set(assignment.map(nameOf))];
     const revoked = this.assignment.filter((each) => !after.has(nameOf(each)));

@@ -76,7 +76,7 @@ export class ListenerMonitor {
       if (delivery.beganMs < 0) continue;
       const dueMs = this.#nextMs.get(delivery) ?? delivery.beganMs + stuckAfterMs;
       if (dueMs > nowMs) nextMs = Math.min(nextMs, dueMs);
-      else this.#stuck(delivery, nowMs);
+      else this.#reportStuck(delivery, nowMs);
     }
     if (nowMs >= Math.max(this.#activeMs, this.#idleReportedMs) + idleAfterMs) {
       if (isIdle) events.emit("idle", { idleMs: nowMs - this.#activeMs });
@@ -86,13 +86,13 @@ export class ListenerMonitor {
     this.#timer = clock.schedule(nextMs - nowMs, () => this.#check());
   }
 
-  #stuck(delivery: Delivery, nowMs: number): void {
+  #reportStuck(delivery: Delivery, nowMs: number): void {
     const { record, attempt, beganMs } = delivery;
     const durationMs = nowMs - beganMs;
     this.#nextMs.set(delivery, nowMs + this.#options.stuckAfterMs);
-    const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
+    const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     this.#options.logger.warn(
-      `listener: ${place} is still being processed after ${Math.round(durationMs / 1_000)} ` +
+      `listener: ${location} is still being processed after ${Math.round(durationMs / 1_000)} ` +
         `s, on attempt ${attempt}.`,
     );
     this.#options.events.emit("stuck", { record, attempt, durationMs });

@@ -59,8 +59,8 @@ function withSpans(
       return context === undefined ? [] : [{ context }];
     });
     const parent = records.length === 1 ? contexts[0]! : ROOT_CONTEXT;
-    const own = { ...attributes, ...recordAttributes(delivery, records) };
-    const options = { kind: SpanKind.CONSUMER, attributes: own, links };
+    const spanAttributes = { ...attributes, ...recordAttributes(delivery, records) };
+    const options = { kind: SpanKind.CONSUMER, attributes: spanAttributes, links };
     const span = tracer.startSpan(`process ${topic}`, options, parent);
     const beganMs = clock.monotonicMs();
     if (!counted.has(delivery)) consumed.add(records.length, attributes);

@@ -24,9 +24,9 @@ export function traceSends(): void {
     const attributes = messagingAttributes("send", topic);
     const active = api.context.active();
     // A forwarded record keeps the trace context of its original producer.
-    const carried = api.propagation.extract(api.ROOT_CONTEXT, record.headers, headerGetter);
-    const creation = api.trace.getSpanContext(carried);
-    const parent: Context = api.trace.getSpan(active) === undefined ? carried : active;
+    const parentContext = api.propagation.extract(api.ROOT_CONTEXT, record.headers, headerGetter);
+    const creation = api.trace.getSpanContext(parentContext);
+    const parent: Context = api.trace.getSpan(active) === undefined ? parentContext : active;
     const kind = creation === undefined ? api.SpanKind.PRODUCER : api.SpanKind.CLIENT;
     const links = creation === undefined ? [] : [{ context: creation }];
     const span = tracer.startSpan(`send ${topic}`, { kind, attributes, links }, parent);

@@ -43,11 +43,11 @@ export class Replier implements FailurePolicy {
   /** Wraps a handler call so that its result is sent as the reply. */
   replying(call: Call, options: PayloadOptions): Call {
     return async (delivery) => {
-      const answer = await call(delivery);
+      const result = await call(delivery);
       const address = replyAddressOf(delivery.record.headers);
       if (address === undefined) return;
       // An undefined result is also sent, because the requester is waiting for completion.
-      const value = answer === undefined ? null : payloadOf(address.topic, answer, options);
+      const value = result === undefined ? null : payloadOf(address.topic, result, options);
       const reply = { key: delivery.record.key, value, headers: replyHeaders(address) };
       const error = await this.#send(delivery, address, reply);
       // The error is small enough to reach the caller in place of the reply.
@@ -83,9 +83,9 @@ export class Replier implements FailurePolicy {
       await sender.send({ topic, partition, ...reply });
       return undefined;
     } catch (error) {
-      const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
+      const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
       this.#logger.error(
-        `listener: the reply to ${place} was not delivered to ${topic}. ${messageOf(error)}`,
+        `listener: the reply to ${location} was not delivered to ${topic}. ${messageOf(error)}`,
       );
       return error;
     }

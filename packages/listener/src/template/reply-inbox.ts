@@ -62,7 +62,7 @@ export class ReplyInbox {
       // Applies to partitions that are added later, in which every record is new.
       autoOffsetReset: "earliest",
       isolationLevel: "read_committed",
-      onPartitionsAssigned: (partitions) => this.#assigned(consumer, partitions),
+      onPartitionsAssigned: (partitions) => this.#onAssigned(consumer, partitions),
     });
     this.#consumer = consumer;
     try {
@@ -78,7 +78,7 @@ export class ReplyInbox {
     throw new ClosedError(`${this.topic}: the client was closed before a reply arrived.`);
   }
 
-  async #assigned(consumer: Consumer, partitions: readonly TopicPartition[]): Promise<void> {
+  async #onAssigned(consumer: Consumer, partitions: readonly TopicPartition[]): Promise<void> {
     if (this.#isReading || partitions.length === 0) return;
     await consumer.seekToEnd(partitions);
     this.#isReading = true;
@@ -91,11 +91,11 @@ export class ReplyInbox {
     try {
       await admin.describeTopic(name);
     } catch (error) {
-      if (!isAnswer(error, "UNKNOWN_TOPIC_OR_PARTITION")) throw error;
+      if (!hasProtocolCode(error, "UNKNOWN_TOPIC_OR_PARTITION")) throw error;
       try {
         await admin.createTopic({ name });
       } catch (refusal) {
-        if (isAnswer(refusal, "TOPIC_ALREADY_EXISTS")) return;
+        if (hasProtocolCode(refusal, "TOPIC_ALREADY_EXISTS")) return;
         if (!isProtocolError(refusal)) throw refusal;
         throw new ProtocolError(
           refusal.code,
@@ -114,6 +114,6 @@ export class ReplyInbox {
   }
 }
 
-function isAnswer(error: unknown, code: ProtocolError["code"]): boolean {
+function hasProtocolCode(error: unknown, code: ProtocolError["code"]): boolean {
   return isProtocolError(error) && error.code === code;
 }

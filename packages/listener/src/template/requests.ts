@@ -37,8 +37,8 @@ export class Requests {
 
   constructor(kafka: Kafka) {
     this.#kafka = kafka;
-    const ofProcess = kafka.runtime.random.bytes(new Uint8Array(12));
-    this.#idPrefix = Buffer.from(ofProcess).toString("hex");
+    const processNonce = kafka.runtime.random.bytes(new Uint8Array(12));
+    this.#idPrefix = Buffer.from(processNonce).toString("hex");
   }
 
   /** Resolves to the reply. Rejects on timeout, abort, `close` or a failed send. */
@@ -58,8 +58,8 @@ export class Requests {
     const reply = deferred<RawRecord>();
     const end = new AbortController();
     end.signal.addEventListener("abort", () => reply.reject(end.signal.reason));
-    const giveUp = (): void => end.abort(signal?.reason);
-    signal?.addEventListener("abort", giveUp);
+    const abort = (): void => end.abort(signal?.reason);
+    signal?.addEventListener("abort", abort);
     let state = `the reply topic ${replyTopic} cannot be read yet`;
     const timer = scheduleExpiry(this.#kafka.runtime.clock, timeoutMs, () => {
       end.abort(new TimeoutError(`topic ${name}: no reply within ${timeoutMs} ms: ${state}.`));
@@ -82,7 +82,7 @@ export class Requests {
       inbox.forget(id);
       this.#waitingCount -= 1;
       timer.cancel();
-      signal?.removeEventListener("abort", giveUp);
+      signal?.removeEventListener("abort", abort);
     }
   }
 

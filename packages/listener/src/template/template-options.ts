@@ -35,13 +35,16 @@ const producerKeys: SpringKeys<KafkaTemplateOptions> = {
 };
 
 /** Applies the Spring defaults. Throws a ConfigError if a Spring property is invalid. */
-export function templateOptions(kafka: Kafka, given: KafkaTemplateOptions): KafkaTemplateOptions {
-  const ofProducer = springOptions(kafka, producerKeys, Object.keys(producerKeys));
-  const common = { ...ofProducer, ...springOptions(kafka, templateKeys, ["template."]) };
+export function templateOptions(
+  kafka: Kafka,
+  userOptions: KafkaTemplateOptions,
+): KafkaTemplateOptions {
+  const producerOptions = springOptions(kafka, producerKeys, Object.keys(producerKeys));
+  const common = { ...producerOptions, ...springOptions(kafka, templateKeys, ["template."]) };
   return {
-    defaultTopic: given.defaultTopic ?? common.defaultTopic,
-    transactionIdPrefix: given.transactionIdPrefix ?? common.transactionIdPrefix,
-    lossyJson: given.lossyJson,
-    boundSendsOnly: given.boundSendsOnly,
+    defaultTopic: userOptions.defaultTopic ?? common.defaultTopic,
+    transactionIdPrefix: userOptions.transactionIdPrefix ?? common.transactionIdPrefix,
+    lossyJson: userOptions.lossyJson,
+    boundSendsOnly: userOptions.boundSendsOnly,
   };
 }

@@ -46,9 +46,9 @@ export function isRecord(first: RecordOrTopic, parts: readonly unknown[]): boole
   return typeof first === "object" && (parts.length === 0 || "topic" in Object(first));
 }
 
-function clientRecord(given: TemplateRecord<string | Topic>, options: PayloadOptions): AnyRecord {
-  const { topic, value } = given;
+function clientRecord(record: TemplateRecord<string | Topic>, options: PayloadOptions): AnyRecord {
+  const { topic, value } = record;
   return typeof topic === "string"
-    ? { ...given, value: payloadOf(topic, value, options) }
-    : (given as AnyRecord);
+    ? { ...record, value: payloadOf(topic, value, options) }
+    : (record as AnyRecord);
 }

@@ -95,9 +95,9 @@ export class HandlerTransaction implements AsyncDisposable {
     Object.defineProperty(input, TRANSACTION, { value: this });
   }
 
-  readonly send = ((given: never, options?: never) => {
+  readonly send = ((records: never, options?: never) => {
     if (this.#isHandlerDone) return this.#refuse();
-    return this.include(this.#options.transaction.send(given, options));
+    return this.include(this.#options.transaction.send(records, options));
   }) as SendRecords;
 
   /** Fails the transaction if this send rejects, even if the handler does not await it. */
@@ -135,8 +135,8 @@ export class HandlerTransaction implements AsyncDisposable {
     const { transaction, producer } = this.#options;
     this.#isHandlerDone = true;
     this.#running.delete(this);
-    const ofGroup = group === undefined ? undefined : transaction.sendOffsets(offsets, group);
-    await Promise.all([ofGroup, producer.flush()]);
+    const offsetsSent = group === undefined ? undefined : transaction.sendOffsets(offsets, group);
+    await Promise.all([offsetsSent, producer.flush()]);
     if (this.#failure !== undefined) throw this.#failure;
     this.#isEnding = true;
     await this.#commit();

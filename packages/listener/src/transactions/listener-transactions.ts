@@ -45,8 +45,8 @@ export class ListenerTransactions {
 
   constructor(options: ListenerTransactionsOptions) {
     this.#options = options;
-    const ofProcess = options.kafka.runtime.random.bytes(new Uint8Array(6));
-    this.#idPrefix = `${options.idPrefix}-${Buffer.from(ofProcess).toString("hex")}`;
+    const processNonce = options.kafka.runtime.random.bytes(new Uint8Array(6));
+    this.#idPrefix = `${options.idPrefix}-${Buffer.from(processNonce).toString("hex")}`;
   }
 
   /** Rejects if transactions fail permanently, for example if the ids are not authorized. */

@@ -34,7 +34,7 @@ interface InProgress {
 }
 
 /** A failed record and its outcome. Only "done" is final. */
-interface Judged {
+interface DecidedRecord {
   readonly delivery: Delivery;
   readonly verdict: Verdict;
 }
@@ -73,7 +73,7 @@ export class TransactionalAttempts {
       delivery.attempt -= 1;
       return this.#backOff(worker, error);
     }
-    return this.#settle(inProgress, await Promise.all(failed.map((each) => this.#judge(each))));
+    return this.#settle(inProgress, await Promise.all(failed.map((each) => this.#decide(each))));
   };
 
   /** Resolves to the failed records and commits the rest. Rejects if all must be redelivered. */
@@ -103,7 +103,7 @@ export class TransactionalAttempts {
     }
   }
 
-  async #judge({ delivery, thrown }: FailedRecord): Promise<Judged> {
+  async #decide({ delivery, thrown }: FailedRecord): Promise<DecidedRecord> {
     const failureOutcome = await this.#options.policy.failed(delivery, thrown);
     if (failureOutcome !== "done" && !isCopy(failureOutcome))
       return { delivery, verdict: failureOutcome };
@@ -112,9 +112,9 @@ export class TransactionalAttempts {
   }
 
   /** Commits the final outcomes. The remaining records are retried. */
-  async #settle(inProgress: InProgress, judged: readonly Judged[]): Promise<Outcome> {
-    const decided = judged.filter(({ verdict }) => verdict === "done");
-    const remaining = judged.filter(({ verdict }) => verdict !== "done");
+  async #settle(inProgress: InProgress, decisions: readonly DecidedRecord[]): Promise<Outcome> {
+    const decided = decisions.filter(({ verdict }) => verdict === "done");
+    const remaining = decisions.filter(({ verdict }) => verdict !== "done");
     if (decided.length > 0) {
       try {
         await this.#forward(inProgress, { decided, remaining });
@@ -122,7 +122,7 @@ export class TransactionalAttempts {
         const verdict = this.#backOff(inProgress.worker, error);
         return combinedOutcome(
           inProgress.delivery,
-          judged.map(({ delivery }) => ({ delivery, verdict })),
+          decisions.map(({ delivery }) => ({ delivery, verdict })),
         );
       }
     }
@@ -132,7 +132,7 @@ export class TransactionalAttempts {
   /** Forwards failed records, and commits them as processed. */
   async #forward(
     inProgress: InProgress,
-    { decided, remaining }: Record<"decided" | "remaining", readonly Judged[]>,
+    { decided, remaining }: Record<"decided" | "remaining", readonly DecidedRecord[]>,
   ): Promise<void> {
     const copies = decided.flatMap(({ delivery }) => {
       const copy = delivery.failureOutcome;

@@ -53,8 +53,8 @@ export async function callHandler(
   const { message, key, value } = decoded ?? { ...raw, message: raw.value?.toString() ?? "" };
   const handled = { ...record, raw, headers, signal, key: asBuffer(key), value: asBuffer(value) };
   try {
-    const answer = await handler(asBuffer(message), handled);
-    return { answer: isAnswer ? answer : undefined };
+    const result = await handler(asBuffer(message), handled);
+    return { answer: isAnswer ? result : undefined };
   } catch (error) {
     const { name, message: text, stack } = describeThrown(error);
     const kind = isHold(error) ? "hold" : isReject(error) ? "reject" : "error";

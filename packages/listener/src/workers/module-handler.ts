@@ -49,7 +49,7 @@ export class ModuleHandler {
     const transfer: ArrayBuffer[] = [];
     const input = this.#inputOf(message, record, transfer);
     const outcome = await this.#threads.run(callHandlerJob, input, transfer, record.signal);
-    if ("thrown" in outcome) throw restored(outcome.thrown);
+    if ("thrown" in outcome) throw deserializeError(outcome.thrown);
     return outcome.answer;
   };
 
@@ -94,7 +94,7 @@ export class ModuleHandler {
   }
 }
 
-function restored({ kind, name, message, stack }: Thrown): Error {
+function deserializeError({ kind, name, message, stack }: Thrown): Error {
   if (kind === "hold") return new Hold(message);
   if (kind === "reject") return new Reject(message);
   return Object.assign(new Error(message), { name, stack });

@@ -32,7 +32,7 @@ export class EmailConsumer {
 }
 
 /** A third-party decorator that replaces the method with a wrapper. */
-function loudly(method: object, _place: unknown, descriptor?: PropertyDescriptor): never {
+function loudly(method: object, _partition: unknown, descriptor?: PropertyDescriptor): never {
   const quiet = (descriptor?.value ?? method) as (message: string) => string;
   const value = function loud(this: unknown, message: string): string {
     return quiet.call(this, message.toUpperCase());

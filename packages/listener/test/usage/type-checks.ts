@@ -54,7 +54,7 @@ export async function emailsInVirtualTime(): Promise<string[]> {
     if (message === "bad") throw new Error("no such mailbox");
     seen.push(`sent ${message}`);
   };
-  const tellSomebody = async (
+  const notifyOperator = async (
     message: string,
     failure: ListenerRecord["failure"],
   ): Promise<void> => {
@@ -79,7 +79,7 @@ export async function emailsInVirtualTime(): Promise<string[]> {
           dltTopicSuffix: ".dlt",
         },
         dltHandler: async (message, record) => {
-          await tellSomebody(message, record.failure);
+          await notifyOperator(message, record.failure);
         },
       },
       async (message, _record) => {

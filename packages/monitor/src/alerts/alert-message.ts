@@ -82,14 +82,14 @@ function groupText(
   const state = change === "over" ? resolvedState(summary) : firingState(summary);
   const figures = ` Lag: ${countText(Math.max(lag ?? 0, unread ?? 0))}, waiting: ${waitingText(summary)}.`;
   const title = `${groupId} is ${adverb}${state}`;
-  const why = health === "unknown" ? reason : reason + figures + lateTopicsText(summary);
+  const explanation = health === "unknown" ? reason : reason + figures + lateTopicsText(summary);
 
-  if (change === "over") return { health, title, why, firstStep: "" };
+  if (change === "over") return { health, title, why: explanation, firstStep: "" };
   if (health === "catchingUp" && !isBrokerSide(summary.cause))
-    return { health: "behind", title, why, firstStep: english.firstSteps.rates! };
+    return { health: "behind", title, why: explanation, firstStep: english.firstSteps.rates! };
 
   const firstStep = nextStepText(summary) ?? "";
-  return { health: isTrouble(health) ? health : "unknown", title, why, firstStep };
+  return { health: isTrouble(health) ? health : "unknown", title, why: explanation, firstStep };
 }
 
 function lateTopicsText({ topics }: GroupSummary): string {
@@ -100,8 +100,8 @@ function lateTopicsText({ topics }: GroupSummary): string {
     .sort(worstFirst)
     .slice(0, TOPICS_NAMED_MAX)
     .map(({ topic }) => topic);
-  const more = late.length > names.length ? ` and ${late.length - names.length} more` : "";
-  return ` ${late.length === 1 ? "Topic" : "Topics"}: ${names.join(", ")}${more}.`;
+  const overflowText = late.length > names.length ? ` and ${late.length - names.length} more` : "";
+  return ` ${late.length === 1 ? "Topic" : "Topics"}: ${names.join(", ")}${overflowText}.`;
 }
 
 function firingState({ health, cause }: GroupSummary): string {
@@ -134,11 +134,11 @@ export function slackBody(message: AlertMessage): object {
       .filter((line) => line !== "")
       .join("\n");
   });
-  const more = alerts.length - paragraphs.length;
+  const omittedCount = alerts.length - paragraphs.length;
   return {
     text: [
       ...paragraphs,
-      ...(more > 0 ? [`And ${more} more. Run 'naru lag' to see all groups.`] : []),
+      ...(omittedCount > 0 ? [`And ${omittedCount} more. Run 'naru lag' to see all groups.`] : []),
     ].join("\n\n"),
   };
 }
@@ -182,8 +182,8 @@ export function webhookBody(message: AlertMessage): object {
     status: alerts.some(({ status }) => status === "firing") ? "firing" : "resolved",
     alerts,
     groupLabels,
-    commonLabels: commonTo(alerts.map(({ labels }) => labels)),
-    commonAnnotations: commonTo(alerts.map(({ annotations }) => annotations)),
+    commonLabels: commonLabels(alerts.map(({ labels }) => labels)),
+    commonAnnotations: commonLabels(alerts.map(({ annotations }) => annotations)),
     externalURL: message.publicUrl ?? "",
     version: "4",
     groupKey: `{}:{cluster_name="${message.clusterName}"}`,
@@ -204,7 +204,7 @@ function forSlack(text: string): string {
     .replaceAll(">", "&gt;");
 }
 
-function commonTo(all: readonly Readonly<Record<string, string>>[]): Record<string, string> {
+function commonLabels(all: readonly Readonly<Record<string, string>>[]): Record<string, string> {
   return Object.fromEntries(
     Object.entries(all[0] ?? {}).filter(([key, value]) => all.every((each) => each[key] === value)),
   );

@@ -104,12 +104,12 @@ export class AlertRules {
     const candidates = result.groups.flatMap((group) => this.#reviewGroup(group));
     if (!result.isComplete) return candidates;
     const present = new Set(result.groups.map(({ summary }) => summary.groupId));
-    const gone = [...this.sent.keys()].filter(
+    const removed = [...this.sent.keys()].filter(
       (groupId) => groupId !== null && !present.has(groupId) && !result.skipped?.has(groupId),
     );
     return [
       ...candidates,
-      ...gone.flatMap((groupId) => this.#resolve({ groupId, summary: undefined })),
+      ...removed.flatMap((groupId) => this.#resolve({ groupId, summary: undefined })),
     ];
   }
 

@@ -157,14 +157,14 @@ export class Alerting {
     const { name } = receiver;
     const outages = new OutageLog(logger);
 
-    for (let tries = 0; tries < RETRY.tries && !signal.aborted; tries += 1) {
+    for (let attempts = 0; attempts < RETRY.tries && !signal.aborted; attempts += 1) {
       try {
         await receiver.send(message, signal);
         outages.recovered(name);
         return true;
       } catch (error) {
         outages.failed(name, `${name}: ${messageOf(error)} The alert will be retried.`);
-        await clock.after(exponentialBackoffMs(tries, RETRY), signal).catch(() => {});
+        await clock.after(exponentialBackoffMs(attempts, RETRY), signal).catch(() => {});
       }
     }
     return false;

@@ -40,7 +40,7 @@ export class StoredGroups {
         restoreGroup(group, stored, nowMs);
         if (group.isAnswered) this.#waiting.delete(groupId);
       } else if (skipped !== undefined) {
-        skipped.life ??= lifeOf(stored);
+        skipped.life ??= lifespanOf(stored);
       } else if (!mayBeUnlisted || !isIncluded(groupId)) {
         this.#waiting.delete(groupId);
       } else {
@@ -71,13 +71,13 @@ function mayHideCoordinator({ topics, logs, brokers }: ClusterState): boolean {
   return !topics.has(OFFSETS_TOPIC) && logs.some(({ view }) => view.replicas.some(isDown));
 }
 
-function lifeOf({ fromMs, untilMs, recoveredMs, kind, hasKeptUp }: StoredGroup): Life {
+function lifespanOf({ fromMs, untilMs, recoveredMs, kind, hasKeptUp }: StoredGroup): Life {
   return { fromMs, untilMs, recoveredMs, kind, hasKeptUp };
 }
 
 function restoreGroup(group: GroupState, stored: StoredGroup, nowMs: number): void {
   const { facts, usualGapMs } = stored;
-  group.life ??= lifeOf(stored);
+  group.life ??= lifespanOf(stored);
   for (const position of group.positions.values()) position.presumeGap(usualGapMs);
   if (facts === undefined || group.summary !== undefined) return;
 
@@ -93,5 +93,5 @@ function addUnlisted({ skipped }: ClusterState, groupId: string, stored: StoredG
 
   const { state, type } = stored.facts;
   const unlisted = { coordinatorId: undefined, isSimple: false, missedCount: 1, sizeBytes: 0 };
-  skipped.set(groupId, { groupId, state, type, life: lifeOf(stored), ...unlisted });
+  skipped.set(groupId, { groupId, state, type, life: lifespanOf(stored), ...unlisted });
 }

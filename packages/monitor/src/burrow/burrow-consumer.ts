@@ -48,7 +48,9 @@ export function consumerDetail(positions: readonly Position[]): object {
     ...holder,
     "current-lag": currentLag,
   });
-  return Object.fromEntries(Array.from(topics, ([topic, own]) => [topic, own.map(detailOf)]));
+  return Object.fromEntries(
+    Array.from(topics, ([topic, topicPartitions]) => [topic, topicPartitions.map(detailOf)]),
+  );
 }
 
 /**

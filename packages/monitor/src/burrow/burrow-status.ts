@@ -25,7 +25,7 @@ export function partitionStatus(facts: BurrowCase): BurrowStatus {
   const lags = commits.flatMap(({ lag }) => lag ?? []);
   if (lags.some((lag) => lag <= allowedLag)) return "OK";
   if (new Set(offsets).size === 1) return "STALL";
-  return firstFall(lags) < 0 ? "WARN" : "OK";
+  return firstDecreaseIndex(lags) < 0 ? "WARN" : "OK";
 }
 
 /** Returns the worst status of a group's partitions, capped at ERR. */
@@ -48,10 +48,10 @@ function hasStopped({ commits, ends, nowMs }: BurrowCase): boolean {
 
 /** Only the first rewind counts, and only until the group reaches its earlier offset again. */
 function isRewound(offsets: readonly number[]): boolean {
-  const at = firstFall(offsets);
+  const at = firstDecreaseIndex(offsets);
   return at > 0 && offsets.slice(at).every((offset) => offset < offsets[at - 1]!);
 }
 
-function firstFall(numbers: readonly number[]): number {
+function firstDecreaseIndex(numbers: readonly number[]): number {
   return numbers.findIndex((number, index) => index > 0 && number < numbers[index - 1]!);
 }

@@ -46,8 +46,8 @@ export async function readAssumedOffsets(poll: Poll): Promise<void> {
 }
 
 async function lookUp(poll: Poll, lookups: readonly Lookup[]): Promise<void> {
-  for (const [timestamp, own] of groupBy(lookups, (each) => each.timestamp)) {
-    const byLog = groupBy(own, ({ position }) => position.log);
+  for (const [timestamp, batch] of groupBy(lookups, (each) => each.timestamp)) {
+    const byLog = groupBy(batch, ({ position }) => position.log);
     await listOffsets(poll, byLog.keys(), { timestamp }, (log, offset) => {
       for (const { position } of byLog.get(log)!) {
         const seen = position.uncommitted!;

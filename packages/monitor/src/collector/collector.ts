@@ -226,10 +226,10 @@ function addLookups(
 
   const isSuspect =
     isLonger || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STANDSTILL_AFTER_MS));
-  const stands = isSuspect && (found.committedOffset ?? position.offset) === position.offset;
-  if (stands) lookups.standing.push(position);
+  const isStalled = isSuspect && (found.committedOffset ?? position.offset) === position.offset;
+  if (isStalled) lookups.standing.push(position);
 
-  const needsRecord = stands || isLonger || mayAwaitBackoff(log, ms / lateAfterMs);
+  const needsRecord = isStalled || isLonger || mayAwaitBackoff(log, ms / lateAfterMs);
   if (needsRecord && isUnprobed(position, nowMs)) lookups.unprobed.push(position);
 }
 

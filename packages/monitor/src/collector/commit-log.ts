@@ -46,7 +46,7 @@ export class CommitLog {
     await poll.byBroker(
       logs.filter((log) => this.#cursors.has(log)),
       byLeader,
-      (nodeId, own) => this.#read(poll, nodeId, own),
+      (nodeId, batch) => this.#read(poll, nodeId, batch),
     );
     for (const group of groups.values()) {
       group.offsetsLog =
@@ -82,13 +82,13 @@ export class CommitLog {
   async #read(poll: Poll, nodeId: number, logs: readonly PartitionState[]): Promise<void> {
     let open = logs;
     for (let count = 0; count < FETCHES_PER_POLL_MAX && open.length > 0; count += 1) {
-      const places = open.map((log) => ({
+      const positions = open.map((log) => ({
         topic: OFFSETS_TOPIC,
         partition: log.view.index,
         offset: this.#cursors.get(log)!.offset,
       }));
       const request = {
-        places,
+        places: positions,
         maxBytes: FETCH_BYTES,
         partitionMaxBytes: FETCH_BYTES,
         isCommitted: true,

@@ -8,17 +8,17 @@ import type { Poll } from "./poll.ts";
 
 /** Fetches the committed offsets of every consumer group. */
 export async function readCommittedOffsets(poll: Poll): Promise<void> {
-  const read = async (nodeId: number, own: GroupState[]): Promise<void> => {
-    const groups = own.map(({ groupId }) => ({ groupId }));
+  const read = async (nodeId: number, brokerGroups: GroupState[]): Promise<void> => {
+    const groups = brokerGroups.map(({ groupId }) => ({ groupId }));
     const response = await poll.run(nodeId, () =>
       requestGroupOffsets(poll.cluster, nodeId, { groups }),
     );
-    if (response === undefined && own.length > 1 && !poll.isUnreachable(nodeId)) {
+    if (response === undefined && brokerGroups.length > 1 && !poll.isUnreachable(nodeId)) {
       // Any client can commit an offset above 2^53, which makes the whole response undecodable.
-      for (const group of own) await read(nodeId, [group]);
+      for (const group of brokerGroups) await read(nodeId, [group]);
       return;
     }
-    for (const group of own) {
+    for (const group of brokerGroups) {
       const described = response?.get(group.groupId);
       group.isAnswered =
         described !== undefined &&

@@ -39,9 +39,9 @@ export function clearOtherOffsets(group: GroupState, committed: readonly Positio
     if (kept.has(position) || position.offset === null) continue;
     position.offset = null;
 
-    const isOther = (name: string): boolean => name !== topic.name;
-    group.coveredTopics = group.coveredTopics.filter(isOther);
-    if (!group.hasMembers) group.subscribedTopics = group.subscribedTopics.filter(isOther);
+    const isOtherTopic = (name: string): boolean => name !== topic.name;
+    group.coveredTopics = group.coveredTopics.filter(isOtherTopic);
+    if (!group.hasMembers) group.subscribedTopics = group.subscribedTopics.filter(isOtherTopic);
   }
 }
 
@@ -52,7 +52,10 @@ function wholeTopicsOf(group: GroupState, isFirstPoll: boolean): string[] {
 
   const wasCovered = new Set(group.coveredTopics);
   group.coveredTopics = byTopic
-    .filter(([{ name, logs }, own]) => own.length === logs.length || wasCovered.has(name))
+    .filter(
+      ([{ name, logs }, topicPartitions]) =>
+        topicPartitions.length === logs.length || wasCovered.has(name),
+    )
     .map(([{ name }]) => name);
 
   // A rebalancing group reports no subscription, so assume the topics in which it has commits.

@@ -103,12 +103,12 @@ async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<vo
     (group): group is SkippedGroup =>
       !(group instanceof GroupState) && group.sizeBytes === undefined,
   );
-  await poll.byBroker(unmeasured, byCoordinator, async (nodeId, own) => {
-    const groups = own.map(({ groupId }) => ({ groupId }));
+  await poll.byBroker(unmeasured, byCoordinator, async (nodeId, brokerGroups) => {
+    const groups = brokerGroups.map(({ groupId }) => ({ groupId }));
     const response = await poll.run(nodeId, () =>
       requestGroupOffsets(poll.cluster, nodeId, { groups }),
     );
-    for (const group of own) {
+    for (const group of brokerGroups) {
       const { topics = [], errorCode = 0 } = response?.get(group.groupId) ?? {};
       if (poll.isUnreachable(nodeId) || errorByCode(errorCode).includes("COORDINATOR")) {
         poll.watched.skipped.delete(group.groupId);

@@ -15,7 +15,7 @@ import { subscribedTopicsIn } from "./subscriptions.ts";
 
 type AssignedMember = Pick<GroupMember, "memberId" | "clientId" | "host" | "assignment">;
 
-interface Described {
+interface DescribedGroup {
   readonly groupId: string;
   readonly errorCode: number;
   readonly groupState: string;
@@ -24,7 +24,7 @@ interface Described {
 /** Fetches the members of these groups and their assignments, for every group protocol. */
 export async function readMembers(poll: Poll, groups: readonly GroupState[]): Promise<void> {
   const take = (
-    { groupId, errorCode, groupState }: Described,
+    { groupId, errorCode, groupState }: DescribedGroup,
     members: readonly AssignedMember[],
     subscribed: readonly string[] = [],
   ): void => {
@@ -43,10 +43,10 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
   await poll.byBroker(
     joined.filter(({ type }) => type === "consumer"),
     byCoordinator,
-    async (nodeId, own) => {
+    async (nodeId, brokerGroups) => {
       const response = await poll.send(nodeId, consumerGroupDescribeCall, {
         includeAuthorizedOperations: false,
-        groupIds: own.map(({ groupId }) => groupId),
+        groupIds: brokerGroups.map(({ groupId }) => groupId),
       });
       for (const group of response?.groups ?? []) {
         const subscribed = group.members.flatMap((member) => member.subscribedTopicNames);
@@ -57,10 +57,10 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
   await poll.byBroker(
     joined.filter(({ isShareGroup }) => isShareGroup),
     byCoordinator,
-    async (nodeId, own) => {
+    async (nodeId, brokerGroups) => {
       const response = await poll.send(nodeId, shareGroupDescribeCall, {
         includeAuthorizedOperations: false,
-        groupIds: own.map(({ groupId }) => groupId),
+        groupIds: brokerGroups.map(({ groupId }) => groupId),
       });
       for (const group of response?.groups ?? []) take(group, group.members.map(shareMemberOf));
     },
@@ -68,9 +68,9 @@ export async function readMembers(poll: Poll, groups: readonly GroupState[]): Pr
   await poll.byBroker(
     joined.filter(({ type }) => type === "classic" || type === ""),
     byCoordinator,
-    async (nodeId, own) => {
+    async (nodeId, brokerGroups) => {
       const response = await poll.send(nodeId, describeGroupsCall, {
-        groups: own.map(({ groupId }) => groupId),
+        groups: brokerGroups.map(({ groupId }) => groupId),
       });
       for (const group of response?.groups ?? []) {
         const subscribed = group.members.flatMap((each) => subscribedTopicsIn(each.memberMetadata));

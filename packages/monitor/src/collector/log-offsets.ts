@@ -21,8 +21,8 @@ export async function listOffsets(
   }: { readonly timestamp: number; readonly isCommitted?: boolean },
   take: (log: PartitionState, offset: number, nowMs: number) => void,
 ): Promise<void> {
-  await poll.byBroker(logs, byLeader, async (nodeId, own) => {
-    const queries = own.map(({ topic, view }) => ({
+  await poll.byBroker(logs, byLeader, async (nodeId, brokerLogs) => {
+    const queries = brokerLogs.map(({ topic, view }) => ({
       topic: topic.name,
       partition: view.index,
       timestamp,

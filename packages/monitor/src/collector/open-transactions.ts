@@ -9,33 +9,35 @@ const OWNERS_PER_POLL_MAX = 10;
 /** Finds out whether an open transaction blocks these positions, and which producer owns it. */
 export async function readOpenTransactions(
   poll: Poll,
-  standing: readonly Position[],
+  stalled: readonly Position[],
 ): Promise<void> {
   const stable = new Map<PartitionState, number>();
-  const asked = new Set([
-    ...standing.map(({ log }) => log),
+  const logs = new Set([
+    ...stalled.map(({ log }) => log),
     ...poll.watched.logs.filter((log) => log.openTransaction !== undefined),
   ]);
-  await listOffsets(poll, asked, { timestamp: LATEST, isCommitted: true }, (log, offset) => {
+  await listOffsets(poll, logs, { timestamp: LATEST, isCommitted: true }, (log, offset) => {
     if (log.openTransaction?.offset === offset) return;
     log.openTransaction = undefined;
     if (offset < (log.endOffset ?? 0)) stable.set(log, offset);
   });
-  const holding = new Set(
-    standing.filter((each) => stable.get(each.log) === each.nextRecordOffset).map(({ log }) => log),
+  const blockedLogs = new Set(
+    stalled.filter((each) => stable.get(each.log) === each.nextRecordOffset).map(({ log }) => log),
   );
-  const named = [...holding].slice(0, OWNERS_PER_POLL_MAX).map(async (log) => {
+  const ownerLookups = [...blockedLogs].slice(0, OWNERS_PER_POLL_MAX).map(async (log) => {
     const offset = stable.get(log)!;
     log.openTransaction = { offset, owner: await ownerOf(poll, log, offset) };
   });
-  await Promise.all(named);
+  await Promise.all(ownerLookups);
 }
 
 /** Returns the transactional id, the producer id or null, depending on the monitor's ACLs. */
 async function ownerOf(poll: Poll, log: PartitionState, offset: number): Promise<string | null> {
   const admin = new PublicAdmin(poll.cluster);
-  const place = { topic: log.topic.name, partition: log.view.index };
-  const [described] = await poll.withTimeout(admin.describeProducers([place])).catch(() => []);
+  const topicPartition = { topic: log.topic.name, partition: log.view.index };
+  const [described] = await poll
+    .withTimeout(admin.describeProducers([topicPartition]))
+    .catch(() => []);
   const producer = described?.producers.find((each) => each.transactionStartOffset === offset);
   const producerId = producer?.exactProducerId ?? producer?.producerId;
   if (producerId === undefined) return null;

@@ -87,12 +87,12 @@ export class Poll {
   }
 
   /** Rejects when the response takes too long, or when the monitor closes. */
-  withTimeout<T>(answer: Promise<T>): Promise<T> {
+  withTimeout<T>(response: Promise<T>): Promise<T> {
     const done = new LinkedAbortController(this.#parts.signal);
     const late = this.cluster.runtime.clock.after(REQUEST_TIMEOUT_MS, done.signal).then(() => {
       throw new TimeoutError(`no response within ${REQUEST_TIMEOUT_MS / 1_000} s.`);
     });
-    return Promise.race([answer, late]).finally(() => {
+    return Promise.race([response, late]).finally(() => {
       done.abort(null);
       done.unlink();
     });
@@ -104,8 +104,9 @@ export class Poll {
     { brokerOf, size }: { readonly brokerOf: (item: Item) => number; readonly size: number },
     send: (nodeId: number, items: Item[]) => Promise<void>,
   ): Promise<void> {
-    const each = Array.from(groupBy(items, brokerOf), async ([nodeId, own]) => {
-      for (let at = 0; at < own.length; at += size) await send(nodeId, own.slice(at, at + size));
+    const each = Array.from(groupBy(items, brokerOf), async ([nodeId, batch]) => {
+      for (let at = 0; at < batch.length; at += size)
+        await send(nodeId, batch.slice(at, at + size));
     });
     await Promise.all(each);
   }

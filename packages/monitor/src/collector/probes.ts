@@ -66,17 +66,20 @@ async function fetchAt(
     return all.filter((each) => !isHidden(each));
   };
   const byLeader = { brokerOf: ({ log }: Position) => log.view.leaderId, size: Infinity };
-  await poll.byBroker(positions, byLeader, async (nodeId, own) => {
-    const waiting = groupBy(own.slice(0, fetchCount * PARTITIONS_PER_FETCH), ({ log }) => log);
+  await poll.byBroker(positions, byLeader, async (nodeId, brokerLogs) => {
+    const waiting = groupBy(
+      brokerLogs.slice(0, fetchCount * PARTITIONS_PER_FETCH),
+      ({ log }) => log,
+    );
     for (let count = 0; count < fetchCount && waiting.size > 0; count += 1) {
       const logs = [...waiting.keys()].slice(0, PARTITIONS_PER_FETCH);
-      const places = logs.map((log) => ({
+      const fetchPositions = logs.map((log) => ({
         topic: log.topic.name,
         partition: log.view.index,
         offset: oldestUnreadOffset(waiting.get(log)![0]!),
       }));
       const request = {
-        places,
+        places: fetchPositions,
         isCommitted,
         partitionMaxBytes: PARTITION_BYTES,
         maxBytes: 4_096 * PARTITION_BYTES,

@@ -21,10 +21,10 @@ const LOCK_WINDOW_MIN = 100;
 /** Fetches the progress of every share group. The end offsets must have just been read. */
 export async function readShareOffsets(poll: Poll): Promise<void> {
   const shareGroups = [...poll.watched.groups.values()].filter((group) => group.isShareGroup);
-  await poll.byBroker(shareGroups, byCoordinator, async (nodeId, own) => {
-    const groups = own.map(({ groupId }) => ({ groupId, topics: null }));
+  await poll.byBroker(shareGroups, byCoordinator, async (nodeId, brokerGroups) => {
+    const groups = brokerGroups.map(({ groupId }) => ({ groupId, topics: null }));
     const response = await poll.send(nodeId, describeShareGroupOffsetsCall, { groups });
-    for (const group of own) {
+    for (const group of brokerGroups) {
       const described = response?.groups.find(({ groupId }) => groupId === group.groupId);
       group.isAnswered =
         described !== undefined &&

@@ -13,8 +13,8 @@ const byFirstLeader = {
 
 /** Fetches the retention settings of these topics. */
 export async function readTopicLimits(poll: Poll, topics: readonly TopicState[]): Promise<void> {
-  await poll.byBroker(topics, byFirstLeader, async (nodeId, own) => {
-    const resources = own.map(({ name }) => ({ type: "topic", name }) as const);
+  await poll.byBroker(topics, byFirstLeader, async (nodeId, brokerTopics) => {
+    const resources = brokerTopics.map(({ name }) => ({ type: "topic", name }) as const);
     const response = await poll.run(nodeId, () =>
       requestConfigs(poll.cluster, nodeId, resources, { keys }),
     );
@@ -50,12 +50,12 @@ export async function readRecordSizes(poll: Poll, topics: readonly TopicState[])
   const bounded = topics
     .filter(({ limits }) => limits.retentionBytes < Infinity)
     .flatMap(({ logs }) => logs);
-  await poll.byBroker(bounded, byLeader, async (nodeId, own) => {
-    const asked = Array.from(
-      groupBy(own, ({ topic }) => topic.name),
+  await poll.byBroker(bounded, byLeader, async (nodeId, brokerLogs) => {
+    const requested = Array.from(
+      groupBy(brokerLogs, ({ topic }) => topic.name),
       ([topic, logs]) => ({ topic, partitions: logs.map(({ view }) => view.index) }),
     );
-    const response = await poll.send(nodeId, describeLogDirsCall, { topics: asked });
+    const response = await poll.send(nodeId, describeLogDirsCall, { topics: requested });
     if (response === undefined || !poll.isGranted(response.errorCode, "DESCRIBE on", "the cluster"))
       return;
     for (const { name, partitions } of response.results.flatMap((directory) => directory.topics)) {

@@ -163,7 +163,7 @@ export const namedClusterFamilies: readonly Family[] = [
       kafka_consumergroup_group_max_lag: [
         "Highest lag of a group's partitions.",
         ({ summary, positions }) =>
-          summary.lag && positions.reduce((most, { found }) => Math.max(most, found.lag ?? 0), 0),
+          summary.lag && positions.reduce((max, { found }) => Math.max(max, found.lag ?? 0), 0),
       ],
     },
   ),

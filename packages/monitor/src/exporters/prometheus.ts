@@ -17,8 +17,8 @@ export function* prometheusText(
   status: MonitorStatus,
   { clusterName, detail }: Pick<MonitorSettings, "clusterName" | "detail">,
 ): Generator<string> {
-  const named = `cluster_name="${clusterName}"`;
-  const own = families(wholeCluster, () => ({}), {
+  const clusterLabel = `cluster_name="${clusterName}"`;
+  const monitorFamilies = families(wholeCluster, () => ({}), {
     naru_up: ["1 if a broker responded to the last poll.", () => Number(status.isUp)],
     naru_last_update_timestamp_seconds: [
       "Time of the last successful poll.",
@@ -33,10 +33,11 @@ export function* prometheusText(
       () => (status.isUp ? status.lookMs : null),
     ],
   });
-  for (const family of own) yield* familyText(family, view, named);
+  for (const family of monitorFamilies) yield* familyText(family, view, clusterLabel);
   if (!status.isUp) return;
   for (const family of upTo(detail, kafkaExporterFamilies)) yield* familyText(family, view, "");
-  for (const family of upTo(detail, namedClusterFamilies)) yield* familyText(family, view, named);
+  for (const family of upTo(detail, namedClusterFamilies))
+    yield* familyText(family, view, clusterLabel);
 }
 
 function* familyText(family: Family, view: LagView, firstLabel: string): Generator<string> {
@@ -60,11 +61,12 @@ function typeOf(name: string): string {
 
 function labelsText(labels: Labels, first: string): string {
   let text = first;
-  for (const key in labels) text += `${text === "" ? "" : ","}${key}="${escaped(labels[key]!)}"`;
+  for (const key in labels)
+    text += `${text === "" ? "" : ","}${key}="${escapeLabel(labels[key]!)}"`;
   return text === "" ? "" : `{${text}}`;
 }
 
-function escaped(value: string | number): string | number {
+function escapeLabel(value: string | number): string | number {
   if (typeof value === "number" || !SPECIAL.test(value)) return value;
   return value.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\n");
 }

@@ -38,13 +38,13 @@ export function burrowRoutes(
   app.get("/kafka", (c) =>
     respond(c, { message: "cluster list returned", clusters: [clusterName] }),
   );
-  for (const [path, [what, missing, fieldsOf]] of Object.entries(lookUps)) {
+  for (const [path, [description, missing, fieldsOf]] of Object.entries(lookUps)) {
     app.get(path, (c) => {
       const view = viewOf(c);
       const fields = view && fieldsOf(view, c.req.param("name") ?? "", monitor);
       if (fields === undefined)
         return respond(c, { error: true, message: `${missing} not found` }, 404);
-      return respond(c, { message: `${what} returned`, ...fields });
+      return respond(c, { message: `${description} returned`, ...fields });
     });
   }
   for (const kind of ["status", "lag"]) {

@@ -125,12 +125,12 @@ export class HistoryFile implements History {
   }
 
   #quarantine(): void {
-    const aside = `${this.#file}.damaged`;
+    const damagedPath = `${this.#file}.damaged`;
     this.#isQuarantineDue = true;
-    for (const ending of ["-wal", "-shm"]) fs.rmSync(this.#file + ending, { force: true });
-    fs.renameSync(this.#file, aside);
+    for (const suffix of ["-wal", "-shm"]) fs.rmSync(this.#file + suffix, { force: true });
+    fs.renameSync(this.#file, damagedPath);
     this.#isQuarantineDue = false;
-    this.#notices.set("historyDamaged", aside);
+    this.#notices.set("historyDamaged", damagedPath);
   }
 
   #retryQuarantine(): void {

@@ -140,9 +140,11 @@ export class HistoryTables {
     const oldest = this.#oldestMs();
     // Use the finest tier that covers the range, or reaches as far back as all coarser tiers.
     const tier = oldest.findIndex(
-      (timeMs, own) =>
+      (timeMs, index) =>
         timeMs <= fromMs ||
-        oldest.every((otherMs, other) => other <= own || timeMs <= otherMs + this.#stepsMs[other]!),
+        oldest.every(
+          (otherMs, other) => other <= index || timeMs <= otherMs + this.#stepsMs[other]!,
+        ),
     );
     const series = numberOf(this.#statements.findSeries, groupId, topic) ?? -1;
     const rows = this.#statements.read.all({

@@ -89,8 +89,8 @@ export async function serveMonitor(
     server.maxConnections = CONNECTIONS_MAX;
     return server;
   }).catch((cause: NodeJS.ErrnoException) => {
-    const why = cause.code === "EADDRINUSE" ? "the port is already in use" : cause.message;
-    throw Object.assign(new Error(`cannot listen on ${listen}: ${why}.`, { cause }), {
+    const reason = cause.code === "EADDRINUSE" ? "the port is already in use" : cause.message;
+    throw Object.assign(new Error(`cannot listen on ${listen}: ${reason}.`, { cause }), {
       code: cause.code,
     });
   });
@@ -118,9 +118,9 @@ export function monitorApp(
   app.get("*", (c, next) => {
     const isBrowser = c.req.header("accept")?.includes("text/html") === true;
     if (!isBrowser || /^\/(metrics|v3)(\/|$)/.test(c.req.path)) return next();
-    const home = extension === undefined ? "metrics" : "";
+    const homePath = extension === undefined ? "metrics" : "";
     return c.html(
-      notFoundPage(`${monitor.settings.publicUrl?.replace(/\/$/, "") ?? ""}/${home}`),
+      notFoundPage(`${monitor.settings.publicUrl?.replace(/\/$/, "") ?? ""}/${homePath}`),
       404,
     );
   });
@@ -146,13 +146,13 @@ export function monitorApp(
   return app;
 }
 
-function notFoundPage(home: string): ReturnType<typeof html> {
+function notFoundPage(homePath: string): ReturnType<typeof html> {
   return html`<!doctype html>
     <html lang="en">
       <meta charset="utf-8" />
       <title>Page not found - Naru</title>
       <h1>Page not found</h1>
-      <p><a href="${home}">Go to the start page</a></p>
+      <p><a href="${homePath}">Go to the start page</a></p>
     </html>`;
 }
 

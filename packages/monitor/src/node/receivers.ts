@@ -35,12 +35,12 @@ async function runProgram(program: string, input: object, signal: AbortSignal): 
   // A program may exit without reading stdin. Only its exit code matters.
   child.stdin.on("error", () => {});
   child.stdin.end(`${JSON.stringify(input)}\n`);
-  const [code, ending] = await once(child, "exit").catch((error: unknown) => {
+  const [code, exitSignal] = await once(child, "exit").catch((error: unknown) => {
     throw new Error(`the program could not be started (${messageOf(error)}).`, { cause: error });
   });
   if (code !== 0)
     throw new Error(
-      `the program exited with ${code === null ? ending : `exit code ${code}`}, expected 0.`,
+      `the program exited with ${code === null ? exitSignal : `exit code ${code}`}, expected 0.`,
     );
 }
 

@@ -33,8 +33,8 @@ export function historyFileOf(
 }
 
 function stateDirectory(): string {
-  const named = process.env["XDG_STATE_HOME"] || process.env["LOCALAPPDATA"];
-  if (named) return named;
+  const configured = process.env["XDG_STATE_HOME"] || process.env["LOCALAPPDATA"];
+  if (configured) return configured;
   return path.join(
     homeDirectory(),
     process.platform === "darwin" ? "Library/Application Support" : ".local/state",

@@ -121,11 +121,11 @@ const standsStill: Rule = (facts, worst) => {
     forMs: Math.min(nowMs - worst.movedMs, worst.found.waitingMs ?? 0),
     member: worst.found.member && nameOf(worst.found.member),
     commits: group.followedSinceMs === undefined ? null : worst.committedMs > recentMs,
-    ...(!group.isShareGroup && standstillEvidence(facts, worst, recentMs)),
+    ...(!group.isShareGroup && stallEvidence(facts, worst, recentMs)),
   };
 };
 
-function standstillEvidence(
+function stallEvidence(
   facts: Case,
   worst: Position,
   recentMs: number,
@@ -156,20 +156,25 @@ const hotPartition: Rule = ({ positions, nowMs }, worst) => {
   const shared = member === null ? [worst] : positions.filter((each) => each.member === member);
   const { log } = shared.reduce((a, b) => (rateOf(a.log) >= rateOf(b.log) ? a : b));
 
-  const own = rateOf(log);
+  const partitionRate = rateOf(log);
   const all = log.topic.logs.reduce((total, each) => total + rateOf(each), 0);
   const others = log.topic.logs.length - 1;
-  if (others === 0 || own <= (HOT_FACTOR * (all - own)) / others) return undefined;
+  if (others === 0 || partitionRate <= (HOT_FACTOR * (all - partitionRate)) / others)
+    return undefined;
 
   // More members do help if the member could keep up with this partition alone.
-  if (shared.length > 1 && own <= sum(shared, "out")) return undefined;
-  return { kind: "hotPartition", partition: log.name, percent: Math.round((100 * own) / all) };
+  if (shared.length > 1 && partitionRate <= sum(shared, "out")) return undefined;
+  return {
+    kind: "hotPartition",
+    partition: log.name,
+    percent: Math.round((100 * partitionRate) / all),
+  };
 };
 
 const slowMember: Rule = ({ positions }, { member, log }) => {
-  const ofTopic = positions.filter((each) => each.log.topic === log.topic);
-  const sides = groupBy(ofTopic, (each) => each.member === member);
-  const [own, others] = [sides.get(true)!, sides.get(false)];
+  const topicPositions = positions.filter((each) => each.log.topic === log.topic);
+  const sides = groupBy(topicPositions, (each) => each.member === member);
+  const [ownSide, others] = [sides.get(true)!, sides.get(false)];
   if (
     member === null ||
     others === undefined ||
@@ -177,7 +182,7 @@ const slowMember: Rule = ({ positions }, { member, log }) => {
     sum(others, "out") < KEEPING_UP_SHARE * sum(others, "in")
   )
     return undefined;
-  const out = sum(own, "out") / own.length;
+  const out = sum(ownSide, "out") / ownSide.length;
   const othersOut = sum(others, "out") / others.length;
 
   // A member with more partitions than the others is overloaded rather than slow.

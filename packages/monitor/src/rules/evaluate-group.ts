@@ -32,7 +32,7 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
   }
 
   correctEventTimes(positions, context);
-  judgePositions(group, positions, context);
+  evaluatePositions(group, positions, context);
 
   const summary = summarize(group, positions, context.nowMs);
   const before = group.summary?.recentLags ?? [];
@@ -55,7 +55,7 @@ function alertedOutageOf({ outage }: GroupState): Pick<GroupSummary, "outage"> {
   return { outage: { health: outage.alertedAs, sinceMs: outage.sinceMs } };
 }
 
-function judgePositions(
+function evaluatePositions(
   group: GroupState,
   positions: readonly Position[],
   context: EvaluationContext,

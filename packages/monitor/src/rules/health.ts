@@ -11,7 +11,7 @@ export const ABANDONED_AFTER_MS = 3 * DAY_MS;
 const LOSING_WITHIN_MS = 6 * HOUR_MS;
 /** A backlog is steady if the rates differ by at most this fraction of the produce rate. */
 const STEADY_SHARE = 0.1;
-const STANDING = { in: 0, out: 0 };
+const ZERO_RATES = { in: 0, out: 0 };
 
 /** Returns `limitMs`, or three typical commit intervals if that is longer. */
 export function graceMs(position: Position, limitMs = STANDSTILL_AFTER_MS): number {
@@ -134,7 +134,7 @@ export function judgePosition(
 function lossForecastMs(position: Position, measured: Rates | null, nowMs: number): number | null {
   const { found, log } = position;
   const waitingMs = recordAge(position, nowMs).ms;
-  const rates = measured ?? (found.health === "behind" ? null : STANDING);
+  const rates = measured ?? (found.health === "behind" ? null : ZERO_RATES);
   return rates && firstLossInMs({ unread: found.unread!, waitingMs, rates }, log);
 }
 

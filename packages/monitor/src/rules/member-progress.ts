@@ -29,20 +29,20 @@ export function trackMembers(
 
   const forecasts = new Map<Position, Rates>();
   const measured = positions.filter(({ found }) => found.unread !== null);
-  for (const [member, own] of groupBy(measured, (each) => each.member)) {
-    const movedMs = own.reduce((latest, each) => Math.max(latest, each.advancedMs), 0);
-    if (movedMs === 0 || !own.some(isLate)) continue;
-    shareProgress(own, movedMs, context);
-    measureBatch(own, movedMs, group);
+  for (const [member, memberPositions] of groupBy(measured, (each) => each.member)) {
+    const movedMs = memberPositions.reduce((latest, each) => Math.max(latest, each.advancedMs), 0);
+    if (movedMs === 0 || !memberPositions.some(isLate)) continue;
+    shareProgress(memberPositions, movedMs, context);
+    measureBatch(memberPositions, movedMs, group);
 
-    const trend = trendOf(own, previous?.get(member), context);
+    const trend = trendOf(memberPositions, previous?.get(member), context);
     if (trend === undefined) continue;
     (group.memberTrends ??= new Map()).set(member, trend);
-    addSample(trend, own, { movedMs, stepMs: trendStepMs(context) });
+    addSample(trend, memberPositions, { movedMs, stepMs: trendStepMs(context) });
 
-    const isWorking = !own.some((each) => isStuck(each, context.nowMs));
+    const isWorking = !memberPositions.some((each) => isStuck(each, context.nowMs));
     if (isWorking && movedMs - trend[0]!.timeMs >= trendStepMs(context))
-      applyTrend(trend, own, forecasts);
+      applyTrend(trend, memberPositions, forecasts);
   }
   return forecasts;
 }
@@ -53,15 +53,15 @@ export function trackMembers(
  * member commits records that arrived long after that partition stopped advancing.
  */
 function shareProgress(
-  own: readonly Position[],
+  memberPositions: readonly Position[],
   movedMs: number,
   { nowMs, intervalMs }: EvaluationContext,
 ): void {
-  const committedAgeMs = own
+  const committedAgeMs = memberPositions
     .filter((each) => each.advancedMs >= movedMs - intervalMs)
     .reduce((oldest, each) => Math.max(oldest, each.committedAgeMs), 0);
 
-  for (const position of own) {
+  for (const position of memberPositions) {
     const stoppedMs = Math.max(position.movedMs, nowMs - position.found.waitingMs!);
     if (movedMs > stoppedMs && committedAgeMs >= (movedMs - stoppedMs) / 2)
       position.progressMs = movedMs;
@@ -69,9 +69,13 @@ function shareProgress(
 }
 
 /** Measures the time between the member's last two commits, unless a rebalance lies between. */
-function measureBatch(own: readonly Position[], movedMs: number, group: GroupState): void {
+function measureBatch(
+  memberPositions: readonly Position[],
+  movedMs: number,
+  group: GroupState,
+): void {
   let [previousMs, ageMs] = [0, 0];
-  for (const { advancedMs, lastGapMs, committedAgeMs } of own) {
+  for (const { advancedMs, lastGapMs, committedAgeMs } of memberPositions) {
     const isLast = advancedMs > movedMs - SECOND_MS;
     if (isLast) ageMs = Math.max(ageMs, committedAgeMs);
     if (!isLast) previousMs = Math.max(previousMs, advancedMs);
@@ -79,24 +83,26 @@ function measureBatch(own: readonly Position[], movedMs: number, group: GroupSta
   }
   if (previousMs <= (group.rebalancesMs.at(-1) ?? 0)) return;
 
-  for (const position of own)
+  for (const position of memberPositions)
     position.batchMs = Math.min(movedMs - previousMs, ageMs, BATCH_MS_MAX);
 }
 
 /** Continues or restarts a member's trend. It begins when a partition has to wait for its turn. */
 function trendOf(
-  own: readonly Position[],
+  memberPositions: readonly Position[],
   previous: MemberTrend | undefined,
   { intervalMs }: EvaluationContext,
 ): MemberTrend | undefined {
   if (previous === undefined)
-    return own.some((each) => each.progressMs - each.movedMs > 3 * intervalMs) ? [] : undefined;
+    return memberPositions.some((each) => each.progressMs - each.movedMs > 3 * intervalMs)
+      ? []
+      : undefined;
 
   // A new assignment or an offset reset invalidates the samples.
   const { offsets } = previous.at(-1)!;
   const isValid =
-    offsets.size === own.length &&
-    own.every((each) => trendOffset(each) >= (offsets.get(each) ?? Infinity));
+    offsets.size === memberPositions.length &&
+    memberPositions.every((each) => trendOffset(each) >= (offsets.get(each) ?? Infinity));
   return isValid ? previous : [];
 }
 
@@ -108,7 +114,7 @@ function trendOffset({ offset, log }: Position): number {
 /** Keeps the member's last commit, and earlier ones that are at least a trend step apart. */
 function addSample(
   trend: MemberTrend,
-  own: readonly Position[],
+  memberPositions: readonly Position[],
   { movedMs, stepMs }: { movedMs: number; stepMs: number },
 ): void {
   if (movedMs <= (trend.at(-1)?.timeMs ?? 0)) return;
@@ -117,7 +123,7 @@ function addSample(
   if (trend.length > TREND_STEPS) trend.shift();
   trend.push({
     timeMs: movedMs,
-    offsets: new Map(own.map((each) => [each, trendOffset(each)])),
+    offsets: new Map(memberPositions.map((each) => [each, trendOffset(each)])),
   });
 }
 
@@ -127,12 +133,12 @@ function addSample(
  */
 function applyTrend(
   trend: MemberTrend,
-  own: readonly Position[],
+  memberPositions: readonly Position[],
   forecasts: Map<Position, Rates>,
 ): void {
   const [first, last] = [trend[0]!, trend.at(-1)!];
   let [surplus, unread] = [0, 0];
-  for (const position of own) {
+  for (const position of memberPositions) {
     const committed = last.offsets.get(position)! - first.offsets.get(position)!;
     const rates = {
       in: position.log.ends.perSecond(first.timeMs, last.timeMs),
@@ -143,9 +149,9 @@ function applyTrend(
     unread += Math.max(0, position.log.endOffset! - trendOffset(position));
   }
 
-  for (const position of own) {
-    const arriving = position.found.recordsPerSecond!.in;
+  for (const position of memberPositions) {
+    const arrivalRate = position.found.recordsPerSecond!.in;
     const share = (surplus * position.found.unread!) / unread;
-    forecasts.set(position, { in: arriving, out: Math.max(0, arriving + share) });
+    forecasts.set(position, { in: arrivalRate, out: Math.max(0, arrivalRate + share) });
   }
 }

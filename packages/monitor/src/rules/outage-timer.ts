@@ -28,7 +28,7 @@ const EVICTION_MS_MIN = 4 * MINUTE_MS;
 /** A longer time without a successful poll does not count. */
 const UNOBSERVED_MS_MAX = 2 * MINUTE_MS;
 
-interface Polled extends EvaluationContext {
+interface PolledGroup extends EvaluationContext {
   readonly group: GroupState;
   readonly positions: readonly Position[];
   readonly summary: GroupSummary;
@@ -40,7 +40,7 @@ const UNKNOWN_LAG: Problem = { health: "unknown", isStopped: true, hasLostRecord
 const SLOW_CATCH_UP: Problem = { health: "behind", isStopped: false, hasLostRecords: false };
 
 /** Starts, advances or ends the group's outage after a poll. */
-export function updateOutage(polled: Polled): void {
+export function updateOutage(polled: PolledGroup): void {
   const { group, summary, nowMs } = polled;
   const isUnreadable = hasUnreadable(group, polled.positions);
   const isLate = isTrouble(summary.health) || summary.health === "catchingUp";
@@ -60,13 +60,13 @@ export function updateOutage(polled: Polled): void {
   else schedule(outage, problems.reduce(combine), { isCrashLoop, nowMs });
 }
 
-function newOutage({ summary, nowMs }: Polled): Outage {
+function newOutage({ summary, nowMs }: PolledGroup): Outage {
   const lowestUnread = summary.unread ?? 0;
   return { sinceMs: nowMs, updatedMs: nowMs, lateMs: 0, stoppedMs: 0, lowestUnread, improvedMs: 0 };
 }
 
 /** Counts the time since the previous poll, and tracks the lowest backlog. */
-function advance(outage: Outage, { summary, nowMs, intervalMs }: Polled): void {
+function advance(outage: Outage, { summary, nowMs, intervalMs }: PolledGroup): void {
   const elapsedMs = Math.max(0, nowMs - outage.updatedMs);
   outage.updatedMs = nowMs;
   if (elapsedMs > UNOBSERVED_MS_MAX + intervalMs) outage.pending = undefined;
@@ -84,22 +84,22 @@ function hasUnreadable(group: GroupState, positions: readonly Position[]): boole
 }
 
 /** Whether a group without commits has records to read, and keeps restarting or has given up. */
-function failsBeforeCommit({ group, positions, nowMs }: Polled): boolean {
+function failsBeforeCommit({ group, positions, nowMs }: PolledGroup): boolean {
   if (group.hasCommitted || !positions.some(({ log }) => log.endOffset! > log.startOffset))
     return false;
-  const hasGivenUp = group.outage?.alertedAs !== undefined && !group.hasMembers;
-  return hasGivenUp || crashLoopStarts(group, 0, nowMs) > 0;
+  const isAbandoned = group.outage?.alertedAs !== undefined && !group.hasMembers;
+  return isAbandoned || crashLoopStarts(group, 0, nowMs) > 0;
 }
 
 /** Whether a record has waited through several starts, while the backlog reached no new low. */
-function keepsRestarting({ improvedMs }: Outage, polled: Polled): boolean {
+function keepsRestarting({ improvedMs }: Outage, polled: PolledGroup): boolean {
   const { group, summary, nowMs } = polled;
   if (summary.waitingMs === null) return failsBeforeCommit(polled);
   return crashLoopStarts(group, Math.max(improvedMs, nowMs - summary.waitingMs), nowMs) > 0;
 }
 
 /** Returns the problems that run the timer. A job that is between two runs has none. */
-function problemsOf(outage: Outage, polled: Polled, isCrashLoop: boolean): Problem[] {
+function problemsOf(outage: Outage, polled: PolledGroup, isCrashLoop: boolean): Problem[] {
   const { group, positions, nowMs } = polled;
   const shouldRun =
     isCrashLoop || group.isService || leftWhileStuck(polled) || outage.alertedAs !== undefined;
@@ -112,13 +112,13 @@ function problemsOf(outage: Outage, polled: Polled, isCrashLoop: boolean): Probl
 }
 
 /** Whether a group needs too long to catch up. A new group's backfill may take any time. */
-function catchesUpSlowly({ group, summary }: Polled): boolean {
+function catchesUpSlowly({ group, summary }: PolledGroup): boolean {
   if (!group.life?.hasKeptUp && !group.isDeclaredService) return false;
   return summary.health === "catchingUp" && summary.caughtUpInMs! > CATCH_UP_MS_MAX;
 }
 
 /** Whether the last member made no progress before it left, unlike a job that has finished. */
-function leftWhileStuck({ group, positions, summary, nowMs }: Polled): boolean {
+function leftWhileStuck({ group, positions, summary, nowMs }: PolledGroup): boolean {
   const { fromMs, untilMs } = group.life!;
   const stuckSinceMs = positions.reduce(
     (latest, { advancedMs }) => Math.max(latest, advancedMs),
@@ -128,7 +128,10 @@ function leftWhileStuck({ group, positions, summary, nowMs }: Polled): boolean {
 }
 
 /** Whether the brokers keep a group from reading. That may itself have stopped the group. */
-function isBlocked({ unreadableSinceMs }: Outage, { group, positions, nowMs }: Polled): boolean {
+function isBlocked(
+  { unreadableSinceMs }: Outage,
+  { group, positions, nowMs }: PolledGroup,
+): boolean {
   if (unreadableSinceMs === undefined) return false;
 
   const needed = positions.filter((each) => !isUnsubscribed(each, group, nowMs));
@@ -138,16 +141,16 @@ function isBlocked({ unreadableSinceMs }: Outage, { group, positions, nowMs }: P
 
 function problemOf(
   position: Position,
-  { group, nowMs }: Polled,
+  { group, nowMs }: PolledGroup,
   shouldRun: boolean,
 ): Problem | undefined {
   const { health, waitingMs, firstLossInMs } = position.found;
   if (!isTrouble(health)) return undefined;
 
-  const standstill = standstillOf(position, group, nowMs);
+  const stall = standstillOf(position, group, nowMs);
   const hasLostRecords = lostRecordsOf(position) > 0 && !isUnsubscribed(position, group, nowMs);
-  if (shouldRun || isBeingRead(position, group, standstill) || isOmitted(position, group, nowMs))
-    return { health, isStopped: standstill !== undefined, hasLostRecords };
+  if (shouldRun || isBeingRead(position, group, stall) || isOmitted(position, group, nowMs))
+    return { health, isStopped: stall !== undefined, hasLostRecords };
 
   // A job between two runs counts only once its records have used up half of their retention.
   const isLossNear = health === "losing" && firstLossInMs! <= waitingMs!;
@@ -158,10 +161,10 @@ function problemOf(
 function isBeingRead(
   { advancedMs }: Position,
   group: GroupState,
-  standstill: "down" | "stalled" | undefined,
+  stall: "down" | "stalled" | undefined,
 ): boolean {
-  if (standstill === undefined) return group.hasMembers || group.isManual;
-  return standstill === "stalled" || (group.hasMembers && advancedMs >= group.life!.fromMs);
+  if (stall === undefined) return group.hasMembers || group.isManual;
+  return stall === "stalled" || (group.hasMembers && advancedMs >= group.life!.fromMs);
 }
 
 function combine(a: Problem, b: Problem): Problem {
@@ -177,7 +180,7 @@ function worse(a: OutageHealth, b: OutageHealth): OutageHealth {
 }
 
 /** Pauses the timer. It restarts from zero for a job's next run, and after a net gain. */
-function pause(outage: Outage, { group, summary, nowMs }: Polled): void {
+function pause(outage: Outage, { group, summary, nowMs }: PolledGroup): void {
   outage.pending = undefined;
   if (summary.health === "catchingUp" && outage.improvedMs < nowMs) return;
 

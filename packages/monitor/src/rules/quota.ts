@@ -16,7 +16,7 @@ export type QuotaFit = "likely" | "possible";
 export function quotaFitOf({ member }: Position, group: GroupState): QuotaFit | undefined {
   if (member === null || group.quotas.length === 0) return undefined;
 
-  const named = group.quotas.filter(({ entity }) => entity["client-id"] === member.clientId);
+  const clientQuotas = group.quotas.filter(({ entity }) => entity["client-id"] === member.clientId);
   const general = group.quotas.filter(({ entity }) => typeof entity["client-id"] !== "string");
   const demand = bytesPerSecondOf(group);
   const isReached = ({ quotas }: ClientQuota): boolean =>
@@ -24,12 +24,12 @@ export function quotaFitOf({ member }: Position, group: GroupState): QuotaFit | 
 
   // A quota for the client id overrides the default for client ids, but not a quota for the user.
   const reached = general.filter(
-    (each) => isReached(each) && (named.length === 0 || "user" in each.entity),
+    (each) => isReached(each) && (clientQuotas.length === 0 || "user" in each.entity),
   );
-  if (named.some(isReached)) return "likely";
+  if (clientQuotas.some(isReached)) return "likely";
   if (demand < Infinity && reached.some(({ entity }) => !entity.user)) return "likely";
 
-  const limitsRequests = named.some(({ quotas }) => "request_percentage" in quotas);
+  const limitsRequests = clientQuotas.some(({ quotas }) => "request_percentage" in quotas);
   return reached.length > 0 || limitsRequests ? "possible" : undefined;
 }
 

@@ -14,7 +14,7 @@ export function summarize(
   nowMs: number,
 ): GroupSummary {
   const figures = figuresOf(group, positions);
-  const counted = counting(group, positions);
+  const counted = relevantPositions(group, positions);
   const worst = counted.length === 0 ? undefined : counted.reduce(worse);
 
   const facts = { group, figures, visible: positions, positions: counted, worst, nowMs };
@@ -26,7 +26,7 @@ export function summarize(
 
   const topics = Array.from(
     groupBy(positions, ({ found }) => found.topic),
-    ([topic, own]) => ({ topic, ...figuresOf(group, own) }),
+    ([topic, topicPositions]) => ({ topic, ...figuresOf(group, topicPositions) }),
   );
   return {
     groupId: group.groupId,
@@ -49,7 +49,7 @@ function worse(a: Position, b: Position): Position {
 }
 
 /** Excludes idle partitions without a commit, and abandoned ones, unless no others remain. */
-function counting(group: GroupState, positions: readonly Position[]): readonly Position[] {
+function relevantPositions(group: GroupState, positions: readonly Position[]): readonly Position[] {
   const committed = positions.filter(
     ({ found }) => found.committedOffset !== null || found.health !== "unknown",
   );
@@ -63,12 +63,12 @@ function counting(group: GroupState, positions: readonly Position[]): readonly P
 
 function figuresOf(group: GroupState, positions: readonly Position[]): LagFigures {
   const all = positions.map(({ found }) => found);
-  const counted = counting(group, positions).map(({ found }) => found);
+  const counted = relevantPositions(group, positions).map(({ found }) => found);
   const unread = fold(all, (each) => each.unread, add);
   if (unread === null) return unknownFigures;
-  const arriving = fold(counted, (each) => each.recordsPerSecond?.in ?? null, add);
+  const arrivalRate = fold(counted, (each) => each.recordsPerSecond?.in ?? null, add);
   const out = fold(counted, (each) => each.recordsPerSecond?.out ?? 0, add) ?? 0;
-  const recordsPerSecond = arriving === null ? null : { in: arriving, out };
+  const recordsPerSecond = arrivalRate === null ? null : { in: arrivalRate, out };
   const waitingMs = fold(counted, (each) => each.waitingMs, Math.max);
   // The group has caught up when its slowest late partition has.
   const late = counted.filter(({ health }) => health !== "ok");

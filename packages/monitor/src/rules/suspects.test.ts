@@ -77,10 +77,10 @@ test("rare commits that leave a growing backlog are not ok", () => {
 test("a translation without the optional messages still describes every group", () => {
   const { unassigned: _cause, ...causes } = english.causes;
   const { suspects: _suspects, ...required } = english;
-  const words = { ...required, causes, firstSteps: { rates: "Skalieren." } };
+  const messages = { ...required, causes, firstSteps: { rates: "Skalieren." } };
   const group = three().simulate(9, { in: 50, out: 20 });
   const cause = { kind: "unassigned", partition: "orders-0", waitingMs: 0 } as const;
 
-  assert.equal(nextStepText(group, words), "Skalieren.");
-  assert.match(reasonText({ ...group, cause }, words), /none is assigned orders-0/);
+  assert.equal(nextStepText(group, messages), "Skalieren.");
+  assert.match(reasonText({ ...group, cause }, messages), /none is assigned orders-0/);
 });

@@ -33,36 +33,37 @@ export function suspectsOf(cause: Cause, facts: Case): Suspect[] {
   const hasNoReader = ["unassigned", "standsStill", "rates", "late"].includes(cause.kind);
   if (hasNoReader && isOmitted(position, group, facts.nowMs)) return ["newPartitions"];
 
-  return withQuota(ofConsumers(cause, facts, worst), cause, quotaFitOf(position, group));
+  return withQuota(consumerSuspects(cause, facts, worst), cause, quotaFitOf(position, group));
 }
 
-function withQuota(own: Suspect[], cause: Cause, fit: QuotaFit | undefined): Suspect[] {
+function withQuota(baseSuspects: Suspect[], cause: Cause, fit: QuotaFit | undefined): Suspect[] {
   const implied = throttlingCauses[cause.kind];
-  if (implied === undefined || fit === undefined || own.includes("offByOne")) return own;
+  if (implied === undefined || fit === undefined || baseSuspects.includes("offByOne"))
+    return baseSuspects;
 
-  const others = own.length > 0 ? own : [implied];
+  const others = baseSuspects.length > 0 ? baseSuspects : [implied];
   return fit === "likely" ? ["quota", ...others] : [...others, "quota"];
 }
 
-function ofConsumers(cause: Cause, facts: Case, worst: Position): Suspect[] {
+function consumerSuspects(cause: Cause, facts: Case, worst: Position): Suspect[] {
   switch (cause.kind) {
     case "standsStill":
-      return ofStandstill(cause, facts, worst);
+      return stallSuspects(cause, facts, worst);
     case "noMembers":
-      return ofEmptyGroup(cause, facts);
+      return emptyGroupSuspects(cause, facts);
     case "unassigned":
       return ["stopped", "evicted", "unsubscribed"];
     case "rebalances":
       return ["restarts", "timeout", "overloaded"];
     case "rates":
     case "late":
-      return ofBacklog(facts, worst);
+      return backlogSuspects(facts, worst);
     default:
       return [];
   }
 }
 
-function ofStandstill(cause: CauseFacts["standsStill"], facts: Case, worst: Position): Suspect[] {
+function stallSuspects(cause: CauseFacts["standsStill"], facts: Case, worst: Position): Suspect[] {
   const { group, nowMs, positions } = facts;
   const sinceMs = nowMs - standstillMs(worst, nowMs);
 
@@ -85,10 +86,10 @@ function ofStandstill(cause: CauseFacts["standsStill"], facts: Case, worst: Posi
 
   if (!group.hasMembers && !group.isSimple) return ["stopped", "evicted"];
 
-  return ofSilentMember(cause, facts, worst);
+  return silentMemberSuspects(cause, facts, worst);
 }
 
-function ofSilentMember(
+function silentMemberSuspects(
   cause: CauseFacts["standsStill"],
   { positions, nowMs }: Case,
   worst: Position,
@@ -104,14 +105,14 @@ function ofSilentMember(
     : ["failingHandler", "slowBatch"];
 }
 
-function ofEmptyGroup({ leftAfterMs }: CauseFacts["noMembers"], { group }: Case): Suspect[] {
+function emptyGroupSuspects({ leftAfterMs }: CauseFacts["noMembers"], { group }: Case): Suspect[] {
   if (group.isSimple) return ["stopped", "rareCheckpoints"];
   if (leftAfterMs !== undefined) return ["evicted", "stopped"];
   return group.timeoutMs > 0 ? ["stopped"] : ["stopped", "evicted"];
 }
 
 /** Finds out whether another member would take any work from the member that is behind. */
-function ofBacklog(facts: Case, worst: Position): Suspect[] {
+function backlogSuspects(facts: Case, worst: Position): Suspect[] {
   const { group, positions } = facts;
   if (hasOnlyLastRecords(facts)) return ["offByOne", "failingHandler"];
   if (Math.max(worst.advancedMs, worst.progressMs) === 0) return [];
@@ -126,9 +127,10 @@ function ofBacklog(facts: Case, worst: Position): Suspect[] {
   if (!hasCurrentRates(worst, group))
     return othersKeepUp ? ["skewedKeys", "slowHost", "overloaded"] : ["overloaded"];
 
-  const own = positions.filter(({ member }) => member === worst.member);
-  if (own.length === 1) return ["tooFewPartitions"];
-  if (new Set(own.map(({ log }) => log.topic)).size < own.length) return ["tooFewMembers"];
+  const memberPositions = positions.filter(({ member }) => member === worst.member);
+  if (memberPositions.length === 1) return ["tooFewPartitions"];
+  if (new Set(memberPositions.map(({ log }) => log.topic)).size < memberPositions.length)
+    return ["tooFewMembers"];
 
   // The range assignor gives the same member the first partition of every topic.
   const owners = new Set([...group.positions.values()].map(({ member }) => member));

@@ -35,7 +35,7 @@ export class EndOffsets {
     // The log was truncated, or the clock was set back.
     while (rows.length > 0 && (rows.at(-1, OFFSET) > offset || rows.at(-1, TIME) >= timeMs))
       rows.remove(-1);
-    if (rows.length === ROWS_MAX) this.#thin(toleranceMs);
+    if (rows.length === ROWS_MAX) this.#downsample(toleranceMs);
     rows.push(timeMs, offset, 0);
   }
 
@@ -74,7 +74,7 @@ export class EndOffsets {
     return rows.at(before, TIME) + share * (rows.at(after, TIME) - rows.at(before, TIME));
   }
 
-  #thin(toleranceMs: number): void {
+  #downsample(toleranceMs: number): void {
     const rows = this.#rows;
     let best = 0;
     let leastMs = toleranceMs;

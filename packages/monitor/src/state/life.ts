@@ -35,40 +35,45 @@ export interface Life {
 }
 
 /** Returns whether a group has run long enough that it should always run. */
-export function isService(life: Life | undefined): boolean {
-  if (life === undefined) return false;
-  return isLongLived(life) || life.untilMs - life.fromMs >= serviceAfterMs[life.kind ?? "job"];
+export function isService(lifespan: Life | undefined): boolean {
+  if (lifespan === undefined) return false;
+  return (
+    isLongLived(lifespan) ||
+    lifespan.untilMs - lifespan.fromMs >= serviceAfterMs[lifespan.kind ?? "job"]
+  );
 }
 
 /** Returns whether a group was active for at least an hour, in this period or before an outage. */
-function isLongLived(life: Life): boolean {
-  return lastedAnHour(life) || life.fromMs - (life.recoveredMs ?? -Infinity) < REQUALIFY_MS;
+function isLongLived(lifespan: Life): boolean {
+  return (
+    lastedAnHour(lifespan) || lifespan.fromMs - (lifespan.recoveredMs ?? -Infinity) < REQUALIFY_MS
+  );
 }
 
 /** Extends an active period, or starts a new one if the pause was too long. */
-export function extendLife(life: Life | undefined, timeMs: number, pauseMs = 0): Life {
-  if (life === undefined) return { fromMs: timeMs, untilMs: timeMs, kind: "new" };
-  if (timeMs <= life.untilMs) return life;
+export function extendLife(lifespan: Life | undefined, timeMs: number, pauseMs = 0): Life {
+  if (lifespan === undefined) return { fromMs: timeMs, untilMs: timeMs, kind: "new" };
+  if (timeMs <= lifespan.untilMs) return lifespan;
 
-  const idleMs = timeMs - life.untilMs;
-  if (idleMs <= pauseMsMax(life)) return { ...life, untilMs: timeMs };
+  const idleMs = timeMs - lifespan.untilMs;
+  if (idleMs <= pauseMsMax(lifespan)) return { ...lifespan, untilMs: timeMs };
   // A long pause that is usual for the group is the rhythm of a job.
-  if (idleMs <= pauseMs) return { ...life, untilMs: timeMs, kind: "job" };
+  if (idleMs <= pauseMs) return { ...lifespan, untilMs: timeMs, kind: "job" };
 
-  const ranMs = life.untilMs - life.fromMs;
+  const ranMs = lifespan.untilMs - lifespan.fromMs;
   const returned = ranMs >= serviceAfterMs.new ? "returnedService" : "returned";
   return {
     fromMs: timeMs,
     untilMs: timeMs,
-    recoveredMs: lastedAnHour(life) ? timeMs : life.recoveredMs,
-    kind: isFirstRun(life) && idleMs < HOUR_MS ? returned : "job",
-    hasKeptUp: isLongLived(life) ? life.hasKeptUp : undefined,
+    recoveredMs: lastedAnHour(lifespan) ? timeMs : lifespan.recoveredMs,
+    kind: isFirstRun(lifespan) && idleMs < HOUR_MS ? returned : "job",
+    hasKeptUp: isLongLived(lifespan) ? lifespan.hasKeptUp : undefined,
   };
 }
 
-function pauseMsMax(life: Life): number {
-  const hasReturned = life.kind === "returned" || life.kind === "returnedService";
-  const isEarly = (isFirstRun(life) || hasReturned) && !isLongLived(life);
+function pauseMsMax(lifespan: Life): number {
+  const hasReturned = lifespan.kind === "returned" || lifespan.kind === "returnedService";
+  const isEarly = (isFirstRun(lifespan) || hasReturned) && !isLongLived(lifespan);
   return isEarly ? EARLY_PAUSE_MS_MAX : PAUSE_MS_MAX;
 }
 

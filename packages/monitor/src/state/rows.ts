@@ -46,12 +46,12 @@ export class Rows {
 
   /** Returns a cell. A negative row counts from the end. The row must exist. */
   at(row: number, column: number): number {
-    return this.#origin(column) + this.#slab.numbers[this.#place(row) + column]!;
+    return this.#origin(column) + this.#slab.numbers[this.#rowStart(row) + column]!;
   }
 
   /** Sets a cell. The value must be within 2^31 of its column's origin. */
   set(row: number, column: number, value: number): void {
-    this.#slab.numbers[this.#place(row) + column] = value - this.#origin(column);
+    this.#slab.numbers[this.#rowStart(row) + column] = value - this.#origin(column);
   }
 
   push(...row: number[]): void {
@@ -63,8 +63,8 @@ export class Rows {
   }
 
   remove(row: number): void {
-    const at = this.#place(row);
-    this.#slab.numbers.copyWithin(at, at + this.#slab.columns, this.#place(this.length));
+    const at = this.#rowStart(row);
+    this.#slab.numbers.copyWithin(at, at + this.#slab.columns, this.#rowStart(this.length));
     this.length -= 1;
   }
 
@@ -103,7 +103,7 @@ export class Rows {
     return this.#slab.numbers[this.#start + column]! * ORIGIN_UNIT;
   }
 
-  #place(row: number): number {
+  #rowStart(row: number): number {
     return this.#start + (1 + (row < 0 ? this.length + row : row)) * this.#slab.columns;
   }
 }

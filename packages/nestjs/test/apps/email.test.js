@@ -11,11 +11,11 @@ test("an email is sent", async () => {
     logger: false,
   });
   const diary = app.get(Diary);
-  const heard = new Promise((resolve) => {
+  const received = new Promise((resolve) => {
     diary.heard = resolve;
   });
   await app.get(KafkaTemplate).send("email.send", { to: "ann" });
-  await heard;
+  await received;
   await app.close();
   expect(diary.lines[0]).toBe("attempt 1 for ann");
   const kafka = new Kafka({ bootstrapServers });

@@ -28,10 +28,10 @@ function blockBytes(bytes: Uint8Array, position: number, end: number): number {
     at += 1;
     let literals = token >> 4;
     if (literals === LONG_LENGTH) {
-      let more = 255;
-      while (more === 255 && at < end) {
-        more = bytes[at]!;
-        literals += more;
+      let byte = 255;
+      while (byte === 255 && at < end) {
+        byte = bytes[at]!;
+        literals += byte;
         at += 1;
       }
     }
@@ -41,10 +41,10 @@ function blockBytes(bytes: Uint8Array, position: number, end: number): number {
     if (at - OFFSET_BYTES >= end) break;
     let match = token & 0x0f;
     if (match === LONG_LENGTH) {
-      let more = 255;
-      while (more === 255 && at < end) {
-        more = bytes[at]!;
-        match += more;
+      let byte = 255;
+      while (byte === 255 && at < end) {
+        byte = bytes[at]!;
+        match += byte;
         at += 1;
       }
     }

@@ -61,7 +61,7 @@ function decompressBlock(block: Uint8Array, output: OutputBuffer): void {
   const length = (start: number): number => {
     let sum = start;
     if (start < LONG_LENGTH) return sum;
-    for (let more = 255; more === 255; sum += more) more = next();
+    for (let byte = 255; byte === 255; sum += byte) byte = next();
     return sum;
   };
   for (;;) {

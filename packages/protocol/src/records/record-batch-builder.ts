@@ -236,7 +236,7 @@ export class RecordBatchBuilder {
 
   /** Returns the batch as a view of the builder's buffer, valid until `begin` or `append`. */
   buildView(): Uint8Array {
-    const bytes = this.#place();
+    const bytes = this.#assemble();
     const options = this.#options;
     const lastOffset = options.lastOffset ?? Math.max(this.#nextOffset - 1, this.#baseOffset);
     putInt64(bytes, header.BASE_OFFSET_AT, this.#baseOffset);
@@ -259,7 +259,7 @@ export class RecordBatchBuilder {
   /**
    * Returns the batch's buffer with its records in place. A compressed batch uses a second buffer.
    */
-  #place(): Uint8Array {
+  #assemble(): Uint8Array {
     const type = this.#options.compression ?? "none";
     if (type === "none") return this.#bytes.subarray(0, this.#at);
     const compressed =

@@ -198,8 +198,8 @@ export class RecordBatch {
   /** A view of the whole batch. */
   get batchBytes(): Uint8Array {
     const { bytes, position, endPosition } = this;
-    const isAll = position === 0 && endPosition === bytes.length;
-    return isAll ? bytes : bytes.subarray(position, endPosition);
+    const isWholeBuffer = position === 0 && endPosition === bytes.length;
+    return isWholeBuffer ? bytes : bytes.subarray(position, endPosition);
   }
 
   /** Whether all 64-bit fields are safe integers, so that none is clamped. */

@@ -100,8 +100,8 @@ export class RecordCursor {
     return true;
   }
 
-  #stop(fault: string): false {
-    this.fault = fault;
+  #stop(problem: string): false {
+    this.fault = problem;
     return false;
   }
 }

@@ -63,8 +63,8 @@ export function findRecordErrors(
     batchIndex += 1
   ) {
     if (rules.requiresKeys && cursor.keyLength < 0) {
-      const where = `in topic partition ${rules.topicPartition}`;
-      const message = `Compacted topic cannot accept message without key ${where}`;
+      const location = `in topic partition ${rules.topicPartition}`;
+      const message = `Compacted topic cannot accept message without key ${location}`;
       recordErrors.push({ batchIndex, message });
       continue;
     }

@@ -90,8 +90,8 @@ export class RecordReader {
     if (headerCount === 0) return NO_HEADERS;
     const varints = new VarintCursor(bytes, headersAt);
     return Array.from({ length: Math.min(headerCount, countMax) }, () => {
-      const key = takePart(varints)!;
-      return { key: textDecoder.decode(key), value: takePart(varints) };
+      const key = readSizedBytes(varints)!;
+      return { key: textDecoder.decode(key), value: readSizedBytes(varints) };
     });
   }
 }
@@ -121,7 +121,7 @@ function part(bytes: Uint8Array, at: number, length: number): Uint8Array | null 
   return length < 0 ? null : bytes.subarray(at, at + length);
 }
 
-function takePart(varints: VarintCursor): Uint8Array | null {
+function readSizedBytes(varints: VarintCursor): Uint8Array | null {
   const length = varints.varint();
   const at = varints.position;
   if (length > 0) varints.skip(length);

@@ -107,9 +107,9 @@ export function walkAnyRecords(batch: BatchHead, bytes: Uint8Array): RecordWalk 
   let hasNullKey = false;
   for (let index = 0; index < count; index += 1) {
     if (!cursor.next())
-      return fault(`record ${index} of ${count}: ${cursor.fault ?? "is missing"}`);
+      return failedWalk(`record ${index} of ${count}: ${cursor.fault ?? "is missing"}`);
     if (cursor.offsetDelta !== index) {
-      return fault(`record ${index} of ${count}: offset delta is ${cursor.offsetDelta}`);
+      return failedWalk(`record ${index} of ${count}: offset delta is ${cursor.offsetDelta}`);
     }
     if (cursor.keyLength < 0) hasNullKey = true;
     const timestamp = baseTimestamp + cursor.timestampDelta;
@@ -117,11 +117,11 @@ export function walkAnyRecords(batch: BatchHead, bytes: Uint8Array): RecordWalk 
     if (timestamp < minTimestamp) minTimestamp = timestamp;
     if (timestamp > maxTimestamp) maxTimestamp = timestamp;
   }
-  if (!cursor.isAtEnd) return fault(`bytes are left after its ${count} records`);
+  if (!cursor.isAtEnd) return failedWalk(`bytes are left after its ${count} records`);
   if (maxTimestamp < minTimestamp) minTimestamp = maxTimestamp = NO_TIMESTAMP;
   return { fault: undefined, minTimestamp, maxTimestamp, hasNullKey };
 }
 
-function fault(text: string): RecordWalk {
+function failedWalk(text: string): RecordWalk {
   return { fault: text, minTimestamp: NO_TIMESTAMP, maxTimestamp: NO_TIMESTAMP, hasNullKey: false };
 }

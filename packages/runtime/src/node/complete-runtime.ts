@@ -7,7 +7,7 @@ import { nodeCrypto } from "./node-crypto.ts";
 export function completeRuntime(runtime: Runtime): Runtime {
   const { crypto = nodeCrypto } = runtime as Partial<Runtime>;
   const clock = withDefaults(runtime.clock, { keepAlive: () => ({ cancel() {} }) });
-  const workers = withDefaults(runtime.workers, { threads: () => shared(runtime.workers) });
+  const workers = withDefaults(runtime.workers, { threads: () => withoutClose(runtime.workers) });
   const network = withDefaults(runtime.network, {
     canonicalHostName: () => canonicalHostName(),
     addressesOf: (name) => systemNames().addressesOf(name),
@@ -18,22 +18,22 @@ export function completeRuntime(runtime: Runtime): Runtime {
   return { clock, crypto, network, workers, disk: runtime.disk, random: runtime.random };
 }
 
-/** Methods are bound to `given`, because it may have private fields. */
-function withDefaults<Part extends object>(given: Part, defaults: Partial<Part>): Part {
-  if (Object.keys(defaults).every((name) => name in given)) return given;
+/** Methods are bound to `supplied`, because it may have private fields. */
+function withDefaults<Part extends object>(supplied: Part, defaults: Partial<Part>): Part {
+  if (Object.keys(defaults).every((name) => name in supplied)) return supplied;
   return new Proxy(defaults as Part, {
     get(_, name) {
-      const member: unknown = Reflect.get(name in given ? given : defaults, name);
-      return typeof member === "function" ? member.bind(given) : member;
+      const member: unknown = Reflect.get(name in supplied ? supplied : defaults, name);
+      return typeof member === "function" ? member.bind(supplied) : member;
     },
   });
 }
 
 /** Returns a view of a worker pool whose `close` does nothing, because its owner closes it. */
-function shared(workers: Workers): Workers {
+function withoutClose(workers: Workers): Workers {
   return {
     run: (...job) => workers.run(...job),
-    threads: () => shared(workers),
+    threads: () => withoutClose(workers),
     close: async () => {},
   };
 }

@@ -24,7 +24,7 @@ const permanentFailures: readonly (readonly [codes: RegExp, reason?: string])[] 
 
 /** Converts a socket error. Its code is "TLS" only if a retry cannot succeed. */
 export function toNetworkError(
-  what: string,
+  operation: string,
   cause: Error,
   { isEstablished = false }: { readonly isEstablished?: boolean } = {},
 ): NetworkError {
@@ -34,8 +34,8 @@ export function toNetworkError(
   const permanent = permanentFailures.find(([codes]) => codes.test(code));
   // After the handshake, bytes that are not TLS were corrupted in transit.
   if (permanent === undefined || (isEstablished && NOT_TLS.test(code)))
-    return new NetworkError(`${what}: ${cause.message.trim()}.`, { code: osCode, cause });
+    return new NetworkError(`${operation}: ${cause.message.trim()}.`, { code: osCode, cause });
   const [, reason] = permanent;
   const message = reason === undefined ? cause.message.trim() : `${reason} (${osCode})`;
-  return new NetworkError(`${what}: ${message}.`, { code: "TLS", cause });
+  return new NetworkError(`${operation}: ${message}.`, { code: "TLS", cause });
 }

@@ -90,9 +90,9 @@ test("after and atEndOfTurn keep the process alive, but schedule does not", () =
     clock.atEndOfTurn(() => console.log("end of turn"));
     clock.after(20).then(() => console.log("awaited"));
   `;
-  const words = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
+  const args = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
   const cwd = import.meta.dirname;
-  const result = spawnSync(process.execPath, words, { cwd, encoding: "utf8", timeout: 30_000 });
+  const result = spawnSync(process.execPath, args, { cwd, encoding: "utf8", timeout: 30_000 });
   assert.equal(result.stdout, "end of turn\nawaited\n", result.stderr);
 });
 

@@ -42,8 +42,8 @@ export class NodeConnection implements Connection {
   start(receiver: Receiver): void {
     this.#receiver = receiver;
     this.#socket.on("error", (error) => {
-      const what = `connection to ${this.remoteHost}:${this.remotePort}`;
-      this.#error = toNetworkError(what, error, { isEstablished: true });
+      const description = `connection to ${this.remoteHost}:${this.remotePort}`;
+      this.#error = toNetworkError(description, error, { isEstablished: true });
     });
     this.#socket.once("close", () => receiver.closed(this.#error));
     // With `onread` there is no 'data' listener, so this only lets the 'end' event through.
@@ -82,9 +82,9 @@ export class NodeConnection implements Connection {
     const last = pieces.pop()!;
     socket.cork();
     for (const piece of pieces) socket.write(piece);
-    const takesMore = socket.write(last, this.#written);
+    const canWriteMore = socket.write(last, this.#written);
     socket.uncork();
-    return takesMore;
+    return canWriteMore;
   }
 
   readonly #written = (error?: Error | null): void => {

@@ -24,14 +24,14 @@ const hints = new Map<DiskErrorCode, string>([
 ]);
 
 /** Converts the error of a failed system call to a `DiskError`. */
-export function toDiskError(doing: string, path: string, cause: unknown): DiskError {
+export function toDiskError(operation: string, path: string, cause: unknown): DiskError {
   if (isDiskError(cause)) return cause;
   const osCode = osCodeOf(cause);
   const code = codes.get(osCode ?? "") ?? "OTHER";
   const hint = code === "EACCES" ? permissionHint() : hints.get(code);
   const reason = messageOf(cause);
   const next = hint === undefined ? "" : ` ${hint}`;
-  return new DiskError(`${path}: ${doing} failed: ${reason}.${next}`, {
+  return new DiskError(`${path}: ${operation} failed: ${reason}.${next}`, {
     code,
     path,
     cause,
@@ -56,10 +56,10 @@ export function osCodeOf(error: unknown): string | undefined {
 }
 
 /** Runs a synchronous system call, and converts its error to a `DiskError`. */
-export function diskCall<Result>(doing: string, path: string, call: () => Result): Result {
+export function diskCall<Result>(operation: string, path: string, call: () => Result): Result {
   try {
     return call();
   } catch (error) {
-    throw toDiskError(doing, path, error);
+    throw toDiskError(operation, path, error);
   }
 }

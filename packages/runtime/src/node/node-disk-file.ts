@@ -172,11 +172,11 @@ export class NodeDiskFile implements DiskFile {
     let skip = 0;
     while (at < chunks.length) {
       const group: Uint8Array[] = [];
-      let room = WRITE_BYTES_MAX;
+      let remainingBytes = WRITE_BYTES_MAX;
       let from = skip;
-      for (let next = at; next < chunks.length && room > 0; next += 1, from = 0) {
-        const piece = chunks[next]!.subarray(from, from + room);
-        room -= piece.byteLength;
+      for (let next = at; next < chunks.length && remainingBytes > 0; next += 1, from = 0) {
+        const piece = chunks[next]!.subarray(from, from + remainingBytes);
+        remainingBytes -= piece.byteLength;
         group.push(piece);
       }
       let written = fs.writevSync(descriptor, group, this.#bytes);
@@ -191,7 +191,7 @@ export class NodeDiskFile implements DiskFile {
     }
   }
 
-  #async<Result>(doing: string, start: AsyncCall<Result>): Promise<Result> {
+  #async<Result>(operation: string, start: AsyncCall<Result>): Promise<Result> {
     return new Promise((resolve, reject) => {
       const descriptor = this.#open();
       this.#inFlightCount += 1;
@@ -199,7 +199,7 @@ export class NodeDiskFile implements DiskFile {
         this.#inFlightCount -= 1;
         this.#closeIfIdle();
         if (error === null) resolve(result as Result);
-        else reject(toDiskError(doing, this.#path, error));
+        else reject(toDiskError(operation, this.#path, error));
       });
     });
   }

@@ -181,11 +181,11 @@ test("a sync that fails is EIO", { skip: skipStrace() }, () => {
     console.log(await file.sync().catch((error) => error.name + " " + error.code));
   `;
   const inject = "inject=fdatasync:error=EIO";
-  const words = ["-f", "-qq", "-o", "/dev/null", "-e", "trace=fdatasync", "-e", inject];
+  const args = ["-f", "-qq", "-o", "/dev/null", "-e", "trace=fdatasync", "-e", inject];
   const node = [process.execPath, "--conditions=@naru/source", "--input-type=module", "-e", script];
   const cwd = import.meta.dirname;
   const options = { cwd, encoding: "utf8", timeout: 30_000 } as const;
-  const result = spawnSync("strace", [...words, ...node], options);
+  const result = spawnSync("strace", [...args, ...node], options);
   assert.equal(result.stdout, "DiskError EIO\n", result.stderr);
 });
 

@@ -161,7 +161,7 @@ export class NodeDisk implements Disk {
 
 /** Changes directory entries, and retries while an open file prevents the change. */
 function whenFree(
-  doing: "rename" | "unlink" | "remove",
+  operation: "rename" | "unlink" | "remove",
   entries: readonly [string, ...string[]],
   change: () => void | Promise<void>,
 ): Promise<void> {
@@ -171,9 +171,9 @@ function whenFree(
     } catch (error) {
       const code = osCodeOf(error) ?? "";
       // A deleted file can stay in its directory until it is closed.
-      const isRefused = IN_USE_CODES.has(code) || (doing === "remove" && code === "ENOTEMPTY");
+      const isRefused = IN_USE_CODES.has(code) || (operation === "remove" && code === "ENOTEMPTY");
       const isInUse = isRefused && entries.every(isInWritableDirectory);
-      throw (isInUse ? inUseError : toDiskError)(doing, entries[0], error);
+      throw (isInUse ? inUseError : toDiskError)(operation, entries[0], error);
     }
   };
 
@@ -190,10 +190,10 @@ function isInWritableDirectory(entry: string): boolean {
   }
 }
 
-function inUseError(doing: string, entry: string, cause: unknown): DiskError {
+function inUseError(operation: string, entry: string, cause: unknown): DiskError {
   const hint =
     "Check the permissions, close other programs that use this path, and exclude it from virus scanners and sync clients.";
-  const message = `${entry}: ${doing} failed: ${messageOf(cause)}. ${hint}`;
+  const message = `${entry}: ${operation} failed: ${messageOf(cause)}. ${hint}`;
   return new DiskError(message, { code: "EACCES", path: entry, hint, cause, isInUse: true });
 }
 

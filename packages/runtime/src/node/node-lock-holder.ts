@@ -20,9 +20,9 @@ export function findOpener(descriptor: number): string | undefined {
 export function findJavaHolder(descriptor: number): string | undefined {
   const file = fs.fstatSync(descriptor, { bigint: true });
   for (const line of readText("/proc/locks").split("\n")) {
-    const [, kind, , , pid, place] = line.trim().split(/\s+/);
-    if (kind !== "POSIX" || pid === undefined || place === undefined) continue;
-    const [major, minor, inode] = place.split(":");
+    const [, kind, , , pid, fileId] = line.trim().split(/\s+/);
+    if (kind !== "POSIX" || pid === undefined || fileId === undefined) continue;
+    const [major, minor, inode] = fileId.split(":");
     if (inode !== String(file.ino)) continue;
     // On overlayfs and btrfs, this device differs from stat's, so also check open descriptors.
     const isSameDevice = `${major}:${minor}` === deviceName(file.dev);

@@ -27,8 +27,8 @@ async function start(
   file: string,
   command = [process.execPath, "--conditions=@naru/source", holder],
 ): Promise<{ child: ChildProcess; said: string }> {
-  const [program = "", ...words] = command;
-  const child = spawn(program, [...words, file], { stdio: ["ignore", "pipe", "inherit"] });
+  const [program = "", ...args] = command;
+  const child = spawn(program, [...args, file], { stdio: ["ignore", "pipe", "inherit"] });
   children.add(child);
   const [bytes] = (await once(child.stdout, "data")) as [Buffer];
   return { child, said: bytes.toString().trim() };

@@ -29,13 +29,13 @@ export function lockFile(file: string): DiskLock {
 
 function lockBySocket(file: string): DiskLock {
   const { O_RDWR, O_CREAT } = fs.constants;
-  const wasThere = fs.existsSync(file);
+  const existed = fs.existsSync(file);
   const descriptor = diskCall("open", file, () => fs.openSync(file, O_RDWR | O_CREAT, 0o644));
   try {
     const socket = claim(abstractName(file));
     if (socket === undefined) throw lockedError(file, findOpener(descriptor));
     // Reading /proc/locks takes several milliseconds, and a new file cannot have a holder.
-    const javaHolder = wasThere ? findJavaHolder(descriptor) : undefined;
+    const javaHolder = existed ? findJavaHolder(descriptor) : undefined;
     if (javaHolder !== undefined) {
       socket.close();
       throw lockedError(file, javaHolder);
@@ -82,9 +82,9 @@ function lockByOpening(file: string): DiskLock {
 }
 
 function lockedError(file: string, holder: string | undefined): DiskError {
-  const who = holder ?? "another process";
-  const hint = `Stop ${who}, or use another data directory.`;
-  return new DiskError(`${file}: locked by ${who}. ${hint}`, {
+  const holderName = holder ?? "another process";
+  const hint = `Stop ${holderName}, or use another data directory.`;
+  return new DiskError(`${file}: locked by ${holderName}. ${hint}`, {
     code: "LOCKED",
     path: file,
     hint,

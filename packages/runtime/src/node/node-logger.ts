@@ -10,12 +10,12 @@ export const severity = { error: 0, warn: 1, info: 2, debug: 3 } as const satisf
 /** Creates a logger that writes `[iso time] LEVEL message` lines of `level` or higher severity. */
 export function nodeLogger(level: LogLevel, write: (line: string) => void): Logger {
   const at = (lineLevel: LogLevel) => {
-    const word = lineLevel.toUpperCase();
+    const levelLabel = lineLevel.toUpperCase();
     return (message: string): void => {
       if (severity[lineLevel] > severity[logger.level]) return;
       // Clients choose names that appear in messages, so a line break could forge a log line.
       const line = escapeControls(message.replaceAll(/[\r\n\t]+/g, " "));
-      write(`[${dateAt(realNowMs()).toISOString()}] ${word} ${line}\n`);
+      write(`[${dateAt(realNowMs()).toISOString()}] ${levelLabel} ${line}\n`);
     };
   };
   const logger = {

@@ -74,7 +74,7 @@ export class NodeNetwork implements Network {
   }
 
   connect(address: ConnectAddress, receiver: Receiver): Promise<Connection> {
-    const where = `${address.host}:${address.port}`;
+    const endpoint = `${address.host}:${address.port}`;
     const { signal, timeoutMs } = address;
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
@@ -88,7 +88,7 @@ export class NodeNetwork implements Network {
         signal?.removeEventListener("abort", onAbort);
         socket.off("error", onError);
       };
-      const giveUp = (error: unknown): void => {
+      const fail = (error: unknown): void => {
         settled();
         socket.on("error", () => {});
         socket.destroy();
@@ -96,13 +96,13 @@ export class NodeNetwork implements Network {
       };
       const onError = (error: Error): void => {
         settled();
-        reject(toNetworkError(`cannot connect to ${where}`, error));
+        reject(toNetworkError(`cannot connect to ${endpoint}`, error));
       };
-      const onAbort = (): void => giveUp(signal?.reason);
+      const onAbort = (): void => fail(signal?.reason);
       const alive = this.#clock.keepAlive();
       const timeout = scheduleExpiry(this.#clock, timeoutMs, () => {
         const waited = `no response within ${timeoutMs} ms`;
-        giveUp(new NetworkError(`cannot connect to ${where}: ${waited}.`, { code: "TIMEOUT" }));
+        fail(new NetworkError(`cannot connect to ${endpoint}: ${waited}.`, { code: "TIMEOUT" }));
       });
       signal?.addEventListener("abort", onAbort);
       socket.once("error", onError);

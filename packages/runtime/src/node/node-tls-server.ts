@@ -37,8 +37,8 @@ export class NodeTlsServer implements TlsServer {
   readonly #chain: readonly X509Certificate[];
   #context: tls.SecureContext | undefined;
 
-  constructor(given: TlsServerOptions) {
-    const options = withPemKeyStore(given);
+  constructor(userOptions: TlsServerOptions) {
+    const options = withPemKeyStore(userOptions);
     this.#options = options;
     const { clientAuth } = options;
     this.#authorities = certificatesIn(options.ca ?? "");
@@ -50,12 +50,12 @@ export class NodeTlsServer implements TlsServer {
     requirePrivateParts(context, { verifiesClients: clientAuth !== "none" });
     if (clientAuth === "none") this.#context = context;
     this.#chain = ownChain(options);
-    const [own] = this.#chain;
-    if (own === undefined) throw new Error("the keystore has no certificate for its key");
-    this.subject = own.subject;
-    this.alternativeNames = own.subjectAltName?.split(", ") ?? [];
-    this.validFromMs = RealDate.parse(own.validFrom);
-    this.validToMs = RealDate.parse(own.validTo);
+    const [leaf] = this.#chain;
+    if (leaf === undefined) throw new Error("the keystore has no certificate for its key");
+    this.subject = leaf.subject;
+    this.alternativeNames = leaf.subjectAltName?.split(", ") ?? [];
+    this.validFromMs = RealDate.parse(leaf.validFrom);
+    this.validToMs = RealDate.parse(leaf.validTo);
     this.issuers = this.#chain.slice(1).map(({ subject, validFrom, validTo }) => ({
       // Node returns undefined for an empty subject.
       subject: (subject as string | undefined)?.replaceAll("\n", ",") ?? "",
@@ -71,10 +71,10 @@ export class NodeTlsServer implements TlsServer {
   /**
    * Performs the handshake. Rejects with a `NetworkError`, of code "TLS" unless the client left.
    */
-  async accept(plain: net.Socket): Promise<SecuredSocket> {
+  async accept(tcpSocket: net.Socket): Promise<SecuredSocket> {
     const { clientAuth } = this.#options;
     this.#context ??= contextOf(this.#options, this.#authorities);
-    const socket = new (nodeTls().TLSSocket)(plain, {
+    const socket = new (nodeTls().TLSSocket)(tcpSocket, {
       isServer: true,
       secureContext: this.#context,
       requestCert: clientAuth !== "none",
@@ -95,18 +95,21 @@ export class NodeTlsServer implements TlsServer {
     // Without this call, errors after the handshake would be dropped.
     socket._releaseControl();
     await handshake.promise;
-    return { socket, certificate: clientAuth === "none" ? undefined : this.#verified(socket) };
+    return {
+      socket,
+      certificate: clientAuth === "none" ? undefined : this.#verifiedCertificate(socket),
+    };
   }
 
-  #verified(socket: tls.TLSSocket & PrivateParts): Uint8Array | undefined {
+  #verifiedCertificate(socket: tls.TLSSocket & PrivateParts): Uint8Array | undefined {
     if (socket.destroyed) throw new NetworkError("the client has left", { code: "ECONNRESET" });
     const peer = socket.getPeerCertificate();
     // The object is empty if the client presented no certificate.
     const isPresented = Object.hasOwn(peer, "raw");
     if (!isPresented && this.#options.clientAuth === "requested") return undefined;
-    const fault = socket.ssl.verifyError();
-    if (isPresented && fault === null) return peer.raw;
-    const reason = fault?.code ?? "it sent none";
+    const verifyError = socket.ssl.verifyError();
+    if (isPresented && verifyError === null) return peer.raw;
+    const reason = verifyError?.code ?? "it sent none";
     throw new NetworkError(`the client's certificate is not trusted: ${reason}`, { code: "TLS" });
   }
 
@@ -132,22 +135,22 @@ function requirePrivateParts(
 ): void {
   const { TLSSocket } = nodeTls();
   if (!("_releaseControl" in TLSSocket.prototype))
-    throw unsupported("run a TLS listener, because its TLS sockets have no _releaseControl()");
+    throw unsupportedError("run a TLS listener, because its TLS sockets have no _releaseControl()");
   if (!verifiesClients) return;
 
   const verify = "verify client certificates (ssl.client.auth), because its TLS sockets";
   // In Deno 2.9, `verifyError` returns null for a certificate from any CA.
-  if ("deno" in process.versions) throw unsupported(`${verify} accept untrusted ones`);
+  if ("deno" in process.versions) throw unsupportedError(`${verify} accept untrusted ones`);
   const probe = new TLSSocket(undefined as never, { isServer: true, secureContext });
   const { ssl } = probe as Partial<PrivateParts>;
   probe.destroy();
-  if (ssl?.verifyError === undefined) throw unsupported(`${verify} have no verifyError()`);
+  if (ssl?.verifyError === undefined) throw unsupportedError(`${verify} have no verifyError()`);
 }
 
-function unsupported(what: string): Error {
+function unsupportedError(action: string): Error {
   const { bun, deno, node } = process.versions;
   const runtime = (bun && `Bun ${bun}`) ?? (deno && `Deno ${deno}`) ?? `Node.js ${node}`;
-  const message = `${runtime} cannot ${what}. Run the broker on Node.js 24.`;
+  const message = `${runtime} cannot ${action}. Run the broker on Node.js 24.`;
   return Object.assign(new Error(message), { code: "UNSUPPORTED_RUNTIME" });
 }
 

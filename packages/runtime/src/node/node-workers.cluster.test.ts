@@ -65,10 +65,10 @@ test("an abort signals the job, and terminates a thread that does not respond", 
   const controller = new AbortController();
   const jobOf = <Output>(exportName: string, run: Job<number, Output>["run"]) =>
     workers.run({ moduleUrl, exportName, run }, 0, [], controller.signal);
-  const heard = jobOf("waitForAbort", jobs.waitForAbort);
+  const abortJob = jobOf("waitForAbort", jobs.waitForAbort);
   const busy = jobOf("neverEnd", jobs.neverEnd);
   controller.abort(new Error("enough"));
-  assert.equal(await heard, "Error: enough");
+  assert.equal(await abortJob, "Error: enough");
   await assert.rejects(busy, /exited with code 1 during a job/);
   await assert.rejects(jobOf("waitForAbort", jobs.waitForAbort), /enough/);
   assert.equal(await workers.run(double, 4), 8);
@@ -108,8 +108,8 @@ test("idle threads do not keep the process alive", () => {
     const job = { moduleUrl: ${JSON.stringify(moduleUrl)}, exportName: "double" };
     console.log(await nodeRuntime().workers.run(job, 21));
   `;
-  const words = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
+  const args = ["--conditions=@naru/source", "--input-type=module", "--eval", script];
   const cwd = import.meta.dirname;
-  const result = spawnSync(process.execPath, words, { cwd, encoding: "utf8", timeout: 30_000 });
+  const result = spawnSync(process.execPath, args, { cwd, encoding: "utf8", timeout: 30_000 });
   assert.equal(result.stdout, "42\n", result.stderr);
 });

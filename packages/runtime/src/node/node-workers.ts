@@ -200,6 +200,6 @@ function abort(thread: Thread, task: Task): void {
 export function locateModule(moduleUrl: string): string | undefined {
   if (!moduleUrl.startsWith("file:")) return moduleUrl;
   const stem = moduleUrl.replace(/\.ts$/, "");
-  const names = [moduleUrl, ...[".js", ".mjs", ".cjs"].map((ending) => stem + ending)];
+  const names = [moduleUrl, ...[".js", ".mjs", ".cjs"].map((extension) => stem + extension)];
   return names.find((name) => existsSync(new URL(name)));
 }

@@ -61,8 +61,8 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
 
 /** Converts TLS options to those of `tls.connect` for a connection to `host`. */
 export function nodeTlsOptions(options: TlsOptions, host: string): tls.ConnectionOptions {
-  const { checksServerName = true, ...given } = withPemKeyStore(options);
-  const set = Object.entries(given).filter(([, value]) => value !== undefined);
+  const { checksServerName = true, ...tlsOptions } = withPemKeyStore(options);
+  const set = Object.entries(tlsOptions).filter(([, value]) => value !== undefined);
   return {
     // Node sends SNI only if `servername` is set. A server with several certificates needs it.
     ...(net.isIP(host) === 0 ? { servername: host } : {}),

@@ -78,12 +78,12 @@ export function readPkcs12(bytes: Buffer, passphrase: string): PemKeyStore {
   const certificates = bags
     .filter(({ type }) => type === CERTIFICATE_BAG)
     .map(({ value }) => new X509Certificate(value.at(1, 0).octets));
-  const own = key && certificates.find((certificate) => certificate.checkPrivateKey(key));
-  if (key === undefined || own === undefined)
+  const leaf = key && certificates.find((certificate) => certificate.checkPrivateKey(key));
+  if (key === undefined || leaf === undefined)
     throw new Error("the PKCS#12 store has no key with a matching certificate");
   return {
     key: key.export({ type: "pkcs8", format: "pem" }).toString(),
-    cert: [own, ...certificates.filter((certificate) => certificate !== own)].join(""),
+    cert: [leaf, ...certificates.filter((certificate) => certificate !== leaf)].join(""),
   };
 }
 

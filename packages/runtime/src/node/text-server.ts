@@ -81,7 +81,7 @@ async function send(
   for (const chunk of method === "GET" ? chunks : []) {
     text += chunk;
     if (realMonotonicMs() < sliceEndMs) continue;
-    if (!response.write(text)) await drained(response);
+    if (!response.write(text)) await untilDrained(response);
     await new Promise<void>((resolve) => setImmediate(resolve));
     if (response.destroyed) return;
     text = "";
@@ -90,7 +90,7 @@ async function send(
   response.end(text);
 }
 
-function drained(response: ServerResponse): Promise<void> {
+function untilDrained(response: ServerResponse): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {
       response.off("drain", done).off("close", done);

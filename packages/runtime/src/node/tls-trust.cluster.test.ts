@@ -20,8 +20,8 @@ import { readPkcs12, withPemKeyStore } from "./pkcs12.ts";
 const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-tls-trust-"));
 after(() => fs.rmSync(directory, { recursive: true }));
 
-const openssl = (words: string) =>
-  execFileSync("openssl", words.split(" "), { cwd: directory, stdio: "pipe" });
+const openssl = (argLine: string) =>
+  execFileSync("openssl", argLine.split(" "), { cwd: directory, stdio: "pipe" });
 const pem = (...files: string[]) =>
   files.map((file) => fs.readFileSync(path.join(directory, file), "utf8")).join("");
 

@@ -73,7 +73,7 @@ export class MachineClock implements Clock {
     };
     const timer = this.#clock.schedule(delayMs, () => {
       this.#timers.delete(timer);
-      this.#due(fire);
+      this.#fireOrDefer(fire);
     });
     this.#track(timer);
     return {
@@ -87,14 +87,14 @@ export class MachineClock implements Clock {
   /** Never resolves on a machine that is off, because no program runs on it. */
   after(delayMs: number, signal?: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.#clock.after(delayMs, signal).then(() => this.#due(resolve), reject);
+      this.#clock.after(delayMs, signal).then(() => this.#fireOrDefer(resolve), reject);
     });
   }
 
   keepAlive(): Timer {
-    const keeper = this.#clock.keepAlive();
-    this.#track(keeper);
-    return { cancel: () => this.#cancel(keeper) };
+    const keepAlive = this.#clock.keepAlive();
+    this.#track(keepAlive);
+    return { cancel: () => this.#cancel(keepAlive) };
   }
 
   atEndOfTurn(callback: () => void): void {
@@ -122,7 +122,7 @@ export class MachineClock implements Clock {
     else if (this.isOn) this.#heldEnds.push(callback);
   }
 
-  #due(fire: () => void): void {
+  #fireOrDefer(fire: () => void): void {
     if (this.#state === "paused") this.#heldTimers.push(fire);
     else if (this.isOn) fire();
   }

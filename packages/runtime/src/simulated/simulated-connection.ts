@@ -57,9 +57,9 @@ export class SimulatedConnection implements Connection {
     this.remotePort = options.remote.port;
     this.#out = new SimulatedPipe({
       ...options,
-      deliver: (bytes) => this.#other().receive(bytes),
-      ended: () => this.#other().peerEnded(),
-      drained: () => this.#drained(),
+      deliver: (bytes) => this.#requirePeer().receive(bytes),
+      ended: () => this.#requirePeer().peerEnded(),
+      drained: () => this.#onDrained(),
       endSent: () => this.#closeWhenDone(),
     });
   }
@@ -84,11 +84,11 @@ export class SimulatedConnection implements Connection {
   }
 
   pause(): void {
-    this.#other().#out.pause();
+    this.#requirePeer().#out.pause();
   }
 
   resume(): void {
-    this.#other().#out.resume();
+    this.#requirePeer().#out.resume();
   }
 
   end(): void {
@@ -104,7 +104,7 @@ export class SimulatedConnection implements Connection {
 
   /** Breaks the connection. Both ends see a reset, and bytes in flight are lost. */
   cut(): void {
-    for (const end of [this, this.#other()]) {
+    for (const end of [this, this.#requirePeer()]) {
       end.#out.break();
       end.#close(reset(end));
     }
@@ -129,16 +129,16 @@ export class SimulatedConnection implements Connection {
   receive(bytes: Uint8Array): number {
     const receiver = this.#receiver;
     if (this.#isClosed || receiver === undefined) return bytes.byteLength;
-    const own = receiver.receiveInto();
-    assert(own?.byteLength !== 0, "receiveInto gave a buffer without room");
-    const target = own ?? shared;
+    const receiveBuffer = receiver.receiveInto();
+    assert(receiveBuffer?.byteLength !== 0, "receiveInto gave a buffer without room");
+    const target = receiveBuffer ?? shared;
     const landed = target.subarray(0, Math.min(bytes.byteLength, target.byteLength));
     landed.set(bytes.subarray(0, landed.byteLength));
     if (this.#options.trace !== undefined) {
-      this.#note(`received ${landed.byteLength} ${fingerprint([landed])}`);
+      this.#trace(`received ${landed.byteLength} ${fingerprint([landed])}`);
     }
     receiver.received(landed);
-    if (own === undefined) landed.fill(STALE_BYTE);
+    if (receiveBuffer === undefined) landed.fill(STALE_BYTE);
     return landed.byteLength;
   }
 
@@ -151,12 +151,12 @@ export class SimulatedConnection implements Connection {
     this.#closeWhenDone();
   }
 
-  #other(): SimulatedConnection {
+  #requirePeer(): SimulatedConnection {
     assert(this.#peer !== undefined, "both ends of a connection are joined before they are used");
     return this.#peer;
   }
 
-  #drained(): void {
+  #onDrained(): void {
     if (!this.#isClosed) this.#receiver?.drained();
   }
 
@@ -167,7 +167,7 @@ export class SimulatedConnection implements Connection {
   /** Sends a reset. The seed determines whether the bytes in flight are dropped. */
   #sendReset(): void {
     const { clock, random, latencyMsMax, isBlocked } = this.#options;
-    const peer = this.#other();
+    const peer = this.#requirePeer();
     if (random.integer(2) === 0) this.#out.break();
     clock.schedule(random.next() * latencyMsMax, () => {
       this.#hasResetToSend = isBlocked();
@@ -178,25 +178,25 @@ export class SimulatedConnection implements Connection {
   #close(error: NetworkError | undefined): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    const peer = this.#other();
+    const peer = this.#requirePeer();
     // Until both ends are closed, data or a reset may still be in flight.
     if (peer.#isClosed) for (const end of [this, peer]) end.#options.forget(end);
     // Deferred, so that `closed` is never called from within one of the owner's calls.
     this.#options.clock.schedule(0, () => {
-      this.#note(`closed ${error?.code ?? "in order"}`);
+      this.#trace(`closed ${error?.code ?? "in order"}`);
       this.#receiver?.closed(error);
     });
   }
 
-  #note(what: string): void {
+  #trace(event: string): void {
     const { localHost, localPort, remoteHost, remotePort } = this;
     this.#options.trace?.note(
-      `net ${remoteHost}:${remotePort} -> ${localHost}:${localPort} ${what}`,
+      `net ${remoteHost}:${remotePort} -> ${localHost}:${localPort} ${event}`,
     );
   }
 }
 
 function reset(end: SimulatedConnection): NetworkError {
-  const where = `${end.remoteHost}:${end.remotePort}`;
-  return new NetworkError(`connection to ${where}: reset by the peer.`, { code: "ECONNRESET" });
+  const endpoint = `${end.remoteHost}:${end.remotePort}`;
+  return new NetworkError(`connection to ${endpoint}: reset by the peer.`, { code: "ECONNRESET" });
 }

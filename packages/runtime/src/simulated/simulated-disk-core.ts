@@ -96,7 +96,7 @@ export class SimulatedDiskCore {
   enter(kind: DiskCallKind, path: string): DiskError | undefined {
     const code = this.faults.next(kind, path);
     this.note(code === undefined ? kind : `${kind} ${code}`, path);
-    return code === undefined ? undefined : injected(code, kind, path);
+    return code === undefined ? undefined : injectedError(code, kind, path);
   }
 
   /**
@@ -133,12 +133,12 @@ export class SimulatedDiskCore {
   }
 
   #latencyMs(): number {
-    const own = this.#latencyMsMax === 0 ? 0 : this.#latency.next() * this.#latencyMsMax;
-    return own + this.#slowMs;
+    const latencyMs = this.#latencyMsMax === 0 ? 0 : this.#latency.next() * this.#latencyMsMax;
+    return latencyMs + this.#slowMs;
   }
 }
 
-function injected(code: DiskErrorCode, kind: DiskCallKind, path: string): DiskError {
+function injectedError(code: DiskErrorCode, kind: DiskCallKind, path: string): DiskError {
   const reason = reasons[code] ?? code;
   return new DiskError(`${path}: ${kind} failed: ${reason}.`, { code, path });
 }

@@ -62,7 +62,7 @@ export class SimulatedDiskFile implements DiskFile {
       return true;
     };
     // After a crash, `callback` is never called.
-    this.#later("append", (failed) => callback(write(failed))).catch((error: unknown) => {
+    this.#runAsync("append", (failed) => callback(write(failed))).catch((error: unknown) => {
       if (isDiskError(error)) callback(false);
       else if (!(error instanceof CrashError)) throw error;
     });
@@ -84,7 +84,7 @@ export class SimulatedDiskFile implements DiskFile {
   }
 
   readCold(target: Uint8Array, position: number): Promise<number> {
-    return this.#later("readCold", (failed) => {
+    return this.#runAsync("readCold", (failed) => {
       if (failed !== undefined) throw failed;
       return this.#inode.content.read(target, position);
     });
@@ -103,7 +103,7 @@ export class SimulatedDiskFile implements DiskFile {
 
   sync(): Promise<void> {
     const covered = this.#inode.changeCount;
-    return this.#later("sync", (failed) => {
+    return this.#runAsync("sync", (failed) => {
       if (failed === undefined) {
         this.#inode.synced(covered);
         return;
@@ -124,7 +124,7 @@ export class SimulatedDiskFile implements DiskFile {
     this.#isClosed = true;
   }
 
-  #later<Result>(
+  #runAsync<Result>(
     kind: DiskCallKind,
     effect: (failed: DiskError | undefined) => Result,
   ): Promise<Result> {

@@ -16,8 +16,8 @@ function read(disk: SimulatedDisk, path: string): Uint8Array {
 }
 
 /** Returns the distinct outcomes of a crash over many seeds, as described by a callback. */
-function outcomes(disk: SimulatedDisk, look: (after: SimulatedDisk) => string): Set<string> {
-  return new Set(SEEDS.map((seed) => look(disk.crash(new SimulatedRandom(seed)))));
+function outcomes(disk: SimulatedDisk, inspect: (after: SimulatedDisk) => string): Set<string> {
+  return new Set(SEEDS.map((seed) => inspect(disk.crash(new SimulatedRandom(seed)))));
 }
 
 async function syncedFile(disk: SimulatedDisk, path: string, length: number): Promise<DiskFile> {
@@ -100,8 +100,8 @@ test("a new file is not durable until its directory is synced, even if the file 
   const file = disk.open("/new", { mode: "new" });
   file.append([bytes(10, 1)]);
   await file.sync();
-  const look = (after: SimulatedDisk) => (after.stat("/new") === undefined ? "gone" : "there");
-  assert.deepEqual([...outcomes(disk, look)].toSorted(), ["gone", "there"]);
+  const inspect = (after: SimulatedDisk) => (after.stat("/new") === undefined ? "gone" : "there");
+  assert.deepEqual([...outcomes(disk, inspect)].toSorted(), ["gone", "there"]);
 });
 
 test("an unsynced rename is atomic across a crash", async () => {
@@ -109,13 +109,13 @@ test("an unsynced rename is atomic across a crash", async () => {
   await syncedFile(disk, "/checkpoint", 5);
   await syncedFile(disk, "/checkpoint.tmp", 7);
   disk.rename("/checkpoint.tmp", "/checkpoint");
-  const look = (after: SimulatedDisk) =>
+  const inspect = (after: SimulatedDisk) =>
     after
       .list("/")
       .map((entry) => `${entry.name}=${entry.bytes}`)
       .join(" ");
   const expected = ["checkpoint=5 checkpoint.tmp=7", "checkpoint=7"];
-  assert.deepEqual([...outcomes(disk, look)].toSorted(), expected);
+  assert.deepEqual([...outcomes(disk, inspect)].toSorted(), expected);
 });
 
 test("a crash can undo an unsynced unlink, but not a synced one", async () => {
@@ -125,12 +125,12 @@ test("a crash can undo an unsynced unlink, but not a synced one", async () => {
   await disk.unlink("/a");
   await disk.syncFolder("/");
   await disk.unlink("/b");
-  const look = (after: SimulatedDisk) =>
+  const inspect = (after: SimulatedDisk) =>
     after
       .list("/")
       .map((entry) => entry.name)
       .join(" ");
-  assert.deepEqual([...outcomes(disk, look)].toSorted(), ["", "b"]);
+  assert.deepEqual([...outcomes(disk, inspect)].toSorted(), ["", "b"]);
 });
 
 test("a directory sync also makes durable the changes in other directories that it depends on", async () => {
@@ -142,8 +142,9 @@ test("a directory sync also makes durable the changes in other directories that 
   disk.open("/y/a", { mode: "new" });
   disk.rename("/x/a", "/y/a");
   await disk.syncFolder("/x");
-  const look = (after: SimulatedDisk) => `${after.list("/x").length} ${after.list("/y")[0]?.bytes}`;
-  assert.deepEqual([...outcomes(disk, look)], ["0 1"]);
+  const inspect = (after: SimulatedDisk) =>
+    `${after.list("/x").length} ${after.list("/y")[0]?.bytes}`;
+  assert.deepEqual([...outcomes(disk, inspect)], ["0 1"]);
 });
 
 test("a failed sync loses its data on a crash, although reads and the next sync succeed", async () => {

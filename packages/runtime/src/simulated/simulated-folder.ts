@@ -63,8 +63,8 @@ export class UnsyncedNames {
     const directories = new Set([directory]);
     const durable = new Set<NameChange>();
     for (const change of this.#changes.toReversed()) {
-      const isAbout = change.updates.some((update) => directories.has(update.directory));
-      if (change.number > upTo || !isAbout) continue;
+      const isAffected = change.updates.some((update) => directories.has(update.directory));
+      if (change.number > upTo || !isAffected) continue;
       durable.add(change);
       for (const update of change.updates) directories.add(update.directory);
     }

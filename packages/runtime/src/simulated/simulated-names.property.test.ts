@@ -22,7 +22,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 );
 
 /** Returns the size of each existing file. Sizes are unique, so they identify the files. */
-function look(disk: SimulatedDisk): Map<string, number> {
+function inspect(disk: SimulatedDisk): Map<string, number> {
   const found = new Map<string, number>();
   for (const each of NAMES) {
     const entry = disk.stat(each);
@@ -58,7 +58,7 @@ async function follow(disk: SimulatedDisk, steps: readonly Step[]): Promise<Map<
       model.set(next.to, model.get(next.name)!);
       model.delete(next.name);
     }
-    assert.deepEqual(look(disk), new Map([...model].toSorted(byName)));
+    assert.deepEqual(inspect(disk), new Map([...model].toSorted(byName)));
   }
   return model;
 }
@@ -73,7 +73,7 @@ test("directory entries behave like a map, and survive a crash once their direct
       const disk = await start();
       const model = await follow(disk, steps);
       for (const directory of DIRECTORIES) await disk.syncFolder(directory);
-      assert.deepEqual(look(disk.crash()), new Map([...model].toSorted(byName)));
+      assert.deepEqual(inspect(disk.crash()), new Map([...model].toSorted(byName)));
     }),
   );
 });
@@ -90,7 +90,7 @@ test("a synced directory survives a crash regardless of unsynced changes elsewhe
         await follow(disk, steps);
         await disk.syncFolder(directory);
         const names = (at: SimulatedDisk) =>
-          [...look(at)].filter(([each]) => isIn(directory, each));
+          [...inspect(at)].filter(([each]) => isIn(directory, each));
         const promised = names(disk);
         assert.deepEqual(names(disk.crash()), promised);
       },

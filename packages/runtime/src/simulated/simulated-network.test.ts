@@ -59,8 +59,8 @@ function local(sim: SimulatedRuntime, atServer?: Recorder): Promise<Pair> {
   return connect(sim, { from: sim.network, to: sim.network, host: "localhost" }, atServer);
 }
 
-function text(words: string): Uint8Array[] {
-  return [Buffer.from(words)];
+function text(content: string): Uint8Array[] {
+  return [Buffer.from(content)];
 }
 
 test("bytes arrive complete and in order, in chunks that depend on the seed", async () => {
@@ -219,9 +219,9 @@ test("connect is refused without a listener, times out in a partition, and can b
   sim.links.partition(["a"], ["b"]);
   const timedOut = a.network.connect(address, new Recorder());
   await assert.rejects(sim.run(timedOut), { code: "TIMEOUT" });
-  const givenUp = new AbortController();
-  const aborted = a.network.connect({ ...address, signal: givenUp.signal }, new Recorder());
-  givenUp.abort(new Error("enough"));
+  const controller = new AbortController();
+  const aborted = a.network.connect({ ...address, signal: controller.signal }, new Recorder());
+  controller.abort(new Error("enough"));
   await assert.rejects(sim.run(aborted), /enough/);
   sim.links.heal();
   await sim.run(a.network.connect(address, new Recorder()));

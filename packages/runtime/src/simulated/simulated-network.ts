@@ -130,7 +130,7 @@ export class SimulatedNetwork {
 
   #resumeDelivery(): void {
     for (const connection of this.#connections) connection.unblocked();
-    for (const attempt of this.#attempts) this.#travel(attempt);
+    for (const attempt of this.#attempts) this.#afterLatency(attempt);
     this.#attempts.clear();
   }
 
@@ -157,7 +157,7 @@ export class SimulatedNetwork {
     const { clock } = this.#options;
     if (this.#unplugged.delete(from)) this.#resumeDelivery();
     const to = ownNames.has(address.host) ? from : address.host;
-    const there: Address = { host: to, port: address.port };
+    const remote: Address = { host: to, port: address.port };
     const { signal } = address;
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
@@ -173,8 +173,8 @@ export class SimulatedNetwork {
       signal?.addEventListener("abort", onAbort);
       const fail = (code: string, reason: string): void => {
         settled();
-        const where = `${address.host}:${address.port}`;
-        reject(new NetworkError(`cannot connect to ${where}: ${reason}.`, { code }));
+        const endpoint = `${address.host}:${address.port}`;
+        reject(new NetworkError(`cannot connect to ${endpoint}: ${reason}.`, { code }));
       };
       const timeout = clock.schedule(address.timeoutMs, () => {
         isWaiting = false;
@@ -199,20 +199,20 @@ export class SimulatedNetwork {
           return;
         }
         settled();
-        const [ours, theirs] = this.#pair({ host: from, port: this.#freePort() }, there);
-        ours.start(receiver);
-        theirs.start(listener.accept(theirs));
-        this.#travel(() => resolve(ours));
+        const [clientEnd, serverEnd] = this.#pair({ host: from, port: this.#freePort() }, remote);
+        clientEnd.start(receiver);
+        serverEnd.start(listener.accept(serverEnd));
+        this.#afterLatency(() => resolve(clientEnd));
       };
-      this.#travel(arrive);
+      this.#afterLatency(arrive);
     });
   }
 
-  #pair(here: Address, there: Address): [SimulatedConnection, SimulatedConnection] {
-    const ours = this.#end(here, there);
-    const theirs = this.#end(there, here);
-    ours.joinTo(theirs);
-    return [ours, theirs];
+  #pair(local: Address, remote: Address): [SimulatedConnection, SimulatedConnection] {
+    const clientEnd = this.#end(local, remote);
+    const serverEnd = this.#end(remote, local);
+    clientEnd.joinTo(serverEnd);
+    return [clientEnd, serverEnd];
   }
 
   #end(local: Address, remote: Address): SimulatedConnection {
@@ -233,7 +233,7 @@ export class SimulatedNetwork {
     return connection;
   }
 
-  #travel(arrive: () => void): void {
+  #afterLatency(arrive: () => void): void {
     const { clock, random, latencyMsMax } = this.#options;
     clock.schedule(random.next() * latencyMsMax, arrive);
   }

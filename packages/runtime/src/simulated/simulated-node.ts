@@ -48,7 +48,7 @@ export class SimulatedNode implements Runtime {
    * Returns the rebooted machine, with the data that survived on its disk.
    */
   crash(): SimulatedNode {
-    return this.#off(() => this.disk.crash());
+    return this.#turnOff(() => this.disk.crash());
   }
 
   /** Like `crash`, but peers see no reset until the machine is running again. */
@@ -71,10 +71,10 @@ export class SimulatedNode implements Runtime {
 
   /** Simulates `kill -9` of the machine's programs. The disk keeps all written data. */
   kill(): SimulatedNode {
-    return this.#off(() => this.disk.kill());
+    return this.#turnOff(() => this.disk.kill());
   }
 
-  #off(disk: () => SimulatedDisk): SimulatedNode {
+  #turnOff(disk: () => SimulatedDisk): SimulatedNode {
     this.clock.turnOff();
     this.#parts.network.crash(this.name);
     const random = this.random.fork("after a crash");

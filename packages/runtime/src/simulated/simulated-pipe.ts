@@ -61,13 +61,13 @@ export class SimulatedPipe {
       this.#queue.push(chunk);
       this.#queuedBytes += chunk.byteLength;
     }
-    this.#later(this.#send);
+    this.#defer(this.#send);
   }
 
   end(): void {
     if (this.#end !== "none") return;
     this.#end = "asked";
-    this.#later(this.#send);
+    this.#defer(this.#send);
   }
 
   pause(): void {
@@ -77,12 +77,12 @@ export class SimulatedPipe {
   resume(): void {
     if (!this.#isPaused) return;
     this.#isPaused = false;
-    this.#later(this.#arrive);
+    this.#defer(this.#arrive);
   }
 
   /** Resumes delivery after the link is unblocked. */
   unblocked(): void {
-    this.#later(this.#arrive);
+    this.#defer(this.#arrive);
   }
 
   /** Discards the bytes that have not been sent yet. */
@@ -109,18 +109,18 @@ export class SimulatedPipe {
       else this.#queue[0] = first.subarray(bytes.byteLength);
       this.#queuedBytes -= bytes.byteLength;
       this.#wireBytes += bytes.byteLength;
-      this.#travel(bytes);
+      this.#transmit(bytes);
     }
     if (this.#queue.length > 0) return;
     if (hadQueue) this.#options.drained();
     if (this.#end === "asked" && !this.#isBroken) {
       this.#end = "sent";
-      this.#travel(new Uint8Array(0));
+      this.#transmit(new Uint8Array(0));
       this.#options.endSent();
     }
   };
 
-  #travel(bytes: Uint8Array): void {
+  #transmit(bytes: Uint8Array): void {
     const { clock, random, latencyMsMax } = this.#options;
     const nowMs = clock.monotonicMs();
     const arriveMs = Math.max(this.#lastArriveMs, nowMs + random.next() * latencyMsMax);
@@ -136,13 +136,13 @@ export class SimulatedPipe {
     // The tolerance absorbs floating-point rounding in the arrival time.
     if (first === undefined || first.arriveMs > clock.monotonicMs() + 1e-6) return;
     if (first.bytes.byteLength > 0) {
-      const taken = deliver(first.bytes);
-      this.#wireBytes -= taken;
-      first.bytes = first.bytes.subarray(taken);
+      const takenBytes = deliver(first.bytes);
+      this.#wireBytes -= takenBytes;
+      first.bytes = first.bytes.subarray(takenBytes);
       if (first.bytes.byteLength === 0) this.#wire.shift();
       // Several chunks may be due after a block. Deliver each in its own event.
-      if (this.#wire.length > 0) this.#later(this.#arrive);
-      if (this.#queue.length > 0) this.#later(this.#send);
+      if (this.#wire.length > 0) this.#defer(this.#arrive);
+      if (this.#queue.length > 0) this.#defer(this.#send);
       return;
     }
     this.#wire.shift();
@@ -150,8 +150,8 @@ export class SimulatedPipe {
     ended();
   };
 
-  #later(what: () => void): void {
-    this.#options.clock.schedule(0, what);
+  #defer(action: () => void): void {
+    this.#options.clock.schedule(0, action);
   }
 
   /** Returns a random chunk size, sometimes only a few bytes, so that frames split anywhere. */

@@ -130,7 +130,7 @@ test("a job gets a copy of its input, and run rejects if the job throws", async 
   const job = {
     moduleUrl: "test:",
     exportName: "clear",
-    run: (given: { values: number[] }) => given.values.splice(0).length,
+    run: (received: { values: number[] }) => received.values.splice(0).length,
   };
   assert.equal(await sim.run(sim.workers.run(job, input)), 3);
   assert.deepEqual(input.values, [1, 2, 3]);

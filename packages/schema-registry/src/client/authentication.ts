@@ -13,7 +13,7 @@ export function authentication(settings: RegistrySettings): Authenticate {
     bearerAuthLogicalCluster: cluster,
     bearerAuthIdentityPoolId: pool,
   } = settings;
-  if (source === "USER_INFO") required(settings, "basicAuthUserInfo");
+  if (source === "USER_INFO") requireSetting(settings, "basicAuthUserInfo");
   const userInfo = source === "URL" ? null : settings.basicAuthUserInfo;
   const token = bearerToken(settings);
   if (token !== undefined && userInfo !== null)
@@ -36,19 +36,19 @@ export function authentication(settings: RegistrySettings): Authenticate {
 function bearerToken(settings: RegistrySettings): (() => Promise<string>) | undefined {
   const source = settings.bearerAuthCredentialsSource;
   if (source === "STATIC_TOKEN" || (source === null && settings.bearerAuthToken !== null)) {
-    const token = required(settings, "bearerAuthToken");
+    const token = requireSetting(settings, "bearerAuthToken");
     return () => Promise.resolve(token);
   }
   if ((source ?? settings.bearerAuthIssuerEndpointUrl ?? settings.bearerAuthClientId) === null)
     return undefined;
   const key = "bearerAuthIssuerEndpointUrl";
-  const url = URL.parse(required(settings, key));
+  const url = URL.parse(requireSetting(settings, key));
   if (url === null || !/^https?:$/.test(url.protocol) || url.username !== "")
     throw invalidOption(key, `${key} must be an http: or https: URL without credentials.`);
   const tokens = endpointTokens({
     url,
-    clientId: required(settings, "bearerAuthClientId"),
-    clientSecret: required(settings, "bearerAuthClientSecret"),
+    clientId: requireSetting(settings, "bearerAuthClientId"),
+    clientSecret: requireSetting(settings, "bearerAuthClientSecret"),
     scope: settings.bearerAuthScope ?? undefined,
     timeoutMs: settings.httpConnectTimeoutMs + settings.httpReadTimeoutMs,
     refreshFactor: TOKEN_REFRESH_FACTOR,
@@ -56,7 +56,7 @@ function bearerToken(settings: RegistrySettings): (() => Promise<string>) | unde
   return () => tokens(settings.runtime.clock, settings.logger);
 }
 
-function required(settings: RegistrySettings, key: keyof RegistrySettings): string {
+function requireSetting(settings: RegistrySettings, key: keyof RegistrySettings): string {
   const value = settings[key];
   if (typeof value === "string") return value;
   throw invalidOption(key, `${key} is required for the configured authentication.`);

@@ -11,7 +11,7 @@ import { advise, type Logger, type Runtime, type TlsOptions } from "@naru/runtim
 import { nodeRuntime, stderrLogger, storeFileReader } from "@naru/runtime/node";
 import { registryConfigs } from "./registry-configs.ts";
 
-const PLACE = "schema registry options";
+const SOURCE = "schema registry options";
 const HEADER = "request.header.";
 const JAVA_PACKAGE = /^io\.confluent\.kafka\.serializers\.(?:subject|schema\.id)\./;
 
@@ -55,11 +55,13 @@ export function registrySettings(options: SchemaRegistryClientOptions): Registry
     registryConfigs,
     entries.filter((entry) => !tlsEntries.includes(entry) && !headerEntries.includes(entry)),
   );
-  const given = Object.fromEntries(Object.entries(keys).filter(([, value]) => value !== undefined));
+  const configured = Object.fromEntries(
+    Object.entries(keys).filter(([, value]) => value !== undefined),
+  );
   const { values, notes } = readOptions(
     registryConfigs,
-    { ...file.options, ...given },
-    { place: PLACE },
+    { ...file.options, ...configured },
+    { place: SOURCE },
   );
   for (const note of [...file.notes, ...notes]) advise({ logger }, "NARU_CONFIGURATION", note);
   if ((values.proxyHost === null) !== (values.proxyPort === -1))
@@ -77,7 +79,7 @@ export function registrySettings(options: SchemaRegistryClientOptions): Registry
 
 /** Returns the error for an option of a client or a serde. */
 export function invalidOption(key: string, problem: string): ConfigError {
-  return new ConfigError([{ key, source: PLACE, problem }]);
+  return new ConfigError([{ key, source: SOURCE, problem }]);
 }
 
 /** Drops empty settings, which result from placeholders such as `${CREDENTIALS:}`. */

@@ -70,16 +70,16 @@ export class SchemaLookups {
 
   /** Returns a schema. The subject selects the schema context, and each context has its own IDs. */
   async byId(id: SchemaId, subject: string | undefined): Promise<FoundSchema> {
-    if (typeof id === "string") return this.#cached(`/schemas/guids/${id}`);
+    if (typeof id === "string") return this.#cachedLookup(`/schemas/guids/${id}`);
     const path = `/schemas/ids/${id}`;
-    if (subject === undefined) return this.#cached(path);
+    if (subject === undefined) return this.#cachedLookup(path);
     try {
-      return await this.#cached(`${path}?subject=${encodeURIComponent(subject)}`);
+      return await this.#cachedLookup(`${path}?subject=${encodeURIComponent(subject)}`);
     } catch (error) {
       // The subject of a retry topic or a mirrored topic may not exist, or may be forbidden.
       const { status } = error as SchemaRegistryError;
       if ((status !== 403 && status !== 404) || subject.startsWith(":.")) throw error;
-      return this.#cached(path);
+      return this.#cachedLookup(path);
     }
   }
 
@@ -102,7 +102,7 @@ export class SchemaLookups {
 
   /** Returns a version, even if it is soft-deleted. */
   version(subject: string, version: number): Promise<SchemaVersion> {
-    return this.#cached(`${subjectPath(subject)}/versions/${version}?deleted=true`);
+    return this.#cachedLookup(`${subjectPath(subject)}/versions/${version}?deleted=true`);
   }
 
   /** Returns the latest version, which is not cached here. */
@@ -115,8 +115,8 @@ export class SchemaLookups {
     const seen = new Set<string>();
     const references: { name: string; text: string }[] = [];
     const visit = async (schema: FoundSchema, parent: string): Promise<void> => {
-      for (const { name, subject: given, version } of schema.references ?? []) {
-        const subject = inContext(given, { parent });
+      for (const { name, subject: referencedSubject, version } of schema.references ?? []) {
+        const subject = inContext(referencedSubject, { parent });
         const key = JSON.stringify([name, subject, version]);
         if (seen.has(key)) continue;
         if (seen.add(key).size > REFERENCE_COUNT_MAX)
@@ -151,16 +151,16 @@ export class SchemaLookups {
       }
       const body = { schemaType: schema.type, schema: schema.text, references };
       if (registers) {
-        const registered = await this.#cached(`${path}/versions${query}`, body);
+        const registered = await this.#cachedLookup(`${path}/versions${query}`, body);
         // Older registries return only the ID, but a reference needs the version.
         if (schema === root || registered.version !== undefined) return registered;
       }
-      return this.#cached(path + query, body);
+      return this.#cachedLookup(path + query, body);
     };
     return visit(subject, root);
   }
 
-  async #cached(path: string, body?: object): Promise<SchemaVersion> {
+  async #cachedLookup(path: string, body?: object): Promise<SchemaVersion> {
     return this.#responses.get(JSON.stringify([path, body]), async () => {
       const [method, field] =
         body === undefined ? (["GET", "schema"] as const) : (["POST", "id"] as const);

@@ -54,8 +54,8 @@ export class Comparison<Type> {
     this.#results.set(reader, results.set(writer, IN_PROGRESS));
     this.#depth += 1;
     this.#pairCount += 1;
-    if (this.#depth > DEPTH_MAX) exceeded(`${DEPTH_MAX} levels`);
-    if (this.#pairCount > PAIRS_MAX) exceeded(`${PAIRS_MAX} pairs of types`);
+    if (this.#depth > DEPTH_MAX) throwLimitExceeded(`${DEPTH_MAX} levels`);
+    if (this.#pairCount > PAIRS_MAX) throwLimitExceeded(`${PAIRS_MAX} pairs of types`);
     const start = this.#compatible.length;
     const problems = this.#rule(reader, writer).slice(0, PROBLEMS_MAX);
     this.#depth -= 1;
@@ -74,10 +74,10 @@ export class Comparison<Type> {
 
 /** Runs a compatibility check with a timeout, because unions and patterns can take very long. */
 export function bounded(check: () => Problems): Problems {
-  return withTimeLimit(TIMEOUT_MS, check) ?? exceeded(`${TIMEOUT_MS} ms`);
+  return withTimeLimit(TIMEOUT_MS, check) ?? throwLimitExceeded(`${TIMEOUT_MS} ms`);
 }
 
-function exceeded(limit: string): never {
+function throwLimitExceeded(limit: string): never {
   throw new InvalidSchemaError(
     `The compatibility check exceeds the limit of ${limit}. ` +
       "Simplify the schema, or set the subject's compatibility level to NONE.",

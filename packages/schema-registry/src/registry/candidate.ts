@@ -125,13 +125,13 @@ export class Candidate {
 
   /** If only one side has `confluent:version`, the other defaults to the stored version. */
   #hasMetadataOf(stored: StoredVersion): boolean {
-    const both = [this.content.metadata ?? stored.metadata, stored.metadata];
-    const isNumbered = both.some(hasVersionProperty);
+    const metadataPair = [this.content.metadata ?? stored.metadata, stored.metadata];
+    const isNumbered = metadataPair.some(hasVersionProperty);
 
-    const [own, other] = both.map((each) =>
+    const [ownMetadata, other] = metadataPair.map((each) =>
       isNumbered && !hasVersionProperty(each) ? withVersionProperty(each, stored.version) : each,
     );
-    return sortedJson([own]) === sortedJson([other]);
+    return sortedJson([ownMetadata]) === sortedJson([other]);
   }
 
   #compare(stored: StoredVersion): string[] {

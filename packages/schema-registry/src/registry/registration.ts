@@ -19,20 +19,20 @@ import { referrersOf, visible } from "./versions.ts";
 export const SCHEMA_BYTES_MAX = 1_000_000;
 
 /** Registers a schema under a subject, or returns the version that already has the schema. */
-export function register(resolver: SchemaResolver, given: SchemaRequest): Change<StoredVersion> {
+export function register(resolver: SchemaResolver, original: SchemaRequest): Change<StoredVersion> {
   const { state } = resolver;
-  const { subject, id, version } = given;
+  const { subject, id, version } = original;
   const live = visible(state.versions(subject));
   const latest = live.at(-1);
   const request =
-    given.schema === "" && latest !== undefined
+    original.schema === "" && latest !== undefined
       ? {
-          ...given,
+          ...original,
           schemaType: latest.schemaType,
           schema: latest.schema,
           references: latest.references,
         }
-      : given;
+      : original;
   const candidate = new Candidate(resolver, request);
   const existing = candidate.findIn(
     live.filter(
@@ -42,10 +42,10 @@ export function register(resolver: SchemaResolver, given: SchemaRequest): Change
   if (existing !== undefined) return { records: [], result: existing };
 
   requireMode(state, request);
-  if (id !== undefined) return storing(state, imported(state, request, candidate));
+  if (id !== undefined) return storeChange(state, importVersion(state, request, candidate));
   const inherits = latest?.metadata ?? latest?.ruleSet;
   const complete = inherits ? new Candidate(resolver, inheriting(state, request)) : candidate;
-  return storing(state, appended(state, request, complete));
+  return storeChange(state, appendVersion(state, request, complete));
 }
 
 function requireMode(state: RegistryState, { subject, id }: SchemaRequest): void {
@@ -73,7 +73,7 @@ export function inheriting(state: RegistryState, request: SchemaRequest): Schema
   };
 }
 
-function appended(
+function appendVersion(
   state: RegistryState,
   request: SchemaRequest,
   candidate: Candidate,
@@ -98,18 +98,20 @@ function appended(
   }
 
   const isUnchanged = request.version !== undefined && candidate.findIn(live) !== undefined;
-  const given = candidate.content.metadata;
+  const requestedMetadata = candidate.content.metadata;
   const metadata =
-    isUnchanged || hasVersionProperty(given) ? withVersionProperty(given, version) : given;
+    isUnchanged || hasVersionProperty(requestedMetadata)
+      ? withVersionProperty(requestedMetadata, version)
+      : requestedMetadata;
   const forms = [candidate.legacyContent(), candidate.content].map((form) => ({
     ...form,
     metadata,
   }));
-  return { ...identified(state, forms), subject, version, deleted: false };
+  return { ...assignId(state, forms), subject, version, deleted: false };
 }
 
 /** Returns the first form of a schema that has an id, or else the last form with a new id. */
-function identified(
+function assignId(
   state: RegistryState,
   forms: readonly SchemaContent[],
 ): SchemaContent & Pick<StoredVersion, "id" | "guid"> {
@@ -123,7 +125,7 @@ function identified(
   return { ...content, guid: schemaGuid(content), id: state.maxId + 1 };
 }
 
-function imported(
+function importVersion(
   state: RegistryState,
   request: SchemaRequest,
   candidate: Candidate,
@@ -153,7 +155,7 @@ function imported(
   };
 }
 
-function storing(state: RegistryState, added: StoredVersion): Change<StoredVersion> {
+function storeChange(state: RegistryState, added: StoredVersion): Change<StoredVersion> {
   if (Math.max(added.id, added.version) > INT32_MAX)
     reject(
       "NOT_PERMITTED",

@@ -139,11 +139,11 @@ export async function schemaRequestOf(c: Context, subject: string): Promise<Sche
   };
 }
 
-function referencesOf(given: unknown = []): SchemaReference[] | undefined {
+function referencesOf(input: unknown = []): SchemaReference[] | undefined {
   const expected = '"references" must be an array of objects with a name, a subject and a version.';
-  if (!Array.isArray(given) || !given.every(isObject)) reject("INVALID_SCHEMA", expected);
-  if (given.length === 0) return undefined;
-  return given.map(({ name, subject, version }) => {
+  if (!Array.isArray(input) || !input.every(isObject)) reject("INVALID_SCHEMA", expected);
+  if (input.length === 0) return undefined;
+  return input.map(({ name, subject, version }) => {
     if (typeof name !== "string" || typeof subject !== "string" || version === undefined)
       reject("INVALID_SCHEMA", expected);
     return {
@@ -155,8 +155,8 @@ function referencesOf(given: unknown = []): SchemaReference[] | undefined {
 }
 
 /** Clients send 0 or -1 for an unset number, and scripts often send numbers as strings. */
-function positiveInteger(name: string, given: unknown = 0): number | undefined {
-  const value = typeof given === "string" || typeof given === "number" ? Number(given) : NaN;
+function positiveInteger(name: string, input: unknown = 0): number | undefined {
+  const value = typeof input === "string" || typeof input === "number" ? Number(input) : NaN;
   if (!Number.isInteger(value) || value < -1 || value > INT32_MAX)
     reject("INVALID_SCHEMA", `"${name}" must be an integer from 1 to ${INT32_MAX}.`);
   return value > 0 ? value : undefined;

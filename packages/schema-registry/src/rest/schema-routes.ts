@@ -72,15 +72,15 @@ function holdersOf(c: Context, { state }: Registry): StoredVersion[] {
 async function schemaResponse(c: Context, registry: Registry): Promise<{ schema: string }> {
   const subject = unqualified(c.req.query("subject") ?? "");
   const holders = holdersOf(c, registry);
-  const own = holders.findLast((stored) => stored.subject === subject);
+  const inSubject = holders.findLast((stored) => stored.subject === subject);
   const { guid, schemaType, references, metadata, ruleSet, schema } = await versionResponse(
     c,
     registry,
-    own ?? holders[0]!,
+    inSubject ?? holders[0]!,
   );
   const content = { guid, schemaType, references, metadata, ruleSet, schema };
   return {
-    ...(own && { subject, version: own.version }),
+    ...(inSubject && { subject, version: inSubject.version }),
     ...content,
     ...(flag(c, "fetchMaxId") && { maxId: registry.state.maxId }),
   };

@@ -42,7 +42,7 @@ export const settingRoutes: Routes = {
     if (rest.alias && subject === undefined)
       reject("INVALID_SUBJECT", "An alias requires a subject in the path.");
     if (rest.alias) subjectName(rest.alias);
-    return change(configuring(subject), () => {
+    return change(configureTarget(subject), () => {
       requireWritable(state, subject);
       const config = {
         ...state.configs.get(subject),
@@ -54,7 +54,7 @@ export const settingRoutes: Routes = {
   },
 
   "DELETE /config/:subject?": (c, { state, change }) =>
-    change(configuring(scopeOf(c)), () => {
+    change(configureTarget(scopeOf(c)), () => {
       const subject = scopeOf(c);
       if (subject !== undefined && !state.configs.has(subject))
         reject("SUBJECT_NOT_FOUND", noSetting(subject, "configuration"));
@@ -74,15 +74,15 @@ export const settingRoutes: Routes = {
 
   "PUT /mode/:subject?": async (c, { state, change }) => {
     const subject = scopeOf(c);
-    const { mode: given } = await bodyOf(c, { keepsNulls: true });
-    if (given === null)
+    const { mode: requestedMode } = await bodyOf(c, { keepsNulls: true });
+    if (requestedMode === null)
       return change("registry", () => ({
         records: [settingRecord("MODE", subject, undefined)],
         result: { mode: null },
       }));
 
     const mode =
-      choiceOf(modes, given) ??
+      choiceOf(modes, requestedMode) ??
       reject("INVALID_MODE", `"mode" must be one of ${modes.join(", ")}.`);
     // Requires registry-wide access, because IMPORT mode purges versions and assigns ids, and a
     // subject's mode overrides a global READONLY.
@@ -117,7 +117,7 @@ function scopeOf(c: Context): string | undefined {
   return name === "" ? undefined : subjectName(name);
 }
 
-function configuring(subject: string | undefined): ChangeTarget {
+function configureTarget(subject: string | undefined): ChangeTarget {
   return subject === undefined ? "registry" : { operation: "configure", subject };
 }
 

@@ -55,14 +55,14 @@ export const subjectRoutes: Routes = {
   },
 
   "GET /subjects/:subject/versions/:version": (c, registry) =>
-    versionResponse(c, registry, requested(c, registry)),
+    versionResponse(c, registry, requestedVersion(c, registry)),
 
   "GET /subjects/:subject/versions/:version/schema": async (c, registry) =>
-    (await versionResponse(c, registry, requested(c, registry))).schema,
+    (await versionResponse(c, registry, requestedVersion(c, registry))).schema,
 
   "GET /subjects/:subject/versions/:version/referencedby": (c, registry) => {
     const referrers = visible(
-      referrersOf(registry.state, [requested(c, registry)]),
+      referrersOf(registry.state, [requestedVersion(c, registry)]),
       visibilityOf(c),
     );
     return page(
@@ -153,7 +153,7 @@ function subjectOf(c: Context, { state }: Registry): string {
   return subjectName(state.configs.get(subject)?.alias || subject);
 }
 
-function requested(c: Context, registry: Registry): StoredVersion {
+function requestedVersion(c: Context, registry: Registry): StoredVersion {
   const version = versionOf(c);
   const versions = requireSubject(registry.state, subjectOf(c, registry), visibilityOf(c));
   const live = visible(versions);

@@ -63,11 +63,11 @@ test("the serde can write and read a value with any Avro schema that the registr
         }),
       )
       .map(([name, members]): Sample => {
-        const fields = members.map(([name, [type], given, aliases]) => ({
+        const fields = members.map(([name, [type], defaultValue, aliases]) => ({
           name,
           type,
           aliases,
-          default: given,
+          default: defaultValue,
         }));
         return [
           { type: "record", name, fields },

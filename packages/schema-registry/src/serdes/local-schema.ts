@@ -39,13 +39,13 @@ export function ownSchema(
   }
   return compiled("the schema", () => {
     const textOf = (input: SchemaInput): string => schemaText(input, format.type);
-    const given = references.map(({ name, subject = name, schema }) => ({
+    const supplied = references.map(({ name, subject = name, schema }) => ({
       name,
       subject,
       text: textOf(schema),
     }));
     return withReferences(
-      new Linker(format, given).link({ name: "", subject: "", text: textOf(schema) }, []),
+      new Linker(format, supplied).link({ name: "", subject: "", text: textOf(schema) }, []),
     );
   });
 }
@@ -73,14 +73,14 @@ class Linker {
       });
       return { type, text: from.text, imports };
     };
-    const named = (name: string) => references.find((each) => each.name === name);
-    const literal = linkWith(named);
+    const findReference = (name: string) => references.find((each) => each.name === name);
+    const literal = linkWith(findReference);
     try {
       // References are part of a schema's identity, so none is added unless it is needed.
       if (literal.imports.length < names.length) search?.check(withReferences(literal));
       return literal;
     } catch {
-      return linkWith((name) => named(name) ?? search?.find(name, { from, references }));
+      return linkWith((name) => findReference(name) ?? search?.find(name, { from, references }));
     }
   }
 

@@ -13,7 +13,7 @@ import { synchronousSerde } from "./synchronous-serde.ts";
 /** The part of a serde that depends on the schema format. */
 export interface SerdeFormat extends Linking {
   /** `own` is the reader schema, and describes the values that every encoder receives. */
-  readonly codec: (own: SchemaSource | undefined, settings: SerdeSettings) => Codec;
+  readonly codec: (localSchema: SchemaSource | undefined, settings: SerdeSettings) => Codec;
 }
 
 /** Creates a serde for one format. Throws if the options or the schema are invalid. */
@@ -24,21 +24,21 @@ export function registrySerde<In, Out>(
 ): Serde<In, Out> {
   const lookups = lookupsOf(client);
   const settings = serdeSettings(lookups.rest.settings, options);
-  const own = ownSchema(format, options);
+  const localSchema = ownSchema(format, options);
   return compiled("the schema", () => {
-    const codec = onlyFor(format.type, format.codec(own, settings));
+    const codec = restrictToType(format.type, format.codec(localSchema, settings));
     return serdeOf({
       lookups,
       settings,
       codec,
-      own: own && { ...own, encoder: codec.encoder(own) },
+      own: localSchema && { ...localSchema, encoder: codec.encoder(localSchema) },
     });
   });
 }
 
 /** Assembles a serde. State stores can use it only if it has its own schema. */
-export function serdeOf<In, Out = In>(given: Omit<SerdeParts, "rules">): Serde<In, Out> {
-  const parts = { ...given, rules: new RuleGuard(given.settings) };
+export function serdeOf<In, Out = In>(baseParts: Omit<SerdeParts, "rules">): Serde<In, Out> {
+  const parts = { ...baseParts, rules: new RuleGuard(baseParts.settings) };
   const keys = new Serializer(parts, "key");
   const values = new Serializer(parts, "value");
   const keysOf = deserializersByTopic(parts, "key");
@@ -53,7 +53,7 @@ export function serdeOf<In, Out = In>(given: Omit<SerdeParts, "rules">): Serde<I
   return withOfflineForms(serde as Serde<In, Out>, () => offlineSerde(parts));
 }
 
-function onlyFor(type: SchemaType, codec: Codec): Codec {
+function restrictToType(type: SchemaType, codec: Codec): Codec {
   const checked = (schema: SchemaSource): SchemaSource => {
     if (schema.type === type) return schema;
     throw new TypeError(`its type is ${schema.type}, but the serde is for ${type}`);

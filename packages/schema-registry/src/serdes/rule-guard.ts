@@ -13,7 +13,7 @@ export class RuleGuard {
 
   /** Returns an error if a rule must transform the data before it is sent. Otherwise warns. */
   checkWriting(subject: string, ruleSet: RuleSet | undefined): Error | undefined {
-    const transform = this.#enabled(ruleSet).find(
+    const transform = this.#enabledRules(ruleSet).find(
       ({ kind, mode }) => kind !== "CONDITION" && (mode ?? "WRITEREAD").startsWith("WRITE"),
     );
     if (transform !== undefined)
@@ -28,7 +28,7 @@ export class RuleGuard {
 
   /** Logs each enabled rule once. */
   warn(owner: string, ruleSet: RuleSet | undefined): void {
-    for (const rule of this.#enabled(ruleSet).map(labelOf)) {
+    for (const rule of this.#enabledRules(ruleSet).map(labelOf)) {
       advise(
         this.#settings,
         "NARU_RULE_NOT_EXECUTED",
@@ -38,7 +38,7 @@ export class RuleGuard {
     }
   }
 
-  #enabled(ruleSet: RuleSet | undefined): Rule[] {
+  #enabledRules(ruleSet: RuleSet | undefined): Rule[] {
     if (this.#settings.ignoreRules) return [];
     return [ruleSet?.domainRules, ruleSet?.encodingRules, ruleSet?.migrationRules]
       .flatMap((rules) => rules ?? [])

@@ -20,17 +20,21 @@ export async function synchronousSerde(
   // A fixed subject belongs to the application's topic, and must not gain versions from a store.
   const settings = { ...parts.settings, subject: undefined };
   const serializer = new Serializer({ ...parts, settings }, isKey ? "key" : "value");
-  const own = await serializer.identify(serializer.subjectOf(topic));
-  const deserializer = new Deserializer(parts, own.subject);
-  const decodeOwn = await deserializer.decoderOf(readSchemaId(own.prefix));
+  const writerSchema = await serializer.identify(serializer.subjectOf(topic));
+  const deserializer = new Deserializer(parts, writerSchema.subject);
+  const decodeOwn = await deserializer.decoderOf(readSchemaId(writerSchema.prefix));
   // A key must keep the bytes that it has in other topics, or joins would not be co-partitioned.
-  const isBare = isKey && own.header !== undefined;
-  const schema = { ...own, header: undefined, prefix: isBare ? NO_PREFIX : own.prefix };
-  if (!isBare) await preload(parts, deserializer, own.subject);
+  const isBare = isKey && writerSchema.header !== undefined;
+  const schema = {
+    ...writerSchema,
+    header: undefined,
+    prefix: isBare ? NO_PREFIX : writerSchema.prefix,
+  };
+  if (!isBare) await preload(parts, deserializer, writerSchema.subject);
   return {
     serialize: (value, to) => write(schema, value, to),
     deserialize: isBare
-      ? (bytes) => decodeOwn(bytes, own.header)
+      ? (bytes) => decodeOwn(bytes, writerSchema.header)
       : withoutWaiting(parts, deserializer),
   };
 }

@@ -170,8 +170,8 @@ export class RegistryState {
       this.#holders.set(key, (this.#holders.get(key) ?? new Set<StoredVersion>()).add(stored));
   }
 
-  #remove(place: { subject: string; version: number }): void {
-    const stored = this.version(place);
+  #remove(subjectVersion: { subject: string; version: number }): void {
+    const stored = this.version(subjectVersion);
     if (stored === undefined) return;
     const versions = this.#subjects.get(stored.subject)!;
     versions.delete(stored.version);

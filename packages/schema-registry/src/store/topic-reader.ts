@@ -107,9 +107,9 @@ export class TopicReader {
   async #fetch(): Promise<FetchedBatches> {
     const cluster = this.#cluster;
     const topic = this.#topic;
-    const places = [{ topic, partition: 0, offset: this.position }];
+    const positions = [{ topic, partition: 0, offset: this.position }];
     const request = {
-      places,
+      places: positions,
       maxBytes: FETCH_BYTES,
       partitionMaxBytes: FETCH_BYTES,
       isCommitted: true,

@@ -46,17 +46,17 @@ export function declareJson(name: string, source: SchemaSource, module: Declarat
   const { $ref, $defs } = schema as { $ref: string; $defs: Record<number, Keywords> };
   const resolve: Resolve = (ref) => {
     const index = Number(ref.split("/").at(-1));
-    const [target, place] = [$defs[index]!, documents.places.get(targets[index] as JsonObject)];
-    if (place === undefined && ref !== $ref) return typeOf(target, resolve);
-    const own =
+    const [target, location] = [$defs[index]!, documents.places.get(targets[index] as JsonObject)];
+    if (location === undefined && ref !== $ref) return typeOf(target, resolve);
+    const typeName =
       ref === $ref
         ? name
-        : place!.path
+        : location!.path
             .split("/")
             .at(-1)!
             .replace(/(\.json)?#$/, "");
     const key = ref === $ref ? source : target;
-    return module.declare({ key, name: own, side: "output", doc: target.description }, () =>
+    return module.declare({ key, name: typeName, side: "output", doc: target.description }, () =>
       typeOf(target, resolve),
     );
   };

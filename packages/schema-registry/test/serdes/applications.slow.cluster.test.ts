@@ -37,8 +37,8 @@ const gateway = createServer((incoming, response) => {
   requests.push(`${method} ${url}`);
   if (outageLength-- > 0) return void response.writeHead(503).end();
   incoming.pipe(
-    request(server.url + url, { method, headers }, (answer) =>
-      answer.pipe(response.writeHead(answer.statusCode!)),
+    request(server.url + url, { method, headers }, (result) =>
+      result.pipe(response.writeHead(result.statusCode!)),
     ),
   );
 });

@@ -204,8 +204,8 @@ registryTest("IMPORT keeps ids, versions and text, and READONLY rejects changes"
   await r.rejects(REGISTER, 42205, imported);
   await r.expect("PUT /mode", {}, { mode: "IMPORT" });
   await r.expect(REGISTER, imported, imported);
-  for (const place of [{}, { id: 40 }, { id: 41, version: 7 }])
-    await r.rejects(REGISTER, 42205, { ...second, ...place });
+  for (const overrides of [{}, { id: 40 }, { id: 41, version: 7 }])
+    await r.rejects(REGISTER, 42205, { ...second, ...overrides });
   await r.expect("PUT /mode", {}, { mode: "READONLY" });
   await r.expect(REGISTER, { id: 40 }, first);
   await r.rejects(REGISTER, 42205, second);

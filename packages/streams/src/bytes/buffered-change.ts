@@ -37,7 +37,11 @@ export function encodeBufferedChange(change: BufferedChange, windowEnd: number):
 export function decodeBufferedChange(bytes: Bytes): BufferedChange {
   const reader = new BytesReader(bytes);
   const timestamp = reader.int64();
-  const place = { offset: reader.int64(), topic: reader.sized() ?? "", partition: reader.int32() };
+  const location = {
+    offset: reader.int64(),
+    topic: reader.sized() ?? "",
+    partition: reader.int32(),
+  };
   const headers = reader.list(() => {
     const name = reader.sized() ?? "";
     const value = reader.sized();
@@ -48,7 +52,7 @@ export function decodeBufferedChange(bytes: Bytes): BufferedChange {
   return {
     timestamp,
     headers: recordHeaders(headers),
-    origin: place.offset < 0 ? undefined : { ...place, input: undefined },
+    origin: location.offset < 0 ? undefined : { ...location, input: undefined },
     priorValue,
     oldValue: oldLength === AS_PRIOR ? priorValue : reader.sized(oldLength),
     newValue: reader.sized(),

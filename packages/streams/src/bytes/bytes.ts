@@ -68,7 +68,7 @@ export function partitionOf(key: Uint8Array, partitionCount: number): number {
   return (murmur2(key) & 0x7fff_ffff) % partitionCount;
 }
 
-export function headersOf(given: HeadersInit): RecordHeaders {
-  const pairs = Symbol.iterator in given ? given : Object.entries(given);
+export function headersOf(init: HeadersInit): RecordHeaders {
+  const pairs = Symbol.iterator in init ? init : Object.entries(init);
   return recordHeaders(Array.from(pairs, ([key, value]) => ({ key, value })));
 }

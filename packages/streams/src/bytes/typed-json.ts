@@ -32,7 +32,7 @@ const revivers = {
   number: Number,
 };
 
-const plain = serdes.json();
+const jsonSerde = serdes.json();
 
 /** JSON that also preserves Date, Set, Map, bytes, bigint, NaN and Infinity. */
 export const typedJson: Serde<unknown> = {
@@ -40,7 +40,7 @@ export const typedJson: Serde<unknown> = {
   deserialize: (bytes, from) =>
     bytes[0] === TAGGED.charCodeAt(0)
       ? (JSON.parse(bytes.toString(), revive) as unknown)
-      : plain.deserialize(bytes, from),
+      : jsonSerde.deserialize(bytes, from),
 };
 
 function stringify(value: unknown): string {

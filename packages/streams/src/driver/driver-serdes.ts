@@ -20,7 +20,7 @@ export function driverSerde(
   const form = options.skipRegistrySerdes ? undefined : offlineForm(serde, "topic");
   return {
     serialize: (value, to) =>
-      standingFor(value, form?.serialize?.(value, to) as Buffer | undefined),
+      placeholderFor(value, form?.serialize?.(value, to) as Buffer | undefined),
     deserialize: (bytes, from) => deserialized(serde, bytes, from, options),
   };
 }
@@ -28,7 +28,7 @@ export function driverSerde(
 /** Returns the bytes of a serialized key or value, or a placeholder if they are still pending. */
 export function bytesOrPlaceholder(payload: OutputRecord["key"], value: unknown): Buffer | null {
   if (payload === null) return null;
-  return isPromise(payload) ? standingFor(value) : asBuffer(payload);
+  return isPromise(payload) ? placeholderFor(value) : asBuffer(payload);
 }
 
 /** Reads a key or value. It passes through unchanged if its writer or reader cannot run offline. */
@@ -50,7 +50,7 @@ export function identityOf(key: Buffer | null): string {
   return JSON.stringify(key?.length === 0 ? (originals.get(key) ?? key) : key);
 }
 
-function standingFor(value: unknown, bytes: Buffer = Buffer.alloc(0)): Buffer {
+function placeholderFor(value: unknown, bytes: Buffer = Buffer.alloc(0)): Buffer {
   originals.set(bytes, value);
   return bytes;
 }

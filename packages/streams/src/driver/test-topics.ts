@@ -48,8 +48,13 @@ export class TestInputTopic<K, V> {
   }
 
   /** Processes one record through the topology. */
-  pipeRecord({ key = null, value, timestamp, headers: given = [] }: TestRecord<K, V>): void {
-    const plain = { key, value, timestamp: timestamp ?? this.#timeMs, headers: headersOf(given) };
+  pipeRecord({ key = null, value, timestamp, headers: headersInit = [] }: TestRecord<K, V>): void {
+    const plain = {
+      key,
+      value,
+      timestamp: timestamp ?? this.#timeMs,
+      headers: headersOf(headersInit),
+    };
     if (timestamp === undefined) this.advanceTime(this.#advanceMs);
     const { name } = this.#topic;
     const serialize = (part: "key" | "value") => {

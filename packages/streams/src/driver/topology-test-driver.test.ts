@@ -72,12 +72,12 @@ test("asynchronous serdes are never called", () => {
 });
 
 test("an exception handler is called once per failure, with the node and offset", () => {
-  const asked: unknown[] = [];
+  const calls: unknown[] = [];
   using driver = new TopologyTestDriver(
     mapping((value) => assert.fail(value!)),
     {
       processingExceptionHandler: ({ message }, { processorNodeId, offset }) => {
-        asked.push([message, processorNodeId, offset]);
+        calls.push([message, processorNodeId, offset]);
         return message === "mild" ? "continue" : "fail";
       },
     },
@@ -85,7 +85,7 @@ test("an exception handler is called once per failure, with the node and offset"
   assert.throws(() => driver.inputTopic(input).pipeValueList(["mild", "grave"]), {
     code: "PROCESSING_FAILED",
   });
-  assert.deepEqual(asked, [
+  assert.deepEqual(calls, [
     ["mild", "mapper", 0],
     ["grave", "mapper", 1],
   ]);

@@ -40,8 +40,8 @@ export type AnyStored = Partial<Serdes> & Pick<Stored<unknown, unknown>, "name" 
 /** The property that holds the flow of a stream or table. Shared by all copies of the package. */
 export const FLOW = Symbol.for("naru.streams.flow");
 
-export function flowOf(given: unknown): StreamFlow | TableFlow {
-  const flow = (given as { [FLOW]?: StreamFlow | TableFlow } | undefined)?.[FLOW];
+export function flowOf(streamOrTable: unknown): StreamFlow | TableFlow {
+  const flow = (streamOrTable as { [FLOW]?: StreamFlow | TableFlow } | undefined)?.[FLOW];
   return (
     flow ??
     invalid(
@@ -55,24 +55,24 @@ export function addProcessor(
   graph: Graph,
   node: Omit<GraphNode, "write">,
   create: NodeFactory,
-  more: Partial<Pick<ProcessorNode, "stores" | "mapping" | "withoutEffects">> = {},
+  extras: Partial<Pick<ProcessorNode, "stores" | "mapping" | "withoutEffects">> = {},
 ): GraphNode {
   const { name } = node;
   return graph.add({
     ...node,
     write: ({ plan, parents }) =>
-      plan.add({ kind: "processor", name, parents, stores: [], create, ...more }),
+      plan.add({ kind: "processor", name, parents, stores: [], create, ...extras }),
   });
 }
 
 /** Returns the serdes from the options, falling back to the inherited ones. */
 export function serdesOf(
-  given: { [Part in keyof Serdes]?: Serdes[Part] | undefined },
+  overrides: { [Part in keyof Serdes]?: Serdes[Part] | undefined },
   flowing: Serdes,
 ): Serdes {
   return {
-    key: given.key ? namedSerde(given.key) : flowing.key,
-    value: given.value ? namedSerde(given.value) : flowing.value,
+    key: overrides.key ? namedSerde(overrides.key) : flowing.key,
+    value: overrides.value ? namedSerde(overrides.value) : flowing.value,
   };
 }
 

@@ -33,29 +33,30 @@ import { NO_WINDOWS, windowingOf } from "./windowing.ts";
 
 type Methods<Interface> = Record<
   keyof Interface | "transformValues",
-  (...given: never[]) => unknown
+  (...args: never[]) => unknown
 >;
 
 const transformValues = (): never => notYet("transformValues", "Use processValues of a stream.");
 
 export function kstream(flow: StreamFlow): object {
-  const plain = (operator: StatelessOperator) => (given: UserFunction, options?: SerdeOptions) =>
-    kstream(stateless(flow, operator, given, options));
+  const statelessMethod =
+    (operator: StatelessOperator) => (callback: UserFunction, options?: SerdeOptions) =>
+      kstream(stateless(flow, operator, callback, options));
   const join =
     (kind: JoinKind) =>
     (other: unknown, ...rest: unknown[]) =>
       kstream(joinAny(flow, kind, flowOf(other), rest));
   const methods: Methods<KStream<unknown, unknown>> = {
-    filter: plain("filter"),
-    filterNot: plain("filterNot"),
-    selectKey: plain("selectKey"),
-    map: plain("map"),
-    flatMap: plain("flatMap"),
-    mapValues: plain("mapValues"),
+    filter: statelessMethod("filter"),
+    filterNot: statelessMethod("filterNot"),
+    selectKey: statelessMethod("selectKey"),
+    map: statelessMethod("map"),
+    flatMap: statelessMethod("flatMap"),
+    mapValues: statelessMethod("mapValues"),
     mapValuesAsync: (mapper: UserFunction, options?: SerdeOptions) =>
       kstream(mapValuesAsync(flow, mapper, options)),
-    flatMapValues: plain("flatMapValues"),
-    peek: plain("peek"),
+    flatMapValues: statelessMethod("flatMapValues"),
+    peek: statelessMethod("peek"),
     foreach: (action: UserFunction, options?: Named) =>
       void stateless(flow, "foreach", action, options),
     print({ label = flow.node.name, ...options }: Named & { label?: string } = {}) {
@@ -66,7 +67,7 @@ export function kstream(flow: StreamFlow): object {
         split(flow, branches, options).map(([name, branch]) => [name, kstream(branch)]),
       ),
     merge: (other: unknown, options?: SerdeOptions) =>
-      kstream(merge(flow, ofKind("stream", other) as StreamFlow, options)),
+      kstream(merge(flow, requireFlowKind("stream", other) as StreamFlow, options)),
     repartition: (options?: SerdeOptions) => kstream(repartition(flow, options)),
     to: to.bind(undefined, flow),
     toTable: (options?: AnyStored) => ktable(toTable(flow, options)),
@@ -93,12 +94,12 @@ export function ktable(flow: TableFlow): object {
   if (flow.kind === "globalTable") return { isGlobal: true, queryableStoreName, [FLOW]: flow };
   const derived =
     (operator: "filter" | "filterNot" | "mapValues") =>
-    (given: UserFunction, options?: AnyStored) =>
-      ktable(derivedTable(flow, operator, given, options));
+    (callback: UserFunction, options?: AnyStored) =>
+      ktable(derivedTable(flow, operator, callback, options));
   const join =
     (kind: JoinKind) =>
     (other: unknown, ...rest: unknown[]) =>
-      ktable(joinAnyTable(flow, kind, ofKind("table", other) as TableFlow, rest));
+      ktable(joinAnyTable(flow, kind, requireFlowKind("table", other) as TableFlow, rest));
   const methods: Methods<KTable<unknown, unknown>> = {
     filter: derived("filter"),
     filterNot: derived("filterNot"),
@@ -127,7 +128,7 @@ function groupedStream(grouping: Grouping, windowing = NO_WINDOWS): object {
     ktable(grouping(call, options, windowing));
   return {
     count: (options?: AnyStored) => table(counting, options),
-    reduce: (reducer: UserFunction, options?: AnyStored) => table(reducing(reducer), options),
+    reduce: (reducer: UserFunction, options?: AnyStored) => table(reduceCall(reducer), options),
     aggregate:
       windowing.shape.kind === "session"
         ? (
@@ -135,9 +136,9 @@ function groupedStream(grouping: Grouping, windowing = NO_WINDOWS): object {
             adder: UserFunction,
             merger: UserFunction,
             options?: AnyStored,
-          ) => table({ ...aggregating(initializer, adder), merge: synchronous(merger) }, options)
+          ) => table({ ...aggregateCall(initializer, adder), merge: synchronous(merger) }, options)
         : (initializer: UserFunction, adder: UserFunction, options?: AnyStored) =>
-            table(aggregating(initializer, adder), options),
+            table(aggregateCall(initializer, adder), options),
     windowedBy: (windows: Windows) => groupedStream(grouping, windowingOf(windows)),
     cogroup: () => notYet("cogroup", "Merge the streams, then aggregate."),
     emitStrategy: () => notYet("emitStrategy", `Use suppress({ until: "windowCloses" }).`),
@@ -150,13 +151,14 @@ function groupedTable(grouping: Grouping): object {
   return {
     count: (options?: AnyStored) => table(counting, options),
     reduce: (adder: UserFunction, subtractor: UserFunction, options?: AnyStored) =>
-      table({ ...reducing(adder), subtract: reducing(subtractor).add }, options),
+      table({ ...reduceCall(adder), subtract: reduceCall(subtractor).add }, options),
     aggregate: (
       initializer: UserFunction,
       adder: UserFunction,
       subtractor: UserFunction,
       options?: AnyStored,
-    ) => table({ ...aggregating(initializer, adder), subtract: synchronous(subtractor) }, options),
+    ) =>
+      table({ ...aggregateCall(initializer, adder), subtract: synchronous(subtractor) }, options),
   };
 }
 
@@ -165,22 +167,22 @@ const counting: AggregateCall = {
   initialize: () => 0,
   add: (_key, _value, count) => Number(count) + 1,
   subtract: (_key, _value, count) => Number(count) - 1,
-  merge: (_key, one, other) => Number(one) + Number(other),
+  merge: (_key, sum, other) => Number(sum) + Number(other),
 };
 
-function reducing(given: UserFunction): AggregateCall {
-  const reducer = synchronous(given);
+function reduceCall(callback: UserFunction): AggregateCall {
+  const reducer = synchronous(callback);
   const add: UserFunction = (_key, value, sum) =>
     sum === null ? value : (reducer(sum, value) ?? null);
   return {
     operator: "reduce",
     initialize: () => null,
     add,
-    merge: (key, one, other) => add(key, other, one),
+    merge: (key, sum, other) => add(key, other, sum),
   };
 }
 
-function aggregating(initializer: UserFunction, adder: UserFunction): AggregateCall {
+function aggregateCall(initializer: UserFunction, adder: UserFunction): AggregateCall {
   return { operator: "aggregate", initialize: synchronous(initializer), add: synchronous(adder) };
 }
 
@@ -222,8 +224,8 @@ function joinAnyTable(
   return joinOnForeignKey(left, right, { ...join, extractor }, options);
 }
 
-function ofKind(kind: "stream" | "table", given: unknown): StreamFlow | TableFlow {
-  const flow = flowOf(given);
+function requireFlowKind(kind: "stream" | "table", streamOrTable: unknown): StreamFlow | TableFlow {
+  const flow = flowOf(streamOrTable);
   return flow.kind === kind
     ? flow
     : invalid(`${flow.node.name} is a ${flow.kind}, expected a ${kind}.`);

@@ -66,9 +66,9 @@ export function joinOnForeignKey(
     operator: join.kind,
     parents: [left.node, right.node],
     serdes,
-    write(place) {
-      writeJoin(place.plan);
-      writeTableSource({ ...place, parents: [names.resolve] }, names.result, state);
+    write(position) {
+      writeJoin(position.plan);
+      writeTableSource({ ...position, parents: [names.resolve] }, names.result, state);
     },
   });
   return storedTable(graph, node, state, store);
@@ -80,7 +80,7 @@ function joinWriter(
   names: Names,
   { otherPartitioner }: ForeignKeyOptions,
 ): (plan: Plan) => void {
-  const [own, other] = [left.node.serdes, right.node.serdes];
+  const [leftSerdes, other] = [left.node.serdes, right.node.serdes];
   const subscriptions = {
     name: `${names.subscriptions}-topic`,
     key: other.key,
@@ -88,13 +88,13 @@ function joinWriter(
   };
   const responses = {
     name: `${names.responses}-topic`,
-    key: own.key,
+    key: leftSerdes.key,
     value: responseSerde(other.value),
   };
   const serdes = {
-    primaryKey: { serde: own.key, topic: `${subscriptions.name}-pk`, isKey: true },
+    primaryKey: { serde: leftSerdes.key, topic: `${subscriptions.name}-pk`, isKey: true },
     foreignKey: { serde: other.key, topic: `${subscriptions.name}-fk`, isKey: true },
-    leftValue: { serde: own.value, topic: `${subscriptions.name}-vh`, isKey: false },
+    leftValue: { serde: leftSerdes.value, topic: `${subscriptions.name}-vh`, isKey: false },
   };
   const store: StoreSpec = {
     ...storeSpec(names.store, {}, { key: rawSerde, value: subscriptionSerde }),
@@ -143,10 +143,10 @@ function addTopic(
   plan.add({ kind: "source", name: sourceName, topics: [topic], isInternal: true });
 }
 
-function namesIn(graph: Graph, given: string | undefined): Names {
+function namesIn(graph: Graph, customName: string | undefined): Names {
   const entries = Object.entries(NAMES).map(([part, [prefix, suffix]]) => [
     part,
-    graph.name(`KTABLE-${prefix}`, given, `-${suffix}`),
+    graph.name(`KTABLE-${prefix}`, customName, `-${suffix}`),
   ]);
   return Object.fromEntries(entries) as Names;
 }

@@ -53,10 +53,10 @@ export function groupStream(
     const name = graph.name(prefix, options.name);
     let parent = from.node;
     if (from.needsRepartition) {
-      const made = newRepartition(from, grouped.name ?? storeName, { operator, serdes });
-      parent = addAgain(graph, grouped.name === undefined ? made : (shared ??= made));
+      const repartition = newRepartition(from, grouped.name ?? storeName, { operator, serdes });
+      parent = addAgain(graph, grouped.name === undefined ? repartition : (shared ??= repartition));
     }
-    return aggregated(graph, { name, parent, store }, call, windowing);
+    return addAggregation(graph, { name, parent, store }, call, windowing);
   };
 }
 
@@ -93,7 +93,7 @@ export function groupTable(
       key: serdes.key,
       value: changeSerde(serdes.value),
     };
-    const made: GraphNode = {
+    const repartition: GraphNode = {
       name: source,
       operator,
       parents: [select],
@@ -104,8 +104,11 @@ export function groupTable(
         plan.add({ kind: "source", name: source, topics: [topic], isInternal: true });
       },
     };
-    const parent = addAgain(graph, grouped.name === undefined ? made : (shared ??= made));
-    return aggregated(graph, { name, parent, store }, call, {
+    const parent = addAgain(
+      graph,
+      grouped.name === undefined ? repartition : (shared ??= repartition),
+    );
+    return addAggregation(graph, { name, parent, store }, call, {
       ...NO_WINDOWS,
       aggregate: aggregateTable,
     });
@@ -118,7 +121,7 @@ function addAgain(graph: Graph, node: GraphNode): GraphNode {
   return graph.add(node);
 }
 
-function aggregated(
+function addAggregation(
   graph: Graph,
   { name, parent, store }: { name: string; parent: GraphNode; store: StoreSpec },
   call: AggregateCall,

@@ -41,12 +41,12 @@ export function joinStreams(
   const { reachMs, graceMs, shape } = joinWindowsOf(options);
   // Both sides use one key serde, so that equal keys are sent to the same partition.
   const key = options.key ?? from.node.serdes.key;
-  const given = { left: from, right: other };
+  const flows = { left: from, right: other };
   const serdes = bothSides((side) =>
-    serdesOf({ key, value: options[`${side}Value`] }, given[side].node.serdes),
+    serdesOf({ key, value: options[`${side}Value`] }, flows[side].node.serdes),
   );
   const inputs = bothSides((side) =>
-    partitionedByKey(given[side], kind, options.name && `${options.name}-${side}`, serdes[side]),
+    partitionedByKey(flows[side], kind, options.name && `${options.name}-${side}`, serdes[side]),
   );
   const names = windowJoinNames(graph, kind, options);
   const stores = bothSides((side): StoreSpec => ({
@@ -220,9 +220,9 @@ function partitionedByKey(
   serdes: Serdes,
 ): StreamFlow {
   if (!from.needsRepartition) return from;
-  const made = newRepartition(from, name ?? from.node.name, { operator, serdes });
+  const repartition = newRepartition(from, name ?? from.node.name, { operator, serdes });
   if (from.joinRepartition === undefined || name !== undefined)
-    from.joinRepartition = from.graph.add(made);
+    from.joinRepartition = from.graph.add(repartition);
   return streamAt(from, from.joinRepartition);
 }
 
@@ -254,8 +254,8 @@ function windowJoinNames(graph: Graph, kind: JoinKind, options: JoinOptions) {
     left: graph.name("KSTREAM-WINDOWED", name, "-this-windowed"),
     right: graph.name("KSTREAM-WINDOWED", name, "-other-windowed"),
   };
-  const naming = (generated: string, suffix: string) => (given: string | undefined) =>
-    given === undefined ? generated : given + suffix;
+  const naming = (generated: string, suffix: string) => (customName: string | undefined) =>
+    customName === undefined ? generated : customName + suffix;
   const left =
     kind === "outerJoin"
       ? naming(graph.name("KSTREAM-OUTERTHIS"), "-outer-this-join")

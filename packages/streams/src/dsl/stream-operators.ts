@@ -23,7 +23,7 @@ interface Stateless {
   /** The record fields that the operator replaces, with their default serdes. */
   readonly makes?: Partial<Serdes>;
   readonly hasEffects?: true;
-  readonly run: (given: UserFunction, record: StreamRecord, forward: Process) => void;
+  readonly run: (callback: UserFunction, record: StreamRecord, forward: Process) => void;
 }
 
 export const NEW_SERDES: Serdes = { key: builtIn.string, value: defaultJson };
@@ -101,11 +101,11 @@ export type StatelessOperator = keyof typeof statelessOperators;
 export function stateless(
   from: StreamFlow,
   operator: StatelessOperator,
-  given: UserFunction,
+  callback: UserFunction,
   options: SerdeOptions = {},
 ): StreamFlow {
   const { prefix, makes, hasEffects, run }: Stateless = statelessOperators[operator];
-  const call = synchronous(given);
+  const call = synchronous(callback);
   const create: NodeFactory =
     ({ forward }) =>
     (record) =>
@@ -180,22 +180,22 @@ export function split(
   options: Named = {},
 ): [string, StreamFlow][] {
   const { graph } = from;
-  const given = Object.entries(branches);
-  if (given.slice(0, -1).some(([, predicate]) => predicate === "rest")) {
+  const entries = Object.entries(branches);
+  if (entries.slice(0, -1).some(([, predicate]) => predicate === "rest")) {
     invalid('split: a branch after "rest" would receive no records. Put "rest" last.');
   }
   const node = nodeBelow(from, { operator: "split", prefix: "BRANCH" }, options);
   const splitter = addProcessor(graph, node, ({ children }) => {
-    const ways = given.map(([branch, predicate]) => ({
+    const routes = entries.map(([branch, predicate]) => ({
       takes: predicate === "rest" ? () => true : synchronous(predicate),
       child: node.name + branch,
     }));
     return (record) => {
-      const way = ways.find(({ takes }) => takes(record.key, record.value));
-      if (way !== undefined) children.get(way.child)!(record);
+      const route = routes.find(({ takes }) => takes(record.key, record.value));
+      if (route !== undefined) children.get(route.child)!(record);
     };
   });
-  return given.map(([branch]) => {
+  return entries.map(([branch]) => {
     const name = graph.name("", node.name, branch);
     return [
       branch,
@@ -300,9 +300,12 @@ function nodeBelow(
   options: SerdeOptions,
 ): Omit<GraphNode, "write"> {
   // In Java, a named processor does not advance the name counter. Every other operator does.
-  const own = prefix.startsWith("PROCESS") ? options.name : undefined;
+  const customName = prefix.startsWith("PROCESS") ? options.name : undefined;
   return {
-    name: own === undefined ? graph.name(`KSTREAM-${prefix}`, options.name) : checkedName(own),
+    name:
+      customName === undefined
+        ? graph.name(`KSTREAM-${prefix}`, options.name)
+        : checkedName(customName),
     operator,
     parents: [node],
     serdes: serdesOf(options, { ...node.serdes, ...makes }),

@@ -123,11 +123,11 @@ export class StreamsBuilder {
       operator: kind,
       parents: [],
       serdes,
-      write(place) {
-        place.plan.add(source);
-        writeTableSource({ ...place, parents: [source.name] }, name, state);
-        if (state.store && (isGlobal || place.reusesSourceTopics))
-          place.plan.restoredFrom.set(store.name, source);
+      write(position) {
+        position.plan.add(source);
+        writeTableSource({ ...position, parents: [source.name] }, name, state);
+        if (state.store && (isGlobal || position.reusesSourceTopics))
+          position.plan.restoredFrom.set(store.name, source);
       },
     });
     return ktable({ ...storedTable(graph, node, state, store), kind });
@@ -138,13 +138,13 @@ export class StreamsBuilder {
  * Returns the topology, building it if necessary. Throws if a built topology has a different
  * optimization, which Java silently ignores.
  */
-export function topologyOf(given: StreamsBuilder | Topology, options: BuildOptions): Topology {
-  if ("build" in given) return given.build(options);
-  const { topologyOptimization: asked = given.optimization } = options;
-  if (asked === given.optimization) return given;
+export function topologyOf(source: StreamsBuilder | Topology, options: BuildOptions): Topology {
+  if ("build" in source) return source.build(options);
+  const { topologyOptimization: requested = source.optimization } = options;
+  if (requested === source.optimization) return source;
   return invalid(
-    `topologyOptimization is '${asked}', but the topology was built with ` +
-      `'${given.optimization}'. Pass the builder instead of the built topology.`,
+    `topologyOptimization is '${requested}', but the topology was built with ` +
+      `'${source.optimization}'. Pass the builder instead of the built topology.`,
   );
 }
 

@@ -114,7 +114,7 @@ export function toTable(from: StreamFlow, options: AnyStored = {}): TableFlow {
     operator,
     parents: [parent],
     serdes,
-    write: (place) => writeTableSource(place, name, state),
+    write: (position) => writeTableSource(position, name, state),
   });
   return storedTable(graph, node, state, store);
 }
@@ -125,7 +125,7 @@ export function toTable(from: StreamFlow, options: AnyStored = {}): TableFlow {
 export function derivedTable(
   from: TableFlow,
   operator: "filter" | "filterNot" | "mapValues",
-  given: UserFunction,
+  callback: UserFunction,
   options: AnyStored = {},
 ): TableFlow {
   const { graph } = from;
@@ -140,7 +140,7 @@ export function derivedTable(
   );
   const store = storeName === undefined ? undefined : storeSpec(storeName, options, serdes);
   const state = { store, sendsOldValues: isFilter && from.sendOldValues("may") };
-  const call = synchronous(given);
+  const call = synchronous(callback);
   const compute: UserFunction = (key, value) => {
     if (value === null) return null;
     if (!isFilter) return call(value, key) ?? null;

@@ -12,9 +12,9 @@ const subTopologies = fc.array(
   fc.record({ isStateful: fc.boolean(), holders: fc.array(fc.tuple(fc.nat(5), fc.nat(5))) }),
   { maxLength: 4 },
 );
-const groups = fc.tuple(memberCounts, subTopologies).map(([length, given]) => {
+const groups = fc.tuple(memberCounts, subTopologies).map(([length, taskSpecs]) => {
   const members = Array.from({ length }, (_, member) => member);
-  const tasks = given.flatMap(({ isStateful, holders }, id) =>
+  const tasks = taskSpecs.flatMap(({ isStateful, holders }, id) =>
     holders.map(([owner, keeper]): Task => {
       const held: Record<number, Affinity> = { [keeper]: "stored", [owner]: "owned" };
       const candidates = new Map(members.map((member) => [member, held[member] ?? "none"]));

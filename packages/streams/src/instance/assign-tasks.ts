@@ -42,8 +42,8 @@ export function assignTasks<Member>(
   members: readonly Member[],
 ): Map<Assignable<Member>, Member> {
   const sink = new Vertex();
-  const totals = new Map(members.map((member) => [member, balancedInto(sink)]));
-  const stateful = new Map(members.map((member) => [member, balancedInto(totals.get(member)!)]));
+  const totals = new Map(members.map((member) => [member, balancingVertex(sink)]));
+  const stateful = new Map(members.map((member) => [member, balancingVertex(totals.get(member)!)]));
 
   const placements = Array.from(groupBy(tasks, (task) => task.subTopology).values(), (group) =>
     route(group, group[0]!.isStateful ? stateful : totals, sink),
@@ -59,7 +59,7 @@ function route<Member>(
 ): () => [Assignable<Member>, Member][] {
   const { candidates, isStateful } = tasks[0]!;
   const members = [...candidates.keys()];
-  const shares = members.map((member) => balancedInto(loads.get(member)!));
+  const shares = members.map((member) => balancingVertex(loads.get(member)!));
   const anyMember = new Vertex();
   const fallbacks = shares.map((share) => anyMember.connect(share));
   const rewards = REWARDS[isStateful ? "stateful" : "stateless"];
@@ -67,14 +67,14 @@ function route<Member>(
     members.map((member) => rewards[task.candidates.get(member)!]);
 
   // Interchangeable tasks share a vertex, which keeps the network small.
-  const routes = Array.from(groupBy(tasks, (task) => rewardsOf(task).join()).values(), (alike) => {
+  const routes = Array.from(groupBy(tasks, (task) => rewardsOf(task).join()).values(), (group) => {
     const source = new Vertex();
     source.connect(anyMember);
-    const edges = rewardsOf(alike[0]!).map((reward, at) =>
+    const edges = rewardsOf(group[0]!).map((reward, at) =>
       reward === 0 ? undefined : source.connect(shares[at]!, { cost: -reward }),
     );
-    for (const _ of alike) addFlow({ source, sink });
-    return { alike, edges };
+    for (const _ of group) addFlow({ source, sink });
+    return { alike: group, edges };
   });
 
   const receivers = (edges: readonly (Edge | undefined)[]): Member[] =>
@@ -91,7 +91,7 @@ function route<Member>(
   };
 }
 
-function balancedInto(next: Vertex): Vertex {
+function balancingVertex(next: Vertex): Vertex {
   const vertex = new Vertex();
   vertex.connect(next, BALANCE);
   return vertex;

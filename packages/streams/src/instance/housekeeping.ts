@@ -51,17 +51,17 @@ export function housekeeping(
     every(
       settings.repartitionPurgeIntervalMs,
       "purging repartition topics",
-      purging(parts, local, signal),
+      purgeJob(parts, local, signal),
     ),
     every(
       settings.stateCleanupDelayMs / 10,
       "deleting the files of moved tasks",
-      cleaning(parts, local),
+      cleanupJob(parts, local),
     ),
   ];
 }
 
-function purging(
+function purgeJob(
   { kafka, layout }: InstanceParts,
   local: LocalTasks,
   signal: AbortSignal,
@@ -79,7 +79,7 @@ function purging(
   };
 }
 
-function cleaning(
+function cleanupJob(
   { kafka, host, stateDirectory }: InstanceParts,
   local: LocalTasks,
 ): () => Promise<void> {

@@ -149,8 +149,8 @@ export class KafkaStreams implements AsyncDisposable {
     if (phase !== "running") throw this.#instance.notRunning();
 
     // An instance with only global tables joins no group.
-    const alone = { allServers: isReady ? [host.settings.applicationServer] : [] };
-    return streamsMetadata(layout, local?.assignor.assignmentData ?? alone);
+    const localOnly = { allServers: isReady ? [host.settings.applicationServer] : [] };
+    return streamsMetadata(layout, local?.assignor.assignmentData ?? localOnly);
   }
 
   /** Like `metadataForAllStreamsClients`, but returns only the instances that host a store. */

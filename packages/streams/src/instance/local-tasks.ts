@@ -65,7 +65,7 @@ export class LocalTasks {
       groupId: settings.applicationId,
       groupInstanceId: groupInstanceId ?? (parts.hasStaticMembership ? this.instanceId : undefined),
       partitionAssignmentStrategy: this.assignor,
-      onPartitionsAssigned: (partitions) => this.#assigned(partitions),
+      onPartitionsAssigned: (partitions) => this.#onAssigned(partitions),
       onPartitionsRevoked: (partitions) => this.#revoke(partitions),
       onPartitionsLost: (partitions) => {
         this.interrupt(tasksLost());
@@ -186,7 +186,7 @@ export class LocalTasks {
     return [...this.tasks.values()].filter((task) => !isWanted(task));
   }
 
-  #assigned(partitions: readonly TopicPartition[]): void {
+  #onAssigned(partitions: readonly TopicPartition[]): void {
     this.consumer.pause(...partitions);
     for (const each of partitions) this.#owned.add(nameOf(each));
     const { layout, isComplete = false, servers, allServers } = this.assignor.assignmentData;
@@ -238,8 +238,10 @@ export class LocalTasks {
   async #withRestoreSlot(read: () => Promise<void>): Promise<void> {
     while (this.#restores.size >= RESTORE_COUNT_MAX) await Promise.race(this.#restores);
     const reading = read();
-    const over: Promise<unknown> = reading.catch(() => {}).then(() => this.#restores.delete(over));
-    this.#restores.add(over);
+    const finished: Promise<unknown> = reading
+      .catch(() => {})
+      .then(() => this.#restores.delete(finished));
+    this.#restores.add(finished);
     await reading;
   }
 }

@@ -62,8 +62,8 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
   }
 
   async get(key: unknown): Promise<unknown> {
-    const plain = "retentionMs" in this.#spec.shape ? (key as Windowed<unknown>).key : key;
-    const [found] = await this.#ofKey(plain, (store) =>
+    const recordKey = "retentionMs" in this.#spec.shape ? (key as Windowed<unknown>).key : key;
+    const [found] = await this.#queryByKey(recordKey, (store) =>
       [store.get(key)].filter((row) => row !== undefined),
     );
     return found?.value ?? null;
@@ -71,7 +71,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
 
   async *fetch(key: unknown, fromMs = 0, toMs = Infinity): AsyncIterable<Entry> {
     const lastMs = this.#spec.shape.kind === "session" ? Infinity : toMs;
-    const entries = await this.#ofKey(key, (store) =>
+    const entries = await this.#queryByKey(key, (store) =>
       (store as SegmentedStore).fetch(key, fromMs, lastMs).map((row) => store.entryOf(row)),
     );
     yield* entries.filter(([windowed]) => (windowed as Windowed<unknown>).window.start <= toMs);
@@ -106,18 +106,18 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
   /**
    * Queries the key's task by the default hash, then the others, in case of a custom partitioner.
    */
-  #ofKey<Item>(key: unknown, read: (store: Store) => Item[]): Promise<Item[]> {
+  #queryByKey<Item>(key: unknown, read: (store: Store) => Item[]): Promise<Item[]> {
     const { name } = this.#spec;
     return this.#instance.until((local) => {
-      const home = this.#taskIdOf(key);
-      const store = local?.tasks.get(home)?.running?.task.store(name);
-      const atHome = store === undefined ? [] : read(store);
-      const found = atHome.length > 0 ? atHome : this.#stores(local)?.flatMap(read);
+      const taskId = this.#taskIdOf(key);
+      const store = local?.tasks.get(taskId)?.running?.task.store(name);
+      const localItems = store === undefined ? [] : read(store);
+      const found = localItems.length > 0 ? localItems : this.#stores(local)?.flatMap(read);
       if (found?.length !== 0) return found;
 
       this.#instance.host.keyChecks!.checkQueried(this.#stores(local)!, this.#tasks.length);
-      if (store !== undefined || home === "") return found;
-      throw elsewhere(name, home, local);
+      if (store !== undefined || taskId === "") return found;
+      throw notLocalError(name, taskId, local);
     });
   }
 
@@ -141,8 +141,8 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
   /** Returns all local partitions of the store, or undefined during a rebalance or restore. */
   #stores(local: LocalTasks | undefined): Store[] | undefined {
     const { name } = this.#spec;
-    const ofGlobalTable = this.#instance.host.globalStores.get(name);
-    if (ofGlobalTable !== undefined) return [ofGlobalTable];
+    const globalStore = this.#instance.host.globalStores.get(name);
+    if (globalStore !== undefined) return [globalStore];
     if (local?.isSettled !== true) return undefined;
     const tasks = [...local.tasks.values()].filter(({ layout }) =>
       layout.subTopology.stores.includes(this.#spec),
@@ -152,15 +152,15 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
   }
 }
 
-function elsewhere(store: string, taskId: string, local: LocalTasks | undefined): StreamsError {
+function notLocalError(store: string, taskId: string, local: LocalTasks | undefined): StreamsError {
   const applicationServer = local?.assignor.assignmentData.servers?.[taskId] ?? undefined;
-  const where =
+  const location =
     applicationServer === undefined
       ? "on another instance. Set applicationServer on every instance to find out which"
       : `at ${applicationServer}. Ask there`;
   return new StreamsError(
     "KEY_ELSEWHERE",
-    `store ${store}: the key belongs to task ${taskId}, which runs ${where}.`,
+    `store ${store}: the key belongs to task ${taskId}, which runs ${location}.`,
     { applicationServer },
   );
 }

@@ -194,11 +194,11 @@ export class StoreRestore {
     if (nowMs < this.#reportMs) return;
     this.#reportMs = nowMs + REPORT_INTERVAL_MS;
 
-    const places = this.#partitions.map(
+    const positions = this.#partitions.map(
       (each) => `${each.topic}-${each.partition} at offset ${each.offset} of ${each.end}`,
     );
     this.#parts.host.logger.warn(
-      `streams: a store is still restoring: ${places.join(", ")}. If it makes no progress, ` +
+      `streams: a store is still restoring: ${positions.join(", ")}. If it makes no progress, ` +
         "check for an open transaction with 'naru transaction list'.",
     );
   }
@@ -213,7 +213,7 @@ export class StoreRestore {
 
   async #assign(consumer: Consumer): Promise<void> {
     await unlessAborted(consumer.assign(this.#partitions), this.#signal);
-    for (const place of this.#partitions) consumer.seek(place);
+    for (const position of this.#partitions) consumer.seek(position);
   }
 
   async #poll(consumer: Consumer, timeoutMs: number): Promise<number> {
@@ -226,8 +226,8 @@ export class StoreRestore {
         ? records
         : await unlessAborted(this.#reader.prepare(records), this.#signal),
     );
-    for (const place of this.#partitions)
-      place.offset = Math.min(place.end, consumer.position(place) ?? place.offset);
+    for (const position of this.#partitions)
+      position.offset = Math.min(position.end, consumer.position(position) ?? position.offset);
     if (records.length > 0) this.#reportBatch(records.at(-1)!, records.length);
     return records.length;
   }

@@ -20,9 +20,9 @@ export function streamsMetadata(
   { servers = {}, allServers = Object.values(servers) }: Partial<AssignmentData>,
 ): StreamsMetadata[] {
   const globals = layout.subTopologies.filter(({ isGlobal }) => isGlobal);
-  const named = [...new Set(allServers)].flatMap((server) => server || []);
+  const hosts = [...new Set(allServers)].flatMap((server) => server || []);
 
-  return named.sort().map((applicationServer) => {
+  return hosts.sort().map((applicationServer) => {
     const tasks = layout.tasks.filter(({ id }) => servers[id] === applicationServer);
     const subTopologies = new Set([...tasks.map(({ subTopology }) => subTopology), ...globals]);
     return {

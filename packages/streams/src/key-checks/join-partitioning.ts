@@ -62,22 +62,22 @@ export class JoinPartitioning {
 
   add(sample: SampledKey, partitionCount: number): void {
     const { topic, partition, key } = sample;
-    const own: TopicSample = this.#samples.get(topic) ?? {
+    const topicSample: TopicSample = this.#samples.get(topic) ?? {
       matching: new Set(),
       mismatching: new Set(),
     };
-    this.#samples.set(topic, own);
+    this.#samples.set(topic, topicSample);
 
     const ownBytes = this.#keys.encode(key);
     const expected =
       this.#internal?.sink.partitioner?.(this.#internal.topic, key, null, partitionCount) ??
       partitionOf(bufferOf(ownBytes), partitionCount);
 
-    const keys = partition === expected ? own.matching : own.mismatching;
+    const keys = partition === expected ? topicSample.matching : topicSample.mismatching;
     if (keys.size < KEPT_KEY_COUNT_MAX) keys.add(ownBytes);
     if (partition === expected) return;
 
-    own.description ??=
+    topicSample.description ??=
       `A key in partition ${partition} is looked up in partition ${expected}. ` +
       `${this.#advice(sample, ownBytes)} The change applies to existing rows only after 'naru streams reset'.`;
   }

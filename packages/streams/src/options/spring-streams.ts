@@ -22,7 +22,10 @@ const BUILT_IN_HANDLER =
 type Target = "streams" | "consumer" | "producer" | "topic";
 
 /** Adds the settings of `spring.kafka.streams` to the options. Throws a ConfigError if invalid. */
-export function withSpringSettings(kafka: Kafka, given: Partial<StreamsOptions>): StreamsOptions {
+export function withSpringSettings(
+  kafka: Kafka,
+  overrides: Partial<StreamsOptions>,
+): StreamsOptions {
   const problems: ConfigProblem[] = [];
   const entries = springEntries(kafka).flatMap(withTargets);
   const entriesOf = (wanted: Target): ConfigEntry[] =>
@@ -39,22 +42,22 @@ export function withSpringSettings(kafka: Kafka, given: Partial<StreamsOptions>)
         );
       return !isFixed;
     });
-    const judged = judgeProperties(table, usable);
-    for (const each of judged.problems) {
+    const validated = judgeProperties(table, usable);
+    for (const each of validated.problems) {
       // Kafka Streams in Java also starts with a misspelled key.
       if (each.key in table) problems.push(each);
       else advise(kafka, "NARU_CONFIGURATION", `${each.source} is ignored. ${each.problem}`);
     }
-    for (const note of judged.notes) advise(kafka, "NARU_CONFIGURATION", note);
-    return judged.options;
+    for (const note of validated.notes) advise(kafka, "NARU_CONFIGURATION", note);
+    return validated.options;
   };
   const topic = Object.fromEntries(entriesOf("topic").map(({ key, value }) => [key, value]));
   const options = {
     ...read("streams", streamsConfigs),
-    ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),
-    consumer: { ...read("consumer", consumerConfigs), ...given.consumer },
-    producer: { ...read("producer", producerConfigs), ...given.producer },
-    topic: { ...topic, ...given.topic },
+    ...Object.fromEntries(Object.entries(overrides).filter(([, value]) => value !== undefined)),
+    consumer: { ...read("consumer", consumerConfigs), ...overrides.consumer },
+    producer: { ...read("producer", producerConfigs), ...overrides.producer },
+    topic: { ...topic, ...overrides.topic },
   };
   if (problems.length > 0) throw new ConfigError(problems);
   return options as StreamsOptions;
@@ -62,13 +65,13 @@ export function withSpringSettings(kafka: Kafka, given: Partial<StreamsOptions>)
 
 /** Returns the settings under Kafka's keys. As in Spring Boot, later entries take precedence. */
 function springEntries(kafka: Kafka): ConfigEntry[] {
-  const [common, named, raw]: ConfigEntry[][] = [[], [], []];
+  const [common, typedSettings, raw]: ConfigEntry[][] = [[], [], []];
   for (const [path, value] of Object.entries(kafka.defaults.spring ?? {})) {
     const source = `spring.kafka.${path}`;
     const [, prefix, key] = /^(streams\.)?properties\.(.+)$/.exec(path) ?? [];
     if (key !== undefined) (prefix === undefined ? common : raw)!.push({ key, value, source });
     else if (!path.startsWith("streams.") || value === "") continue;
-    else if (path in springKeys) named!.push({ key: springKeys[path]!, value, source });
+    else if (path in springKeys) typedSettings!.push({ key: springKeys[path]!, value, source });
     else {
       const nearest = nearestKey(path, Object.keys(springKeys));
       const advice = LIFECYCLE.test(path)
@@ -80,7 +83,7 @@ function springEntries(kafka: Kafka): ConfigEntry[] {
   }
   const specificity = ({ key }: ConfigEntry): number =>
     Number(/^(?:consumer|producer)\./.test(key)) + 2 * Number(key.startsWith("main."));
-  return [...common!, ...named!, ...raw!].sort((a, b) => specificity(a) - specificity(b));
+  return [...common!, ...typedSettings!, ...raw!].sort((a, b) => specificity(a) - specificity(b));
 }
 
 /** A key without a prefix belongs to Streams, or else to each client that defines it. */

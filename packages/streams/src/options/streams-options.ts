@@ -88,11 +88,11 @@ export const StreamsConfig = {
 export function streamsSettings(options: StreamsOptions): StreamsSettings {
   const { consumer = {}, producer = {}, topic = {}, openStorage, ...rest } = options;
   const isExactlyOnce = options.processingGuarantee === "exactly_once_v2";
-  const given = Object.entries({
+  const configured = Object.entries({
     ...rest,
     commitIntervalMs: rest.commitIntervalMs ?? (isExactlyOnce ? 100 : undefined),
   });
-  const functions = given.filter(
+  const functions = configured.filter(
     ([key, value]) =>
       /^(deserialization|processing|production)ExceptionHandler$/.test(key) &&
       typeof value === "function",
@@ -107,7 +107,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
   );
   const { values } = readOptions(
     streamsConfigs,
-    Object.fromEntries(given.filter((each) => !functions.includes(each))),
+    Object.fromEntries(configured.filter((each) => !functions.includes(each))),
     {
       place: "streams options",
       checks: [...checks, commitsInTime, ...reservedChecks(options)],

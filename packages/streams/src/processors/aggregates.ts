@@ -83,14 +83,14 @@ export function aggregateSessions(windows: {
   graceMs: number;
 }): Aggregate {
   const { inactivityGapMs: gapMs, graceMs } = windows;
-  return ({ initialize, add, merge }, plain, { task, drop }) => {
-    const store = plain as SegmentedStore;
+  return ({ initialize, add, merge }, untypedStore, { task, drop }) => {
+    const store = untypedStore as SegmentedStore;
     const time = observedStreamTime(task, store);
     return (record) => {
       const { key, value, timestamp } = record;
       if (key === null) return drop(record, NULL_KEY);
       time.value = Math.max(time.value, timestamp);
-      const near = store
+      const nearbyWindows = store
         .fetch(key, timestamp - gapMs, Infinity)
         .map((row) => ({ row, ...store.keyOf(row.key).window }))
         .filter(({ start }) => start <= timestamp + gapMs)
@@ -98,17 +98,17 @@ export function aggregateSessions(windows: {
         .filter(
           (session, _, all) => !all.some((other) => other !== session && contains(other, session)),
         );
-      const start = Math.min(timestamp, ...near.map((session) => session.start));
-      const end = Math.max(timestamp, ...near.map((session) => session.end));
+      const start = Math.min(timestamp, ...nearbyWindows.map((session) => session.start));
+      const end = Math.max(timestamp, ...nearbyWindows.map((session) => session.end));
       if (end + gapMs + graceMs < time.value) return drop(record, WINDOW_CLOSED);
-      const merged = near.reduce(
+      const merged = nearbyWindows.reduce(
         (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),
         initialize(),
       );
       // Run the user's function before any session is deleted, because it may throw.
       const result = add(key, value, merged);
       if (start !== end) {
-        for (const { row } of near) {
+        for (const { row } of nearbyWindows) {
           const session = store.keyOf(row.key);
           store.update(
             session,

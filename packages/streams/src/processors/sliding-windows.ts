@@ -11,7 +11,7 @@ import type { Row } from "../state/storage.ts";
 import { NULL_KEY_OR_VALUE, WINDOW_CLOSED, type Aggregate } from "./aggregates.ts";
 import { observedStreamTime } from "./node-context.ts";
 
-type Stored = Row & { readonly start: number };
+type StoredWindow = Row & { readonly start: number };
 
 /**
  * Adds the record to the window at `start`, initialized from `base`. `isCopy` only copies `base`.
@@ -27,8 +27,8 @@ export function aggregateSlidingWindows(windows: {
   graceMs: number;
 }): Aggregate {
   const { differenceMs, graceMs } = windows;
-  return ({ initialize, add }, plain, { task, drop }) => {
-    const store = plain as SegmentedStore;
+  return ({ initialize, add }, untypedStore, { task, drop }) => {
+    const store = untypedStore as SegmentedStore;
     const time = observedStreamTime(task, store);
     const isClosed = (start: number): boolean => start + differenceMs + graceMs < time.value;
     return (record) => {
@@ -36,13 +36,13 @@ export function aggregateSlidingWindows(windows: {
       if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
       time.value = Math.max(time.value, timestamp);
       if (isClosed(timestamp)) return drop(record, WINDOW_CLOSED);
-      const near = store
+      const nearbyWindows = store
         .fetch(key, timestamp - 2 * differenceMs, timestamp + 1)
         .map((row) => ({ ...row, start: store.timeOf(row.key) }));
       const updates =
         timestamp < differenceMs
-          ? earlyUpdates(near, timestamp)
-          : laterUpdates(near, timestamp, timestamp - differenceMs);
+          ? earlyUpdates(nearbyWindows, timestamp)
+          : laterUpdates(nearbyWindows, timestamp, timestamp - differenceMs);
       for (const { start, base, isCopy } of updates) {
         const windowed = { key, window: { start, end: start + differenceMs } };
         if (!isCopy && isClosed(start)) {
@@ -60,41 +60,57 @@ export function aggregateSlidingWindows(windows: {
   };
 }
 
-function laterUpdates(near: readonly Stored[], timestamp: number, leftStart: number): Update[] {
-  const holding = near.filter(({ start }) => start >= leftStart && start <= timestamp).reverse();
-  const updates: Update[] = holding.map((base) => ({ start: base.start, base }));
-  const left = holding.find(({ start }) => start === leftStart);
+function laterUpdates(
+  nearbyWindows: readonly StoredWindow[],
+  timestamp: number,
+  leftStart: number,
+): Update[] {
+  const containing = nearbyWindows
+    .filter(({ start }) => start >= leftStart && start <= timestamp)
+    .reverse();
+  const updates: Update[] = containing.map((base) => ({ start: base.start, base }));
+  const left = containing.find(({ start }) => start === leftStart);
   // An earlier record with the same timestamp has already created all windows.
   if (newestOf(left) >= timestamp) return updates;
-  const before = near.findLast(({ start }) => start < leftStart);
+  const before = nearbyWindows.findLast(({ start }) => start < leftStart);
   const previous = before ?? left;
-  if (newestOf(previous) + 1 >= leftStart) updates.push(...previousRightWindow(previous, near));
+  if (newestOf(previous) + 1 >= leftStart)
+    updates.push(...previousRightWindow(previous, nearbyWindows));
   if (left === undefined)
     updates.push({ start: leftStart, base: newestOf(before) >= leftStart ? before : undefined });
-  return [...updates, ...rightWindow(holding[0], near, timestamp)];
+  return [...updates, ...rightWindow(containing[0], nearbyWindows, timestamp)];
 }
 
-function earlyUpdates(near: readonly Stored[], timestamp: number): Update[] {
-  const first = near.find(({ start }) => start === 0);
-  const holding = near.filter(({ start }) => start > 0 && start <= timestamp);
+function earlyUpdates(nearbyWindows: readonly StoredWindow[], timestamp: number): Update[] {
+  const first = nearbyWindows.find(({ start }) => start === 0);
+  const containing = nearbyWindows.filter(({ start }) => start > 0 && start <= timestamp);
   return [
-    ...holding.map((base) => ({ start: base.start, base })),
-    ...rightWindow(holding.at(-1) ?? first, near, timestamp),
-    ...(newestOf(first) < timestamp ? previousRightWindow(first, near) : []),
+    ...containing.map((base) => ({ start: base.start, base })),
+    ...rightWindow(containing.at(-1) ?? first, nearbyWindows, timestamp),
+    ...(newestOf(first) < timestamp ? previousRightWindow(first, nearbyWindows) : []),
     { start: 0, base: first },
   ];
 }
 
 /** Creates the right window of the newest record in `previous`, unless it exists. */
-function previousRightWindow(previous: Row | undefined, near: readonly Stored[]): Update[] {
+function previousRightWindow(
+  previous: Row | undefined,
+  nearbyWindows: readonly StoredWindow[],
+): Update[] {
   const start = newestOf(previous) + 1;
-  return previous === undefined || near.some((each) => each.start === start) ? [] : [{ start }];
+  return previous === undefined || nearbyWindows.some((each) => each.start === start)
+    ? []
+    : [{ start }];
 }
 
 /** Creates the record's right window, if it is missing and `base` contains later records. */
-function rightWindow(base: Row | undefined, near: readonly Stored[], timestamp: number): Update[] {
+function rightWindow(
+  base: Row | undefined,
+  nearbyWindows: readonly StoredWindow[],
+  timestamp: number,
+): Update[] {
   const start = timestamp + 1;
-  return newestOf(base) >= start && near.at(-1)?.start !== start
+  return newestOf(base) >= start && nearbyWindows.at(-1)?.start !== start
     ? [{ start, base, isCopy: true }]
     : [];
 }

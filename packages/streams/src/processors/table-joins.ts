@@ -51,10 +51,10 @@ export function joinTableWithTable(
       )
         return;
       const { value: partner, timestamp } = row ?? NO_ROW;
-      const joined = (own: unknown): unknown =>
+      const joined = (ownValue: unknown): unknown =>
         side === "left"
-          ? joinedValue(join, key, own, partner)
-          : joinedValue(join, key, partner, own);
+          ? joinedValue(join, key, ownValue, partner)
+          : joinedValue(join, key, partner, ownValue);
       const change = {
         newValue: joined(newValue),
         oldValue: result.sendsOldValues ? joined(oldValue) : null,

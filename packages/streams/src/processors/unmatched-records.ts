@@ -75,7 +75,7 @@ export class UnmatchedRecords {
     newest: StreamRecord,
     emit: (closed: Unmatched, newest: StreamRecord) => void,
   ): Steps {
-    const closes = { left: NONE, right: NONE };
+    const closeTimes = { left: NONE, right: NONE };
     let openCount = 0;
     let oldest = newest.timestamp;
     this.#scannedTo.value = NONE;
@@ -83,13 +83,13 @@ export class UnmatchedRecords {
       const timestamp = (this.#scannedTo.value = int64At(row.key, 0));
       const side = row.key[8] === sideBytes.left ? "left" : "right";
       const values = valuesOf(row);
-      if (Math.max(closes.left, closes.right) < NONE || openCount === OPEN_COUNT_MAX) break;
+      if (Math.max(closeTimes.left, closeTimes.right) < NONE || openCount === OPEN_COUNT_MAX) break;
       if (timestamp + this.#waitMs[side] >= newest.timestamp) {
-        closes[side] = Math.min(closes[side], timestamp + this.#waitMs[side]);
+        closeTimes[side] = Math.min(closeTimes[side], timestamp + this.#waitMs[side]);
         oldest = Math.min(oldest, timestamp);
         openCount += 1;
         // Java's scan ends one record after this point, which may be in the same row.
-        if (values.length > 1 && Math.max(closes.left, closes.right) < NONE) break;
+        if (values.length > 1 && Math.max(closeTimes.left, closeTimes.right) < NONE) break;
         continue;
       }
       const key = row.key.slice(9);
@@ -97,7 +97,8 @@ export class UnmatchedRecords {
       this.#store.write(row.key, null, newest);
     }
     this.#oldest = oldest;
-    if (openCount === OPEN_COUNT_MAX) this.#noScanUntil = Math.min(closes.left, closes.right);
+    if (openCount === OPEN_COUNT_MAX)
+      this.#noScanUntil = Math.min(closeTimes.left, closeTimes.right);
   }
 
   #rowKey(side: Side, key: unknown, timestamp: number): Bytes {

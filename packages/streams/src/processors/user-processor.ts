@@ -93,7 +93,7 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
   return ({ name, task, forward, guard }) => {
     let current: StreamRecord | undefined;
     const cause = (): StreamRecord => current ?? rejectLateCall(name);
-    const during = <Result>(record: StreamRecord, work: () => Result): Result => {
+    const withRecord = <Result>(record: StreamRecord, work: () => Result): Result => {
       current = record;
       try {
         return rejectPromise(work());
@@ -104,7 +104,7 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
     const context: ProcessorContext<unknown, unknown> = {
       applicationId: task.applicationId,
       taskId: task.id,
-      forward: (record) => forward(forwarded(record, cause(), rules)),
+      forward: (record) => forward(toStreamRecord(record, cause(), rules)),
       getStateStore<S>(store: StoreBuilder<S> | string) {
         const storeName = typeof store === "string" ? store : store.spec.name;
         if (rules.ownStores.includes(storeName))
@@ -121,7 +121,7 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
         );
       },
       schedule(intervalMs, type, punctuate) {
-        const run = guard((record) => void during(record, () => punctuate(record.timestamp)));
+        const run = guard((record) => void withRecord(record, () => punctuate(record.timestamp)));
         return task.schedule(intervalMs, type, (timestamp) => run(punctuation(timestamp)));
       },
       recordMetadata() {
@@ -132,12 +132,12 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
       currentSystemTimeMs: () => task.nowMs(),
       commit: () => (current === undefined ? rejectLateCall(name) : task.requestCommit()),
     };
-    const processor = during(BEFORE_START, () => supply(context));
-    during(BEFORE_START, () => processor.init?.(context));
+    const processor = withRecord(BEFORE_START, () => supply(context));
+    withRecord(BEFORE_START, () => processor.init?.(context));
     task.onClose(() => processor.close?.());
     return (record) => {
       const { key, value, timestamp, headers } = record;
-      during(record, () => processor.process({ key, value, timestamp, headers }));
+      withRecord(record, () => processor.process({ key, value, timestamp, headers }));
     };
   };
 }
@@ -153,13 +153,13 @@ function rejectLateCall(node: string): never {
 
 const BEFORE_START = punctuation(0);
 
-function forwarded(
-  given: ForwardedRecord<unknown, unknown>,
+function toStreamRecord(
+  input: ForwardedRecord<unknown, unknown>,
   current: StreamRecord,
   { keepsKey }: ProcessorRules,
 ): StreamRecord {
-  const { timestamp = current.timestamp, headers = current.headers } = given;
-  const record = derive(current, given.key, given.value, timestamp);
+  const { timestamp = current.timestamp, headers = current.headers } = input;
+  const record = derive(current, input.key, input.value, timestamp);
   if (current === BEFORE_START)
     invalid(
       "A processor cannot forward while it is being created. Forward from process or from " +
@@ -179,15 +179,15 @@ function forwarded(
 }
 
 /** Wraps a user's function so that returning a promise throws, which types alone cannot enforce. */
-export function synchronous<Result>(given: UserFunction<Result>): UserFunction<Result> {
-  checkFunction(given);
-  return (...values) => rejectPromise(given(...values));
+export function synchronous<Result>(callback: UserFunction<Result>): UserFunction<Result> {
+  checkFunction(callback);
+  return (...values) => rejectPromise(callback(...values));
 }
 
 /** Throws INVALID_TOPOLOGY unless an operator's argument is a function. */
-export function checkFunction(given: unknown): void {
-  if (typeof given !== "function")
-    invalid(`An operator got a value of type ${typeof given}, expected a function.`);
+export function checkFunction(callback: unknown): void {
+  if (typeof callback !== "function")
+    invalid(`An operator got a value of type ${typeof callback}, expected a function.`);
 }
 
 function rejectPromise<Result>(result: Result): Result {

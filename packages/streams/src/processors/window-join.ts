@@ -62,7 +62,7 @@ export class WindowJoin {
         if (record.key === null || record.value === null) {
           if (record.value === null || !emitsUnmatched(this.#options.kind, side))
             return drop(record, NULL_KEY_OR_VALUE);
-          return forward(derive(record, null, this.#joined(side, null, record.value, null)));
+          return forward(derive(record, null, this.#joinValues(side, null, record.value, null)));
         }
         if (record.timestamp === time.value && unmatched?.isScanDue(side, time.value) === true)
           inSteps(record, unmatched.emitClosed(record, emit));
@@ -83,7 +83,7 @@ export class WindowJoin {
         time.value = Math.max(time.value, timestamp);
         const emit = (side: Side, rows: readonly Row[]): void => {
           for (const row of rows) {
-            const joined = this.#joined(side, key, value, store.values.decode(row.value));
+            const joined = this.#joinValues(side, key, value, store.values.decode(row.value));
             forward(derive(record, key, joined, Math.max(timestamp, store.timeOf(row.key))));
           }
         };
@@ -94,7 +94,7 @@ export class WindowJoin {
           asRight.filter((row) => store.timeOf(row.key) <= timestamp),
         );
         if (timestamp + store.shape.retentionMs > time.value + 1) {
-          forward(derive(record, key, this.#joined("left", key, value, value)));
+          forward(derive(record, key, this.#joinValues("left", key, value, value)));
         }
         emit(
           "right",
@@ -118,7 +118,7 @@ export class WindowJoin {
     try {
       key = task.store(this.#options.storeNames.unmatched).keys.decode(unmatched.key);
       value = this.#store(task, side).values.decode(unmatched.value);
-      const joined = this.#joined(side, key, value, null) ?? null;
+      const joined = this.#joinValues(side, key, value, null) ?? null;
       forward({ key, value: joined, timestamp, headers: newest.headers, origin });
     } catch (error) {
       fail({ key, value, timestamp, headers: NO_HEADERS, origin }, error);
@@ -128,7 +128,7 @@ export class WindowJoin {
   #findMatches(side: Side, { task, forward }: NodeContext): Process {
     const { kind, reachMs } = this.#options;
     const otherSide = side === "left" ? "right" : "left";
-    const own = this.#store(task, side);
+    const ownStore = this.#store(task, side);
     const other = this.#store(task, otherSide);
     const time = observedStreamTime(task, this.#store(task, "left"));
     const unmatched = this.#unmatchedOf(task);
@@ -139,18 +139,18 @@ export class WindowJoin {
       for (const row of partners) {
         const partnerTime = other.timeOf(row.key);
         unmatched?.matched(otherSide, partnerTime, record);
-        const joined = this.#joined(side, key, value, other.values.decode(row.value));
+        const joined = this.#joinValues(side, key, value, other.values.decode(row.value));
         forward(derive(record, key, joined, Math.max(timestamp, partnerTime)));
       }
       if (partners.length > 0 || !emitsUnmatched(kind, side)) return;
-      if (toMs < time.value) forward(derive(record, key, this.#joined(side, key, value, null)));
-      else unmatched?.add(side, record, own.values.encode(value));
+      if (toMs < time.value) forward(derive(record, key, this.#joinValues(side, key, value, null)));
+      else unmatched?.add(side, record, ownStore.values.encode(value));
     };
   }
 
-  #joined(side: Side, key: unknown, own: unknown, other: unknown): unknown {
+  #joinValues(side: Side, key: unknown, ownValue: unknown, other: unknown): unknown {
     const { joiner } = this.#options;
-    return side === "left" ? joiner(own, other, key) : joiner(other, own, key);
+    return side === "left" ? joiner(ownValue, other, key) : joiner(other, ownValue, key);
   }
 
   #store(task: TaskContext, side: Side): SegmentedStore {

@@ -42,14 +42,14 @@ export class SegmentedStore extends Store {
 
   /** Returns the rows of a key within an inclusive time range, oldest first. */
   fetch(key: unknown, fromMs: number, toMs: number): Row[] {
-    const prefix = escaped(this.keys.encode(key));
+    const prefix = escapeKey(this.keys.encode(key));
     const from = Math.max(0, fromMs, this.#visibleFromMs);
     const to = Math.min(toMs, Number.MAX_SAFE_INTEGER);
     const rows: Row[] = [];
     for (const segment of from > to ? [] : this.#segments) {
       if (segment < this.#segmentOf(from) || segment > this.#segmentOf(to)) continue;
       const head = int64(segment) + prefix;
-      const range = { from: flat(head, int64(from)), to: flat(head, int64(to + 1)) };
+      const range = { from: concatFlat(head, int64(from)), to: concatFlat(head, int64(to + 1)) };
       for (const row of this.isCached ? super.scan(range) : this.logged.range(range))
         rows.push(row);
     }
@@ -74,7 +74,7 @@ export class SegmentedStore extends Store {
     if (!segments.includes(segment))
       this.#knownSegments = [...segments, segment].sort((a, b) => a - b);
     super.write(
-      this.#retainsDuplicates ? flat(key.slice(0, -4), this.#nextSequence()) : key,
+      this.#retainsDuplicates ? concatFlat(key.slice(0, -4), this.#nextSequence()) : key,
       value,
       cause,
       timestamp,
@@ -176,7 +176,7 @@ export class SegmentedStore extends Store {
   }
 
   #rowKeyOf(key: Bytes, timeMs: number, tail: Bytes): Bytes {
-    return flat(int64(this.#segmentOf(timeMs)), escaped(key), tail);
+    return concatFlat(int64(this.#segmentOf(timeMs)), escapeKey(key), tail);
   }
 
   #plainKey(rowKey: Bytes): Bytes {
@@ -196,10 +196,10 @@ export class SegmentedStore extends Store {
 }
 
 /** Concatenates into one string. The rope that `+` creates is slower to hash and to compare. */
-function flat(...parts: Bytes[]): Bytes {
+function concatFlat(...parts: Bytes[]): Bytes {
   return parts.join("");
 }
 
-function escaped(key: Bytes): Bytes {
+function escapeKey(key: Bytes): Bytes {
   return `${key.includes("\x00") ? key.replaceAll("\x00", "\x00\x01") : key}\x00\x00`;
 }

@@ -80,12 +80,12 @@ function locate(runs: readonly Bytes[][], key: Bytes): [runIndex: number, index:
   return [runIndex, firstIndex(run.length, (at) => run[at]! >= key)];
 }
 
-function firstIndex(count: number, holds: (index: number) => boolean): number {
+function firstIndex(count: number, predicate: (index: number) => boolean): number {
   let low = 0;
   let high = count;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (holds(middle)) high = middle;
+    if (predicate(middle)) high = middle;
     else low = middle + 1;
   }
   return low;

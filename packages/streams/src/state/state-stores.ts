@@ -68,10 +68,10 @@ export function stateStoreOf(
       const value = store.values.decode(row.value);
       return isTimestamped ? { value, timestamp: row.timestamp } : value;
     },
-    write(key, given) {
-      const stamped = given as ValueAndTimestamp<unknown> | null;
+    write(key, input) {
+      const stamped = input as ValueAndTimestamp<unknown> | null;
       if (isTimestamped) store.put(key, stamped?.value, cause(), stamped?.timestamp);
-      else store.put(key, given, cause());
+      else store.put(key, input, cause());
     },
     *entries<K>(rows: Iterable<Row>) {
       for (const row of rows) yield [store.keyOf(row.key) as K, access.read(row)];
@@ -126,14 +126,14 @@ function windowStore(store: SegmentedStore, access: Access): WindowStore<unknown
 }
 
 function sessionStore(store: SegmentedStore, access: Access): SessionStore<unknown, unknown> {
-  const ending = (key: unknown, fromMs: number): [Windowed<unknown>, unknown][] => [
+  const endingFrom = (key: unknown, fromMs: number): [Windowed<unknown>, unknown][] => [
     ...access.entries<Windowed<unknown>>(store.fetch(key, fromMs, Infinity)),
   ];
   return {
     put: (session, value) => access.write(session, value),
     remove: (session) => access.write(session, null),
-    fetch: (key) => ending(key, 0),
+    fetch: (key) => endingFrom(key, 0),
     findSessions: (key, earliestEndMs, latestStartMs) =>
-      ending(key, earliestEndMs).filter(([{ window }]) => window.start <= latestStartMs),
+      endingFrom(key, earliestEndMs).filter(([{ window }]) => window.start <= latestStartMs),
   };
 }

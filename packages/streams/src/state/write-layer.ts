@@ -24,7 +24,7 @@ export class WriteLayer<Entry extends Write> extends SortedMap<Entry> {
 
   /** The rows of `below` in a range, with these writes applied. */
   over(below: Iterable<Row>, range: KeyRange): Iterable<Row> {
-    return this.size === 0 ? below : merged(this.range(range), below);
+    return this.size === 0 ? below : mergeRows(this.range(range), below);
   }
 }
 
@@ -48,7 +48,7 @@ export function* paged(
   }
 }
 
-function* merged(writes: Iterator<Write, void>, below: Iterable<Row>): Generator<Row, void> {
+function* mergeRows(writes: Iterator<Write, void>, below: Iterable<Row>): Generator<Row, void> {
   let next = writes.next();
   for (const row of below) {
     let isHidden = false;

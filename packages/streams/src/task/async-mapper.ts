@@ -130,8 +130,8 @@ export class AsyncMapper {
     let isRetriable: unknown;
     try {
       isRetriable = retryIf === undefined ? isMarkedRetriable(error) : retryIf(toError(error));
-    } catch (ofPredicate) {
-      return this.#complete(call, { error: ofPredicate });
+    } catch (predicateError) {
+      return this.#complete(call, { error: predicateError });
     }
 
     const { taskTimeoutMs } = host.settings;

@@ -68,11 +68,11 @@ function checked(value: string): string {
   return value;
 }
 
-for (const [place, joiner] of [
+for (const [location, joiner] of [
   ["the joiner", checked],
   ["a later operator", String],
 ] as const) {
-  test(`when ${place} fails for an unmatched record, only that record is skipped and reported`, () => {
+  test(`when ${location} fails for an unmatched record, only that record is skipped and reported`, () => {
     const contexts: ErrorHandlerContext[] = [];
     const topology = new DrivenTopology(
       (builder) =>

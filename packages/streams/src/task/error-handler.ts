@@ -52,8 +52,8 @@ export class TaskErrorHandler {
     try {
       response =
         typeof handler === "string" ? handler : handler(error, this.#contextOf(node, record));
-    } catch (ofHandler) {
-      error = toError(ofHandler);
+    } catch (handlerError) {
+      error = toError(handlerError);
     }
 
     if (response === "continue") {
@@ -72,7 +72,7 @@ export class TaskErrorHandler {
   }
 
   #contextOf(processorNodeId: string, { origin, ...record }: StreamRecord): ErrorHandlerContext {
-    return { ...record, ...placeOf(origin), processorNodeId, taskId: this.#taskId };
+    return { ...record, ...locationOf(origin), processorNodeId, taskId: this.#taskId };
   }
 
   /** Sends the bytes that the sub-topology read, with the error in headers (KIP-1034). */
@@ -81,17 +81,17 @@ export class TaskErrorHandler {
     const topic = this.#host.settings.errorsDeadLetterQueueTopicName;
     if (topic === null) return;
     const error = describeThrown(thrown);
-    const place = placeOf(origin) ?? { topic: null, partition: -1, offset: -1 };
-    const ofError = Object.entries({
+    const location = locationOf(origin) ?? { topic: null, partition: -1, offset: -1 };
+    const exceptionHeaders = Object.entries({
       "__streams.errors.exception": error.name,
       "__streams.errors.message": error.message,
       "__streams.errors.stacktrace": error.stack,
-      "__streams.errors.topic": place.topic,
-      "__streams.errors.partition": String(place.partition),
-      "__streams.errors.offset": String(place.offset),
+      "__streams.errors.topic": location.topic,
+      "__streams.errors.partition": String(location.partition),
+      "__streams.errors.offset": String(location.offset),
     });
-    const { key, value, headers: own } = bytesAt(origin);
-    const headers = headersOf([...own, ...ofError]);
+    const { key, value, headers: sourceHeaders } = bytesAt(origin);
+    const headers = headersOf([...sourceHeaders, ...exceptionHeaders]);
     send({
       topic,
       partition: undefined,
@@ -105,7 +105,7 @@ export class TaskErrorHandler {
   }
 }
 
-function placeOf(origin: Origin | undefined): RecordMetadata | undefined {
+function locationOf(origin: Origin | undefined): RecordMetadata | undefined {
   if (origin === undefined || origin.unmatched !== undefined) return undefined;
   return { topic: origin.topic, partition: origin.partition, offset: origin.offset };
 }

@@ -24,15 +24,15 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
     const serializer = (part: "key" | "value") => {
       const serde = host.wrapSerde(topic[part], node.isInternal ? undefined : "output");
       return (
-        plain: unknown,
+        value: unknown,
         { headers }: StreamRecord,
         setHeader: SetHeader,
       ): OutputRecord["key"] => {
-        if (plain === null) return null;
+        if (value === null) return null;
         const context = { topic: fullName, isKey: part === "key", headers, setHeader };
         const payload = node.isInternal
-          ? serializeNow(serde, plain, context)
-          : serde.serialize(plain, context);
+          ? serializeNow(serde, value, context)
+          : serde.serialize(value, context);
         // Prevents an unhandled rejection. The promise is awaited when the record is sent.
         if (isPromise(payload)) payload.catch(() => {});
         return payload;
@@ -40,7 +40,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
     };
     const serializeKey = serializer("key");
     const serializeValue = serializer("value");
-    const place = partitioning(node, topic, fullName);
+    const partitionFor = partitioning(node, topic, fullName);
     return (record) => {
       try {
         const output: OutputRecord = {
@@ -56,7 +56,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
         const setHeader = headerSetter(output);
         output.key = serializeKey(record.key, record, setHeader);
         output.value = serializeValue(record.value, record, setHeader);
-        output.partition = place?.(record, output.key);
+        output.partition = partitionFor?.(record, output.key);
         host.send(output);
       } catch (error) {
         sink.failed(serdeFailure(fullName, error), record);

@@ -26,13 +26,13 @@ export function partitionCounts(
     counts.set(name, fixed.get(name) ?? highestCount(topicsOf(applicationId, sources), counts));
   }
   for (const group of joinedGroups(plan, applicationId)) {
-    const given = group.filter((name) => fixed.has(name));
-    const count = highestCount(given.length > 0 ? given : group, counts);
-    if (given.some((name) => fixed.get(name) !== count)) {
+    const fixedTopics = group.filter((name) => fixed.has(name));
+    const count = highestCount(fixedTopics.length > 0 ? fixedTopics : group, counts);
+    if (fixedTopics.some((name) => fixed.get(name) !== count)) {
       throw new StreamsError(
         "WRONG_PARTITION_COUNT",
         "Joined topics must be co-partitioned (have the same number of partitions), but " +
-          `${given.map((name) => `${name} has ${fixed.get(name)}`).join(" and ")}. Put ` +
+          `${fixedTopics.map((name) => `${name} has ${fixed.get(name)}`).join(" and ")}. Put ` +
           ".repartition({ numberOfPartitions: ... }) before the join, or read a small table " +
           "with builder.globalTable.",
       );

@@ -14,7 +14,7 @@ export interface InternalTopic {
 }
 
 const common = { "message.timestamp.type": "CreateTime" };
-const ofRepartition = {
+const repartitionConfigs = {
   ...common,
   "cleanup.policy": "delete",
   "retention.ms": "-1",
@@ -31,8 +31,8 @@ export function internalTopics(plan: Plan, settings: StreamsSettings): InternalT
       subTopology.sources.filter(({ isInternal }) => isInternal),
     ).map((name) => ({
       name,
-      configs: { ...ofRepartition, ...smallSegments, ...settings.topic },
-      fallbackConfigs: [{ ...ofRepartition, ...settings.topic }],
+      configs: { ...repartitionConfigs, ...smallSegments, ...settings.topic },
+      fallbackConfigs: [{ ...repartitionConfigs, ...settings.topic }],
     })),
     ...subTopology.stores
       .filter(({ name, logging }) => logging !== false && !plan.restoredFrom.has(name))
@@ -53,9 +53,9 @@ function changelogConfigs(
   { shape, logging }: StoreSpec,
   settings: StreamsSettings,
 ): Record<string, string> {
-  const own = logging === false ? {} : logging;
+  const overrides = logging === false ? {} : logging;
   if (!("retentionMs" in shape))
-    return { ...common, "cleanup.policy": "compact", ...settings.topic, ...own };
+    return { ...common, "cleanup.policy": "compact", ...settings.topic, ...overrides };
   const retentionMs = shape.retentionMs + settings.windowstoreChangelogAdditionalRetentionMs;
   return {
     ...common,
@@ -64,6 +64,6 @@ function changelogConfigs(
       shape.kind === "window" && shape.retainDuplicates ? "delete" : "compact,delete",
     ...settings.topic,
     "retention.ms": String(retentionMs),
-    ...own,
+    ...overrides,
   };
 }

@@ -69,7 +69,7 @@ export class TopicLayout {
             replicationFactor,
             numPartitions: counts.get(name),
           }),
-        ).catch(ignoring("TOPIC_ALREADY_EXISTS")),
+        ).catch(ignoreErrorCode("TOPIC_ALREADY_EXISTS")),
       ),
     );
     await this.refresh();
@@ -123,7 +123,7 @@ export class TopicLayout {
     const names = [...this.#sourceTopics, ...this.internal.map(({ name }) => name)];
     const found = await Promise.all(
       names.map((name) =>
-        this.#admin.describeTopic(name).catch(ignoring("UNKNOWN_TOPIC_OR_PARTITION")),
+        this.#admin.describeTopic(name).catch(ignoreErrorCode("UNKNOWN_TOPIC_OR_PARTITION")),
       ),
     );
     const topics = new Map(
@@ -208,7 +208,7 @@ export class TopicLayout {
   }
 }
 
-function ignoring(code: string): (error: unknown) => undefined {
+function ignoreErrorCode(code: string): (error: unknown) => undefined {
   return (error) => {
     if (codeOf(error) !== code) throw error;
   };

@@ -13,11 +13,13 @@ export function possibleOwners(topic: string, allTopics: readonly string[]): str
   if (owner !== undefined) return [owner];
 
   const stem = topic.replace(SUFFIX, "");
-  const named = stem.replace(GENERATED_SOURCE_STORE, "");
-  const owners = Array.from(named.matchAll(/-(?=.)/g), ({ index }) => named.slice(0, index));
-  if (named === stem) return owners;
+  const storeName = stem.replace(GENERATED_SOURCE_STORE, "");
+  const owners = Array.from(storeName.matchAll(/-(?=.)/g), ({ index }) =>
+    storeName.slice(0, index),
+  );
+  if (storeName === stem) return owners;
 
   // The generated name of a source table's store starts with the name of the source topic.
-  const withSource = owners.filter((id) => allTopics.includes(named.slice(id.length + 1)));
+  const withSource = owners.filter((id) => allTopics.includes(storeName.slice(id.length + 1)));
   return withSource.length > 0 ? withSource : owners;
 }

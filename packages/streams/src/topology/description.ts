@@ -32,12 +32,16 @@ export function mermaidOf(plan: Plan): string {
       "end",
     ]);
   const edges = [...plan.nodes.values()].flatMap((node) => {
-    const own = round(node.name);
+    const nodeShape = round(node.name);
     if (node.kind === "source")
-      return node.topics.map(({ name }) => `${box("[[", name, "]]")} --> ${own}`);
-    const inward = node.parents.map((parent) => `${round(parent)} --> ${own}`);
-    if (node.kind === "sink") return [...inward, `${own} --> ${box("[[", targetOf(node), "]]")}`];
-    return [...inward, ...node.stores.map(({ name }) => `${own} -.- ${box("[(", name, ")]")}`)];
+      return node.topics.map(({ name }) => `${box("[[", name, "]]")} --> ${nodeShape}`);
+    const inward = node.parents.map((parent) => `${round(parent)} --> ${nodeShape}`);
+    if (node.kind === "sink")
+      return [...inward, `${nodeShape} --> ${box("[[", targetOf(node), "]]")}`];
+    return [
+      ...inward,
+      ...node.stores.map(({ name }) => `${nodeShape} -.- ${box("[(", name, ")]")}`),
+    ];
   });
   return `${["flowchart TD", ...groups, ...edges].join("\n  ")}\n`;
 }
@@ -57,6 +61,6 @@ function targetOf({ topic }: SinkNode): string {
   return typeof topic === "function" ? "a function" : topic.name;
 }
 
-function names(named: readonly { readonly name: string }[]): string {
-  return named.map(({ name }) => name).join(", ");
+function names(nodes: readonly { readonly name: string }[]): string {
+  return nodes.map(({ name }) => name).join(", ");
 }

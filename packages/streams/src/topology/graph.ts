@@ -23,7 +23,7 @@ export interface GraphNode {
   readonly source?: SourceNode;
   /** For a windowed aggregate, how long after its end a window can still be updated. */
   readonly closeAfterMs?: number | undefined;
-  write(place: OperatorPosition): void;
+  write(position: OperatorPosition): void;
 }
 
 /** An operator's position in the optimized topology. */
@@ -60,15 +60,15 @@ export class Graph {
   }
 
   /** Returns the given name with its suffix, or a generated one. Always advances the counter. */
-  name(prefix: string, given?: string, suffix = ""): string {
+  name(prefix: string, customName?: string, suffix = ""): string {
     const number = String(this.#counter).padStart(10, "0");
     this.#counter += 1;
-    return given === undefined ? `${prefix}-${number}` : checkedName(given + suffix);
+    return customName === undefined ? `${prefix}-${number}` : checkedName(customName + suffix);
   }
 
   /** Returns the given name without advancing the counter, or a generated one. */
-  storeName(prefix: string, given?: string): string {
-    return given ?? this.name(`${prefix}-STATE-STORE`);
+  storeName(prefix: string, customName?: string): string {
+    return customName ?? this.name(`${prefix}-STATE-STORE`);
   }
 }
 

@@ -18,20 +18,20 @@ export function mergeAsJava(wiring: Wiring): MergeOutcomes {
   const groups: Groups = new Map(wiring.nodes.filter(changesKey).map((node) => [node, []]));
   for (const node of wiring.nodes.filter(({ repartition }) => repartition?.isMergeable)) {
     const change = findAbove(wiring, node, ({ changes }) => changes !== undefined)!;
-    const fault =
+    const problem =
       change.changes === "key" ? "does not count as a key change in Java" : "stands between";
     if (changesKey(change)) groups.get(change)!.push(node);
-    else outcomes.set(node, notMerged(node, `${labelOf(change)} ${fault}`));
+    else outcomes.set(node, notMerged(node, `${labelOf(change)} ${problem}`));
   }
   for (const [top, candidates] of belowMerges(wiring, groups)) {
     const group = candidates.filter((node) => {
       if (!wiring.nodes.includes(node)) return false;
-      const obstacle = pathsTo(wiring, top, node)
+      const blocker = pathsTo(wiring, top, node)
         .slice(1)
         .find(({ operator }) => !MOVABLE.has(operator));
-      if (obstacle !== undefined)
-        outcomes.set(node, notMerged(node, `${labelOf(obstacle)} stands between`));
-      return obstacle === undefined;
+      if (blocker !== undefined)
+        outcomes.set(node, notMerged(node, `${labelOf(blocker)} stands between`));
+      return blocker === undefined;
     });
     if (group.length > 0) mergeBelow(wiring, top, group, outcomes);
   }
@@ -55,12 +55,12 @@ function mergeBelow(
     outcomes.set(first, moved[0] === first ? notMerged(first, ALONE) : { topic, text });
   }
   // Java uses the first repartition's value serde, even if that serde is for the results of a join.
-  const alike = group.find((node) =>
+  const equivalent = group.find((node) =>
     pathsTo(wiring, top, node)
       .slice(1)
       .every(({ operator }) => KEEPS_RECORDS.has(operator)),
   );
-  const { value } = (alike ?? top).serdes;
+  const { value } = (equivalent ?? top).serdes;
   const serdes = value.async ? first.serdes : { ...first.serdes, value };
   wiring.insert(repartitionNode(top, { topic, operator: first.operator, serdes }), top, moved);
   for (const node of group) wiring.remove(node);
@@ -122,7 +122,7 @@ const MOVABLE = new Set([
 function findAbove(
   wiring: Wiring,
   node: GraphNode,
-  holds: (node: GraphNode) => boolean,
+  predicate: (node: GraphNode) => boolean,
 ): GraphNode | undefined {
   const seen = new Set<GraphNode>();
   for (
@@ -130,7 +130,7 @@ function findAbove(
     at !== undefined;
     at = stack.pop()
   ) {
-    if (holds(at)) return at;
+    if (predicate(at)) return at;
     if (!seen.has(at)) stack.push(...wiring.parents(at).reverse());
     seen.add(at);
   }

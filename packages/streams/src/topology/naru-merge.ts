@@ -34,10 +34,11 @@ export function mergeBelowCommonNode(wiring: Wiring): MergeOutcomes {
     .filter(({ repartition }) => repartition?.isMergeable)
     .map((node) => pathTo(wiring, node));
   for (const [top, family] of groupBy(paths, (path) => path[0]!)) {
-    for (const alike of groupBy(family, (path) => path.at(-1)!.serdes.key).values()) {
-      const group = alike.map((path) => path.at(-1)!);
-      const lonely = family.length > 1 ? "its key has a serde of its own" : whyAlone(wiring, top);
-      const rejection = alike.length === 1 ? lonely : merge(wiring, alike);
+    for (const similar of groupBy(family, (path) => path.at(-1)!.serdes.key).values()) {
+      const group = similar.map((path) => path.at(-1)!);
+      const unmergedReason =
+        family.length > 1 ? "its key has a serde of its own" : notMergedReason(wiring, top);
+      const rejection = similar.length === 1 ? unmergedReason : merge(wiring, similar);
       for (const node of group)
         outcomes.set(
           node,
@@ -63,7 +64,7 @@ function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefine
   // A split routes records directly to its branches, so no node can be inserted between them.
   if (first[depth - 1]!.operator === "split") depth -= 1;
   const common = first[depth - 1];
-  if (common === undefined) return whyAlone(wiring, first[0]!);
+  if (common === undefined) return notMergedReason(wiring, first[0]!);
   const sameValues = paths.filter((path) =>
     path.slice(depth).every(({ changes }) => changes === undefined),
   );
@@ -74,12 +75,12 @@ function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefine
     return `the value of ${labelOf(common)} has no synchronous serde from a topic or by name: give it { value: ... }`;
   }
   const moved = new Set(paths.flatMap((path) => path.slice(depth)));
-  const hasBystanders = [...moved].some(
+  const affectsOtherNodes = [...moved].some(
     (node) =>
       !group.includes(node) &&
       (node.operator === "peek" || wiring.children(node).some((child) => !moved.has(child))),
   );
-  const keepsNullKeys = hasBystanders || group.some((node) => wiring.needsNullKeys(node));
+  const keepsNullKeys = affectsOtherNodes || group.some((node) => wiring.needsNullKeys(node));
   const { repartition, operator, serdes } = group[0]!;
   const shared = repartitionNode(common, {
     topic: repartition!.topic,
@@ -112,7 +113,7 @@ function nullKeyFilter(replaced: GraphNode): GraphNode {
   };
 }
 
-function whyAlone(wiring: Wiring, top: GraphNode): string {
+function notMergedReason(wiring: Wiring, top: GraphNode): string {
   if (top.changes === "key") return ALONE;
   const stateful = keepsKeys(wiring, top) ? statefulBelow(wiring, top) : undefined;
   return stateful === undefined

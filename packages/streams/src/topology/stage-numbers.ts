@@ -12,21 +12,21 @@ export function stageNumbers(
 ): Map<PlanNode, number> {
   const numbers = new Map(nodes.map((node) => [node, 0]));
   const asyncCount = nodes.filter(isAsync).length;
-  const highest = (holds: (node: PlanNode) => boolean): number =>
-    Math.max(0, ...nodes.filter(holds).map((node) => numbers.get(node)!));
+  const highest = (predicate: (node: PlanNode) => boolean): number =>
+    Math.max(0, ...nodes.filter(predicate).map((node) => numbers.get(node)!));
 
   for (let hasChanged = asyncCount > 0; hasChanged;) {
     hasChanged = false;
     for (const node of nodes.toReversed()) {
       const before = numbers.get(node)!;
-      const ofChildren = highest((other) => parentsOf(other).includes(node.name));
+      const childStage = highest((other) => parentsOf(other).includes(node.name));
       const partners = sharedStages.filter((names) => names.includes(node.name)).flat();
-      const ofPartners = highest(({ name }) => partners.includes(name));
-      const ofStores = storesOf(node).map((store) => {
+      const partnerStage = highest(({ name }) => partners.includes(name));
+      const storeStages = storesOf(node).map((store) => {
         const number = highest((other) => storesOf(other).includes(store));
         return number > asyncCount ? rejectSharedStore(store.name) : number;
       });
-      numbers.set(node, Math.max(ofChildren + Number(isAsync(node)), ofPartners, ...ofStores));
+      numbers.set(node, Math.max(childStage + Number(isAsync(node)), partnerStage, ...storeStages));
       hasChanged ||= numbers.get(node) !== before;
     }
   }

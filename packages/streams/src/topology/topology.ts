@@ -93,12 +93,12 @@ function reasonFor(wiring: Wiring, node: GraphNode): string {
 function mergeEqualSources(wiring: Wiring): void {
   const streams = wiring.nodes.filter(({ source }) => source !== undefined);
   for (const node of streams) {
-    const first = streams.find(({ source }) => readAlike(source!, node.source!))!;
+    const first = streams.find(({ source }) => haveSameReadOptions(source!, node.source!))!;
     if (first !== node) wiring.remove(node, [first]);
   }
 }
 
-function readAlike(a: SourceNode, b: SourceNode): boolean {
+function haveSameReadOptions(a: SourceNode, b: SourceNode): boolean {
   return (
     a.timestampExtractor === b.timestampExtractor &&
     a.autoOffsetReset === b.autoOffsetReset &&

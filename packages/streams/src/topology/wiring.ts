@@ -51,9 +51,9 @@ export class Wiring {
     for (const child of children) this.#move(child, parent, [node]);
   }
 
-  /** Removes a node, and connects its children to `heirs`. */
-  remove(node: GraphNode, heirs = this.parents(node)): void {
-    for (const child of this.children(node)) this.#move(child, node, heirs);
+  /** Removes a node, and connects its children to `newParents`. */
+  remove(node: GraphNode, newParents = this.parents(node)): void {
+    for (const child of this.children(node)) this.#move(child, node, newParents);
     this.nodes.splice(this.nodes.indexOf(node), 1);
     this.#parents.delete(node);
   }

@@ -12,7 +12,7 @@ import type { Step } from "./trial.ts";
 
 /** A builder, stream, table or grouping, whose methods are called by name. */
 interface Made {
-  [operator: string]: (...given: unknown[]) => Made;
+  [operator: string]: (...args: unknown[]) => Made;
 }
 type Supplier = ProcessorSupplier<unknown, unknown, unknown, unknown>;
 

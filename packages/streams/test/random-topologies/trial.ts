@@ -47,26 +47,26 @@ export interface Trial {
 }
 
 /** A random topology, and input with late records, equal timestamps and nulls. */
-export function randomTrial(dice: SeededRandom, { allowsForeignKeys = false } = {}): Trial {
-  const steps = new RandomSteps(dice, { allowsForeignKeys }).make();
+export function randomTrial(random: SeededRandom, { allowsForeignKeys = false } = {}): Trial {
+  const steps = new RandomSteps(random, { allowsForeignKeys }).make();
   const topics = steps.flatMap(({ from, topic }) => (from === undefined ? [topic!] : []));
-  let time = dice.pick([0, 0, 1_000]);
-  const inputs = Array.from({ length: dice.between(10, 24) }, (_, index) => {
-    time += dice.pick([0, 0, 1, 2, 3, 5, 12]);
+  let time = random.pick([0, 0, 1_000]);
+  const inputs = Array.from({ length: random.between(10, 24) }, (_, index) => {
+    time += random.pick([0, 0, 1, 2, 3, 5, 12]);
     return {
-      topic: dice.pick(topics),
-      key: dice.chance(0.08) ? null : `k${dice.below(3)}`,
-      value: dice.chance(0.1) ? null : `i${index}`,
-      timestamp: Math.max(0, time - (dice.chance(0.25) ? dice.below(20) : 0)),
-      header: dice.chance(0.3) ? `h${index}` : undefined,
+      topic: random.pick(topics),
+      key: random.chance(0.08) ? null : `k${random.below(3)}`,
+      value: random.chance(0.1) ? null : `i${index}`,
+      timestamp: Math.max(0, time - (random.chance(0.25) ? random.below(20) : 0)),
+      header: random.chance(0.3) ? `h${index}` : undefined,
     };
   });
   return {
     steps,
     inputs,
     optimization: "none",
-    cacheBytes: dice.chance(0.25) ? 0 : 10_485_760,
-    isInMemory: dice.chance(0.98),
+    cacheBytes: random.chance(0.25) ? 0 : 10_485_760,
+    isInMemory: random.chance(0.98),
   };
 }
 
@@ -85,24 +85,24 @@ export function branchesMeet(steps: readonly Step[], index: number): boolean {
 const WINDOW_JOINS_MAX = 2;
 
 class RandomSteps {
-  readonly #dice: SeededRandom;
+  readonly #random: SeededRandom;
   readonly #steps: Step[] = [];
   readonly #allowsForeignKeys: boolean;
   #windowJoinCount = 0;
 
-  constructor(dice: SeededRandom, { allowsForeignKeys }: { allowsForeignKeys: boolean }) {
+  constructor(random: SeededRandom, { allowsForeignKeys }: { allowsForeignKeys: boolean }) {
     this.#allowsForeignKeys = allowsForeignKeys;
-    this.#dice = dice;
+    this.#random = random;
   }
 
   make(): Step[] {
-    const dice = this.#dice;
+    const random = this.#random;
     const steps = this.#steps;
-    let at = this.#source(dice.chance(0.8) ? "stream" : "table");
+    let at = this.#source(random.chance(0.8) ? "stream" : "table");
     // The optimizers act on groupings downstream of one key change.
-    if (steps[at]!.kind === "stream" && dice.chance(0.4)) at = this.#fanOut(this.#newKeys(at));
-    for (let left = dice.between(1, 7); left > 0; left -= 1) {
-      const from = dice.chance(0.6)
+    if (steps[at]!.kind === "stream" && random.chance(0.4)) at = this.#fanOut(this.#newKeys(at));
+    for (let left = random.between(1, 7); left > 0; left -= 1) {
+      const from = random.chance(0.6)
         ? at
         : this.#find(({ kind }) => kind === "stream" || kind === "table")!;
       at = steps[from]!.kind === "stream" ? this.#ofStream(from) : this.#ofTable(from);
@@ -120,31 +120,31 @@ class RandomSteps {
 
   #fanOut(top: number): number {
     const tops = [top];
-    for (let left = this.#dice.between(2, 3); left > 0; left -= 1) {
-      const from = this.#dice.pick(tops);
-      tops.push(this.#dice.chance(0.6) ? this.#keepingKeys(from) : from);
+    for (let left = this.#random.between(2, 3); left > 0; left -= 1) {
+      const from = this.#random.pick(tops);
+      tops.push(this.#random.chance(0.6) ? this.#keepingKeys(from) : from);
       this.#aggregate(this.#add(tops.at(-1)!, "groupByKey", { kind: "groups" }));
     }
-    return this.#dice.pick(tops);
+    return this.#random.pick(tops);
   }
 
   #ofStream(from: number): number {
-    const dice = this.#dice;
+    const random = this.#random;
     const own = this.#steps[from]!;
     if (own.key !== "string") return this.#newKeys(from);
     const isAlike = (step: Step): boolean =>
       step.kind === "stream" && step.key === own.key && step.value === own.value;
     const group = (): number =>
-      this.#aggregate(this.#add(from, dice.pick(["groupBy", "groupByKey"]), { kind: "groups" }));
-    return dice.pick([
+      this.#aggregate(this.#add(from, random.pick(["groupBy", "groupByKey"]), { kind: "groups" }));
+    return random.pick([
       () => this.#keepingKeys(from),
       () => this.#newKeys(from),
       () => this.#add(from, "merge", { other: this.#find(isAlike)! }),
       () =>
-        dice.chance(0.5)
+        random.chance(0.5)
           ? this.#add(from, "repartition")
           : this.#add(from, "toTable", { kind: "table", ...this.#stored() }),
-      () => this.#join(from, dice.pick(["table", "table", "globalTable"])),
+      () => this.#join(from, random.pick(["table", "table", "globalTable"])),
       () => this.#join(from, this.#windowJoinCount < WINDOW_JOINS_MAX ? "stream" : "table"),
       group,
       group,
@@ -152,14 +152,14 @@ class RandomSteps {
   }
 
   #keepingKeys(from: number): number {
-    const dice = this.#dice;
-    if (dice.chance(0.08)) return this.#join(from, "globalTable");
-    if (dice.chance(0.4))
-      return this.#add(from, dice.pick(["filter", "filter", "filterNot", "peek"]));
-    if (dice.chance(0.75))
+    const random = this.#random;
+    if (random.chance(0.08)) return this.#join(from, "globalTable");
+    if (random.chance(0.4))
+      return this.#add(from, random.pick(["filter", "filter", "filterNot", "peek"]));
+    if (random.chance(0.75))
       return this.#add(
         from,
-        dice.pick(["mapValues", "mapValues", "flatMapValues", "processValues"]),
+        random.pick(["mapValues", "mapValues", "flatMapValues", "processValues"]),
         this.#newValue(),
       );
     const branches = this.#add(from, "split", { kind: "branches" });
@@ -168,7 +168,7 @@ class RandomSteps {
   }
 
   #newKeys(from: number): number {
-    const operator = this.#dice.pick([
+    const operator = this.#random.pick([
       "selectKey",
       "selectKey",
       "selectKey",
@@ -186,10 +186,11 @@ class RandomSteps {
   }
 
   #ofTable(from: number): number {
-    const dice = this.#dice;
-    if (this.#steps[from]!.key !== "string" && dice.chance(0.5)) return this.#add(from, "suppress");
-    return dice.pick([
-      () => this.#add(from, dice.pick(["filter", "filterNot"]), this.#stored()),
+    const random = this.#random;
+    if (this.#steps[from]!.key !== "string" && random.chance(0.5))
+      return this.#add(from, "suppress");
+    return random.pick([
+      () => this.#add(from, random.pick(["filter", "filterNot"]), this.#stored()),
       () => this.#add(from, "mapValues", { ...this.#stored(), ...this.#newValue() }),
       () => this.#add(from, "toStream", { kind: "stream" }),
       () => this.#join(from, "table"),
@@ -202,25 +203,25 @@ class RandomSteps {
   }
 
   #join(from: number, kind: Step["kind"]): number {
-    const dice = this.#dice;
+    const random = this.#random;
     const own = this.#steps[from]!;
     const known = this.#find((step) => step.kind === kind && step.key === own.key);
     const other =
-      known !== undefined && (own.key !== "string" || dice.chance(0.5))
+      known !== undefined && (own.key !== "string" || random.chance(0.5))
         ? known
         : this.#source(kind);
     if (kind !== own.kind)
-      return this.#add(from, dice.pick(["join", "leftJoin"]), { other, ...this.#newValue() });
+      return this.#add(from, random.pick(["join", "leftJoin"]), { other, ...this.#newValue() });
     if (kind === "stream") this.#windowJoinCount += 1;
     const windows =
       kind === "stream"
         ? {
-            beforeMs: dice.pick([0, 5, 5]),
-            afterMs: dice.pick([1, 5, 9]),
-            graceMs: dice.pick([0, 4]),
+            beforeMs: random.pick([0, 5, 5]),
+            afterMs: random.pick([1, 5, 9]),
+            graceMs: random.pick([0, 4]),
           }
         : undefined;
-    return this.#add(from, dice.pick(["join", "leftJoin", "outerJoin"]), {
+    return this.#add(from, random.pick(["join", "leftJoin", "outerJoin"]), {
       other,
       windows,
       ...this.#stored(),
@@ -229,13 +230,13 @@ class RandomSteps {
   }
 
   #joinOnForeignKey(from: number): number {
-    const dice = this.#dice;
+    const random = this.#random;
     // Java cannot suppress a result that also has a parent without windows.
     if (this.#steps[from]!.key !== "string") return this.#join(from, "table");
-    const other = dice.chance(0.4)
+    const other = random.chance(0.4)
       ? this.#find(({ kind, key }) => kind === "table" && key === "string")!
       : this.#source("table");
-    return this.#add(from, dice.pick(["join", "leftJoin"]), {
+    return this.#add(from, random.pick(["join", "leftJoin"]), {
       other,
       hasForeignKey: true,
       ...this.#stored(),
@@ -244,32 +245,32 @@ class RandomSteps {
   }
 
   #aggregate(from: number): number {
-    const dice = this.#dice;
+    const random = this.#random;
     const own = this.#steps[from]!;
-    if (dice.chance(0.15)) this.#aggregate(from);
-    const graceMs = dice.pick([0, 3, 10]);
+    if (random.chance(0.15)) this.#aggregate(from);
+    const graceMs = random.pick([0, 3, 10]);
     const windowed: Partial<Step>[] = [
-      { key: 10, windows: { sizeMs: 10, advanceMs: dice.pick([10, 4]), graceMs } },
+      { key: 10, windows: { sizeMs: 10, advanceMs: random.pick([10, 4]), graceMs } },
       { key: 6, windows: { differenceMs: 6, graceMs } },
       { key: "session", windows: { inactivityGapMs: 5, graceMs } },
     ];
-    const operator = dice.pick(
+    const operator = random.pick(
       own.value === "long" ? ["count", "aggregate"] : ["count", "aggregate", "reduce"],
     );
     const value = {
-      count: { value: "long", namesValue: dice.chance(0.3) } as const,
+      count: { value: "long", namesValue: random.chance(0.3) } as const,
       aggregate: this.#newValue(),
     }[operator];
     return this.#add(from, operator, {
       kind: "table",
       ...this.#stored(),
       ...value,
-      ...(own.kind === "groups" && dice.chance(0.6) ? dice.pick(windowed) : {}),
+      ...(own.kind === "groups" && random.chance(0.6) ? random.pick(windowed) : {}),
     });
   }
 
   #source(kind: Step["kind"]): number {
-    const topic = `in${kind === "stream" && this.#dice.chance(0.3) ? "" : this.#steps.length}`;
+    const topic = `in${kind === "stream" && this.#random.chance(0.3) ? "" : this.#steps.length}`;
     return this.#push({
       operator: kind,
       kind,
@@ -286,19 +287,19 @@ class RandomSteps {
   }
 
   #push(step: Omit<Step, "salt">): number {
-    const name = this.#dice.chance(0.25) ? `n${this.#steps.length}` : undefined;
-    return this.#steps.push({ ...step, name, salt: this.#dice.below(100) }) - 1;
+    const name = this.#random.chance(0.25) ? `n${this.#steps.length}` : undefined;
+    return this.#steps.push({ ...step, name, salt: this.#random.below(100) }) - 1;
   }
 
   #stored(): Partial<Step> {
-    return this.#dice.chance(0.4) ? { store: `s${this.#steps.length}` } : {};
+    return this.#random.chance(0.4) ? { store: `s${this.#steps.length}` } : {};
   }
 
   #newValue(): Partial<Step> {
-    return this.#dice.chance(0.6) ? { value: "string", namesValue: true } : { value: "json" };
+    return this.#random.chance(0.6) ? { value: "string", namesValue: true } : { value: "json" };
   }
 
   #find(holds: (step: Step) => boolean): number | undefined {
-    return this.#dice.pick([...this.#steps.keys()].filter((index) => holds(this.#steps[index]!)));
+    return this.#random.pick([...this.#steps.keys()].filter((index) => holds(this.#steps[index]!)));
   }
 }

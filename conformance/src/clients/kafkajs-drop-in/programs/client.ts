@@ -13,7 +13,7 @@ export const client: Programs = {
     const reason = { message: "why", type: "T", code: 7, retriable: false, partitions: [] };
     const classes = entries.filter(([name]) =>
       /^KafkaJS(?!Aggregate|Fetcher)/.test(name),
-    ) as unknown as [string, new (...given: unknown[]) => Error][];
+    ) as unknown as [string, new (...args: unknown[]) => Error][];
     return {
       exports: shape(kafkajs),
       assigners: Object.keys(kafkajs.PartitionAssigners),
@@ -30,11 +30,11 @@ export const client: Programs = {
   },
 
   async "brokers as a function, and a socket factory"(stage) {
-    const answers = [["127.0.0.1:1"]];
+    const brokerLists = [["127.0.0.1:1"]];
     const sockets = new Set<string>();
     const admin = stage
       .newKafka({
-        brokers: async () => answers.pop() ?? [stage.bootstrap],
+        brokers: async () => brokerLists.pop() ?? [stage.bootstrap],
         socketFactory: ({ host, port, ssl, onConnect }) => {
           sockets.add(JSON.stringify({ host, port, ssl }));
           return net.connect({ host, port }, onConnect);

@@ -197,11 +197,11 @@ export const consuming: Programs = {
 
   async "stop and run, disconnect and connect, and all events"(stage) {
     const consumer = await stage.consumer();
-    const story: string[] = [];
+    const events: string[] = [];
     const shapes: Notes = {};
     for (const name of Object.values(consumer.events)) {
       consumer.on(name, ({ type, payload }) => {
-        if (/connect|stop|join|batch|commit/.test(type)) story.push(type);
+        if (/connect|stop|join|batch|commit/.test(type)) events.push(type);
         shapes[type] = payload && shape(payload);
       });
     }
@@ -212,12 +212,12 @@ export const consuming: Programs = {
     ] as const) {
       await stage.send(letter);
       await consumer.run({
-        eachMessage: async ({ message }) => void story.push(String(message.value)),
+        eachMessage: async ({ message }) => void events.push(String(message.value)),
       });
-      await stage.until(() => story.includes(letter) && shapes["consumer.heartbeat"]);
+      await stage.until(() => events.includes(letter) && shapes["consumer.heartbeat"]);
       await consumer[end]();
       await consumer.connect();
     }
-    return { story, shapes };
+    return { story: events, shapes };
   },
 };

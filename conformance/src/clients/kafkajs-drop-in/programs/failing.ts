@@ -5,33 +5,33 @@ import { payloads } from "../../../../../packages/kafkajs/test/observations.ts";
  * Consumes "abcd" until it is committed or the consumer crashes permanently, and returns the event
  * sequence. The handler throws any error that `errorOf` returns.
  */
-async function storyOf(
+async function eventsOf(
   stage: Stage,
   errorOf: (letter: string, attempt: number) => Error | false,
   wantsRestart = true,
 ): Promise<Notes> {
   await stage.send("abcd");
-  const story: string[] = [];
-  const restartOnFailure = async () => story.push("asked") > 0 && wantsRestart;
+  const events: string[] = [];
+  const restartOnFailure = async () => events.push("asked") > 0 && wantsRestart;
   const consumer = await stage.consumer({ retry: { ...quickRetry, restartOnFailure } });
   const crashes = payloads(consumer, "CRASH");
   await consumer.run({
     async eachMessage({ message }) {
       const letter = String(message.value);
-      story.push(letter);
-      const error = errorOf(letter, story.filter((each) => each === letter).length);
+      events.push(letter);
+      const error = errorOf(letter, events.filter((each) => each === letter).length);
       if (error) throw error;
     },
   });
   for (const key of ["STOP", "DISCONNECT", "CRASH", "CONNECT", "GROUP_JOIN"] as const)
-    consumer.on(consumer.events[key], () => story.push(key));
+    consumer.on(consumer.events[key], () => events.push(key));
   await stage.until(
     async () => crashes.at(-1)?.restart === false || (await stage.committed())[0] === "4",
   );
-  return { story: story.join(" "), crashes, committed: await stage.committed() };
+  return { story: events.join(" "), crashes, committed: await stage.committed() };
 }
 
-const onlyStory = async (notes: Promise<Notes>): Promise<Notes> => ({
+const onlyEvents = async (notes: Promise<Notes>): Promise<Notes> => ({
   story: (await notes)["story"],
 });
 
@@ -49,19 +49,19 @@ export const failing: Programs = {
   },
 
   "a handler that fails once": (stage) =>
-    storyOf(stage, (letter, attempt) => letter === "b" && attempt === 1 && new Error("down")),
+    eventsOf(stage, (letter, attempt) => letter === "b" && attempt === 1 && new Error("down")),
   "a handler that uses up its retries": (stage) =>
-    storyOf(stage, (letter, attempt) => letter === "b" && attempt <= 3 && new Error("down")),
+    eventsOf(stage, (letter, attempt) => letter === "b" && attempt <= 3 && new Error("down")),
   "restartOnFailure says no": (stage) =>
-    storyOf(stage, (letter) => letter === "b" && new Error("down"), false),
+    eventsOf(stage, (letter) => letter === "b" && new Error("down"), false),
   "an error that is not retriable": (stage) =>
-    storyOf(
+    eventsOf(
       stage,
       (letter) => letter === "b" && Object.assign(new Error("never"), { retriable: false }),
     ),
   "errors of the language": (stage) =>
-    onlyStory(
-      storyOf(
+    onlyEvents(
+      eventsOf(
         stage,
         (letter, attempt) =>
           attempt === 1 &&
@@ -69,8 +69,8 @@ export const failing: Programs = {
       ),
     ),
   "three records that fail once each": (stage) =>
-    onlyStory(
-      storyOf(stage, (letter, attempt) => letter < "d" && attempt === 1 && new Error("down")),
+    onlyEvents(
+      eventsOf(stage, (letter, attempt) => letter < "d" && attempt === 1 && new Error("down")),
     ),
 
   async "a partition that waits for its next try"(stage) {

@@ -52,13 +52,13 @@ export const groups: Programs = {
     });
     const payload = await called.promise;
     const heartbeats = payloads(first, "HEARTBEAT");
-    const heartbeatsGoOn = await stage.happens(() => heartbeats.length > 2);
+    const heartbeatsContinue = await stage.happens(() => heartbeats.length > 2);
     await (
       await stage.consumer({ rebalanceTimeout: 1_000 })
     ).run({ eachMessage: () => timers.setImmediate() });
     const becomesStale = await stage.happens(() => payload.isStale());
     finish.resolve();
-    return { heartbeatsGoOn, becomesStale };
+    return { heartbeatsGoOn: heartbeatsContinue, becomesStale };
   },
 
   async "an assigner of the program's"(stage) {

@@ -82,25 +82,28 @@ export const producing: Programs = {
     );
     const placed = Object.entries(kafkajs.Partitioners).map(([name, create]) => {
       const partitioner = create();
-      const place = (key: string | null) =>
+      const partitionFor = (key: string | null) =>
         partitioner({ topic, partitionMetadata, message: { key, value: "" } });
       return [
         name,
-        { keys: keys.map(place), inTurn: [null, null, null].map(place).toSorted((a, b) => a - b) },
+        {
+          keys: keys.map(partitionFor),
+          inTurn: [null, null, null].map(partitionFor).toSorted((a, b) => a - b),
+        },
       ];
     });
-    const asked: unknown[] = [];
+    const calls: unknown[] = [];
     const producer = kafka.producer({
-      createPartitioner: () => (given) =>
-        asked.push({
-          ...given,
-          partitionMetadata: given.partitionMetadata.toSorted(
+      createPartitioner: () => (input) =>
+        calls.push({
+          ...input,
+          partitionMetadata: input.partitionMetadata.toSorted(
             (a, b) => a.partitionId - b.partitionId,
           ),
         }),
     });
     await producer.connect();
-    return { placed, sent: await producer.send({ topic, messages: one("x") }), asked };
+    return { placed, sent: await producer.send({ topic, messages: one("x") }), asked: calls };
   },
 
   async codecs(stage) {
@@ -149,9 +152,9 @@ export const producing: Programs = {
 
   async "a lost response among the sends of an idempotent producer"(stage) {
     let lossCount = 0;
-    const loses = (socket: Socket): boolean =>
+    const dropsResponse = (socket: Socket): boolean =>
       lossCount > 0 && socket.destroy(new Error(`lost, ${(lossCount -= 1)} more`)).destroyed;
-    const producer = stage.lossyKafka(loses).producer({ idempotent: true });
+    const producer = stage.lossyKafka(dropsResponse).producer({ idempotent: true });
     await producer.connect();
     const send = (value: string) => producer.send({ topic: stage.name, messages: one(value) });
     await send("-");

@@ -42,11 +42,11 @@ export function envelopeApi(
     decode: decodeEnvelopeRequest,
     handle: (request, context) => handleEnvelope(request, context, dispatch),
     encode: encodeEnvelopeResponse,
-    failed: (_request, error) => refused(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
-function refused(error: ErrorName): EnvelopeResponseDraft {
+function errorResponse(error: ErrorName): EnvelopeResponseDraft {
   return { responseData: null, errorCode: codeOf(error) };
 }
 
@@ -56,10 +56,10 @@ function handleEnvelope(
   dispatch: RequestDispatch,
 ): EventualResponse<EnvelopeResponseDraft> {
   const sender = principalOf(request.requestPrincipal);
-  if (sender === undefined) return refused("PRINCIPAL_DESERIALIZATION_FAILURE");
+  if (sender === undefined) return errorResponse("PRINCIPAL_DESERIALIZATION_FAILURE");
 
   const principal = `${sender.type}:${sender.name}`;
-  const later = new DeferredResponse<EnvelopeResponseDraft>();
+  const deferredResponse = new DeferredResponse<EnvelopeResponseDraft>();
   const { listenerName, connectionId, clientSoftware, guard } = context;
   const address = clientAddressOf(request, sender);
   // Copied, because the envelope's frame buffer is reused after this function returns.
@@ -71,16 +71,16 @@ function handleEnvelope(
     connectionId,
     clientSoftware,
     principal,
-    closeConnection: () => later.resolve(refused("INVALID_REQUEST")),
-    reject: () => later.resolve(refused("INVALID_REQUEST")),
+    closeConnection: () => deferredResponse.resolve(errorResponse("INVALID_REQUEST")),
+    reject: () => deferredResponse.resolve(errorResponse("INVALID_REQUEST")),
     begin: () => {},
     respond: (_request, write) => {
       const writer = new Writer();
       write?.(writer);
-      later.resolve({ responseData: joined(writer.finish()), errorCode: 0 });
+      deferredResponse.resolve({ responseData: concatBytes(writer.finish()), errorCode: 0 });
     },
   });
-  return later;
+  return deferredResponse;
 }
 
 function clientAddressOf(request: EnvelopeRequest, sender: DefaultPrincipalData): ClientAddress {
@@ -100,7 +100,7 @@ function principalOf(bytes: Uint8Array | null): DefaultPrincipalData | undefined
   }
 }
 
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
+function concatBytes(chunks: readonly Uint8Array[]): Uint8Array {
   if (chunks.length === 1) return chunks[0]!;
   const bytes = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
   let at = 0;

@@ -30,7 +30,7 @@ export function fetchMetadataApi(controller: ApiController): Api<FetchRequest, F
       );
     }
     hasWarned = true;
-    return refused("INCONSISTENT_CLUSTER_ID");
+    return errorResponse("INCONSISTENT_CLUSTER_ID");
   };
   return {
     key: 1,
@@ -44,11 +44,11 @@ export function fetchMetadataApi(controller: ApiController): Api<FetchRequest, F
         ? handleFetch(request, context, controller)
         : otherCluster(),
     encode: encodeFetchResponse,
-    failed: (_request, error) => refused(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
-function refused(error: ErrorName): FetchResponseDraft {
+function errorResponse(error: ErrorName): FetchResponseDraft {
   return { throttleTimeMs: 0, errorCode: codeOf(error), responses: [] };
 }
 
@@ -58,34 +58,35 @@ function handleFetch(
   controller: ApiController,
 ): EventualResponse<FetchResponseDraft> {
   const { metadataLog, clock } = controller;
-  const asked = request.topics[0]?.partitions[0];
-  if (asked === undefined) return refused("INVALID_REQUEST");
-  const answer = (): FetchResponseDraft => responseOf(controller, context, asked);
+  const requested = request.topics[0]?.partitions[0];
+  if (requested === undefined) return errorResponse("INVALID_REQUEST");
+  const respond = (): FetchResponseDraft => responseOf(controller, context, requested);
   // As in Kafka's controllers, a fetch at the log end waits regardless of `minBytes`.
-  const waits =
-    asked.fetchOffset === metadataLog.endOffset && asked.currentLeaderEpoch === metadataLog.epoch;
-  if (!waits || request.maxWaitMs <= 0) return answer();
-  const later = new DeferredResponse<FetchResponseDraft>();
+  const mustWait =
+    requested.fetchOffset === metadataLog.endOffset &&
+    requested.currentLeaderEpoch === metadataLog.epoch;
+  if (!mustWait || request.maxWaitMs <= 0) return respond();
+  const deferredResponse = new DeferredResponse<FetchResponseDraft>();
   const end = (): void => {
     timer.cancel();
     stop();
-    later.resolve(answer());
+    deferredResponse.resolve(respond());
   };
   const timer = clock.schedule(Math.min(request.maxWaitMs, WAIT_MS_MAX), end);
   const stop = metadataLog.onNextAppend(end);
   context.onClosed(end);
-  return later;
+  return deferredResponse;
 }
 
 function responseOf(
   { metadataLog, nodeId, endpoint }: ApiController,
   { apiVersion }: RequestContext,
-  asked: AskedPartition,
+  requested: AskedPartition,
 ): FetchResponseDraft {
   const { epoch, endOffset } = metadataLog;
   const partition: PartitionResponse = {
     partitionIndex: 0,
-    errorCode: codeOf(epochError(asked.currentLeaderEpoch, epoch)),
+    errorCode: codeOf(epochError(requested.currentLeaderEpoch, epoch)),
     highWatermark: endOffset,
     logStartOffset: 0,
     currentLeader: { leaderId: nodeId, leaderEpoch: epoch },
@@ -93,22 +94,22 @@ function responseOf(
     records: [],
   };
   if (partition.errorCode === 0) {
-    const from = { offset: asked.fetchOffset, epoch: asked.lastFetchedEpoch };
+    const from = { offset: requested.fetchOffset, epoch: requested.lastFetchedEpoch };
     const read = metadataLog.read(from, MAX_BYTES);
     if (read.kind === "records") partition.records = read.records;
     else if (read.kind === "snapshot") partition.snapshotId = read.id;
     else partition.divergingEpoch = { epoch: read.epoch, endOffset: read.endOffset };
   }
-  const named = apiVersion < 13 ? { topic: CLUSTER_METADATA_TOPIC } : { topicId: ONE_UUID };
+  const topicRef = apiVersion < 13 ? { topic: CLUSTER_METADATA_TOPIC } : { topicId: ONE_UUID };
   return {
     throttleTimeMs: 0,
     errorCode: 0,
-    responses: [{ ...named, partitions: [partition] }],
+    responses: [{ ...topicRef, partitions: [partition] }],
     ...(apiVersion < 16 ? {} : { nodeEndpoints: [{ nodeId, ...endpoint, rack: null }] }),
   };
 }
 
-function epochError(asked: number, epoch: number): ErrorName {
-  if (asked === epoch || asked < 0) return "NONE";
-  return asked < epoch ? "FENCED_LEADER_EPOCH" : "UNKNOWN_LEADER_EPOCH";
+function epochError(requestedEpoch: number, epoch: number): ErrorName {
+  if (requestedEpoch === epoch || requestedEpoch < 0) return "NONE";
+  return requestedEpoch < epoch ? "FENCED_LEADER_EPOCH" : "UNKNOWN_LEADER_EPOCH";
 }

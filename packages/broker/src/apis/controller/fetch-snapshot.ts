@@ -24,11 +24,11 @@ export function fetchSnapshotApi(
     decode: decodeFetchSnapshotRequest,
     handle: (request) => handleFetchSnapshot(request, controller),
     encode: encodeFetchSnapshotResponse,
-    failed: (_request, error) => refused(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
-function refused(error: ErrorName): FetchSnapshotResponseDraft {
+function errorResponse(error: ErrorName): FetchSnapshotResponseDraft {
   return { throttleTimeMs: 0, errorCode: codeOf(error), topics: [] };
 }
 
@@ -37,12 +37,13 @@ function handleFetchSnapshot(
   { clusterId, metadataLog, nodeId }: ApiController,
 ): FetchSnapshotResponseDraft {
   if (request.clusterId !== null && request.clusterId !== clusterId) {
-    return refused("INCONSISTENT_CLUSTER_ID");
+    return errorResponse("INCONSISTENT_CLUSTER_ID");
   }
-  const asked = request.topics[0];
-  const wanted = asked?.partitions[0];
-  if (asked === undefined || wanted === undefined) return refused("INVALID_REQUEST");
-  const { snapshotId, position } = wanted;
+  const requestedTopic = request.topics[0];
+  const requested = requestedTopic?.partitions[0];
+  if (requestedTopic === undefined || requested === undefined)
+    return errorResponse("INVALID_REQUEST");
+  const { snapshotId, position } = requested;
   const part = metadataLog.readSnapshot(snapshotId, position, BYTES_MAX);
   const partition = {
     index: 0,
@@ -56,6 +57,6 @@ function handleFetchSnapshot(
   return {
     throttleTimeMs: 0,
     errorCode: 0,
-    topics: [{ name: asked.name, partitions: [partition] }],
+    topics: [{ name: requestedTopic.name, partitions: [partition] }],
   };
 }

@@ -41,12 +41,13 @@ export function alterShareGroupOffsetsApi(
     needs: [onGroup("READ"), inHandler("READ", "TOPIC")],
     decode: decodeAlterShareGroupOffsetsRequest,
     handle: async (request, caller) => {
-      if (request.groupId === "") return failed({ error: "INVALID_GROUP_ID", message: null });
+      if (request.groupId === "")
+        return errorResponse({ error: "INVALID_GROUP_ID", message: null });
       const disabled = await feature.enable();
-      return disabled === undefined ? alter(broker, request, caller) : failed(disabled);
+      return disabled === undefined ? alter(broker, request, caller) : errorResponse(disabled);
     },
     encode: encodeAlterShareGroupOffsetsResponse,
-    failed: (_request, error, message) => failed({ error, message }),
+    failed: (_request, error, message) => errorResponse({ error, message }),
   };
 }
 
@@ -61,7 +62,7 @@ async function alter(broker: Broker, request: Request, caller: RequestContext): 
     onlyWrites: true,
     failed: (error) => ({ error, message: null }),
   });
-  if ("error" in outcome) return failed(outcome);
+  if ("error" in outcome) return errorResponse(outcome);
   const altered = outcome.filter(({ error }) => error === "NONE");
   if (altered.length > 0) {
     const after = Object.fromEntries(altered.map((each) => [nameOf(each), each.startOffset]));
@@ -102,6 +103,6 @@ function nameOf({ topicName, partition }: OperationPartition): string {
   return `${topicName}-${partition}`;
 }
 
-function failed(error: ApiError): Response {
+function errorResponse(error: ApiError): Response {
   return { throttleTimeMs: 0, ...errorFields(error), responses: [] };
 }

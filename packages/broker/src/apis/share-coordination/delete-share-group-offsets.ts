@@ -37,12 +37,13 @@ export function deleteShareGroupOffsetsApi(
     needs: [onGroup("DELETE"), inHandler("READ", "TOPIC")],
     decode: decodeDeleteShareGroupOffsetsRequest,
     handle: (request, caller) => {
-      if (!feature.isAvailable) return failed(shareGroupsDisabled);
-      if (request.groupId === "") return failed({ error: "INVALID_GROUP_ID", message: null });
+      if (!feature.isAvailable) return errorResponse(shareGroupsDisabled);
+      if (request.groupId === "")
+        return errorResponse({ error: "INVALID_GROUP_ID", message: null });
       return deleteOffsets(broker, request, caller);
     },
     encode: encodeDeleteShareGroupOffsetsResponse,
-    failed: (_request, error, message) => failed({ error, message }),
+    failed: (_request, error, message) => errorResponse({ error, message }),
   };
 }
 
@@ -66,7 +67,7 @@ async function deleteOffsets(
     onlyWrites: true,
     failed: (error) => ({ error, message: null }),
   });
-  if ("error" in outcome) return failed(outcome);
+  if ("error" in outcome) return errorResponse(outcome);
   const byTopic = groupBy(outcome, ({ topicId }) => topicId);
   const responses = topics.map(({ topicName, topicId, rejection }) => {
     const results = byTopic.get(topicId) ?? [];
@@ -79,6 +80,6 @@ async function deleteOffsets(
   return { throttleTimeMs: 0, errorCode: 0, responses };
 }
 
-function failed(error: ApiError): Response {
+function errorResponse(error: ApiError): Response {
   return { throttleTimeMs: 0, ...errorFields(error), responses: [] };
 }

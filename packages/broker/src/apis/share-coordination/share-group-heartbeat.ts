@@ -34,10 +34,10 @@ export function shareGroupHeartbeatApi(
     handle: async (request, caller) => {
       const { groupId, memberId, memberEpoch, subscribedTopicNames } = request;
       if (!(subscribedTopicNames ?? []).every((topic) => may(caller, "DESCRIBE", "TOPIC", topic))) {
-        return failed("TOPIC_AUTHORIZATION_FAILED");
+        return errorResponse("TOPIC_AUTHORIZATION_FAILED");
       }
       const problem = shareHeartbeatProblem(request);
-      if (problem !== undefined) return failed("INVALID_REQUEST", problem);
+      if (problem !== undefined) return errorResponse("INVALID_REQUEST", problem);
       const disabled = await feature.enable();
       if (disabled !== undefined) return failedHeartbeat(disabled);
       const call = {
@@ -50,14 +50,14 @@ export function shareGroupHeartbeatApi(
         run: (context, to) => shareGroupHeartbeat(context, call, to),
         dependsOn: (record) => isAboutMembers(record, groupId),
         isAhead: (state) => isMemberAhead(state, groupId, memberEpoch),
-        failed,
+        failed: errorResponse,
       });
     },
     encode: encodeShareGroupHeartbeatResponse,
-    failed: (_request, error) => failed(error),
+    failed: (_request, error) => errorResponse(error),
   };
 }
 
-function failed(error: ErrorName, message: string | null = null): Response {
+function errorResponse(error: ErrorName, message: string | null = null): Response {
   return failedHeartbeat({ error, message });
 }

@@ -30,7 +30,7 @@ import { leaveGroup } from "./requests/leave-group.ts";
 const directory = new URL("./testdata/", import.meta.url);
 const GROUP = "g";
 
-type Command = (words: readonly string[], options: Options) => void | Promise<void>;
+type Command = (args: readonly string[], options: Options) => void | Promise<void>;
 
 /** A running script, with the member ids by name and the output of the current block. */
 class GoldenScript {
@@ -56,14 +56,14 @@ class GoldenScript {
     sync: ([name = ""], options) => this.#sync(name, options),
     heartbeat: ([name = ""], options) => {
       const request = { groupId: GROUP, ...this.#who(name, options), ...untagged };
-      this.#ask(name, (context, to) => heartbeat(context, { request, to }));
+      this.#request(name, (context, to) => heartbeat(context, { request, to }));
     },
     leave: (names, options) => {
       const leavers = names.map((name) => ({
         memberId: options["instance"] === undefined ? (this.#ids.get(name) ?? name) : "",
         groupInstanceId: options["instance"] ?? null,
       }));
-      this.#ask(names.join(), (context, to) =>
+      this.#request(names.join(), (context, to) =>
         leaveGroup(context, { groupId: GROUP, leavers, to }),
       );
     },
@@ -109,10 +109,10 @@ class GoldenScript {
       });
     },
     delete: () =>
-      this.#ask("delete", (context, to) =>
+      this.#request("delete", (context, to) =>
         context.step.reply(to, { errorCode: codeOf(deleteGroup(context, GROUP)) }),
       ),
-    describe: (_words, options) => {
+    describe: (_args, options) => {
       const group = describeGroup(this.rig.state, GROUP, Number(options["version"] ?? 6));
       const members = group.members.map(
         ({ memberId, memberAssignment }) => `${memberId}:${string(memberAssignment)}`,
@@ -124,7 +124,7 @@ class GoldenScript {
       );
     },
     advance: ([ms]) => this.rig.clock.advance(Number(ms)),
-    set: (_words, options) => {
+    set: (_args, options) => {
       for (const [key, value] of Object.entries(options)) {
         assert.ok(key in this.rig.config, `unknown configuration key: ${key}`);
         Object.assign(this.rig.config, { [key]: Number(value) });
@@ -257,7 +257,7 @@ class GoldenScript {
     };
   }
 
-  #ask(name: string, run: Parameters<typeof this.rig.ask<CodedResponse>>[0]): void {
+  #request(name: string, run: Parameters<typeof this.rig.ask<CodedResponse>>[0]): void {
     this.rig.ask<CodedResponse>(run, {
       failed: (error) => ({ errorCode: codeOf(error) }),
       done: (response) => {

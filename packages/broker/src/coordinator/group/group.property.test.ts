@@ -70,7 +70,7 @@ class World {
   readonly rig = new GroupRig({ offsetsRetentionCheckIntervalMs: 1_000_000_000 });
   readonly #views = new Map<Client, ClientView>();
   /** The owner of each partition, by generation. */
-  readonly #given = new Map<number, Map<number, string>>();
+  readonly #assignments = new Map<number, Map<number, string>>();
   #newestGeneration = 0;
   /** The offset of the latest commit attempt. Each attempt uses a new one. */
   #committed = 0;
@@ -91,12 +91,12 @@ class World {
         this.#views.set(action.client, initialView());
         break;
       default:
-        this.#ask(action.kind, action.client);
+        this.#request(action.kind, action.client);
     }
     this.#check();
   }
 
-  #ask(kind: Exclude<ClientAction, "forget">, client: Client): void {
+  #request(kind: Exclude<ClientAction, "forget">, client: Client): void {
     switch (kind) {
       case "join":
         return this.#join(client);
@@ -158,8 +158,8 @@ class World {
 
   /** Records an assignment, and asserts that no partition has two owners in one generation. */
   #give(generationId: number, partition: number, memberId: string): void {
-    const owners = this.#given.get(generationId) ?? new Map<number, string>();
-    this.#given.set(generationId, owners);
+    const owners = this.#assignments.get(generationId) ?? new Map<number, string>();
+    this.#assignments.set(generationId, owners);
     assert.equal(owners.get(partition) ?? memberId, memberId, `${partition} has two owners`);
     owners.set(partition, memberId);
   }

@@ -109,7 +109,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
   constructor(options: ShardOptions<State, Rec, Timer, Effect>) {
     this.#options = options;
     this.#machine = options.newMachine();
-    this.#timers = new ShardTimers(options.clock, (timer) => this.#expired(timer));
+    this.#timers = new ShardTimers(options.clock, (timer) => this.#onExpired(timer));
   }
 
   get state(): ShardState {
@@ -220,7 +220,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
     return write === undefined ? "NONE" : this.#options.log.writeError(write);
   }
 
-  #expired(timer: Timer): void {
+  #onExpired(timer: Timer): void {
     if (this.#state === "active") this.#step((step) => this.#machine.expired(timer, step));
   }
 
@@ -268,8 +268,8 @@ export class Shard<State, Rec, Timer, Effect = never> {
    */
   #onOperationError(error: unknown): void {
     const { name, logger } = this.#options;
-    const what = isError(error) ? (error.stack ?? error.message) : String(error);
-    logger.error(`${name}: an operation failed: ${what} Reloading the state from the log.`);
+    const detail = isError(error) ? (error.stack ?? error.message) : String(error);
+    logger.error(`${name}: an operation failed: ${detail} Reloading the state from the log.`);
     this.#fail("UNKNOWN_SERVER_ERROR");
   }
 
@@ -347,13 +347,13 @@ export class Shard<State, Rec, Timer, Effect = never> {
     this.#appends.push(append);
     if (batch.length > this.#options.log.batchBytesMax) {
       this.#warnOversized({ subject: "the result of an operation", batchBytes: batch.length });
-      this.#appended(append, "RECORD_LIST_TOO_LARGE");
+      this.#onAppended(append, "RECORD_LIST_TOO_LARGE");
       return;
     }
-    this.#options.log.append(batch, (outcome) => this.#appended(append, outcome), write);
+    this.#options.log.append(batch, (outcome) => this.#onAppended(append, outcome), write);
   }
 
-  #appended(append: Append<Rec, Effect>, outcome: ErrorName): void {
+  #onAppended(append: Append<Rec, Effect>, outcome: ErrorName): void {
     append.outcome = outcome;
     if (outcome !== "NONE" && this.#state === "active") {
       const { name, logger } = this.#options;

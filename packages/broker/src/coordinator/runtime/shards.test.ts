@@ -17,13 +17,13 @@ function rig() {
     newMachine: () => new CountMachine(),
   });
   const responses: string[] = [];
-  const ask = (key: string): void =>
+  const send = (key: string): void =>
     shards.run<string>(key, {
       run: ({ state, step }, to) => step.reply(to, `${key}: ${state.seen.join()}`),
       failed: (error) => `${key}: ${error}`,
       done: (response) => responses.push(response),
     });
-  return { clock, shards, responses, ask, partition: shards.partitionFor("a")! };
+  return { clock, shards, responses, ask: send, partition: shards.partitionFor("a")! };
 }
 
 function batchWith(record: Record): Uint8Array {

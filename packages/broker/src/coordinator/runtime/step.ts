@@ -1,8 +1,8 @@
-declare const answered: unique symbol;
+declare const responseType: unique symbol;
 
 /** An opaque handle for responding to a request. A handler can keep it and respond later. */
 export interface ReplyTo<Response> {
-  readonly [answered]?: (response: Response) => void;
+  readonly [responseType]?: (response: Response) => void;
 }
 
 export interface Reply {

@@ -36,9 +36,11 @@ export interface InitProducerId {
 export function initProducerId(context: TransactionContext, call: InitProducerId): void {
   const { state, step } = context;
   const { transactionalId } = call;
-  const metadata = state.transactions.get(transactionalId) ?? created(state, call);
+  const metadata = state.transactions.get(transactionalId) ?? newTransactionMetadata(state, call);
   const next =
-    metadata === undefined ? "COORDINATOR_LOAD_IN_PROGRESS" : initialized(context, metadata, call);
+    metadata === undefined
+      ? "COORDINATOR_LOAD_IN_PROGRESS"
+      : initializeProducer(context, metadata, call);
   if (typeof next === "string") {
     step.reply(call.to, noIdentity(next));
   } else {
@@ -47,7 +49,7 @@ export function initProducerId(context: TransactionContext, call: InitProducerId
   }
 }
 
-function created(
+function newTransactionMetadata(
   state: TransactionShardState,
   { timeoutMs }: InitProducerId,
 ): TransactionMetadata | undefined {
@@ -55,7 +57,7 @@ function created(
   return producerId === undefined ? undefined : newTransaction(producerId, timeoutMs);
 }
 
-function initialized(
+function initializeProducer(
   context: TransactionContext,
   metadata: TransactionMetadata,
   call: InitProducerId,

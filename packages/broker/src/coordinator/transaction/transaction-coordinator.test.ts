@@ -33,12 +33,12 @@ function ending(): TransactionRig {
 
 test("onceEnded calls back when all partitions have written their markers", () => {
   const rig = ending();
-  const told: string[] = [];
-  rig.coordinator.onceEnded(transactionalId, () => told.push("waits"));
-  rig.coordinator.onceEnded(transactionalId, () => told.push("gave up"))();
-  assert.equal(told.length, 0);
+  const events: string[] = [];
+  rig.coordinator.onceEnded(transactionalId, () => events.push("waits"));
+  rig.coordinator.onceEnded(transactionalId, () => events.push("gave up"))();
+  assert.equal(events.length, 0);
   rig.partitions.respond("orders-0", "NONE");
-  assert.deepEqual(told, ["waits"]);
-  rig.coordinator.onceEnded(transactionalId, () => told.push("late"));
-  assert.deepEqual(told, ["waits", "late"]);
+  assert.deepEqual(events, ["waits"]);
+  rig.coordinator.onceEnded(transactionalId, () => events.push("late"));
+  assert.deepEqual(events, ["waits", "late"]);
 });

@@ -43,9 +43,9 @@ export class TestPartitions implements MarkerWriter {
   }
 
   respond(partition: string, error: ErrorName): void {
-    const answered = this.held.filter((held) => held.partition === partition);
+    const completed = this.held.filter((held) => held.partition === partition);
     this.held = this.held.filter((held) => held.partition !== partition);
-    for (const { done } of answered) done(error);
+    for (const { done } of completed) done(error);
   }
 }
 

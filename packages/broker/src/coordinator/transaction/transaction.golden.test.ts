@@ -43,23 +43,23 @@ class GoldenScript {
     const { name, words, options } = commandIn(line);
     const isCommand = Object.hasOwn(this.#commands, name);
     if (isCommand) await this.#commands[name]!(words, options);
-    else this.#say(name, words, options);
+    else this.#runCommand(name, words, options);
     this.#noteRecords();
     const durable = this.rig.durable();
     if (durable !== undefined) assert.deepEqual(this.rig.replayed(), durable);
   }
 
-  #say(name: string, [verb = "", ...partitions]: readonly string[], options: Options): void {
-    const say = this.#verbs[verb];
-    assert.ok(say !== undefined, `unknown command: ${verb}`);
-    say(name, partitions, options);
+  #runCommand(name: string, [verb = "", ...partitions]: readonly string[], options: Options): void {
+    const runCommand = this.#verbs[verb];
+    assert.ok(runCommand !== undefined, `unknown command: ${verb}`);
+    runCommand(name, partitions, options);
   }
 
   readonly #commands: Readonly<
-    Record<string, (words: readonly string[], options: Options) => void | Promise<void>>
+    Record<string, (args: readonly string[], options: Options) => void | Promise<void>>
   > = {
     advance: ([ms]) => this.rig.clock.advance(Number(ms)),
-    set: (_words, options) => {
+    set: (_args, options) => {
       for (const [key, value] of Object.entries(options)) {
         assert.ok(key in this.rig.config, `unknown configuration key: ${key}`);
         Object.assign(this.rig.config, { [key]: Number(value) });

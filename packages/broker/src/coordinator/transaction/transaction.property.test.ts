@@ -121,8 +121,8 @@ class World {
   }
 
   #init({ id, producer, recovers }: ActionOf<"init">): void {
-    const told = this.#identityOf(id, producer);
-    const expected = recovers && told.producerId >= 0 ? told : undefined;
+    const expectedIdentity = this.#identityOf(id, producer);
+    const expected = recovers && expectedIdentity.producerId >= 0 ? expectedIdentity : undefined;
     const call = { transactionalId: id, timeoutMs: 30_000, expected };
     this.rig.identify(
       (context, to) => initProducerId(context, { ...call, to }),

@@ -171,10 +171,10 @@ function isInSequence(entry: ProducerEntry, batch: DataHeader): boolean {
   return next === last + 1 || (next === 0 && (last === SEQUENCE_MAX || last === NO_SEQUENCE));
 }
 
-function outOfOrder(batch: DataHeader, why: string): ProducerVerdict {
+function outOfOrder(batch: DataHeader, reason: string): ProducerVerdict {
   const { producerId, producerEpoch, baseSequence } = batch;
-  const what = `Producer ${producerId}: sequence ${baseSequence} of epoch ${producerEpoch}`;
-  return refuse("OUT_OF_ORDER_SEQUENCE_NUMBER", `${what}: ${why}.`);
+  const prefix = `Producer ${producerId}: sequence ${baseSequence} of epoch ${producerEpoch}`;
+  return refuse("OUT_OF_ORDER_SEQUENCE_NUMBER", `${prefix}: ${reason}.`);
 }
 
 function staleEpoch(

@@ -17,26 +17,26 @@ export async function* readChunks(
   { from, chunkBytes }: { from: number; chunkBytes: number },
 ): AsyncGenerator<BatchChunk> {
   const { sizeBytes } = segment;
-  let wanted = chunkBytes;
+  let readBytes = chunkBytes;
   for (let at = from; at < sizeBytes;) {
-    const buffer = new Uint8Array(Math.min(wanted, sizeBytes - at));
+    const buffer = new Uint8Array(Math.min(readBytes, sizeBytes - at));
     // Access `segment.file` for each read, because the segment may close its file in between.
     const read = await segment.file.readCold(buffer, at);
-    const whole = wholeBatchesBytes(buffer, 0, read);
-    if (whole > 0) {
-      yield { bytes: buffer.subarray(0, whole), fault: undefined };
-      at += whole;
-      wanted = chunkBytes;
+    const completeBytes = wholeBatchesBytes(buffer, 0, read);
+    if (completeBytes > 0) {
+      yield { bytes: buffer.subarray(0, completeBytes), fault: undefined };
+      at += completeBytes;
+      readBytes = chunkBytes;
       continue;
     }
     const frame = batchFrameAt(buffer, 0, read);
     // If the batch is larger than the chunk, read again with a buffer that fits it.
     const needed = frame === "truncated" && read >= 12 ? batchLengthBytes(buffer, 0) : 0;
-    if (needed <= wanted || at + needed > sizeBytes) {
-      const fault = `${segment.path}: no complete batch starts at byte ${at} (${frame}).`;
-      yield { bytes: new Uint8Array(0), fault };
+    if (needed <= readBytes || at + needed > sizeBytes) {
+      const problem = `${segment.path}: no complete batch starts at byte ${at} (${frame}).`;
+      yield { bytes: new Uint8Array(0), fault: problem };
       return;
     }
-    wanted = needed;
+    readBytes = needed;
   }
 }

@@ -368,9 +368,9 @@ class CleaningPass {
   }
 
   /** Throws if the pass must abort. Called after every await, because the log may have changed. */
-  #checkInterrupted(fault?: string): void {
+  #checkInterrupted(problem?: string): void {
     if (this.isInterrupted) throw new Interruption("The log changed during compaction.");
-    if (fault !== undefined) throw new UncleanableError(fault);
+    if (problem !== undefined) throw new UncleanableError(problem);
   }
 
   /**

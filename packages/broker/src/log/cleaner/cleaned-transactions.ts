@@ -42,7 +42,7 @@ export class CleanedTransactions {
    * transaction has no data left.
    */
   isDiscarded(batch: RecordBatch): boolean {
-    this.#reach(batch.lastOffset);
+    this.#advanceTo(batch.lastOffset);
     if (batch.isControl) return this.#isMarkerWithoutData(batch);
     if (!batch.isTransactional) return false;
     const aborted = this.#aborted.get(batch.producerId);
@@ -54,7 +54,7 @@ export class CleanedTransactions {
     return true;
   }
 
-  #reach(offset: number): void {
+  #advanceTo(offset: number): void {
     for (;;) {
       const next = this.#upcoming.at(-1);
       if (next === undefined || next.firstOffset > offset) return;

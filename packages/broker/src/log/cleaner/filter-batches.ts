@@ -65,7 +65,7 @@ export function filterBatches(input: FilterInput): FilteredBatches {
     if (filtered.bytes !== undefined) kept.push(filtered.bytes);
   }
 
-  const bytes = joined(kept);
+  const bytes = concatBytes(kept);
   const isUnchanged = Buffer.compare(bytes, input.bytes) === 0;
   return { bytes, isUnchanged, recordsRead, recordsKept, ...removed };
 }
@@ -153,7 +153,7 @@ function nameOf(batch: RecordBatch): string {
   return `The record batch at offset ${batch.baseOffset}`;
 }
 
-function joined(parts: readonly Uint8Array[]): Uint8Array {
+function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
   let at = 0;
   for (const part of parts) {

@@ -42,10 +42,10 @@ export class KeyMap {
   /** Adds the keys of complete batches. Returns an error message if a batch is unreadable. */
   async add(
     bytes: Uint8Array<ArrayBuffer>,
-    which: { counts: Uint8Array; records: number; startOffset: number },
+    range: { counts: Uint8Array; records: number; startOffset: number },
   ): Promise<string | undefined> {
-    await this.#ensureCapacity(which.records);
-    const { counts, startOffset } = which;
+    await this.#ensureCapacity(range.records);
+    const { counts, startOffset } = range;
     const { decompressedBatchBytesMax } = this.#limits;
     const map = this.#state;
     const keysMax = this.#keysMax(slotsOf(map));
@@ -63,8 +63,8 @@ export class KeyMap {
     const slots = slotsOf(from);
     const needed = from.count + keys;
     if (needed <= this.#keysMax(slots) || slots === this.#slotsMax) return;
-    const wanted = Math.max(slots * 2, Math.ceil(needed / this.#limits.loadFactor) + 1);
-    const to = this.#emptyMap(wanted);
+    const targetSlots = Math.max(slots * 2, Math.ceil(needed / this.#limits.loadFactor) + 1);
+    const to = this.#emptyMap(targetSlots);
     const count = await this.#workers.run(copyMapJob, { from, to });
     this.#state = { memory: to.memory, count };
   }

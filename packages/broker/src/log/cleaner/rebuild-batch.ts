@@ -55,7 +55,7 @@ export function rebuildBatch(batch: RecordBatch, kept: KeptRecords): Uint8Array 
   );
   putInt64(bytes, BASE_TIMESTAMP_AT, baseTimestamp);
   putInt64(bytes, MAX_TIMESTAMP_AT, times.largest);
-  return sealed(bytes, kept.count);
+  return sealBatch(bytes, kept.count);
 }
 
 /** Returns a copy of the batch with no records, but the same offsets, producer and sequences. */
@@ -64,7 +64,7 @@ export function emptyBatch(batch: RecordBatch): Uint8Array {
   const cleared = ~(COMPRESSION_CODEC_MASK | DELETE_HORIZON_BIT);
   putInt16(bytes, ATTRIBUTES_AT, int16At(bytes, ATTRIBUTES_AT) & cleared);
   putInt64(bytes, BASE_TIMESTAMP_AT, NO_TIMESTAMP);
-  return sealed(bytes, 0);
+  return sealBatch(bytes, 0);
 }
 
 /**
@@ -89,10 +89,10 @@ export function sliceBatch(
   const bytes = new Uint8Array(BATCH_HEADER_BYTES + end - start);
   bytes.set(batch.batchBytes.subarray(0, BATCH_HEADER_BYTES));
   bytes.set(cursor.bytes.subarray(start, end), BATCH_HEADER_BYTES);
-  return sealed(bytes, count);
+  return sealBatch(bytes, count);
 }
 
-function sealed(bytes: Uint8Array, count: number): Uint8Array {
+function sealBatch(bytes: Uint8Array, count: number): Uint8Array {
   putInt32(bytes, LENGTH_AT, bytes.length - LOG_OVERHEAD_BYTES);
   putInt32(bytes, RECORD_COUNT_AT, count);
   putInt32(bytes, CRC_AT, computeBatchCrc(bytes, 0));

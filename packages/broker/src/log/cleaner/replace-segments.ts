@@ -41,18 +41,18 @@ export async function replaceSegments(
     // The hot tail may still hold records that compaction removed.
     const { segments } = core;
     core.tail.forgetBelow(segments.endOffset(segments.all.indexOf(cleaned), core.logEndOffset));
-    const gone: string[] = [];
-    for (const segment of old) gone.push(...(await segment.markLogDeleted()));
+    const removed: string[] = [];
+    for (const segment of old) removed.push(...(await segment.markLogDeleted()));
     await core.syncFolder();
-    for (const segment of old) gone.push(...(await segment.renameIndexes(DELETED_SUFFIX)));
+    for (const segment of old) removed.push(...(await segment.renameIndexes(DELETED_SUFFIX)));
     await core.syncFolder();
     await cleaned.renameLog("");
     await core.syncFolder();
     await cleaned.renameIndexes("");
     await core.syncFolder();
 
-    if (needsSpace) await removeNow(core, old, gone);
-    else removeLater(core, old, gone);
+    if (needsSpace) await removeNow(core, old, removed);
+    else removeLater(core, old, removed);
     await dropSnapshots(core, old, cleaned);
     return true;
   });

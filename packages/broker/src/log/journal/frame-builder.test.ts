@@ -9,8 +9,8 @@ import { ENTRY_HEAD_BYTES, HEAD_BYTES, paddedBytes } from "./journal-format.ts";
 function rangeOf({ activeSegment: segment, tail }: StubLog, position = 0): SegmentRange {
   const { stagedBytes } = tail;
   const lengthBytes = segment.sizeBytes + stagedBytes - position;
-  const place = { baseOffset: 0, endOffset: 1, position, lengthBytes };
-  return { key: 1, generation: 0, ...place, stagedBytes, segment, tail };
+  const location = { baseOffset: 0, endOffset: 1, position, lengthBytes };
+  return { key: 1, generation: 0, ...location, stagedBytes, segment, tail };
 }
 
 function begun(journalBytes: number): FrameBuilder {

@@ -83,7 +83,7 @@ export class JournalFile {
    */
   write(buffer: Uint8Array, lengthBytes: number): boolean {
     const bytes = paddedBytes(lengthBytes);
-    const position = this.#placeFor(bytes);
+    const position = this.#positionFor(bytes);
     if (position === undefined) return false;
     try {
       this.#grow(position + bytes);
@@ -134,7 +134,7 @@ export class JournalFile {
   }
 
   /** The end never catches up with the first frame, so equal positions mean an empty ring. */
-  #placeFor(bytes: number): number | undefined {
+  #positionFor(bytes: number): number | undefined {
     const [first, end] = [this.#first.position, this.#end.position];
     if (end < first) return end + bytes < first ? end : undefined;
     if (end + bytes <= this.#bytesMax) return end;
@@ -144,13 +144,13 @@ export class JournalFile {
   #grow(bytesMin: number): void {
     const { bytes } = this.#file;
     if (bytes >= bytesMin) return;
-    const wanted = Math.min(Math.ceil(bytesMin / GROWTH_BYTES) * GROWTH_BYTES, this.#bytesMax);
+    const targetBytes = Math.min(Math.ceil(bytesMin / GROWTH_BYTES) * GROWTH_BYTES, this.#bytesMax);
 
     const { reserve, path } = this.#options;
-    reserve?.claimOrThrow("produce", path, wanted - bytes);
+    reserve?.claimOrThrow("produce", path, targetBytes - bytes);
 
     try {
-      this.#file.append([new Uint8Array(wanted - bytes)]);
+      this.#file.append([new Uint8Array(targetBytes - bytes)]);
     } catch (error) {
       // Release the partial growth, so that the logs can use the remaining disk space.
       this.#file.truncate(bytes);

@@ -20,8 +20,8 @@ export const header = { version: 1, journalId: 2 ** 47 + 5, firstSequence: 7 };
 export function entryOf(content: Uint8Array | string, head: Partial<EntryHead> = {}): Buffer {
   const bytes = Buffer.from(content);
   const entry = Buffer.concat([Buffer.alloc(ENTRY_HEAD_BYTES), bytes]);
-  const place = { baseOffset: 0, endOffset: 1, position: 0, lengthBytes: bytes.length };
-  putEntryHead(entry, 0, { key: 1, generation: 0, ...place, ...head });
+  const location = { baseOffset: 0, endOffset: 1, position: 0, lengthBytes: bytes.length };
+  putEntryHead(entry, 0, { key: 1, generation: 0, ...location, ...head });
   return entry;
 }
 

@@ -35,9 +35,9 @@ class ScriptedLog implements JournalClient {
   unsyncedRange(): SegmentRange | undefined {
     const { lengthBytes, stagedBytes } = this;
     if (lengthBytes === undefined) return undefined;
-    const place = { key: 1, generation: 0, baseOffset: 0, endOffset: 1, position: 0 };
+    const location = { key: 1, generation: 0, baseOffset: 0, endOffset: 1, position: 0 };
     const tail = { copyLast: () => true, staged: () => [] };
-    return { ...place, lengthBytes, stagedBytes, tail, segment: undefined as never };
+    return { ...location, lengthBytes, stagedBytes, tail, segment: undefined as never };
   }
 
   join = (): void => void this.#calls.push("join");

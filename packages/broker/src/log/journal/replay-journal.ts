@@ -41,7 +41,7 @@ const LOST_FILE = `${JOURNAL_FILE}.lost`;
 const CONCURRENCY = 16;
 const DAMAGED = "some entries could not be replayed, because the journal or a segment is damaged.";
 
-interface JournalPlace<Log = { readonly path: string }> {
+interface JournalContext<Log = { readonly path: string }> {
   readonly runtime: Pick<Runtime, "clock" | "disk">;
   readonly logger: Logger;
   /** The data directory. */
@@ -50,7 +50,7 @@ interface JournalPlace<Log = { readonly path: string }> {
   readonly logs: readonly Log[];
 }
 
-export interface ReplayOptions<Log extends { readonly path: string }> extends JournalPlace<Log> {
+export interface ReplayOptions<Log extends { readonly path: string }> extends JournalContext<Log> {
   recoveryPointOf(log: Log): number;
   /** Records that these logs were durable up to these offsets. */
   raiseRecoveryPoints(endOffsets: ReadonlyMap<Log, number>): Promise<void>;
@@ -69,18 +69,18 @@ export async function replayJournal<Log extends { readonly path: string }>(
   const path = `${directory}/${JOURNAL_FILE}`;
   const { header, entries, hasGap } = await readJournal(disk, path);
   const marked = markersOf(disk, logs);
-  const own = marked.filter(({ journalId }) => journalId === header?.journalId);
+  const journalLogs = marked.filter(({ journalId }) => journalId === header?.journalId);
   // Without a marker, no log relied on the journal. Its creation may have been interrupted.
-  const isLost = (hasGap && own.length > 0) || own.length < marked.length;
+  const isLost = (hasGap && journalLogs.length > 0) || journalLogs.length < marked.length;
   if (isLost) await recordLoss(disk, directory);
 
   const byKey = groupBy(entries, ({ key }) => key);
-  const markersByKey = groupBy(own, ({ key }) => key);
+  const markersByKey = groupBy(journalLogs, ({ key }) => key);
   const staleKeys = new Set(byKey.keys());
   const endOffsets = new Map<Log, number>();
   let restoredBytes = 0;
   let isIncomplete = isLost;
-  await forEachConcurrently(own, CONCURRENCY, async ({ log, key, generation }) => {
+  await forEachConcurrently(journalLogs, CONCURRENCY, async ({ log, key, generation }) => {
     // A copy in several passes leaves the markers of earlier generations.
     if (markersByKey.get(key)!.some((other) => other.generation > generation)) return;
     if (isOfAnotherTopic(disk, log.path, key)) return;
@@ -109,16 +109,16 @@ export async function replayJournal<Log extends { readonly path: string }>(
 }
 
 /** Renames a journal that precedes a clean shutdown, without replaying it. */
-export async function setJournalAside(place: JournalPlace): Promise<void> {
-  const { disk } = place.runtime;
+export async function setJournalAside(context: JournalContext): Promise<void> {
+  const { disk } = context.runtime;
 
-  await removeMarkers(disk, markersOf(disk, place.logs));
+  await removeMarkers(disk, markersOf(disk, context.logs));
   await keep(
-    place,
+    context,
     "stale",
     "its entries precede the last clean shutdown, as after a copy in several passes.",
   );
-  await disk.syncFolder(place.directory);
+  await disk.syncFolder(context.directory);
 }
 
 /** Returns the last entry that was written for each key, even if it is obsolete. */
@@ -200,7 +200,7 @@ async function replayLog(
   entries: readonly Entry[],
 ): Promise<{ restoredBytes: number; isComplete: boolean }> {
   const result = { restoredBytes: 0, isComplete: true };
-  for (const [baseOffset, ofSegment] of groupBy(entries, (entry) => entry.baseOffset)) {
+  for (const [baseOffset, segmentEntries] of groupBy(entries, (entry) => entry.baseOffset)) {
     const path = `${directory}/${offsetFileName(baseOffset, LOG_SUFFIX)}`;
     if (disk.stat(path) === undefined) {
       const logStartOffset = new LogStartMarker(disk, directory).offset ?? 0;
@@ -208,7 +208,7 @@ async function replayLog(
       continue;
     }
     await withFile(disk, path, async (file) => {
-      for (const entry of ofSegment) {
+      for (const entry of segmentEntries) {
         if (entry.position > file.bytes) result.isComplete = false;
         else result.restoredBytes += restore(file, entry);
       }
@@ -238,7 +238,7 @@ async function empty(disk: Disk, path: string, header: JournalHeader): Promise<v
 }
 
 async function keep(
-  { runtime, logger, directory }: JournalPlace,
+  { runtime, logger, directory }: JournalContext,
   suffix: "stale" | "damaged",
   cause: string,
 ): Promise<void> {

@@ -18,7 +18,7 @@ interface Shape {
 
 const TEXT_SALT = "0123456789abcdefghijklmnopqrstuvwxyz";
 const SHA_512_BYTES = 64;
-const usualShape = { iterations: 4_096, saltBytes: 25, isText: true };
+const defaultShape = { iterations: 4_096, saltBytes: 25, isText: true };
 const shapesByImage = new WeakMap<ScramCredentialsImage, readonly Shape[]>();
 
 /**
@@ -40,7 +40,7 @@ export function decoyCredential(
     crypto.hmac(digest, server.decoyKey(), utf8(`${use} ${mechanism} ${user}`));
   const key = derive(scramDigests.get(mechanism)!, "key");
   const shapes = shapesOf(server.credentials()).filter((shape) => shape.mechanism === mechanism);
-  const { iterations, saltBytes, isText } = shapes[key[0]! % shapes.length] ?? usualShape;
+  const { iterations, saltBytes, isText } = shapes[key[0]! % shapes.length] ?? defaultShape;
   const blocks = Array.from({ length: Math.ceil(saltBytes / SHA_512_BYTES) }, (_, index) =>
     derive("sha512", `salt${index}`),
   );

@@ -28,8 +28,8 @@ function stepOf(found: Identity | string, authorizationId: string): SaslStep {
     // RFC 7628 sends this as a challenge before failing, but some clients mistake that for success.
     return { kind: "failure", message: INVALID_TOKEN, reason: found };
   }
-  const isOther = authorizationId !== "" && authorizationId !== found.user;
-  return isOther
+  const isOtherIdentity = authorizationId !== "" && authorizationId !== found.user;
+  return isOtherIdentity
     ? otherAuthorizationId(found.user)
     : { kind: "success", reply: "", identity: found };
 }

@@ -35,8 +35,8 @@ export function isStatic({ voters }: Pick<Quorum, "voters">): boolean {
 }
 
 /** Returns the next step, given the leader's description of the quorum. */
-export function admissionStep(own: Candidate, quorum: Quorum): AdmissionStep {
-  const { nodeId, directoryId } = own;
+export function admissionStep(self: Candidate, quorum: Quorum): AdmissionStep {
+  const { nodeId, directoryId } = self;
   const voter = quorum.voters.find(({ replicaId }) => replicaId === nodeId);
   if (voter === undefined && isStatic(quorum))
     return wait(`Node ${nodeId} is not in controller.quorum.voters of this static quorum.`);
@@ -45,7 +45,7 @@ export function admissionStep(own: Candidate, quorum: Quorum): AdmissionStep {
     ? voter
     : quorum.observers.find(({ replicaDirectoryId }) => replicaDirectoryId === directoryId);
   // A new voter counts towards the majority at once, so it must not lag.
-  if (replica === undefined || replica.logEndOffset < own.caughtUpOffset)
+  if (replica === undefined || replica.logEndOffset < self.caughtUpOffset)
     return wait(`Controller ${nodeId} has not caught up with the leader.`);
   if (isVoter) return { action: "done" };
   if (voter === undefined) return { action: "add" };

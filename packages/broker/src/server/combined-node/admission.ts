@@ -12,7 +12,7 @@ import { poll, type NodeContext } from "./node-context.ts";
 import { addVoter, configureReplication, removeVoter } from "./quorum-requests.ts";
 
 /** Resolves when this node's controller is running, has caught up and is a voter. */
-export async function becomeVoter(context: NodeContext, own: ControllerIdentity): Promise<void> {
+export async function becomeVoter(context: NodeContext, self: ControllerIdentity): Promise<void> {
   const { logger, settings, endpoint } = context;
   const { nodeId } = settings.config;
   await poll(context, `controller ${nodeId} to start`, async () => {
@@ -21,16 +21,16 @@ export async function becomeVoter(context: NodeContext, own: ControllerIdentity)
   });
   let caughtUpOffset: number | undefined;
   const quorum = await poll(context, `controller ${nodeId} to join the quorum`, async () => {
-    const leader = await findUndisputedLeader(context, own.clusterId);
+    const leader = await findUndisputedLeader(context, self.clusterId);
     if (typeof leader === "string") return leader;
     caughtUpOffset ??= leader.highWatermark;
-    const step = admissionStep({ ...own, nodeId, caughtUpOffset }, leader);
+    const step = admissionStep({ ...self, nodeId, caughtUpOffset }, leader);
     if (step.action === "done") return leader;
     if (step.action === "wait") return step.reason;
     const change =
       step.action === "add"
-        ? add(context, own, leader)
-        : removeVoter(context, { ...own, directoryId: step.directoryId });
+        ? add(context, self, leader)
+        : removeVoter(context, { ...self, directoryId: step.directoryId });
     return change.then(() => "The voters have changed.", messageOf);
   });
   logger.info(`Controller ${nodeId} is one of the voters ${quorum.voterIds.join(", ")}.`);
@@ -51,14 +51,14 @@ async function findUndisputedLeader(
 
 async function add(
   context: NodeContext,
-  own: ControllerIdentity,
+  self: ControllerIdentity,
   leader: FoundLeader,
 ): Promise<void> {
   // Done before adding the second voter, so that a crash cannot leave a larger cluster
   // unconfigured. A rebuilt cluster keeps its settings.
-  if (leader.voters.length === 1 && !isRebuiltCluster(own.clusterId))
+  if (leader.voters.length === 1 && !isRebuiltCluster(self.clusterId))
     await configureReplication(context);
-  await addVoter(context, own);
+  await addVoter(context, self);
 }
 
 /** Resolves when the quorum has as many voters as the configuration lists. */

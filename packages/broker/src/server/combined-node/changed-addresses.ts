@@ -50,8 +50,8 @@ async function checkOwnMove(
   voters: readonly Voter[],
 ): Promise<void> {
   const { config } = context.settings;
-  const own = voters.find(({ voterId }) => voterId === config.nodeId);
-  const old = own && storedAddress(context, own);
+  const localVoter = voters.find(({ voterId }) => voterId === config.nodeId);
+  const old = localVoter && storedAddress(context, localVoter);
   const current = [serverOf(context.endpoint), ...controllerAddresses(config)];
   if (old === undefined || current.includes(old)) return;
 

@@ -104,9 +104,9 @@ async function surveyOrThrow(context: NodeContext, clusterId: string): Promise<S
 /** Resolves as soon as a majority is known, so that a dead machine does not delay a restart. */
 function survey(context: NodeContext, clusterId: string): Promise<Survey> {
   const addresses = controllerAddresses(context.settings.config);
-  const own = serverOf(context.endpoint);
+  const localAddress = serverOf(context.endpoint);
   const probe = async (address: string): Promise<PeerReport> =>
-    address === own
+    address === localAddress
       ? { address, state: "formatted", clusterId, leaderId: -1 }
       : probePeer(context, address, clusterId);
 

@@ -52,14 +52,18 @@ export interface DirectoryState {
 export function readDirectoryState(context: NodeContext): DirectoryState {
   const { runtime, path, metadataPath, settings } = context;
   const { disk } = runtime;
-  const [ofBroker, ofController] = [path, metadataPath].map((each) =>
+  const [brokerIdentity, controllerIdentity] = [path, metadataPath].map((each) =>
     readMeta({ ...context, path: each, nodeId: settings.config.nodeId }),
   );
-  if (ofBroker && ofController && ofBroker.clusterId !== ofController.clusterId) {
+  if (
+    brokerIdentity &&
+    controllerIdentity &&
+    brokerIdentity.clusterId !== controllerIdentity.clusterId
+  ) {
     throw new DataFolderError(
       "WRONG_OWNER",
-      `${path} belongs to cluster ${ofBroker.clusterId}, but ${metadataPath} to cluster ` +
-        `${ofController.clusterId}. Check metadata.log.dir. 'naru quorum rebuild' needs it as --metadata-dir.`,
+      `${path} belongs to cluster ${brokerIdentity.clusterId}, but ${metadataPath} to cluster ` +
+        `${controllerIdentity.clusterId}. Check metadata.log.dir. 'naru quorum rebuild' needs it as --metadata-dir.`,
     );
   }
 
@@ -72,7 +76,7 @@ export function readDirectoryState(context: NodeContext): DirectoryState {
   );
 
   return {
-    meta: ofController ?? ofBroker,
+    meta: controllerIdentity ?? brokerIdentity,
     isEmpty: !hasLog && readQuorumState(disk, directory) === undefined,
     hasBrokerData,
     hasLostLog: !hasLog && (hasBrokerData || hasMetadata),

@@ -25,14 +25,17 @@ export class ControllerStores {
     this.#replacements = [];
 
     for (const { listenerName } of settings.listeners.controllerListeners) {
-      const own = security.listeners.certificates.get(listenerName);
-      if (own === undefined) continue;
+      const listenerCertificates = security.listeners.certificates.get(listenerName);
+      if (listenerCertificates === undefined) continue;
 
       try {
-        this.#loaded.set(listenerName, own.fork(security.listeners.staticConfigOf(listenerName)));
+        this.#loaded.set(
+          listenerName,
+          listenerCertificates.fork(security.listeners.staticConfigOf(listenerName)),
+        );
       } catch {
         // Kafka will exit, unless the file is complete by the time it is read.
-        if (!this.#loaded.has(listenerName)) this.#loaded.set(listenerName, own);
+        if (!this.#loaded.has(listenerName)) this.#loaded.set(listenerName, listenerCertificates);
       }
     }
   }

@@ -42,8 +42,8 @@ class ControllerWatchdog {
     this.#monitor = new QuorumMonitor(context);
     this.#stores = new ControllerStores(context);
 
-    supervisor.onLaunch = () => this.#launched();
-    this.#launched();
+    supervisor.onLaunch = () => this.#onLaunched();
+    this.#onLaunched();
   }
 
   async run(): Promise<void> {
@@ -58,7 +58,7 @@ class ControllerWatchdog {
     this.#monitor.close();
   }
 
-  #launched(): void {
+  #onLaunched(): void {
     this.#activity = launched;
     this.#stores.launched();
   }
@@ -111,8 +111,10 @@ class ControllerWatchdog {
     const { runtime, settings } = this.#context;
     const { hasStarted, idleMs, silentMs } = this.#activity;
 
-    const own = this.#monitor.view?.voters.find(({ nodeId }) => nodeId === settings.config.nodeId);
-    const isIdle = own?.isInSync !== true && !this.#hasAppended();
+    const localVoter = this.#monitor.view?.voters.find(
+      ({ nodeId }) => nodeId === settings.config.nodeId,
+    );
+    const isIdle = localVoter?.isInSync !== true && !this.#hasAppended();
     const isUnresponsive = (isIdle || !hasStarted) && (await isSilent(this.#context));
 
     const nowMs = runtime.clock.monotonicMs();

@@ -81,12 +81,12 @@ async function reportOf(
   if (errorCode === 0) return { address, state: "formatted", clusterId, leaderId: controllerId };
 
   // Kafka rejects DescribeCluster until its quorum has had a leader.
-  const isOther =
+  const isOtherCluster =
     expectedClusterId === undefined || (await rejectsClusterId(connection, expectedClusterId));
   return {
     address,
     state: "formatted",
-    clusterId: isOther ? undefined : expectedClusterId,
+    clusterId: isOtherCluster ? undefined : expectedClusterId,
     leaderId: -1,
   };
 }

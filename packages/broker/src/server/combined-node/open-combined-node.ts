@@ -115,7 +115,7 @@ async function contextOf(options: JoinOptions, signal: AbortSignal): Promise<Nod
 /** As in Kafka, the other nodes use the address in the voter list, if there is one. */
 async function endpointOf({ runtime, settings }: JoinOptions): Promise<VoterEndpoint> {
   const { name, host, port } = listenerAddressOf(settings.listeners.advertisedController!);
-  const own = voterAddress(settings.config, settings.config.nodeId);
-  if (own !== undefined) return { name, ...addressOf(own) };
+  const localAddress = voterAddress(settings.config, settings.config.nodeId);
+  if (localAddress !== undefined) return { name, ...addressOf(localAddress) };
   return { name, host: host === "" ? await runtime.network.canonicalHostName() : host, port };
 }

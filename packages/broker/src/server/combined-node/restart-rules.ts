@@ -64,12 +64,12 @@ export function restartStep(health: ControllerHealth): RestartStep {
   );
   if (remaining.length * 2 <= quorum.voters.length) return { action: "wait", reason: "majority" };
 
-  return hasTurn(nodeId, quorum)
+  return isNextToRestart(nodeId, quorum)
     ? { action: "restart", reason: "certificate" }
     : { action: "wait", reason: "turn" };
 }
 
-function hasTurn(nodeId: number, quorum: QuorumView): boolean {
+function isNextToRestart(nodeId: number, quorum: QuorumView): boolean {
   const { voters, leaderTimeMs, ageMs, leaderTenureMs } = quorum;
   const index = voters.findIndex((voter) => voter.nodeId === nodeId);
   if (index < 0) return true;

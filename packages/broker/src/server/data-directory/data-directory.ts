@@ -315,10 +315,10 @@ function checkSafeToFormat({ runtime, path }: DataDirectoryOptions): void {
     nested === undefined
       ? adviceWithoutMeta(unexpected)
       : `${nested} is a data directory. To use it, set log.dirs (KAFKA_LOG_DIRS in a container) or --data-dir to that path.`;
-  const some = unexpected.slice(0, 3).join(", ");
+  const examples = unexpected.slice(0, 3).join(", ");
   throw new DataFolderError(
     "NOT_A_DATA_FOLDER",
-    `${path}: found ${some}${unexpected.length > 3 ? ", ..." : ""} and no ${META_PROPERTIES}, ` +
+    `${path}: found ${examples}${unexpected.length > 3 ? ", ..." : ""} and no ${META_PROPERTIES}, ` +
       `expected a Kafka data directory or an empty directory. ${advice}` +
       (readKnownControllers(disk, path).length === 0
         ? ""

@@ -72,9 +72,9 @@ export function bootstrapRecords(features = featuresOfNewDirectories): MetadataR
 export async function formatDirectory(runtime: Runtime, directory: NewDirectory): Promise<void> {
   const { disk } = runtime;
   const { path, voterEndpoint, nodeId: voterId, directoryId: voterDirectoryId } = directory;
-  const own =
+  const localVoters =
     voterEndpoint === null ? [] : [{ voterId, voterDirectoryId, endpoints: [voterEndpoint] }];
-  const { voters = own } = directory;
+  const { voters = localVoters } = directory;
   if (voters.length > 0 || directory.users !== undefined) await writeBootstrap(runtime, directory);
   if (voters.length > 0) await formatMetadata(runtime, path, voters);
   await disk.syncFolder(path);

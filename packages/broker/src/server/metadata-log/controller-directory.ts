@@ -95,9 +95,9 @@ export async function handOverQuorum(
   ];
   let baseOffset = end.offset;
   const batches = changes.map((records) => {
-    const place = { baseOffset, epoch: end.epoch, timestampMs: clock.nowMs() };
+    const position = { baseOffset, epoch: end.epoch, timestampMs: clock.nowMs() };
     baseOffset += records.length;
-    return encodeControlBatch(records, place);
+    return encodeControlBatch(records, position);
   });
   await replaceFile(disk, newSegment(directory, end.offset).path, Buffer.concat(batches));
   // The quorum state still names the old voter as the leader.

@@ -44,9 +44,9 @@ export interface MetadataBatch {
 /** Encodes a batch of framed metadata records. */
 export function encodeMetadataBatch(
   values: readonly Uint8Array[],
-  place: BatchPosition,
+  position: BatchPosition,
 ): Uint8Array {
-  const { baseOffset, epoch, timestampMs } = place;
+  const { baseOffset, epoch, timestampMs } = position;
   const builder = new RecordBatchBuilder(1_024).begin({ baseOffset, partitionLeaderEpoch: epoch });
   for (const value of values) builder.append({ timestamp: timestampMs, key: null, value });
   return builder.build();
@@ -101,7 +101,7 @@ function readRecords(
   const values: Uint8Array[] = [];
   const controlTypes: (ControlRecordType | undefined)[] = [];
   for (let index = 0; index < batch.count; index += 1) {
-    if (!cursor.next() || !isAsRequired(cursor, index)) return undefined;
+    if (!cursor.next() || !isWellFormed(cursor, index)) return undefined;
     const { keyAt, keyLength, valueAt, valueLength } = cursor;
     if (Math.max(0, keyLength) !== (batch.isControl ? CONTROL_KEY_BYTES : 0)) return undefined;
     if (batch.isControl) {
@@ -113,7 +113,7 @@ function readRecords(
   return { values, controlTypes: batch.isControl ? controlTypes : undefined };
 }
 
-function isAsRequired(record: RecordCursor, index: number): boolean {
+function isWellFormed(record: RecordCursor, index: number): boolean {
   const { offsetDelta, timestampDelta, headerCount, valueLength } = record;
   return offsetDelta === index && timestampDelta === 0 && headerCount === 0 && valueLength >= 0;
 }

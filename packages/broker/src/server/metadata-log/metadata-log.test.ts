@@ -194,8 +194,8 @@ suite("unsupported metadata", () => {
     await filled(here, 0);
     const writer = new Writer();
     for (const part of [1, apiKey, version]) writer.uvarint(part);
-    const place = { baseOffset: 4, epoch: 1, timestampMs: 1 };
-    const batch = encodeMetadataBatch([writer.toBytes()], place);
+    const position = { baseOffset: 4, epoch: 1, timestampMs: 1 };
+    const batch = encodeMetadataBatch([writer.toBytes()], position);
     rewrite(here, (bytes) => Buffer.concat([bytes, batch]));
   }
 

@@ -17,8 +17,8 @@ export interface MetadataSegment {
 export async function removeSegment(disk: Disk, segment: MetadataSegment): Promise<void> {
   const stem = segment.path.slice(0, -".log".length);
   // Remove the log file last, so that a restart after a crash finds the segment and retries.
-  for (const ending of [".index", ".timeindex", ".log"]) {
-    if (disk.stat(stem + ending) !== undefined) await disk.unlink(stem + ending);
+  for (const extension of [".index", ".timeindex", ".log"]) {
+    if (disk.stat(stem + extension) !== undefined) await disk.unlink(stem + extension);
   }
 }
 
@@ -67,7 +67,7 @@ export function readSegment(
   for (let at = 0; ;) {
     const batch = readMetadataBatch(bytes, at);
     if (batch === "end") return end;
-    const damage = typeof batch === "string" ? batch : misplaced(batch, end);
+    const damage = typeof batch === "string" ? batch : continuityProblem(batch, end);
     if (typeof batch === "string" || damage !== undefined) {
       const finding = `${segment.path}: at byte ${at} found ${damage}.`;
       const later = isLast ? batchAfter(bytes, at + 1, end.offset) : segment.path;
@@ -92,7 +92,7 @@ export function readSegment(
 }
 
 /** Returns the problem if a valid batch does not continue the previous one's offset or epoch. */
-function misplaced(batch: MetadataBatch, end: LogEnd): string | undefined {
+function continuityProblem(batch: MetadataBatch, end: LogEnd): string | undefined {
   if (batch.baseOffset !== end.offset) {
     return `a record batch with offset ${batch.baseOffset}, expected ${end.offset}`;
   }

@@ -59,8 +59,8 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
         await candidateOf(options, { source, directory: `${scratch}/${candidates.length}` }),
       );
     }
-    const best = candidates.reduce((one, other) =>
-      other.end.offset > one.end.offset ? other : one,
+    const best = candidates.reduce((leading, other) =>
+      other.end.offset > leading.end.offset ? other : leading,
     );
     meta = identityOf(best, candidates);
     await inheritSettings(options, best, candidates);
@@ -127,8 +127,8 @@ function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProp
       `${found}. Specify directories from a single cluster.`,
     );
   }
-  const [voter, ...more] = best.quorum.voters ?? [];
-  if (voter === undefined || more.length > 0) {
+  const [voter, ...rest] = best.quorum.voters ?? [];
+  if (voter === undefined || rest.length > 0) {
     const found = `${best.source}: found a quorum of Apache Kafka's controllers, expected one voter`;
     throw new DataFolderError(
       "WRONG_OWNER",

@@ -8,11 +8,11 @@ import { findLastVoters, rewriteVoters } from "./rewrite-voters.ts";
 import { snapshotName } from "./snapshot-file.ts";
 import { readStoredMetadata } from "./stored-metadata.ts";
 
-for (const [place, endOffset] of [
+for (const [location, endOffset] of [
   ["the log", 0],
   ["a snapshot", 3],
 ] as const) {
-  test(`voters in ${place} get new addresses, and the log keeps its end`, async () => {
+  test(`voters in ${location} get new addresses, and the log keeps its end`, async () => {
     const disk = new SimulatedDisk();
     await writeLog(disk, "/log", batchesOf("11122"));
     await writeSnapshot(disk, `/log/${snapshotName({ endOffset, epoch: 1 })}`, {

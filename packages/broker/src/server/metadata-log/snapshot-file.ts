@@ -64,9 +64,9 @@ export function* encodeSnapshot(draft: SnapshotDraft): Generator<Uint8Array> {
   const { epoch, timestampMs, quorum } = draft;
   let baseOffset = 0;
   const placed = (count: number): BatchPosition => {
-    const place = { baseOffset, epoch, timestampMs };
+    const position = { baseOffset, epoch, timestampMs };
     baseOffset += count;
-    return place;
+    return position;
   };
   const batch = (values: readonly Uint8Array[]): Uint8Array =>
     encodeMetadataBatch(values, placed(values.length));

@@ -65,8 +65,9 @@ export async function planRebuild(runtime: Runtime, request: RebuildRequest): Pr
   if (join !== undefined) checkJoin(runtime, request, join);
 
   // A replaced metadata volume is empty.
-  const own = readIdentity(runtime, metadataPath) === undefined ? [path] : [path, metadataPath];
-  const directories = [...new Set([...own, ...from])];
+  const localPaths =
+    readIdentity(runtime, metadataPath) === undefined ? [path] : [path, metadataPath];
+  const directories = [...new Set([...localPaths, ...from])];
   const comparedIds = directories.map((each) => checkedNodeId(runtime, request, each));
 
   const { copies, best } = await readSurvivingCopies(runtime.disk, directories);
@@ -101,19 +102,20 @@ export function identityOf(runtime: Runtime, path: string): MetaProperties {
  */
 function checkedNodeId(runtime: Runtime, request: RebuildRequest, directory: string): number {
   const { path, metadataPath } = request;
-  const own = identityOf(runtime, path);
+  const identity = identityOf(runtime, path);
   const { clusterId, nodeId } = identityOf(runtime, directory);
 
   // A rebuild without --metadata-dir has changed only the data directory, and can be corrected.
-  const isSameCluster = clusterId === own.clusterId;
-  const isOwn =
-    nodeId === own.nodeId && (isSameCluster || readRebuildMarker(runtime.disk, path) !== undefined);
-  if (directory === metadataPath ? isOwn : isSameCluster) return nodeId;
+  const isSameCluster = clusterId === identity.clusterId;
+  const isLocalNode =
+    nodeId === identity.nodeId &&
+    (isSameCluster || readRebuildMarker(runtime.disk, path) !== undefined);
+  if (directory === metadataPath ? isLocalNode : isSameCluster) return nodeId;
 
   throw new DataFolderError(
     "WRONG_OWNER",
     `${directory} belongs to node ${nodeId} of cluster ${clusterId}, but ${path} to node ` +
-      `${own.nodeId} of cluster ${own.clusterId}. Check --from and --metadata-dir.`,
+      `${identity.nodeId} of cluster ${identity.clusterId}. Check --from and --metadata-dir.`,
   );
 }
 
@@ -144,8 +146,8 @@ function newQuorum(
 ): NewQuorum {
   const { stored, nodeId, comparedIds, directories } = found;
   const { image, quorum } = stored;
-  const own = voters.find(({ id }) => id === nodeId);
-  if (own === undefined) {
+  const localVoter = voters.find(({ id }) => id === nodeId);
+  if (localVoter === undefined) {
     throw new Error(
       `${path} belongs to node ${nodeId}, which is not in --voters. Add it, as in ${nodeId}@HOST:PORT.`,
     );
@@ -165,7 +167,7 @@ function newQuorum(
 
   return {
     stored,
-    endpoint: { name, host: own.host, port: own.port },
+    endpoint: { name, host: localVoter.host, port: localVoter.port },
     needsAuthorizer: hadAuthorizer && !allowNoAuthorizer,
     removedIds: otherIds.filter(isRemoved),
     awaitedIds: otherIds.filter((id) => !isRemoved(id)),

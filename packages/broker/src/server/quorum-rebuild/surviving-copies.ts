@@ -36,14 +36,14 @@ export async function readSurvivingCopies(
   const logs = directories
     .flatMap((path) => [`${path}/${METADATA_COPY_DIRECTORY}`, `${path}/${METADATA_DIRECTORY}`])
     .filter((directory) => disk.stat(directory) !== undefined);
-  const ofControllers = logs.filter((directory) => isControllerLog(disk, directory));
-  const ofBrokers = logs.filter((directory) => !ofControllers.includes(directory));
+  const controllerLogs = logs.filter((directory) => isControllerLog(disk, directory));
+  const brokerLogs = logs.filter((directory) => !controllerLogs.includes(directory));
 
   const copies: SurvivingCopy[] = [];
-  for (const directory of ofBrokers) copies.push(await readCopy(disk, directory));
+  for (const directory of brokerLogs) copies.push(await readCopy(disk, directory));
 
   const committed = latest(copies)?.stored?.end;
-  for (const directory of ofControllers) copies.push(await readCopy(disk, directory, committed));
+  for (const directory of controllerLogs) copies.push(await readCopy(disk, directory, committed));
 
   return { copies, best: latest(copies) };
 }

@@ -110,21 +110,21 @@ export function checkNoVoter(voterIds: readonly number[], nodeId: number): void 
 /** Throws if a running broker with a different data directory already has this node id. */
 export async function checkNodeId(
   { brokers }: MetadataImage,
-  own: {
+  self: {
     readonly network: Network;
     readonly nodeId: number;
     readonly directoryId: string | undefined;
   },
 ): Promise<void> {
-  const other = brokers.get(own.nodeId);
+  const other = brokers.get(self.nodeId);
   const endpoint = other?.endpoints[0];
   if (other === undefined || other.fenced || endpoint === undefined) return;
-  if (other.directories.some((id) => id === own.directoryId)) return;
+  if (other.directories.some((id) => id === self.directoryId)) return;
   // An unresponsive broker may be dead. The registration then waits for its session to expire.
-  if ((await probePort(own.network, endpoint)) !== "accepted") return;
+  if ((await probePort(self.network, endpoint)) !== "accepted") return;
   throw new DataFolderError(
     "WRONG_OWNER",
-    `Broker ${own.nodeId} is already running at ${endpoint.host}:${endpoint.port} with a ` +
+    `Broker ${self.nodeId} is already running at ${endpoint.host}:${endpoint.port} with a ` +
       "different data directory. Stop that broker, or choose another id with --node-id.",
   );
 }

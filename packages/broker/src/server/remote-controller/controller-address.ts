@@ -65,9 +65,9 @@ export class ControllerAddress {
 
   /** Updates the known voters, using each one's endpoint for this broker's controller listener. */
   async learn(voters: readonly Listeners[]): Promise<void> {
-    const wanted = this.#options.config.controllerListenerNames[0]?.toUpperCase();
+    const listenerName = this.#options.config.controllerListenerNames[0]?.toUpperCase();
     const endpoints = voters.flatMap(
-      (each) => each.find(({ name }) => name === wanted) ?? each[0] ?? [],
+      (each) => each.find(({ name }) => name === listenerName) ?? each[0] ?? [],
     );
     if (endpoints.length > 0) this.#voters = endpoints.map(serverOf).toSorted();
     if (this.#written !== undefined) await this.keep();
@@ -138,9 +138,9 @@ export class ControllerAddress {
     const { runtime, logger } = this.#options;
     const isRedirect = this.#leader !== undefined && this.hasSeveral;
     if (!isRedirect && ++this.#failures === this.#count) {
-      const places = (this.#voters.length > 1 ? this.#voters : this.#configured).join(", ");
+      const addresses = (this.#voters.length > 1 ? this.#voters : this.#configured).join(", ");
       logger.warn(
-        `No controller ${this.hasSeveral ? "leads" : "answers"} at ${places}. Waiting for a ` +
+        `No controller ${this.hasSeveral ? "leads" : "answers"} at ${addresses}. Waiting for a ` +
           "controller. Leader elections and metadata changes are unavailable until then. " +
           messageOf(error),
       );

@@ -238,13 +238,13 @@ export class FollowedMetadata {
     if (partitionData === undefined) throw fetchError(-1);
     if (partitionData.errorCode !== 0) return this.#redirect(partitionData, response);
     const { divergingEpoch, snapshotId, records } = partitionData;
-    if (divergingEpoch.epoch >= 0) return this.#diverged(connection);
+    if (divergingEpoch.epoch >= 0) return this.#onDiverged(connection);
     if (snapshotId.endOffset >= 0 && (await this.#divergesBefore(snapshotId, connection)))
-      return this.#diverged(connection);
+      return this.#onDiverged(connection);
 
     if (snapshotId.endOffset > this.#applied.offset)
       await this.#loadSnapshot(snapshotId, connection);
-    else if (records !== null && !this.#append(records)) return this.#diverged(connection);
+    else if (records !== null && !this.#append(records)) return this.#onDiverged(connection);
 
     this.#isChecked = true;
     this.#hasLoggedOutdated = false;
@@ -258,7 +258,7 @@ export class FollowedMetadata {
   #redirect({ errorCode, currentLeader }: PartitionData, { nodeEndpoints }: FetchResponse): void {
     const { leaderId, leaderEpoch } = currentLeader;
     if (leaderEpoch >= 0 && leaderEpoch < this.#applied.epoch) {
-      if (this.#hasOneVoter) throw this.#outdated();
+      if (this.#hasOneVoter) throw this.#outdatedControllerError();
       // One of several voters may only have missed an election.
       throw new Error(
         `The controller is in epoch ${leaderEpoch}, but this broker has applied ${this.#lastApplied}. ` +
@@ -305,7 +305,7 @@ export class FollowedMetadata {
     for (const { batch, end } of committed) {
       const delta = this.#replayBatch(this.#replay, batch, end);
       if (delta !== undefined) this.#notifyListeners(delta);
-      this.#reached(end);
+      this.#onReached(end);
     }
     await copy.snapshotWhenDue(this.image, this.#quorum);
   }
@@ -351,11 +351,11 @@ export class FollowedMetadata {
   }
 
   /** Handles a leader whose log does not contain the last fetched batch. */
-  async #diverged(connection: BrokerConnection): Promise<void> {
+  async #onDiverged(connection: BrokerConnection): Promise<void> {
     const { copy } = this.#options;
     if (this.#uncommitted.splice(0).length > 0) return;
     // Naru's controller can be restored while its brokers keep running.
-    if (!isApacheKafka(connection)) throw this.#outdated();
+    if (!isApacheKafka(connection)) throw this.#outdatedControllerError();
 
     if (this.#hasOneVoter || !copy.mayHaveUncommitted) {
       throw new DataFolderError(
@@ -374,7 +374,7 @@ export class FollowedMetadata {
     return `offset ${this.#applied.offset - 1}, epoch ${this.#applied.epoch}`;
   }
 
-  #outdated(): Error {
+  #outdatedControllerError(): Error {
     return this.#notFollowed(
       `The controller lacks metadata that this broker has applied (${this.#lastApplied}), so its ` +
         `data directory is outdated. This broker will not follow it. ${RESTORE_CONTROLLER}`,
@@ -399,7 +399,7 @@ export class FollowedMetadata {
     this.#replay = replay;
     this.#uncommitted = [];
     this.#notifyListeners(delta);
-    this.#reached(end);
+    this.#onReached(end);
   }
 
   #notifyListeners(delta: MetadataDelta): void {
@@ -407,7 +407,7 @@ export class FollowedMetadata {
     for (const listener of this.#listeners) listener(delta);
   }
 
-  #reached(end: LogEnd): void {
+  #onReached(end: LogEnd): void {
     this.#applied = end;
     const due = this.#waiting.filter((each) => each.endOffset <= end.offset);
     if (due.length === 0) return;

@@ -35,7 +35,7 @@ export class RemoteController implements ControllerChannel {
   readonly #options: RemoteControllerOptions;
   /** Separate connections, because each is sequential and a timeout fails all of its requests. */
   readonly #heartbeats: SharedConnection;
-  readonly #own: SharedConnection;
+  readonly #connection: SharedConnection;
   readonly #forwarding: SharedConnection;
   #isClosed = false;
 
@@ -47,7 +47,7 @@ export class RemoteController implements ControllerChannel {
       return options.address.connect(signal);
     };
     this.#heartbeats = new SharedConnection(connect);
-    this.#own = new SharedConnection(connect);
+    this.#connection = new SharedConnection(connect);
     this.#forwarding = new SharedConnection(connect);
   }
 
@@ -67,7 +67,9 @@ export class RemoteController implements ControllerChannel {
     if (call.api.key === apis.BrokerHeartbeat.key) return this.#heartbeat(call, draft);
     const timeoutMs = this.#options.config.controllerSocketTimeoutMs;
     const response = await (origin === undefined
-      ? this.#sendOnce(this.#own, (connection) => connection.request(call, draft, { timeoutMs }))
+      ? this.#sendOnce(this.#connection, (connection) =>
+          connection.request(call, draft, { timeoutMs }),
+        )
       : this.#sendToLeader((connection) =>
           forward(connection, call, draft, {
             origin,
@@ -87,7 +89,7 @@ export class RemoteController implements ControllerChannel {
   close(): void {
     this.#isClosed = true;
     this.#heartbeats.close();
-    this.#own.close();
+    this.#connection.close();
     this.#forwarding.close();
   }
 
@@ -105,7 +107,7 @@ export class RemoteController implements ControllerChannel {
       );
     } catch (error) {
       // The other connections may be dead too, and their next request would wait much longer.
-      this.#own.disconnectIfIdle();
+      this.#connection.disconnectIfIdle();
       this.#forwarding.disconnectIfIdle();
       throw error;
     }

@@ -65,7 +65,7 @@ export class AuditLog {
     const type = resourceType
       .toLowerCase()
       .replaceAll(/(?:^|_)(.)/g, (_, first: string) => first.toUpperCase());
-    const name = shortened(resourceName);
+    const name = truncateName(resourceName);
     this.#warn(
       `${principal} at ${host}`,
       `Principal = ${principal} is Denied operation = ${operation} from host = ${host} ` +
@@ -85,17 +85,17 @@ export class AuditLog {
   }
 
   login({ clientHost: host, listenerName: listener, mechanism, user, failure }: LoginReport): void {
-    const principal = user === undefined ? undefined : `User:${shortened(user)}`;
-    const who = { principal, host, listener, mechanism };
-    if (failure === undefined) return this.#write({ event: "login", ...who });
-    const [message, reason] = [failure.message, failure.reason].map(shortened);
+    const principal = user === undefined ? undefined : `User:${truncateName(user)}`;
+    const client = { principal, host, listener, mechanism };
+    if (failure === undefined) return this.#write({ event: "login", ...client });
+    const [message, reason] = [failure.message, failure.reason].map(truncateName);
     const as = principal === undefined ? "" : ` as ${principal}`;
     this.#warn(
       host,
       `Failed authentication with /${host} (${message}) on ${listener}${as}: ${reason}`,
       {
         event: "failed-login",
-        ...who,
+        ...client,
         reason,
       },
     );
@@ -194,13 +194,13 @@ export class AuditLog {
   }
 }
 
-function shortened(name: string): string {
+function truncateName(name: string): string {
   return name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX)}...` : name;
 }
 
 /** JSON replacer that keeps names and error codes. Error messages may contain secrets. */
 function resultField(key: string, value: unknown): unknown {
   if (["errorMessage", "configs", "throttleTimeMs"].includes(key)) return undefined;
-  if (typeof value === "string") return shortened(value);
+  if (typeof value === "string") return truncateName(value);
   return Array.isArray(value) ? value.slice(0, ITEMS_MAX) : value;
 }

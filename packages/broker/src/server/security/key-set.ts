@@ -34,9 +34,9 @@ export class KeySet<Keys> {
     if (this.#options.clock.monotonicMs() >= this.#dueMs) {
       const loading = this.#refresh();
       // After a failed refresh, use the cached keys instead of waiting for the issuer again.
-      if (this.#failureCount === 0 || this.#usable() === undefined) await loading;
+      if (this.#failureCount === 0 || this.#unexpiredKeys() === undefined) await loading;
     }
-    return this.#usable();
+    return this.#unexpiredKeys();
   }
 
   /** Refreshes the keys after an unknown key id. Rate-limited, since any client can send one. */
@@ -47,10 +47,10 @@ export class KeySet<Keys> {
       void this.#refresh();
     }
     await this.#loading;
-    return this.#usable();
+    return this.#unexpiredKeys();
   }
 
-  #usable(): Keys | undefined {
+  #unexpiredKeys(): Keys | undefined {
     return this.#options.clock.monotonicMs() - this.#loadedMs <= AGE_MS_MAX
       ? this.#keys
       : undefined;
@@ -70,13 +70,13 @@ export class KeySet<Keys> {
       this.#dueMs = this.#loadedMs + Math.min(refreshMs, AGE_MS_MAX);
       this.#failureCount = 0;
     } catch (error) {
-      const then =
-        this.#usable() === undefined
+      const consequence =
+        this.#unexpiredKeys() === undefined
           ? "All tokens are rejected"
           : "The cached keys remain in use for up to one day";
       if (this.#failureCount === 0)
         logger.error(
-          `Could not load keys from sasl.oauthbearer.jwks.endpoint.url: ${messageOf(error)}. ${then}.`,
+          `Could not load keys from sasl.oauthbearer.jwks.endpoint.url: ${messageOf(error)}. ${consequence}.`,
         );
       this.#dueMs =
         clock.monotonicMs() +

@@ -29,7 +29,7 @@ export interface ListenerCertificatesOptions {
   readonly servers: Map<string, TlsServer>;
 }
 
-interface Loaded {
+interface LoadedCertificates {
   readonly settings: TlsSettings;
   readonly server: TlsServer;
 }
@@ -38,7 +38,7 @@ interface Loaded {
 export class ListenerCertificates implements ListenerTls {
   readonly #options: ListenerCertificatesOptions;
   readonly #mapping: PrincipalMapping;
-  #loaded: Loaded;
+  #loaded: LoadedCertificates;
   #lastError: string | undefined;
   #chainProblems: readonly string[] = [];
 
@@ -101,7 +101,7 @@ export class ListenerCertificates implements ListenerTls {
   }
 
   /** Loads the stores of a configuration. Throws if they may not replace the current ones. */
-  successor(config: BrokerConfig): Loaded {
+  successor(config: BrokerConfig): LoadedCertificates {
     const next = this.#load(config);
     const [before, after] = [this.server, next.server];
     if (after === before) return next;
@@ -178,7 +178,7 @@ export class ListenerCertificates implements ListenerTls {
     return `the certificate is valid only from ${from} to ${to}.`;
   }
 
-  #load(config: BrokerConfig): Loaded {
+  #load(config: BrokerConfig): LoadedCertificates {
     const { runtime, clientAuth, servers } = this.#options;
     const settings = readTlsSettings(config, runtime.disk);
     if (settings.key === undefined && settings.pfx === undefined) {

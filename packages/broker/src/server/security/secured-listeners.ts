@@ -140,14 +140,14 @@ export class SecuredListeners {
       const options = { runtime, logger, listenerName, clientAuth, isBetweenNodes, servers };
       this.#certificates.set(listenerName, new ListenerCertificates(options, config));
     }
-    const named = (name: string): [string, SaslMechanism] => [
+    const mechanismEntry = (name: string): [string, SaslMechanism] => [
       name,
       saslMechanism(name, this.#configOf(settings.layers, listenerName, name), parts),
     ];
     this.#listeners.set(listenerName, {
       tls: this.#certificates.get(listenerName),
       mechanisms: securityProtocol.startsWith("SASL")
-        ? new Map(config.saslEnabledMechanisms.map(named))
+        ? new Map(config.saslEnabledMechanisms.map(mechanismEntry))
         : undefined,
       loginTimeoutMs: config.naruLoginTimeoutMs,
       failureDelayMs: config.connectionFailedAuthenticationDelayMs,
@@ -178,11 +178,11 @@ export class SecuredListeners {
     }
     if (protocol === "SASL_PLAINTEXT") return () => ({ tls: undefined, sasl });
     const checksServerName = config.sslEndpointIdentificationAlgorithm !== "";
-    const own = this.#certificates.get(name);
+    const listenerCertificates = this.#certificates.get(name);
     const stores: () => TlsSettings =
-      own === undefined
+      listenerCertificates === undefined
         ? reloadingTlsSettings(config, runtime.disk, parts.logger)
-        : () => own.settings;
+        : () => listenerCertificates.settings;
     return () => ({ tls: { ...stores(), checksServerName }, sasl });
   }
 }

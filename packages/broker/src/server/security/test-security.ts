@@ -85,13 +85,13 @@ export function testSecurityEntries({
   const known = Object.entries({ ...users, [SUPERUSER]: superuserPassword }).map(
     ([name, password]) => `${quoted(`user_${name}`)}=${quoted(password)}`,
   );
-  const own = `username="${SUPERUSER}" password=${quoted(superuserPassword)}`;
+  const credentials = `username="${SUPERUSER}" password=${quoted(superuserPassword)}`;
   return Object.entries({
     "listener.security.protocol.map": "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
     "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
     "sasl.mechanism.inter.broker.protocol": "PLAIN",
     "sasl.mechanism.controller.protocol": "PLAIN",
-    "sasl.jaas.config": `${loginModules.plain} required ${own} ${known.join(" ")};`,
+    "sasl.jaas.config": `${loginModules.plain} required ${credentials} ${known.join(" ")};`,
     "connection.failed.authentication.delay.ms": "0",
     "authorizer.class.name": STANDARD_AUTHORIZER,
     "super.users": `User:${SUPERUSER}`,
@@ -135,7 +135,7 @@ export function clientSettingsOf({ bootstrapServers, sasl }: ClientOptions): Cli
 /** Expands a test rule into ACLs. Throws a TypeError if the rule produces none. */
 export function aclsOf(rule: TestAcl): Acl[] {
   const { user, allow = [], deny = [], host = "*" } = rule;
-  const named = [
+  const resources = [
     [resourceTypes.TOPIC, rule.topic],
     [resourceTypes.GROUP, rule.group],
     [resourceTypes.TRANSACTIONAL_ID, rule.transactionalId],
@@ -151,7 +151,7 @@ export function aclsOf(rule: TestAcl): Acl[] {
       permissionType: permissionTypes.DENY,
     })),
   ];
-  const acls = named.flatMap(([resourceType, name]) => {
+  const acls = resources.flatMap(([resourceType, name]) => {
     if (name === undefined) return [];
     const isPrefix = name.length > 1 && name.endsWith("*");
     const pattern = {

@@ -113,8 +113,8 @@ function protocolOf(
 /** Converts Java's `TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384` to `ECDHE-RSA-AES256-GCM-SHA384`. */
 function openSslName(suite: string): string {
   if (TLS_13_SUITE.test(suite)) return suite;
-  const [whole, exchange, bits, mode, digest] = TLS_12_SUITE.exec(suite) ?? [];
-  if (whole === undefined)
+  const [match, exchange, bits, mode, digest] = TLS_12_SUITE.exec(suite) ?? [];
+  if (match === undefined)
     throw new Error(
       `ssl.cipher.suites: found ${suite}, expected the Java name of an AES or ChaCha20 cipher suite.`,
     );

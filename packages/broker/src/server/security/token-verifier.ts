@@ -63,7 +63,7 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
       return `the token is longer than ${TOKEN_LENGTH_MAX} bytes`;
     try {
       const nowMs = clock.nowMs();
-      const claims = await verified(token, keySet, { ...expected, currentDate: dateAt(nowMs) });
+      const claims = await verifyJwt(token, keySet, { ...expected, currentDate: dateAt(nowMs) });
       const claim = config.saslOauthbearerSubClaimName;
       const user = claims[claim];
       if (typeof user !== "string" || user.trim() === "")
@@ -101,7 +101,7 @@ function jsonOf(text: string): unknown {
   }
 }
 
-async function verified(
+async function verifyJwt(
   token: string,
   keySet: KeySet<JWTVerifyGetKey>,
   options: JWTVerifyOptions,

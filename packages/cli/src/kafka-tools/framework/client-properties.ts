@@ -11,11 +11,11 @@ import { bareFailure, clientConfigFile } from "./tool.ts";
 export type Properties = ReadonlyMap<string, string>;
 
 /** Parses `key=value` arguments. As in Kafka's tools, a bare key has an empty value. */
-export function propertiesFromArgs(words: readonly string[]): Properties {
+export function propertiesFromArgs(args: readonly string[]): Properties {
   return new Map(
-    words.map((word) => {
-      const at = word.indexOf("=");
-      return at < 0 ? [word, ""] : [word.slice(0, at), word.slice(at + 1)];
+    args.map((arg) => {
+      const at = arg.indexOf("=");
+      return at < 0 ? [arg, ""] : [arg.slice(0, at), arg.slice(at + 1)];
     }),
   );
 }

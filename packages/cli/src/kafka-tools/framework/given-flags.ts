@@ -12,30 +12,30 @@ export class UsageError extends Error {
 
 /** The parsed flags. As in Kafka's tools, a value is converted only when it is read. */
 export class GivenFlags<Name extends string> {
-  readonly #given = new Map<string, string[]>();
+  readonly #values = new Map<string, string[]>();
   readonly #order: string[] = [];
 
   /** Parses `--flag value` and `--flag=value`, also with one dash. Ignores other arguments. */
-  constructor(flags: Readonly<Record<Name, Flag>>, words: readonly string[]) {
+  constructor(flags: Readonly<Record<Name, Flag>>, args: readonly string[]) {
     const table: Readonly<Record<string, Flag>> = flags;
-    const queue = [...words];
-    for (let word = queue.shift(); word !== undefined && word !== "--"; word = queue.shift()) {
-      if (!/^--?[^-]/.test(word)) continue;
-      const [name = "", ...rest] = word.replace(/^--?/, "").split("=");
+    const queue = [...args];
+    for (let arg = queue.shift(); arg !== undefined && arg !== "--"; arg = queue.shift()) {
+      if (!/^--?[^-]/.test(arg)) continue;
+      const [name = "", ...rest] = arg.replace(/^--?/, "").split("=");
       const flag = Object.hasOwn(table, name) ? table[name] : undefined;
       if (flag === undefined) {
         throw new UsageError(`${name} is not a recognized option`, { showsUsage: false });
       }
       this.#order.push(name);
-      const values = this.#given.get(name) ?? [];
-      this.#given.set(name, values);
+      const values = this.#values.get(name) ?? [];
+      this.#values.set(name, values);
       const value = flag.value === undefined ? undefined : valueOf({ name, flag }, rest, queue);
       if (value !== undefined) values.push(value);
     }
   }
 
   has(name: Name): boolean {
-    return this.#given.has(name);
+    return this.#values.has(name);
   }
 
   /** The flag names in command-line order, including repetitions. */
@@ -44,7 +44,7 @@ export class GivenFlags<Name extends string> {
   }
 
   all(name: Name): readonly string[] {
-    return this.#given.get(name) ?? [];
+    return this.#values.get(name) ?? [];
   }
 
   text(name: Name): string | undefined {
@@ -56,12 +56,12 @@ export class GivenFlags<Name extends string> {
   }
 
   integer(name: Name, max = INT32_MAX): number | undefined {
-    const word = this.text(name);
-    if (word === undefined) return undefined;
-    if (!/^[+-]?\d+$/.test(word) || Math.abs(Number(word)) > max) {
-      throw new Error(`Cannot parse argument '${word}' of option ${name}`);
+    const text = this.text(name);
+    if (text === undefined) return undefined;
+    if (!/^[+-]?\d+$/.test(text) || Math.abs(Number(text)) > max) {
+      throw new Error(`Cannot parse argument '${text}' of option ${name}`);
     }
-    return Number(word);
+    return Number(text);
   }
 }
 

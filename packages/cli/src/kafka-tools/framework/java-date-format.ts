@@ -14,7 +14,7 @@ function numeric(type: Intl.DateTimeFormatPartTypes, hourCycle: "h12" | "h23" = 
     String(Number(part(type, { [type]: "numeric", hourCycle }, ms))).padStart(width, "0");
 }
 
-function named(type: Intl.DateTimeFormatPartTypes): Field {
+function textField(type: Intl.DateTimeFormatPartTypes): Field {
   return (ms, width) => part(type, { [type]: width > 3 ? "long" : "short" }, ms);
 }
 
@@ -25,16 +25,16 @@ function offset(ms: number): string {
 
 const fields: Readonly<Record<string, Field>> = {
   y: (ms, width) => numeric("year")(ms, width).slice(width === 2 ? -2 : 0),
-  M: (ms, width) => (width > 2 ? named : numeric)("month")(ms, width),
+  M: (ms, width) => (width > 2 ? textField : numeric)("month")(ms, width),
   d: numeric("day"),
-  E: named("weekday"),
+  E: textField("weekday"),
   H: numeric("hour"),
   h: numeric("hour", "h12"),
   a: (ms) => part("dayPeriod", { hour: "numeric", hourCycle: "h12" }, ms),
   m: numeric("minute"),
   s: numeric("second"),
   S: (ms, width) => String(ms % 1_000).padStart(width, "0"),
-  z: named("timeZoneName"),
+  z: textField("timeZoneName"),
   Z: (ms) => offset(ms).replace(":", ""),
   X(ms, width) {
     if (offset(ms) === "+00:00") return "Z";

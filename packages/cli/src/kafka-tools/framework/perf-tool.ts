@@ -24,10 +24,10 @@ export function clientOf(
 }
 
 export function requireFlags<Name extends string>(
-  given: GivenFlags<Name>,
+  options: GivenFlags<Name>,
   names: readonly NoInfer<Name>[],
 ): void {
-  const missing = names.find((name) => !given.has(name));
+  const missing = names.find((name) => !options.has(name));
   if (missing !== undefined) throw withUsage(`Missing required argument "[${missing}]"`);
 }
 

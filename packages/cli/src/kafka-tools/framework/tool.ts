@@ -26,18 +26,18 @@ interface Tool<Name extends string> {
 export async function runTool<Name extends string>(
   { flags, about, aboutWithoutArguments }: Tool<Name>,
   { words, io }: { readonly words: readonly string[]; readonly io: Io },
-  run: (given: GivenFlags<Name | "help" | "version">) => Promise<number>,
+  run: (options: GivenFlags<Name | "help" | "version">) => Promise<number>,
 ): Promise<number> {
   try {
-    const given = new GivenFlags(flags, words);
+    const options = new GivenFlags(flags, words);
     if (words.length === 0 && aboutWithoutArguments !== undefined)
       throw withUsage(aboutWithoutArguments);
-    if (given.has("help")) throw withUsage(about);
-    if (given.has("version")) {
+    if (options.has("help")) throw withUsage(about);
+    if (options.has("version")) {
       io.out(KAFKA_VERSION);
       return 0;
     }
-    return await run(given);
+    return await run(options);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     io.err(error.message);
@@ -52,16 +52,16 @@ export function withUsage(message: string): UsageError {
 }
 
 /** Returns the path given by the flag, or else the value of NARU_COMMAND_CONFIG. */
-export function clientConfigFile(given: string | undefined): string | undefined {
-  return given ?? (process.env["NARU_COMMAND_CONFIG"] || undefined);
+export function clientConfigFile(flagValue: string | undefined): string | undefined {
+  return flagValue ?? (process.env["NARU_COMMAND_CONFIG"] || undefined);
 }
 
 /** Reads client settings from the file named by --command-config or NARU_COMMAND_CONFIG. */
 export async function settingsOf(
-  given: string | undefined,
+  flagValue: string | undefined,
   { services, io }: { readonly services: Services; readonly io: Pick<Io, "err"> },
 ): Promise<KafkaOptions> {
-  const file = clientConfigFile(given);
+  const file = clientConfigFile(flagValue);
   try {
     const { settings, notes } = await settingsIn(file, services);
     for (const note of notes) io.err(note);

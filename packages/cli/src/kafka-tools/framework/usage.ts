@@ -11,8 +11,9 @@ export function usage(flags: Readonly<Record<string, Flag>>): string[] {
   ];
   const sorted = Object.entries(flags).toSorted(([a], [b]) => (a < b ? -1 : 1));
   for (const [name, { value, isOptional, doc }] of sorted) {
-    const words = value === undefined ? "" : isOptional === true ? ` [${value}]` : ` <${value}>`;
-    const left = wrap(`--${name}${words}`, OPTION_WIDTH - 1);
+    const placeholder =
+      value === undefined ? "" : isOptional === true ? ` [${value}]` : ` <${value}>`;
+    const left = wrap(`--${name}${placeholder}`, OPTION_WIDTH - 1);
     const right = wrap(doc, LINE_WIDTH - OPTION_WIDTH);
     for (let index = 0; index < Math.max(left.length, right.length); index += 1) {
       const line = (left[index] ?? "").padEnd(OPTION_WIDTH) + (right[index] ?? "");

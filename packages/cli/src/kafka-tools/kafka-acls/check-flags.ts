@@ -14,7 +14,7 @@ const clashes: readonly (readonly [Name, readonly Name[]])[] = [
 ];
 
 /** Kafka's messages for missing and conflicting flags, in the order in which it checks them. */
-const mistakes: readonly (readonly [
+const rules: readonly (readonly [
   isMade: (has: (name: Name) => boolean) => boolean,
   text: string,
 ])[] = [
@@ -31,7 +31,7 @@ const mistakes: readonly (readonly [
     "Command must include exactly one action: --list, --add, --remove. ",
   ],
   ...clashes.flatMap(([flag, others]) =>
-    others.map((other): (typeof mistakes)[number] => [
+    others.map((other): (typeof rules)[number] => [
       (has) => has(flag) && has(other),
       `Option "[${flag}]" can't be used with option "[${other}]"`,
     ]),
@@ -56,7 +56,7 @@ const mistakes: readonly (readonly [
 ];
 
 /** Throws for the first invalid flag. */
-export function checkFlags(given: Given): void {
-  const made = mistakes.find(([isMade]) => isMade((name) => given.has(name)));
-  if (made !== undefined) throw withUsage(made[1]);
+export function checkFlags(options: Given): void {
+  const violation = rules.find(([applies]) => applies((name) => options.has(name)));
+  if (violation !== undefined) throw withUsage(violation[1]);
 }

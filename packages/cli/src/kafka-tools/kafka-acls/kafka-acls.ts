@@ -17,35 +17,39 @@ import {
 import { checkFlags } from "./check-flags.ts";
 import { flags, type Given } from "./flags.ts";
 
-const about = "This tool helps to manage acls on kafka.";
+const description = "This tool helps to manage acls on kafka.";
 
 /** Apache Kafka's kafka-acls: adds, removes and lists ACLs. */
-export function kafkaAcls(words: readonly string[], services: Services, io: Io): Promise<number> {
-  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, async (given) => {
-    checkFlags(given);
-    const settings = await settingsOf(given.text("command-config"), { services, io });
-    const controller = given.text("bootstrap-controller");
-    const endpoints = controller === undefined ? "brokers" : "controllers";
-    const cluster = await services.connect(controller ?? given.text("bootstrap-server")!, {
-      ...settings,
-      endpoints,
-    });
-    try {
-      const action = given.has("add") ? add : given.has("remove") ? remove : list;
-      await action(new PublicAdmin(cluster), given, io);
-      return 0;
-    } catch (error) {
-      if (error instanceof UsageError) throw error;
-      io.out(`Error while executing ACL command: ${bareFailure(error)}`);
-      return 1;
-    } finally {
-      cluster.close();
-    }
-  });
+export function kafkaAcls(args: readonly string[], services: Services, io: Io): Promise<number> {
+  return runTool(
+    { flags, about: description, aboutWithoutArguments: description },
+    { words: args, io },
+    async (options) => {
+      checkFlags(options);
+      const settings = await settingsOf(options.text("command-config"), { services, io });
+      const controller = options.text("bootstrap-controller");
+      const endpoints = controller === undefined ? "brokers" : "controllers";
+      const cluster = await services.connect(controller ?? options.text("bootstrap-server")!, {
+        ...settings,
+        endpoints,
+      });
+      try {
+        const action = options.has("add") ? add : options.has("remove") ? remove : list;
+        await action(new PublicAdmin(cluster), options, io);
+        return 0;
+      } catch (error) {
+        if (error instanceof UsageError) throw error;
+        io.out(`Error while executing ACL command: ${bareFailure(error)}`);
+        return 1;
+      } finally {
+        cluster.close();
+      }
+    },
+  );
 }
 
-async function add(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
-  for (const { pattern, entries } of requestedAcls(given)) {
+async function add(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+  for (const { pattern, entries } of requestedAcls(options)) {
     const { patternType } = pattern;
     if (patternType !== "literal" && patternType !== "prefixed") {
       throw withUsage(
@@ -71,19 +75,19 @@ async function add(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
   }
 }
 
-async function remove(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
+async function remove(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
   const answers = (async function* () {
     for await (const lines of textLines(io.input)) yield* lines;
   })();
-  for (const { pattern, entries } of requestedAcls(given)) {
-    if (!given.has("force")) {
-      const what =
+  for (const { pattern, entries } of requestedAcls(options)) {
+    if (!options.has("force")) {
+      const action =
         entries.length === 0
           ? "delete all ACLs for"
           : `remove ACLs: \n ${entryLines(entries)} from`;
       printText(
         io,
-        `Are you sure you want to ${what} resource filter \`${resourceText(pattern)}\`? (y/n)`,
+        `Are you sure you want to ${action} resource filter \`${resourceText(pattern)}\`? (y/n)`,
       );
       const answer = await answers.next();
       if (answer.done === true) throw new Error("found no answer, expected y or n, or --force.");
@@ -95,15 +99,15 @@ async function remove(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
   }
 }
 
-async function list(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
-  const patterns = patternsOf(given);
+async function list(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+  const patterns = patternsOf(options);
   const filters = patterns.length === 0 ? [{}] : patterns;
   const all = (await Promise.all(filters.map((filter) => admin.describeAcls(filter)))).flat();
   const print = (acls: readonly AclBinding[]): void => {
     for (const [resource, entries] of groupBy(acls, resourceText))
       printText(io, `Current ACLs for resource \`${resource}\`:\n${entryLines(entries)}`);
   };
-  const principals = principalsOf(given, "principal");
+  const principals = principalsOf(options, "principal");
   if (principals.length === 0) print(all);
   for (const principal of principals) {
     io.out(`ACLs for principal \`${principal}\``);

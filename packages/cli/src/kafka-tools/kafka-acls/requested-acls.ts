@@ -25,25 +25,25 @@ const resourceFlags = [
 ] as const;
 
 /** Returns the resource patterns that the flags name. */
-export function patternsOf(given: Given): Pattern[] {
-  const word = (given.text("resource-pattern-type") ?? "literal").toLowerCase();
-  const patternType = (["literal", "prefixed", "match"] as const).find((type) => type === word);
-  if (patternType === undefined && word !== "any")
-    throw new Error(`Cannot parse argument '${word}' of option resource-pattern-type`);
+export function patternsOf(options: Given): Pattern[] {
+  const text = (options.text("resource-pattern-type") ?? "literal").toLowerCase();
+  const patternType = (["literal", "prefixed", "match"] as const).find((type) => type === text);
+  if (patternType === undefined && text !== "any")
+    throw new Error(`Cannot parse argument '${text}' of option resource-pattern-type`);
   const patterns: Pattern[] = resourceFlags.flatMap(([flag, resourceType]) =>
-    valuesOf(given, flag).map((resourceName) => ({ resourceType, resourceName, patternType })),
+    valuesOf(options, flag).map((resourceName) => ({ resourceType, resourceName, patternType })),
   );
   const hasCluster =
-    given.has("idempotent") ||
-    (given.has("cluster") && !given.has("producer") && patternType === "literal");
+    options.has("idempotent") ||
+    (options.has("cluster") && !options.has("producer") && patternType === "literal");
   if (hasCluster)
     patterns.push({ resourceType: "cluster", resourceName: CLUSTER_NAME, patternType: "literal" });
   return patterns;
 }
 
 /** Returns each resource with the entries to add or remove. */
-export function requestedAcls(given: Given): { pattern: Pattern; entries: Entry[] }[] {
-  const patterns = patternsOf(given);
+export function requestedAcls(options: Given): { pattern: Pattern; entries: Entry[] }[] {
+  const patterns = patternsOf(options);
   if (patterns.length === 0) {
     throw withUsage(
       "You must provide at least one resource: --topic <topic> or --cluster " +
@@ -51,8 +51,8 @@ export function requestedAcls(given: Given): { pattern: Pattern; entries: Entry[
     );
   }
   const callers = (["allow", "deny"] as const).flatMap((permissionType) =>
-    principalsOf(given, `${permissionType}-principal`).flatMap((principal) =>
-      valuesOf(given, `${permissionType}-host`, "*").map((host) => ({
+    principalsOf(options, `${permissionType}-principal`).flatMap((principal) =>
+      valuesOf(options, `${permissionType}-host`, "*").map((host) => ({
         principal,
         host,
         permissionType,
@@ -60,7 +60,7 @@ export function requestedAcls(given: Given): { pattern: Pattern; entries: Entry[
     ),
   );
   return patterns.flatMap((pattern) => {
-    const operations = operationsOf(given, pattern.resourceType);
+    const operations = operationsOf(options, pattern.resourceType);
     const entries = callers.flatMap((caller) =>
       operations.map((operation) => ({ ...caller, operation })),
     );
@@ -68,28 +68,30 @@ export function requestedAcls(given: Given): { pattern: Pattern; entries: Entry[
   });
 }
 
-export function principalsOf(given: Given, flag: keyof typeof flags): string[] {
-  const principals = valuesOf(given, flag);
-  const wrong = principals.find((principal) => !principal.includes(":"));
-  if (wrong === undefined) return principals;
-  throw new Error(`expected a string in format principalType:principalName but got ${wrong}`);
+export function principalsOf(options: Given, flag: keyof typeof flags): string[] {
+  const principals = valuesOf(options, flag);
+  const invalid = principals.find((principal) => !principal.includes(":"));
+  if (invalid === undefined) return principals;
+  throw new Error(`expected a string in format principalType:principalName but got ${invalid}`);
 }
 
-function operationsOf(given: Given, type: ResourceType): Operation[] {
-  const asked = (["producer", "consumer"] as const).filter((role) => given.has(role));
-  if (asked.length > 0) {
+function operationsOf(options: Given, type: ResourceType): Operation[] {
+  const selected = (["producer", "consumer"] as const).filter((role) => options.has(role));
+  if (selected.length > 0) {
     return type === "cluster"
       ? ["idempotentWrite"]
-      : [...new Set(asked.flatMap((role) => roles[role][type] ?? []))];
+      : [...new Set(selected.flatMap((role) => roles[role][type] ?? []))];
   }
-  return valuesOf(given, "operation", "all").map((word) => {
-    const operation = operationNamed(word, type);
+  return valuesOf(options, "operation", "all").map((name) => {
+    const operation = operationNamed(name, type);
     if (operation !== undefined) return operation;
     const known = [...operationsOn[type], "all"].map(kafkaName).join(", ");
     throw withUsage(`ResourceType ${kafkaName(type)} only supports operations [${known}]`);
   });
 }
 
-function valuesOf(given: Given, flag: keyof typeof flags, ...otherwise: string[]): string[] {
-  return given.has(flag) ? [...new Set(given.all(flag).map((value) => value.trim()))] : otherwise;
+function valuesOf(options: Given, flag: keyof typeof flags, ...defaults: string[]): string[] {
+  return options.has(flag)
+    ? [...new Set(options.all(flag).map((value) => value.trim()))]
+    : defaults;
 }

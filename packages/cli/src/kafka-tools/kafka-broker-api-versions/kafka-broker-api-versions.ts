@@ -7,23 +7,27 @@ import type { Services } from "../../services.ts";
 import { orFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
 import { flags } from "./flags.ts";
 
-const about = "Lists the API versions that each broker supports.";
+const description = "Lists the API versions that each broker supports.";
 
 /** Apache Kafka's kafka-broker-api-versions, which many Compose files use as a health check. */
 export function kafkaBrokerApiVersions(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, (given) =>
-    orFailure(io, async () => {
-      const servers = given.text("bootstrap-server");
-      if (servers === undefined) throw withUsage('Missing required argument "[bootstrap-server]"');
-      const settings = await settingsOf(given.text("command-config"), { services, io });
-      const cluster = await services.connect(servers, settings);
-      await printBrokers(cluster, io).finally(() => cluster.close());
-      return 0;
-    }),
+  return runTool(
+    { flags, about: description, aboutWithoutArguments: description },
+    { words: args, io },
+    (options) =>
+      orFailure(io, async () => {
+        const servers = options.text("bootstrap-server");
+        if (servers === undefined)
+          throw withUsage('Missing required argument "[bootstrap-server]"');
+        const settings = await settingsOf(options.text("command-config"), { services, io });
+        const cluster = await services.connect(servers, settings);
+        await printBrokers(cluster, io).finally(() => cluster.close());
+        return 0;
+      }),
   );
 }
 

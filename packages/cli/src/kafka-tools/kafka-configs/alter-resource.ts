@@ -28,6 +28,6 @@ async function checkLoggers(
 ): Promise<void> {
   const configs = await configsOf(admin, "broker-loggers", { name: broker, isAll: false });
   const loggers = new Set(configs.map(({ name }) => name));
-  const wrong = [...deleted, ...added.keys()].filter((name) => !loggers.has(name));
-  if (wrong.length > 0) throw new Error(`Invalid broker logger(s): ${wrong.join(",")}`);
+  const invalid = [...deleted, ...added.keys()].filter((name) => !loggers.has(name));
+  if (invalid.length > 0) throw new Error(`Invalid broker logger(s): ${invalid.join(",")}`);
 }

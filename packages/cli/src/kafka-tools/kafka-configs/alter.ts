@@ -43,17 +43,17 @@ async function alterUserOrClient(
   const keys = [...added.keys()];
   const hasClient = types.includes("clients");
   const isKnown = (key: string): boolean => isClientQuota(key) || (!hasClient && isScram(key));
-  const what = hasClient ? "quota" : "quota and SCRAM credential";
+  const kind = hasClient ? "quota" : "quota and SCRAM credential";
   const type: EntityType = hasClient ? "clients" : "users";
   // List unknown keys before SCRAM mechanisms, as Kafka's tool does.
   const isKnownLast = (a: string, b: string): number => Number(isScram(a)) - Number(isScram(b));
   const notAdded = keys.filter((key) => !isKnown(key)).toSorted(isKnownLast);
   if (notAdded.length > 0) {
-    throw onlyQuotas(what, "added", [type, hasClient ? union(notAdded) : setText(notAdded)]);
+    throw onlyQuotas(kind, "added", [type, hasClient ? union(notAdded) : setText(notAdded)]);
   }
   const notDeleted = deleted.filter((key) => !isKnown(key)).toSorted(isKnownLast);
   if (notDeleted.length > 0) {
-    throw onlyQuotas(what, "deleted", [type, setText(notDeleted, "ArrayBuffer")]);
+    throw onlyQuotas(kind, "deleted", [type, setText(notDeleted, "ArrayBuffer")]);
   }
   const hasQuota = [...keys, ...deleted].some(isClientQuota);
   if ([...keys, ...deleted].some(isScram)) {
@@ -85,12 +85,12 @@ function union(keys: readonly string[]): string {
 }
 
 function onlyQuotas(
-  what: string,
+  kind: string,
   done: "added" | "deleted",
   [type, unknown]: readonly [EntityType, string],
 ): Error {
   return new Error(
-    `Only ${what} configs can be ${done} for '${type}' using --bootstrap-server. ` +
+    `Only ${kind} configs can be ${done} for '${type}' using --bootstrap-server. ` +
       `Unexpected config names: ${unknown}`,
   );
 }

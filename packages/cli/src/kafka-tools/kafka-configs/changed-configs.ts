@@ -11,22 +11,22 @@ export interface ChangedConfigs {
 }
 
 /** Reads --add-config, --add-config-file and --delete-config. */
-export async function changedConfigs(given: Given, services: Services): Promise<ChangedConfigs> {
+export async function changedConfigs(options: Given, services: Services): Promise<ChangedConfigs> {
   const added = new Map<string, string>();
-  const file = given.text("add-config-file");
+  const file = options.text("add-config-file");
   if (file !== undefined) {
     for (const { key, value } of parseProperties(await services.readText(file))) {
       added.set(key, value);
     }
   }
-  for (const [key, value] of pairsOf(given.text("add-config"))) added.set(key, value);
+  for (const [key, value] of pairsOf(options.text("add-config"))) added.set(key, value);
   for (const key of added.keys()) {
     if (!/^[$a-zA-Z0-9._-]*$/.test(key)) {
       throw new Error(`Invalid character found for config key: ${key}`);
     }
   }
   const order = scalaOrder(stringKeyOrder([...added.keys()]));
-  const deleted = given.all("delete-config").flatMap((words) => words.split(","));
+  const deleted = options.all("delete-config").flatMap((list) => list.split(","));
   return {
     added: new Map(order.map((key) => [key, added.get(key) ?? ""])),
     deleted: deleted.filter((key) => key !== "").map((key) => key.trim()),
@@ -39,12 +39,12 @@ const equals = /\s*=\s*(?=[^\]]*(?:\[|$))/;
 
 function pairsOf(text: string | undefined): [string, string][] {
   if (text === undefined) return [];
-  const words = text.split(commas);
+  const parts = text.split(commas);
   // Java's String.split drops trailing empty strings.
-  if (words.length > 1) while (words.at(-1) === "") words.pop();
-  return words.map((word) => {
-    const [key = "", value, ...more] = word.split(equals);
-    if (value === undefined || more.length > 0) {
+  if (parts.length > 1) while (parts.at(-1) === "") parts.pop();
+  return parts.map((entry) => {
+    const [key = "", value, ...rest] = entry.split(equals);
+    if (value === undefined || rest.length > 0) {
       throw new Error(
         'requirement failed: Invalid entity config: all configs to be added must be in the format "key=val" ' +
           'or  "key=[val1,val2]" to group values which contain commas.',

@@ -13,39 +13,39 @@ export interface ConfigCommand {
 }
 
 /** Returns the request. Throws Kafka's message for conflicting flags. */
-export async function checkFlags(given: Given): Promise<ConfigCommand> {
-  if (given.has("alter") === given.has("describe")) {
+export async function checkFlags(options: Given): Promise<ConfigCommand> {
+  if (options.has("alter") === options.has("describe")) {
     throw withUsage("Command must include exactly one action: --describe, --alter");
   }
-  const action = given.has("alter") ? "alter" : "describe";
+  const action = options.has("alter") ? "alter" : "describe";
   for (const flag of ["add-config", "delete-config"] as const) {
-    if (action !== "describe" || !given.has(flag)) continue;
+    if (action !== "describe" || !options.has(flag)) continue;
     throw withUsage(`Option "[describe]" can't be used with option "[${flag}]"`);
   }
-  const types = checkTypes(given);
-  const names = namesIn(given);
-  if (given.has("bootstrap-server") && given.has("bootstrap-controller")) {
+  const types = checkTypes(options);
+  const names = namesIn(options);
+  if (options.has("bootstrap-server") && options.has("bootstrap-controller")) {
     throw new Error("Only one of --bootstrap-server or --bootstrap-controller can be specified");
   }
-  await checkNames(given, types, names);
-  if (action === "describe") checkDescribe(given, types, names);
-  else checkAlter(given, types, names);
+  await checkNames(options, types, names);
+  if (action === "describe") checkDescribe(options, types, names);
+  else checkAlter(options, types, names);
   return { action, types, names };
 }
 
-function checkTypes(given: Given): readonly EntityType[] {
-  const types = typesIn(given);
+function checkTypes(options: Given): readonly EntityType[] {
+  const types = typesIn(options);
   const repeated = types.filter((type, index) => types.indexOf(type) !== index);
   if (repeated.length > 0) {
     throw new Error(`Duplicate entity type(s) specified: ${repeated.join(",")}`);
   }
-  if (!given.has("bootstrap-server") && !given.has("bootstrap-controller")) {
+  if (!options.has("bootstrap-server") && !options.has("bootstrap-controller")) {
     throw new Error("Either --bootstrap-server or --bootstrap-controller must be specified.");
   }
-  const wrong = types.find((type) => !isEntityType(type));
-  if (wrong !== undefined) {
+  const invalid = types.find((type) => !isEntityType(type));
+  if (invalid !== undefined) {
     throw new Error(
-      `Invalid entity type ${wrong}, the entity type must be one of ${entityTypes.join(", ")} ` +
+      `Invalid entity type ${invalid}, the entity type must be one of ${entityTypes.join(", ")} ` +
         "with a --bootstrap-server or --bootstrap-controller argument",
     );
   }
@@ -55,7 +55,7 @@ function checkTypes(given: Given): readonly EntityType[] {
     throw new Error("Only 'users' and 'clients' entity types may be specified together");
   }
   const long: readonly FlagName[] = ["entity-name", "entity-type", "entity-default"];
-  if (long.some((flag) => given.has(flag)) && hasShortFlag(given)) {
+  if (long.some((flag) => options.has(flag)) && hasShortFlag(options)) {
     throw new Error(
       "--entity-{type,name,default} should not be used in conjunction with specific entity flags",
     );
@@ -68,14 +68,14 @@ function isEntityType(type: string): type is EntityType {
 }
 
 async function checkNames(
-  given: Given,
+  options: Given,
   types: readonly EntityType[],
   names: readonly string[],
 ): Promise<void> {
   if (!names.some((name) => name !== "")) return;
   if (types.includes("brokers") || types.includes("broker-loggers")) {
     for (const flag of ["entity-name", "broker", "broker-logger"] as const) {
-      const id = given.text(flag);
+      const id = options.text(flag);
       if (id === undefined || isBrokerId(id)) continue;
       throw new Error(
         `The entity name for ${types[0]} must be a valid integer broker id, but it is: ${id}`,
@@ -84,7 +84,7 @@ async function checkNames(
   }
   if (!types.includes("ips")) return;
   for (const flag of ["entity-name", "ip"] as const) {
-    const ip = given.text(flag);
+    const ip = options.text(flag);
     if (ip === undefined || (await isHost(ip))) continue;
     throw new Error(
       `The entity name for ${types[0]} must be a valid IP or resolvable host, but it is: ${ip}`,
@@ -109,9 +109,13 @@ async function isHost(name: string): Promise<boolean> {
 /** The entity types that have a default entity. */
 const withDefaults: readonly EntityType[] = ["users", "clients", "brokers", "ips"];
 
-function checkDescribe(given: Given, types: readonly EntityType[], names: readonly string[]): void {
+function checkDescribe(
+  options: Given,
+  types: readonly EntityType[],
+  names: readonly string[],
+): void {
   const hasDefaults = types.some((type) => withDefaults.includes(type));
-  if (!hasDefaults && given.has("entity-default")) {
+  if (!hasDefaults && options.has("entity-default")) {
     throw new Error(`--entity-default must not be specified with --describe of ${types.join(",")}`);
   }
   if (types.includes("broker-loggers") && names.length === 0) {
@@ -119,7 +123,7 @@ function checkDescribe(given: Given, types: readonly EntityType[], names: readon
   }
 }
 
-function checkAlter(given: Given, types: readonly EntityType[], names: readonly string[]): void {
+function checkAlter(options: Given, types: readonly EntityType[], names: readonly string[]): void {
   const hasDefaults = types.some((type) => withDefaults.includes(type));
   if (hasDefaults && names.length === 0) {
     throw new Error(
@@ -129,11 +133,11 @@ function checkAlter(given: Given, types: readonly EntityType[], names: readonly 
   if (!hasDefaults && !names.some((name) => name !== "")) {
     throw new Error(`An entity name must be specified with --alter of ${types.join(",")}`);
   }
-  if (given.has("add-config") && given.has("add-config-file")) {
+  if (options.has("add-config") && options.has("add-config-file")) {
     throw new Error("Only one of --add-config or --add-config-file must be specified");
   }
   const changes: readonly FlagName[] = ["add-config", "add-config-file", "delete-config"];
-  if (changes.some((flag) => given.has(flag))) return;
+  if (changes.some((flag) => options.has(flag))) return;
   throw new Error(
     "At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter",
   );

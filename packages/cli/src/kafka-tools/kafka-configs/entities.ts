@@ -13,9 +13,9 @@ export const entityTypes = [
 ] as const;
 export type EntityType = (typeof entityTypes)[number];
 
-type Short = readonly (readonly [FlagName, EntityType])[];
+type ShorthandFlags = readonly (readonly [FlagName, EntityType])[];
 
-const withName: Short = [
+const withName: ShorthandFlags = [
   ["topic", "topics"],
   ["client", "clients"],
   ["user", "users"],
@@ -25,7 +25,7 @@ const withName: Short = [
   ["client-metrics", "client-metrics"],
   ["group", "groups"],
 ];
-const ofDefaults: Short = [
+const defaultEntityFlags: ShorthandFlags = [
   ["client-defaults", "clients"],
   ["user-defaults", "users"],
   ["broker-defaults", "brokers"],
@@ -33,27 +33,27 @@ const ofDefaults: Short = [
 ];
 
 /** Returns whether a flag such as --topic gives both the type and the name. */
-export function hasShortFlag(given: Given): boolean {
-  return [...withName, ...ofDefaults].some(([flag]) => given.has(flag));
+export function hasShortFlag(options: Given): boolean {
+  return [...withName, ...defaultEntityFlags].some(([flag]) => options.has(flag));
 }
 
 /** Returns the entity types from the flags, without validating them. */
-export function typesIn(given: Given): string[] {
-  const short = [...withName, ...ofDefaults].filter(([flag]) => given.has(flag));
-  return [...given.all("entity-type"), ...short.map(([, type]) => type)];
+export function typesIn(options: Given): string[] {
+  const short = [...withName, ...defaultEntityFlags].filter(([flag]) => options.has(flag));
+  return [...options.all("entity-type"), ...short.map(([, type]) => type)];
 }
 
 /** Returns the entity names from the flags. "" is the default entity. */
-export function namesIn(given: Given): string[] {
-  const names = [...given.all("entity-name")];
-  const long = given.order.flatMap((flag) => {
+export function namesIn(options: Given): string[] {
+  const names = [...options.all("entity-name")];
+  const long = options.order.flatMap((flag) => {
     if (flag === "entity-default") return [""];
     return flag === "entity-name" ? names.splice(0, 1) : [];
   });
   return [
     ...long,
-    ...withName.flatMap(([flag]) => given.text(flag) ?? []),
-    ...ofDefaults.flatMap(([flag]) => (given.has(flag) ? [""] : [])),
+    ...withName.flatMap(([flag]) => options.text(flag) ?? []),
+    ...defaultEntityFlags.flatMap(([flag]) => (options.has(flag) ? [""] : [])),
   ];
 }
 

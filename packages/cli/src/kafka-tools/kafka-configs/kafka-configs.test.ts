@@ -254,8 +254,8 @@ test("conflicting flags are rejected with the usage text", async () => {
 });
 
 test("--bootstrap-controller with a broker address fails with MismatchedEndpointTypeException", async () => {
-  const words = "--bootstrap-controller localhost:9092 --describe --broker-defaults";
-  const { code, err } = await (await filled()).kafkaTool("kafka-configs", words);
+  const argLine = "--bootstrap-controller localhost:9092 --describe --broker-defaults";
+  const { code, err } = await (await filled()).kafkaTool("kafka-configs", argLine);
   assert.equal(code, 1);
   assert.match(err, /MismatchedEndpointTypeException: The request was sent to an endpoint of type/);
 });

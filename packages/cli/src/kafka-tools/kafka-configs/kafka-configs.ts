@@ -14,30 +14,28 @@ import { flags, type Given } from "./flags.ts";
 import { describeQuotas } from "./quotas.ts";
 import { describeScram } from "./scram.ts";
 
-const about =
+const description =
   "This tool helps to manipulate and describe entity config for a topic, client, user, broker, ip, " +
   "client-metrics or group";
-const tool = { flags, about, aboutWithoutArguments: about };
+const tool = { flags, about: description, aboutWithoutArguments: description };
 
 /**
  * Apache Kafka's kafka-configs, with the same flags, output and exit codes. Errors go to standard
  * error: the message of a usage error, or the first line of any other exception.
  */
-export function kafkaConfigs(
-  words: readonly string[],
-  services: Services,
-  io: Io,
-): Promise<number> {
-  return runTool(tool, { words, io }, (given) => run(given, { words, services, io }));
+export function kafkaConfigs(args: readonly string[], services: Services, io: Io): Promise<number> {
+  return runTool(tool, { words: args, io }, (options) =>
+    run(options, { words: args, services, io }),
+  );
 }
 
 async function run(
-  given: Given,
+  options: Given,
   { words, services, io }: { words: readonly string[]; services: Services; io: Io },
 ): Promise<number> {
   try {
-    const request = await checkFlags(given);
-    await act(request, { given, services, io });
+    const request = await checkFlags(options);
+    await act(request, { given: options, services, io });
     return 0;
   } catch (error) {
     if (error instanceof UsageError) throw error;
@@ -47,7 +45,7 @@ async function run(
       return 1;
     }
     io.err(`Error while executing config command with args '${words.join(" ")}'`);
-    io.err(reason(error, given));
+    io.err(reason(error, options));
     return 1;
   }
 }
@@ -98,13 +96,13 @@ async function describe(
   await describeResources({ type, name: names[0], isAll }, { admin, cluster, io });
 }
 
-function reason(error: Error, given: Given): string {
+function reason(error: Error, options: Given): string {
   if ("path" in error && "code" in error && error.code === "ENOENT") {
     return `java.nio.file.NoSuchFileException: ${String(error.path)}`;
   }
   if (!(error instanceof ProtocolError)) return bareFailure(error);
   // Kafka reports an API that a controller does not support as an unsupported endpoint type.
-  const isElsewhere = error.code === "UNSUPPORTED_VERSION" && given.has("bootstrap-controller");
+  const isElsewhere = error.code === "UNSUPPORTED_VERSION" && options.has("bootstrap-controller");
   return isElsewhere
     ? javaExecutionException("UNSUPPORTED_ENDPOINT_TYPE", NOT_FOR_CONTROLLERS)
     : javaExecutionException(error.code, error.message);

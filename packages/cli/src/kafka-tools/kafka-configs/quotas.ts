@@ -41,14 +41,14 @@ export function isIpQuota(key: string): boolean {
 /** Runs --describe for users, clients and ips. Prints a line for each entity with quotas. */
 export async function describeQuotas(admin: ToolAdmin, owner: QuotaOwner, io: Io): Promise<void> {
   for (const { entity, quotas } of await quotasOf(admin, owner)) {
-    const who = titles.flatMap(([part, title]) => {
+    const entityParts = titles.flatMap(([part, title]) => {
       const name = entity[part];
       if (name === undefined) return [];
       return [name === null ? `the default ${title}` : `${title} '${name}'`];
     });
     const keys = hashMapOrder(Object.keys(quotas), javaStringHash, Object.keys(quotas).length);
     const pairs = keys.map((key) => `${key}=${formatDouble(quotas[key] ?? 0)}`);
-    io.out(`Quota configs for ${who.join(", ")} are ${pairs.join(", ")}`);
+    io.out(`Quota configs for ${entityParts.join(", ")} are ${pairs.join(", ")}`);
   }
 }
 

@@ -35,10 +35,10 @@ export async function describeScram(
       );
       io.out(`SCRAM credential configs for user-principal '${name}' are ${texts.join(", ")}`);
     } else {
-      const why = message ?? javaMessage(error);
-      const [, exception = ""] = /(\w+):/.exec(javaException(error, why)) ?? [];
+      const reason = message ?? javaMessage(error);
+      const [, exception = ""] = /(\w+):/.exec(javaException(error, reason)) ?? [];
       io.out(
-        `Error retrieving SCRAM credential configs for user-principal '${name}': ${exception}: ${why}`,
+        `Error retrieving SCRAM credential configs for user-principal '${name}': ${exception}: ${reason}`,
       );
     }
   }

@@ -1,9 +1,12 @@
 import { ProtocolError } from "@naru/protocol";
 
 /** Adds the API's name to an unsupported-version error, in the words of Kafka's client. */
-export async function withApiName<Answer>(api: string, answer: Promise<Answer>): Promise<Answer> {
+export async function withApiName<Response>(
+  api: string,
+  response: Promise<Response>,
+): Promise<Response> {
   try {
-    return await answer;
+    return await response;
   } catch (error) {
     if (!(error instanceof ProtocolError) || error.code !== "UNSUPPORTED_VERSION") throw error;
     const enumName = api.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "_").toUpperCase();

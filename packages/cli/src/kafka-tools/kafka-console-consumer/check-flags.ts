@@ -12,33 +12,33 @@ import type { Services } from "../../services.ts";
 import type { FlagName, Given } from "./flags.ts";
 
 /** Throws Kafka's message for conflicting flags. */
-export function checkFlags(given: Given): void {
-  if (given.has("topic") === given.has("include")) {
+export function checkFlags(options: Given): void {
+  if (options.has("topic") === options.has("include")) {
     throw withUsage("Exactly one of the following arguments is required: [topic], [include]");
   }
-  if (given.integer("partition") !== undefined) {
-    if (!given.has("topic")) {
+  if (options.integer("partition") !== undefined) {
+    if (!options.has("topic")) {
       throw withUsage("The topic is required when partition is specified.");
     }
-    if (given.has("from-beginning") && given.has("offset")) {
+    if (options.has("from-beginning") && options.has("offset")) {
       throw withUsage("Options from-beginning and offset cannot be specified together.");
     }
-  } else if (given.has("offset")) {
+  } else if (options.has("offset")) {
     throw withUsage("The partition is required when offset is specified.");
   }
-  if (!given.has("bootstrap-server")) {
+  if (!options.has("bootstrap-server")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
 }
 
 /** Returns the flag name that was used. A deprecated name prints Kafka's warning. */
 export function usedFlagName<Name extends string>(
-  given: GivenFlags<Name>,
+  options: GivenFlags<Name>,
   [older, newer]: readonly [Name, Name],
   io: Pick<Io, "out">,
 ): Name {
-  if (!given.has(older)) return newer;
-  if (given.has(newer))
+  if (!options.has(older)) return newer;
+  if (options.has(newer))
     throw withUsage(`Options --${older} and --${newer} cannot be specified together.`);
   io.out(
     `Option --${older} is deprecated and will be removed in a future version. Use --${newer} instead.`,
@@ -48,24 +48,24 @@ export function usedFlagName<Name extends string>(
 
 /** Returns the consumer properties that the user supplied. */
 export async function givenProperties(
-  given: GivenFlags<FlagName | "consumer-config">,
+  options: GivenFlags<FlagName | "consumer-config">,
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<Properties> {
-  const words = usedFlagName(given, ["consumer-property", "command-property"], io);
+  const inlineFlag = usedFlagName(options, ["consumer-property", "command-property"], io);
   // The share consumer spells the deprecated flag with a hyphen.
-  const deprecated = given.has("consumer-config") ? "consumer-config" : "consumer.config";
-  const config = usedFlagName(given, [deprecated, "command-config"], io);
-  const inFile = await clientFileProperties(given.text(config), services);
-  const inWords = propertiesFromArgs(given.all(words));
-  checkGroup(given, [inFile, inWords]);
-  return new Map([...inFile, ...inWords]);
+  const deprecated = options.has("consumer-config") ? "consumer-config" : "consumer.config";
+  const config = usedFlagName(options, [deprecated, "command-config"], io);
+  const inFile = await clientFileProperties(options.text(config), services);
+  const inlineProperties = propertiesFromArgs(options.all(inlineFlag));
+  checkGroup(options, [inFile, inlineProperties]);
+  return new Map([...inFile, ...inlineProperties]);
 }
 
 /** Throws if --group, the config file and the property flags specify different group IDs. */
-function checkGroup(given: Given, places: readonly Properties[]): void {
-  const named = [given.text("group"), ...places.map((each) => each.get("group.id"))];
-  const groups = [...new Set(named.filter((name) => name !== undefined))];
+function checkGroup(options: Given, sources: readonly Properties[]): void {
+  const groupIds = [options.text("group"), ...sources.map((each) => each.get("group.id"))];
+  const groups = [...new Set(groupIds.filter((name) => name !== undefined))];
   if (groups.length > 1) {
     throw withUsage(
       "The group ids provided in different places (directly using '--group', via '--consumer-property', " +
@@ -73,32 +73,32 @@ function checkGroup(given: Given, places: readonly Properties[]): void {
         groups.map((group) => `'${group}'`).join(", "),
     );
   }
-  if (groups.length > 0 && given.has("partition")) {
+  if (groups.length > 0 && options.has("partition")) {
     throw withUsage("Options group and partition cannot be specified together.");
   }
 }
 
 /** Builds the consumer settings. Flags override properties, which override defaults. */
 export function settingsOfConsumer(
-  given: Given,
+  options: Given,
   properties: Properties,
   { io, services }: { readonly io: Pick<Io, "err">; readonly services: Services },
 ): KafkaOptions {
   const reset = properties.get("auto.offset.reset");
-  if (given.has("from-beginning") && reset !== undefined && reset !== "earliest") {
+  if (options.has("from-beginning") && reset !== undefined && reset !== "earliest") {
     const message = `Can't simultaneously specify --from-beginning and 'auto.offset.reset=${reset}', please remove one option`;
     throw new UsageError(message, { showsUsage: false });
   }
   const all = new Map([
     ["client.id", "console-consumer"],
-    ["auto.offset.reset", given.has("from-beginning") ? "earliest" : "latest"],
+    ["auto.offset.reset", options.has("from-beginning") ? "earliest" : "latest"],
     ...properties,
   ]);
-  const isolation = given.text("isolation-level");
+  const isolation = options.text("isolation-level");
   if (isolation !== undefined) all.set("isolation.level", isolation);
-  const group = given.text("group");
+  const group = options.text("group");
   if (group !== undefined) all.set("group.id", group);
-  if (!all.has("group.id") && !given.has("partition")) {
+  if (!all.has("group.id") && !options.has("partition")) {
     all.set("group.id", `console-consumer-${services.runtime.random.integer(100_000)}`);
     // A generated group ID is never reused, so do not commit offsets by default.
     if (!all.has("enable.auto.commit")) all.set("enable.auto.commit", "false");
@@ -107,13 +107,13 @@ export function settingsOfConsumer(
 }
 
 /** Returns the start offset for --partition. */
-export function startOffset(given: Given): "earliest" | "latest" | number {
-  const word = given.text("offset");
-  if (word === undefined) return given.has("from-beginning") ? "earliest" : "latest";
-  const name = word.toLowerCase();
+export function startOffset(options: Given): "earliest" | "latest" | number {
+  const text = options.text("offset");
+  if (text === undefined) return options.has("from-beginning") ? "earliest" : "latest";
+  const name = text.toLowerCase();
   if (name === "earliest" || name === "latest") return name;
-  if (/^\+?\d+$/.test(word) && Number.isSafeInteger(Number(word))) return Number(word);
+  if (/^\+?\d+$/.test(text) && Number.isSafeInteger(Number(text))) return Number(text);
   throw withUsage(
-    `The provided offset value '${word}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.`,
+    `The provided offset value '${text}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.`,
   );
 }

@@ -26,15 +26,15 @@ export function defaultFormatter(properties: Properties): MessageFormatter {
 
 function columnsOf(properties: Properties): Column[] {
   const nullLiteral = bytesOf(properties, "null.literal", "null");
-  const shown = (name: string): ((bytes: Uint8Array | null) => Uint8Array) => {
+  const rendererFor = (name: string): ((bytes: Uint8Array | null) => Uint8Array) => {
     const deserializer = propertyDeserializer(properties, `${name}.deserializer`);
     // As in Kafka, the null literal is also passed to the deserializer.
     return (bytes) => {
-      const given = bytes ?? nullLiteral;
-      return deserializer === undefined ? given : Buffer.from(deserializer(given));
+      const payload = bytes ?? nullLiteral;
+      return deserializer === undefined ? payload : Buffer.from(deserializer(payload));
     };
   };
-  const [key, value, header] = [shown("key"), shown("value"), shown("headers")];
+  const [key, value, header] = [rendererFor("key"), rendererFor("value"), rendererFor("headers")];
   const text = (of: (record: ConsumerRecord & Partial<ShareDelivery>) => string): Column => {
     return (record) => [Buffer.from(of(record))];
   };
@@ -50,11 +50,11 @@ function columnsOf(properties: Properties): Column[] {
     ["key", (record) => [key(record.key)]],
     ["value", (record) => [value(record.value)]],
   ];
-  return all.filter(([name]) => isOn(properties, name)).map(([, column]) => column);
+  return all.filter(([name]) => isEnabled(properties, name)).map(([, column]) => column);
 }
 
 function headersColumn(
-  shown: (bytes: Uint8Array | null) => Uint8Array,
+  render: (bytes: Uint8Array | null) => Uint8Array,
   separator: Uint8Array,
 ): Column {
   return ({ headers }) => {
@@ -62,14 +62,14 @@ function headersColumn(
     return headers.flatMap(([key, value], index) => [
       ...(index > 0 ? [separator] : []),
       Buffer.from(`${key}:`),
-      shown(value),
+      render(value),
     ]);
   };
 }
 
-function isOn(properties: Properties, name: string): boolean {
-  const word = properties.get(`print.${name}`);
-  return word === undefined ? name === "value" : word.trim().toLowerCase() === "true";
+function isEnabled(properties: Properties, name: string): boolean {
+  const text = properties.get(`print.${name}`);
+  return text === undefined ? name === "value" : text.trim().toLowerCase() === "true";
 }
 
 function bytesOf(properties: Properties, key: string, fallback: string): Uint8Array {

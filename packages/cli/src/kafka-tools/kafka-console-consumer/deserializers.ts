@@ -8,12 +8,12 @@ const PACKAGE = "org.apache.kafka.common.serialization.";
 
 const deserializers: Readonly<Record<string, Deserializer>> = {
   StringDeserializer: (bytes) => new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes),
-  ShortDeserializer: sized("Short", 2, (view) => String(view.getInt16(0))),
-  IntegerDeserializer: sized("Integer", 4, (view) => String(view.getInt32(0))),
-  LongDeserializer: sized("Long", 8, (view) => String(view.getBigInt64(0))),
-  FloatDeserializer: sized("", 4, (view) => javaFloat(view.getFloat32(0))),
-  DoubleDeserializer: sized("Double", 8, (view) => javaDouble(view.getFloat64(0))),
-  BooleanDeserializer: sized("Boolean", 1, (view) => {
+  ShortDeserializer: fixedSizeDeserializer("Short", 2, (view) => String(view.getInt16(0))),
+  IntegerDeserializer: fixedSizeDeserializer("Integer", 4, (view) => String(view.getInt32(0))),
+  LongDeserializer: fixedSizeDeserializer("Long", 8, (view) => String(view.getBigInt64(0))),
+  FloatDeserializer: fixedSizeDeserializer("", 4, (view) => javaFloat(view.getFloat32(0))),
+  DoubleDeserializer: fixedSizeDeserializer("Double", 8, (view) => javaDouble(view.getFloat64(0))),
+  BooleanDeserializer: fixedSizeDeserializer("Boolean", 1, (view) => {
     const byte = view.getUint8(0);
     if (byte <= 1) return String(byte === 1);
     throw new Error(`Unexpected byte received by BooleanDeserializer: ${view.getInt8(0)}`);
@@ -44,14 +44,18 @@ export function deserializerOf(key: string, className: string): Deserializer | s
   return `${key}: found '${className}', expected one of ${names} with ${PACKAGE} before it.`;
 }
 
-function sized(name: string, size: number, read: (view: DataView) => string): Deserializer {
+function fixedSizeDeserializer(
+  name: string,
+  size: number,
+  read: (view: DataView) => string,
+): Deserializer {
   return (bytes) => {
     if (bytes.length === size) {
       return read(new DataView(bytes.buffer, bytes.byteOffset, bytes.length));
     }
     // Kafka's FloatDeserializer omits the type name from this message.
-    const who = name === "" ? "Deserializer" : `${name}Deserializer`;
-    throw new Error(`Size of data received by ${who} is not ${size}`);
+    const className = name === "" ? "Deserializer" : `${name}Deserializer`;
+    throw new Error(`Size of data received by ${className} is not ${size}`);
   };
 }
 

@@ -28,26 +28,26 @@ const formatters: Readonly<Record<string, (properties: Properties) => MessageFor
 
 /** Returns the formatter that the flags select and configure. */
 export async function givenFormatter(
-  given: Given,
+  options: Given,
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<MessageFormatter> {
-  const className = given.text("formatter") ?? DEFAULT_FORMATTER;
-  return formatterOf(className, await formatterProperties(given, services, io));
+  const className = options.text("formatter") ?? DEFAULT_FORMATTER;
+  return formatterOf(className, await formatterProperties(options, services, io));
 }
 
 async function formatterProperties(
-  given: Given,
+  options: Given,
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<Properties> {
-  const words = usedFlagName(given, ["property", "formatter-property"], io);
-  const properties = new Map(await fileProperties(given.text("formatter-config"), services));
+  const inlineFlag = usedFlagName(options, ["property", "formatter-property"], io);
+  const properties = new Map(await fileProperties(options.text("formatter-config"), services));
   for (const kind of ["key", "value"] as const) {
-    const className = given.text(`${kind}-deserializer`);
+    const className = options.text(`${kind}-deserializer`);
     if (className !== undefined) properties.set(`${kind}.deserializer`, className);
   }
-  return new Map([...properties, ...propertiesFromArgs(given.all(words))]);
+  return new Map([...properties, ...propertiesFromArgs(options.all(inlineFlag))]);
 }
 
 /** Returns a formatter by its Java class name. As in Kafka, an unknown name is a usage error. */

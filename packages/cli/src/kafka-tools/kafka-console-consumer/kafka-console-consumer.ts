@@ -15,8 +15,9 @@ const CONSUMER_PROTOCOL_NOTE =
   "The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. " +
   "See https://kafka.apache.org/documentation/#consumer_rebalance_protocol";
 
-const about = "This tool helps to read data from Kafka topics and outputs it to standard output.";
-const tool = { flags, about, aboutWithoutArguments: about };
+const description =
+  "This tool helps to read data from Kafka topics and outputs it to standard output.";
+const tool = { flags, about: description, aboutWithoutArguments: description };
 
 /**
  * Apache Kafka's kafka-console-consumer. Records go to standard output, and everything else to
@@ -24,39 +25,41 @@ const tool = { flags, about, aboutWithoutArguments: about };
  * record that cannot be deserialized.
  */
 export function kafkaConsoleConsumer(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words, io }, (given) => orFailure(io, () => run(given, services, io)));
+  return runTool(tool, { words: args, io }, (options) =>
+    orFailure(io, () => run(options, services, io)),
+  );
 }
 
-async function run(given: Given, services: Services, io: Io): Promise<number> {
-  checkFlags(given);
-  const properties = await givenProperties(given, services, io);
-  const settings = settingsOfConsumer(given, properties, { io, services });
-  const offset = startOffset(given);
-  const timeoutMs = given.integer("timeout-ms", Number.MAX_SAFE_INTEGER) ?? -1;
-  const formatter = await givenFormatter(given, services, io);
-  const maxMessages = given.integer("max-messages") ?? -1;
-  const server = given.text("bootstrap-server") ?? "";
+async function run(options: Given, services: Services, io: Io): Promise<number> {
+  checkFlags(options);
+  const properties = await givenProperties(options, services, io);
+  const settings = settingsOfConsumer(options, properties, { io, services });
+  const offset = startOffset(options);
+  const timeoutMs = options.integer("timeout-ms", Number.MAX_SAFE_INTEGER) ?? -1;
+  const formatter = await givenFormatter(options, services, io);
+  const maxMessages = options.integer("max-messages") ?? -1;
+  const server = options.text("bootstrap-server") ?? "";
   const cluster = await services.connect(server, settings);
   const isClassic = settings.consumer?.groupProtocol !== "consumer";
-  if (isClassic && !given.has("partition")) io.err(CONSUMER_PROTOCOL_NOTE);
+  if (isClassic && !options.has("partition")) io.err(CONSUMER_PROTOCOL_NOTE);
   try {
     const consumption = new Consumption({
-      consumer: await consumerOf(cluster, { given, settings: settings.consumer, offset }),
+      consumer: await consumerOf(cluster, { given: options, settings: settings.consumer, offset }),
       formatter,
       maxMessages,
       timeoutMs: timeoutMs < 0 ? Number.POSITIVE_INFINITY : timeoutMs,
-      skipsErrors: given.has("skip-message-on-error"),
+      skipsErrors: options.has("skip-message-on-error"),
       services,
       io,
     });
     await consumption.run();
   } finally {
     cluster.close();
-    if (given.has("enable-systest-events")) io.out("shutdown_complete");
+    if (options.has("enable-systest-events")) io.out("shutdown_complete");
   }
   return exitCodeOfStop(services);
 }

@@ -18,20 +18,20 @@ const pairs = [
 ] as const satisfies readonly (readonly [FlagName, FlagName])[];
 
 /** Throws Kafka's message for conflicting flags, and warns about deprecated flags. */
-export function checkFlags(given: Given, io: Pick<Io, "out">): void {
-  if (!given.has("topic")) throw withUsage('Missing required argument "[topic]"');
+export function checkFlags(options: Given, io: Pick<Io, "out">): void {
+  if (!options.has("topic")) throw withUsage('Missing required argument "[topic]"');
   for (const [older, newer] of pairs) {
-    if (!given.has(older) || !given.has(newer)) continue;
+    if (!options.has(older) || !options.has(newer)) continue;
     throw withUsage(`Options --${newer} and --${older} cannot be specified together.`);
   }
   for (const [older, newer] of [pairs[1], pairs[0], pairs[2]]) {
-    if (given.has(older)) io.out(warning(older, "in a future version", newer));
+    if (options.has(older)) io.out(warning(older, "in a future version", newer));
   }
-  if (given.has("max-partition-memory-bytes")) {
+  if (options.has("max-partition-memory-bytes")) {
     io.out(warning("max-partition-memory-bytes", "in Apache Kafka 5.0", "batch-size"));
   }
-  checkServer(given.text("bootstrap-server"));
-  const reader = given.text("line-reader") ?? LINE_READER;
+  checkServer(options.text("bootstrap-server"));
+  const reader = options.text("line-reader") ?? LINE_READER;
   if (reader !== LINE_READER) {
     throw new Error(
       `--line-reader: found '${reader}', expected ${LINE_READER}, the only one here.`,
@@ -39,19 +39,19 @@ export function checkFlags(given: Given, io: Pick<Io, "out">): void {
   }
 }
 
-function warning(older: FlagName, when: string, newer: FlagName): string {
-  return `Warning: --${older} is deprecated and will be removed ${when}. Use --${newer} instead.`;
+function warning(older: FlagName, timing: string, newer: FlagName): string {
+  return `Warning: --${older} is deprecated and will be removed ${timing}. Use --${newer} instead.`;
 }
 
 function checkServer(servers: string | undefined): void {
   if (servers === undefined) throw withUsage("Error while validating the bootstrap address\n");
-  const isFine = servers.split(",").every((server) => /^.+:\d+$/.test(server.trim()));
-  if (!isFine) throw withUsage("Please provide valid host:port like host1:9091,host2:9092\n");
+  const isValid = servers.split(",").every((server) => /^.+:\d+$/.test(server.trim()));
+  if (!isValid) throw withUsage("Please provide valid host:port like host1:9091,host2:9092\n");
 }
 
 /** Returns the properties from a file and a flag, under either of the flag's names. */
 export async function propertiesOf(
-  given: Given,
+  options: Given,
   names: {
     readonly files: readonly FlagName[];
     readonly words: readonly FlagName[];
@@ -59,11 +59,11 @@ export async function propertiesOf(
   },
   services: Services,
 ): Promise<Properties> {
-  const file = names.files.find((name) => given.has(name));
-  const words = names.words.flatMap((name) => given.all(name));
+  const file = names.files.find((name) => options.has(name));
+  const args = names.words.flatMap((name) => options.all(name));
   const inFile = await fileProperties(
-    file === undefined ? names.defaultFile : given.text(file),
+    file === undefined ? names.defaultFile : options.text(file),
     services,
   );
-  return new Map([...inFile, ...propertiesFromArgs(words)]);
+  return new Map([...inFile, ...propertiesFromArgs(args)]);
 }

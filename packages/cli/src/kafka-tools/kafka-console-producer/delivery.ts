@@ -26,13 +26,13 @@ export class Delivery {
     const bytes = sizeOf(record.key) + sizeOf(record.value) + RECORD_BYTES;
     this.#bytes += bytes;
     void this.#producer.send(record).then(
-      () => this.#settled(bytes),
+      () => this.#onSettled(bytes),
       (error: unknown) => {
         this.#io.err(
           `Error when sending message to topic ${record.topic} with key: ${size(record.key)}, ` +
             `value: ${size(record.value)} with error: ${bareFailure(error)}`,
         );
-        this.#settled(bytes);
+        this.#onSettled(bytes);
       },
     );
   }
@@ -44,7 +44,7 @@ export class Delivery {
     await Promise.all([sent, this.#producer.flush()]);
   }
 
-  #settled(bytes: number): void {
+  #onSettled(bytes: number): void {
     this.#bytes -= bytes;
     this.#bufferAvailable.resolve();
     this.#bufferAvailable = deferred<void>();

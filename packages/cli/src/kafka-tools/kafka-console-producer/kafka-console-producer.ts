@@ -11,38 +11,40 @@ import { lineReader } from "./line-reader.ts";
 import { mergedProperties } from "./merged-properties.ts";
 import { textLines } from "./text-lines.ts";
 
-const about = "This tool helps to read data from standard input and publish it to Kafka.";
-const tool = { flags, about, aboutWithoutArguments: about };
+const description = "This tool helps to read data from standard input and publish it to Kafka.";
+const tool = { flags, about: description, aboutWithoutArguments: description };
 
 /**
  * Apache Kafka's kafka-console-producer: sends one record per line of standard input. A failed
  * record is printed, and the exit code stays 0. With --sync, or for an invalid line, it is 1.
  */
 export function kafkaConsoleProducer(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words, io }, (given) => orFailure(io, () => run(given, services, io)));
+  return runTool(tool, { words: args, io }, (options) =>
+    orFailure(io, () => run(options, services, io)),
+  );
 }
 
-async function run(given: Given, services: Services, io: Io): Promise<number> {
-  checkFlags(given, io);
+async function run(options: Given, services: Services, io: Io): Promise<number> {
+  checkFlags(options, io);
   const readerProperties = await propertiesOf(
-    given,
+    options,
     { files: ["reader-config"], words: ["property", "reader-property"] },
     services,
   );
-  const toRecord = lineReader(given.text("topic") ?? "", readerProperties);
-  const settings = await producerSettings(given, services, io);
+  const toRecord = lineReader(options.text("topic") ?? "", readerProperties);
+  const settings = await producerSettings(options, services, io);
   const records = recordsOf(toRecord, services, io);
-  await deliver(records, { given, settings, services, io });
+  await deliver(records, { given: options, settings, services, io });
   return exitCodeOfStop(services);
 }
 
-async function producerSettings(given: Given, services: Services, io: Io): Promise<KafkaOptions> {
+async function producerSettings(options: Given, services: Services, io: Io): Promise<KafkaOptions> {
   const properties = await propertiesOf(
-    given,
+    options,
     {
       files: ["producer.config", "command-config"],
       words: ["producer-property", "command-property"],
@@ -50,7 +52,7 @@ async function producerSettings(given: Given, services: Services, io: Io): Promi
     },
     services,
   );
-  const settings = clientSettings(mergedProperties(given, properties), "producer", io);
+  const settings = clientSettings(mergedProperties(options, properties), "producer", io);
   if (settings.producer?.transactionalId !== undefined) {
     throw new Error(
       "transactional.id: this tool begins no transaction, and neither does Kafka's. Leave it out.",

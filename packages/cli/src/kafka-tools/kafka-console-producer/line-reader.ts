@@ -45,18 +45,18 @@ export function lineReader(topic: string, properties: Properties): LineReader {
 }
 
 function formatOf(properties: Properties): Format {
-  const isOn = (key: string): boolean => properties.get(key)?.trim().toLowerCase() === "true";
+  const isEnabled = (key: string): boolean => properties.get(key)?.trim().toLowerCase() === "true";
   const headersSeparator = properties.get("headers.separator") ?? ",";
   return {
-    hasKey: isOn("parse.key"),
-    hasHeaders: isOn("parse.headers"),
+    hasKey: isEnabled("parse.key"),
+    hasHeaders: isEnabled("parse.headers"),
     keySeparator: properties.get("key.separator") ?? "\t",
     headersDelimiter: properties.get("headers.delimiter") ?? "\t",
     headersSeparator,
     // A regular expression, as in Kafka.
     headersPattern: new RegExp(headersSeparator),
     headersKeySeparator: properties.get("headers.key.separator") ?? ":",
-    ignoresErrors: isOn("ignore.error"),
+    ignoresErrors: isEnabled("ignore.error"),
     nullMarker: properties.get("null.marker"),
   };
 }

@@ -17,25 +17,25 @@ const merged: readonly (readonly [FlagName, string, string | null])[] = [
 ];
 
 /** Returns the properties, overridden by the flags. */
-export function mergedProperties(given: Given, properties: Properties): Properties {
+export function mergedProperties(options: Given, properties: Properties): Properties {
   const all = new Map(properties);
   // As in Kafka's tool, --compression-codec or its default always overrides the property.
-  all.set("compression.type", codec(given));
+  all.set("compression.type", codec(options));
   if (!all.has("client.id")) all.set("client.id", "console-producer");
   for (const [flag, key, fallback] of merged) {
-    const value = given.has(flag) ? numberOrWord(given, flag) : undefined;
+    const value = options.has(flag) ? numberOrKeyword(options, flag) : undefined;
     if (value !== undefined) all.set(key, value);
     else if (fallback !== null && !all.has(key)) all.set(key, fallback);
   }
   return all;
 }
 
-function codec(given: Given): string {
-  if (!given.has("compression-codec")) return "none";
-  return given.text("compression-codec") ?? "gzip";
+function codec(options: Given): string {
+  if (!options.has("compression-codec")) return "none";
+  return options.text("compression-codec") ?? "gzip";
 }
 
-function numberOrWord(given: Given, flag: FlagName): string | undefined {
-  if (flag === "request-required-acks") return given.text(flag);
-  return given.integer(flag, Number.MAX_SAFE_INTEGER)?.toString();
+function numberOrKeyword(options: Given, flag: FlagName): string | undefined {
+  if (flag === "request-required-acks") return options.text(flag);
+  return options.integer(flag, Number.MAX_SAFE_INTEGER)?.toString();
 }

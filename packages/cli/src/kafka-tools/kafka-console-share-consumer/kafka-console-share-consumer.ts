@@ -11,30 +11,32 @@ import { givenFormatter } from "../kafka-console-consumer/formatters.ts";
 import { flags } from "./flags.ts";
 import { printRecords, type PrintOptions } from "./print-records.ts";
 
-type Given = GivenFlags<FlagName | keyof typeof flags>;
+type ToolOptions = GivenFlags<FlagName | keyof typeof flags>;
 
 const NAME = "console-share-consumer";
-const about = "Consumes a topic as a member of a share group, and prints the records.";
-const tool = { flags, about, aboutWithoutArguments: about };
+const description = "Consumes a topic as a member of a share group, and prints the records.";
+const tool = { flags, about: description, aboutWithoutArguments: description };
 
 /** Apache Kafka's kafka-console-share-consumer, with the exit codes of kafka-console-consumer. */
 export function kafkaConsoleShareConsumer(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words, io }, (given) => orFailure(io, () => run(given, services, io)));
+  return runTool(tool, { words: args, io }, (options) =>
+    orFailure(io, () => run(options, services, io)),
+  );
 }
 
-async function run(given: Given, services: Services, io: Io): Promise<number> {
-  const [topic, server] = [given.text("topic"), given.text("bootstrap-server")];
+async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
+  const [topic, server] = [options.text("topic"), options.text("bootstrap-server")];
   if (topic === undefined) throw withUsage("--topic is a required argument");
   if (server === undefined) throw withUsage('Missing required argument "[bootstrap-server]"');
   const properties = new Map([
     ["client.id", NAME],
-    ...(await givenProperties(given, services, io)),
+    ...(await givenProperties(options, services, io)),
   ]);
-  const options = await printOptions(given, services, io);
+  const printing = await printOptions(options, services, io);
   const acquireMode = properties.get("share.acquire.mode");
   properties.delete("share.acquire.mode");
   const settings = clientSettings(properties, "consumer", io);
@@ -42,28 +44,32 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
   try {
     const consumer = kafka.shareConsumer({
       ...settings.consumer,
-      groupId: given.text("group") ?? properties.get("group.id") ?? NAME,
+      groupId: options.text("group") ?? properties.get("group.id") ?? NAME,
       topics: [topic],
       shareAcknowledgementMode: "explicit",
       shareAcquireMode: acquireMode as ShareConsumerOptions["shareAcquireMode"],
     });
-    await printRecords(consumer, options, io);
+    await printRecords(consumer, printing, io);
   } finally {
     await kafka.close();
-    if (given.has("enable-systest-events")) io.out("shutdown_complete");
+    if (options.has("enable-systest-events")) io.out("shutdown_complete");
   }
   return exitCodeOfStop(services);
 }
 
-async function printOptions(given: Given, services: Services, io: Io): Promise<PrintOptions> {
-  const types = (["reject", "release"] as const).filter((type) => given.has(type));
+async function printOptions(
+  options: ToolOptions,
+  services: Services,
+  io: Io,
+): Promise<PrintOptions> {
+  const types = (["reject", "release"] as const).filter((type) => options.has(type));
   if (types.length > 1) throw withUsage("At most one of --reject and --release may be specified.");
-  const maxMessages = given.integer("max-messages") ?? -1;
-  const timeoutMs = given.integer("timeout-ms") ?? -1;
+  const maxMessages = options.integer("max-messages") ?? -1;
+  const timeoutMs = options.integer("timeout-ms") ?? -1;
   return {
-    formatter: await givenFormatter(given, services, io),
+    formatter: await givenFormatter(options, services, io),
     acknowledgement: types[0] ?? "accept",
-    rejectsOnError: given.has("reject-message-on-error"),
+    rejectsOnError: options.has("reject-message-on-error"),
     maxMessages: maxMessages === -1 ? Infinity : maxMessages,
     timeoutMs: timeoutMs < 0 ? undefined : timeoutMs,
     signal: new LinkedAbortController(services.stop, io.outputEnded).signal,

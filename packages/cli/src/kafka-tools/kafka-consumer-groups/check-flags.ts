@@ -20,40 +20,40 @@ const EXECUTE_IS_MISSING =
   "explicitly if you are scripting this command and want to keep the current default behavior without prompting.";
 
 /** Returns the requested action. Throws Kafka's message for conflicting flags. */
-export function checkFlags(given: Given, io: Pick<Io, "err">): Action {
-  checkAvailable(given);
-  if (!given.has("bootstrap-server") && !given.has("validate-regex")) {
+export function checkFlags(options: Given, io: Pick<Io, "err">): Action {
+  checkAvailable(options);
+  if (!options.has("bootstrap-server") && !options.has("validate-regex")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
-  const asked = actions.filter((action) => given.has(action));
-  const hasGroups = given.has("group") || given.has("all-groups");
-  if (given.has("describe")) checkDescribe(given, hasGroups);
-  if (given.has("delete")) checkDelete(given, hasGroups);
-  if (given.has("delete-offsets") && !(given.has("group") && given.has("topic"))) {
+  const selected = actions.filter((action) => options.has(action));
+  const hasGroups = options.has("group") || options.has("all-groups");
+  if (options.has("describe")) checkDescribe(options, hasGroups);
+  if (options.has("delete")) checkDelete(options, hasGroups);
+  if (options.has("delete-offsets") && !(options.has("group") && options.has("topic"))) {
     throw withUsage("Option [delete-offsets] takes the following options: [group], [topic]");
   }
-  if (given.has("reset-offsets")) checkReset(given, { hasGroups }, io);
-  checkClashes(given);
-  const [action] = asked;
-  if (action !== undefined && asked.length === 1) return action;
+  if (options.has("reset-offsets")) checkReset(options, { hasGroups }, io);
+  checkClashes(options);
+  const [action] = selected;
+  if (action !== undefined && selected.length === 1) return action;
   throw withUsage(
     "Command must include exactly one action: --list, --describe, --delete, --reset-offsets, --delete-offsets, --validate-regex",
   );
 }
 
 /** Rejects a flag that needs another flag. */
-export function checkAvailable(given: Given): void {
+export function checkAvailable(options: Given): void {
   for (const [name, { onlyWith }] of Object.entries<Flag>(flags)) {
-    const isAvailable = onlyWith?.some((other) => given.has(other as FlagName)) ?? true;
-    if (isAvailable || !given.has(name as FlagName)) continue;
+    const isAvailable = onlyWith?.some((other) => options.has(other as FlagName)) ?? true;
+    if (isAvailable || !options.has(name as FlagName)) continue;
     const message = `Option(s) [${name}] are unavailable given other options on the command line`;
     throw new UsageError(message, { showsUsage: false });
   }
 }
 
-function checkDelete(given: Given, hasGroups: boolean): void {
+function checkDelete(options: Given, hasGroups: boolean): void {
   if (!hasGroups) throw oneOf("delete", "[group], [all-groups]");
-  if (given.has("topic")) {
+  if (options.has("topic")) {
     throw withUsage(
       "The consumer does not support topic-specific offset deletion from a consumer group.",
     );
@@ -61,30 +61,30 @@ function checkDelete(given: Given, hasGroups: boolean): void {
 }
 
 /** Checks the flags of --describe. */
-export function checkDescribe(given: Given, hasGroups: boolean): void {
+export function checkDescribe(options: Given, hasGroups: boolean): void {
   if (!hasGroups) throw oneOf("describe", "[group], [all-groups]");
-  const views = (["members", "offsets", "state"] as const).filter((view) => given.has(view));
+  const views = (["members", "offsets", "state"] as const).filter((view) => options.has(view));
   if (views.length > 1) {
     throw withUsage(
       "Option [describe] takes at most one of these options: [members], [offsets], [state]",
     );
   }
-  if (given.text("state") !== undefined) {
+  if (options.text("state") !== undefined) {
     throw withUsage("Option [describe] does not take a value for [state]");
   }
 }
 
 function checkReset(
-  given: Given,
+  options: Given,
   { hasGroups }: { readonly hasGroups: boolean },
   io: Pick<Io, "err">,
 ): void {
-  if (given.has("dry-run") && given.has("execute")) {
+  if (options.has("dry-run") && options.has("execute")) {
     throw withUsage("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
   }
-  if (!given.has("dry-run") && !given.has("execute")) io.err(EXECUTE_IS_MISSING);
+  if (!options.has("dry-run") && !options.has("execute")) io.err(EXECUTE_IS_MISSING);
   if (!hasGroups) throw oneOf("reset-offsets", "[all-groups], [group]");
-  const [first, second] = CLASH_ORDER.filter((selector) => given.has(selector));
+  const [first, second] = CLASH_ORDER.filter((selector) => options.has(selector));
   if (first !== undefined && second !== undefined) throw clash(first, second);
 }
 
@@ -100,15 +100,15 @@ const CLASH_ORDER: readonly (typeof selectors)[number][] = [
 ];
 
 /** Rejects group and topic flags for actions that apply to all groups or topics, or to none. */
-export function checkClashes(given: Given): void {
-  if (given.has("group")) {
+export function checkClashes(options: Given): void {
+  if (options.has("group")) {
     for (const other of ["all-groups", "list"] as const) {
-      if (given.has(other)) throw clash("group", other);
+      if (options.has(other)) throw clash("group", other);
     }
   }
-  if (!given.has("topic")) return;
+  if (!options.has("topic")) return;
   for (const other of ["list", "describe"] as const) {
-    if (given.has(other)) throw clash("topic", other);
+    if (options.has(other)) throw clash("topic", other);
   }
 }
 

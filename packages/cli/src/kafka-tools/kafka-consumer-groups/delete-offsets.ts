@@ -12,9 +12,9 @@ import type { Given } from "./flags.ts";
 import { topicArgument } from "./topic-argument.ts";
 
 /** Runs --delete-offsets, and prints the outcome for each partition. */
-export async function deleteOffsets(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
-  const groupId = given.text("group") ?? "";
-  const { partitions, unknown } = await placesOf(admin, given.all("topic"));
+export async function deleteOffsets(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+  const groupId = options.text("group") ?? "";
+  const { partitions, unknown } = await resolvePartitions(admin, options.all("topic"));
   let outcomes: PartitionOutcome[];
   try {
     outcomes = await admin.deleteGroupOffsets(groupId, partitions);
@@ -44,21 +44,24 @@ export async function deleteOffsets(admin: ToolAdmin, given: Given, io: Io): Pro
   for (const row of table) for (const line of columns([row], [topicWidth, 10, 15])) io.out(line);
 }
 
-interface Places {
+interface ResolvedPartitions {
   readonly partitions: readonly TopicPartition[];
   /** Topics that do not exist, reported with partition -1 and not sent to the coordinator. */
   readonly unknown: readonly PartitionOutcome[];
 }
 
-async function placesOf(admin: ToolAdmin, words: readonly string[]): Promise<Places> {
+async function resolvePartitions(
+  admin: ToolAdmin,
+  args: readonly string[],
+): Promise<ResolvedPartitions> {
   const partitions: TopicPartition[] = [];
   const unknown: PartitionOutcome[] = [];
-  for (const { topic, partitions: named } of words.map(topicArgument)) {
-    const [view] = named === null ? await admin.describeTopics([topic]) : [];
+  for (const { topic, partitions: requested } of args.map(topicArgument)) {
+    const [view] = requested === null ? await admin.describeTopics([topic]) : [];
     if (view !== undefined && view.error !== "NONE") {
       unknown.push({ topic, partition: -1, error: view.error });
     }
-    const indexes = named ?? view?.partitions.map(({ index }) => index) ?? [];
+    const indexes = requested ?? view?.partitions.map(({ index }) => index) ?? [];
     partitions.push(...indexes.map((partition) => ({ topic, partition })));
   }
   return { partitions: partitions.toSorted(comparePartitions), unknown };

@@ -5,10 +5,10 @@ import type { Given } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
 /** Runs --delete, and prints the reason for each group that could not be deleted. */
-export async function deleteGroups(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
-  const groupIds = given.has("all-groups")
+export async function deleteGroups(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+  const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
-    : [...new Set(given.all("group"))];
+    : [...new Set(options.all("group"))];
   const outcomes = await admin.deleteGroups(groupIds);
   const deletions = outcomes.map(({ name, error }) => ({
     name,

@@ -6,15 +6,15 @@ import type { Given } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
 /** Runs --describe. Prints the offsets, members or state of each group, sorted by group ID. */
-export async function describe(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
-  const groupIds = given.has("all-groups")
+export async function describe(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+  const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
-    : given.all("group");
+    : options.all("group");
   const sorted = [...new Set(groupIds)].toSorted((a, b) => (a < b ? -1 : 1));
-  const isVerbose = given.has("verbose");
+  const isVerbose = options.has("verbose");
   for (const group of await admin.describeGroups(sorted)) {
-    if (given.has("members")) print(group, memberLines(group, isVerbose), io);
-    else if (given.has("state")) print(group, stateLines(group, isVerbose), io);
+    if (options.has("members")) print(group, memberLines(group, isVerbose), io);
+    else if (options.has("state")) print(group, stateLines(group, isVerbose), io);
     else print(group, offsetLines(await lagRows(admin, group), isVerbose), io);
   }
 }
@@ -62,12 +62,12 @@ function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
   const isMixed = group.groupEpoch !== null && members.some(({ isClassic }) => isClassic);
   const hasStatic = members.some(({ groupInstanceId }) => groupInstanceId !== null);
   const instance = (cell: string): string[] => (hasStatic ? [cell] : []);
-  const more = (...cells: string[]): string[] => (isVerbose ? cells : [""]);
+  const verboseCells = (...cells: string[]): string[] => (isVerbose ? cells : [""]);
   const titles = [
     ["GROUP", "CONSUMER-ID"],
     instance("GROUP-INSTANCE-ID"),
     ["HOST", "CLIENT-ID", "#PARTITIONS"],
-    more("CURRENT-EPOCH", "CURRENT-ASSIGNMENT", "TARGET-EPOCH", "TARGET-ASSIGNMENT"),
+    verboseCells("CURRENT-EPOCH", "CURRENT-ASSIGNMENT", "TARGET-EPOCH", "TARGET-ASSIGNMENT"),
     isVerbose && isMixed ? ["UPGRADED"] : [],
   ].flat();
   const cells = members.map((member) => [
@@ -77,7 +77,7 @@ function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
     member.host,
     member.clientId,
     String(partitionCount(member)),
-    ...more(
+    ...verboseCells(
       orDash(member.memberEpoch),
       assignmentText(member.assignment),
       orDash(group.assignmentEpoch),
@@ -101,10 +101,10 @@ export function assignmentText(assignment: GroupMember["assignment"]): string {
 
 function stateLines(group: GroupDescription, isVerbose: boolean): string[] {
   const { groupId, state, assignor, members, coordinator } = group;
-  const more = (...cells: string[]): string[] => (isVerbose ? cells : []);
+  const verboseCells = (...cells: string[]): string[] => (isVerbose ? cells : []);
   const titles = [
     ["GROUP", "COORDINATOR (ID)", "ASSIGNMENT-STRATEGY", "STATE"],
-    more("GROUP-EPOCH", "TARGET-ASSIGNMENT-EPOCH"),
+    verboseCells("GROUP-EPOCH", "TARGET-ASSIGNMENT-EPOCH"),
     ["#MEMBERS"],
   ].flat();
   const cells = [
@@ -112,7 +112,7 @@ function stateLines(group: GroupDescription, isVerbose: boolean): string[] {
     `${coordinator.host}:${coordinator.port}  (${coordinator.nodeId})`,
     assignor === "" ? "-" : assignor,
     state,
-    ...more(orDash(group.groupEpoch), orDash(group.assignmentEpoch)),
+    ...verboseCells(orDash(group.groupEpoch), orDash(group.assignmentEpoch)),
     String(members.length),
   ];
   return columns([titles, cells], [15, 25, 20, 20, ...(isVerbose ? [15, 25] : []), undefined]);

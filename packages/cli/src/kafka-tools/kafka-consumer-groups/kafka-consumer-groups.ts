@@ -25,22 +25,22 @@ const tool = {
  * printed on standard output with exit code 0. A usage error exits with 1.
  */
 export function kafkaConsumerGroups(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words, io }, (given) => run(given, services, io));
+  return runTool(tool, { words: args, io }, (options) => run(options, services, io));
 }
 
-async function run(given: Given, services: Services, io: Io): Promise<number> {
-  const action = checkFlags(given, io);
+async function run(options: Given, services: Services, io: Io): Promise<number> {
+  const action = checkFlags(options, io);
   if (action === "validate-regex") {
-    io.out(await validity(given.text("validate-regex") ?? ""));
+    io.out(await validity(options.text("validate-regex") ?? ""));
     return 0;
   }
-  const settings = await settingsOf(given.text("command-config"), { services, io });
+  const settings = await settingsOf(options.text("command-config"), { services, io });
   try {
-    await act(action, { given, services, io, settings });
+    await act(action, { given: options, services, io, settings });
   } catch (error) {
     if (error instanceof UsageError) throw error;
     io.out("");

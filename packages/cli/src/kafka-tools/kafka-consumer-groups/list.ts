@@ -16,18 +16,18 @@ const STATES = [
 const TYPES = ["Consumer", "Classic"];
 
 /** Runs --list. Prints names, or columns if states or types were requested. */
-export async function list(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
-  const states = named(given.text("state"), STATES, { list: "state list", all: "states" });
-  const types = named(given.text("type"), TYPES, { list: "types list", all: "types" });
+export async function list(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+  const states = named(options.text("state"), STATES, { list: "state list", all: "states" });
+  const types = named(options.text("type"), TYPES, { list: "types list", all: "types" });
   const groups = await consumerGroups(admin, { states, types });
-  if (!given.has("state") && !given.has("type")) {
+  if (!options.has("state") && !options.has("type")) {
     for (const { groupId } of groups) io.out(groupId);
     return;
   }
   const cells = (group: string, type: string, state: string): string[] => [
     group,
-    ...(given.has("type") ? [type] : []),
-    ...(given.has("state") ? [state] : []),
+    ...(options.has("type") ? [type] : []),
+    ...(options.has("state") ? [state] : []),
   ];
   const rows = [
     cells("GROUP", "TYPE", "STATE"),
@@ -57,12 +57,14 @@ export function capitalized(word: string): string {
 export function named(
   text: string | undefined,
   known: readonly string[],
-  words: { readonly list: string; readonly all: string },
+  labels: { readonly list: string; readonly all: string },
 ): string[] {
   if (text === undefined) return [];
-  return text.split(",").map((word) => {
-    const name = known.find((each) => each.toLowerCase() === word.trim().toLowerCase());
+  return text.split(",").map((entry) => {
+    const name = known.find((each) => each.toLowerCase() === entry.trim().toLowerCase());
     if (name !== undefined) return name;
-    throw withUsage(`Invalid ${words.list} '${text}'. Valid ${words.all} are: ${known.join(", ")}`);
+    throw withUsage(
+      `Invalid ${labels.list} '${text}'. Valid ${labels.all} are: ${known.join(", ")}`,
+    );
   });
 }

@@ -82,7 +82,7 @@ async function resetGroup(
     io.out(`Error: No reset plan for group ${groupId} found`);
     return [];
   }
-  const { offsets, notes } = await planned(cluster, { groupId, partitions, target });
+  const { offsets, notes } = await planReset(cluster, { groupId, partitions, target });
   for (const { isWarning, text } of notes) {
     if (isWarning)
       io.err(
@@ -98,7 +98,7 @@ async function resetGroup(
 }
 
 /** Kafka's tool treats a shift without a committed offset as a usage error. */
-async function planned(cluster: Cluster, request: ResetRequest): Promise<ResetPlan> {
+async function planReset(cluster: Cluster, request: ResetRequest): Promise<ResetPlan> {
   try {
     return await planOffsetReset(cluster, request);
   } catch (error) {
@@ -110,30 +110,30 @@ async function planned(cluster: Cluster, request: ResetRequest): Promise<ResetPl
 async function partitionsOf(
   admin: ToolAdmin,
   groupId: string,
-  given: Given,
+  options: Given,
 ): Promise<readonly TopicPartition[]> {
-  if (given.has("all-topics")) return admin.listGroupOffsets(groupId);
-  if (given.has("topic")) return namedPartitions(admin, given.all("topic"));
-  if (given.has("from-file")) return [];
+  if (options.has("all-topics")) return admin.listGroupOffsets(groupId);
+  if (options.has("topic")) return namedPartitions(admin, options.all("topic"));
+  if (options.has("from-file")) return [];
   throw withUsage("One of the reset scopes should be defined: --all-topics, --topic.");
 }
 
 /** Returns the reset target, or undefined if --from-file has no rows for the group. */
 async function resolvedTarget(
-  given: Given,
+  options: Given,
   services: Services,
   groupId: string,
 ): Promise<ResetTarget | undefined> {
-  const file = given.text("from-file");
+  const file = options.text("from-file");
   if (file !== undefined) {
     const plan = parseOffsets(
       { name: file, text: await services.readText(file) },
-      given.all("group"),
+      options.all("group"),
     );
     const offsets = plan.get(groupId);
     return offsets === undefined ? undefined : { to: "offsets", offsets };
   }
-  const target = targetOf(given, services.runtime.clock.nowMs());
+  const target = targetOf(options, services.runtime.clock.nowMs());
   if (target !== undefined) return target;
   const names = selectors.map((name) => `[${name}]`).join(", ");
   throw withUsage(`Option '[reset-offsets]' requires one of the following scenarios: [${names}]`);

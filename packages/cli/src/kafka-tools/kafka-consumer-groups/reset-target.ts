@@ -3,15 +3,15 @@ import { durationMs, timeMs } from "../../group/times.ts";
 import type { Given } from "./flags.ts";
 
 /** Returns the reset target that the flags select, or undefined if there is none. */
-export function targetOf(given: Given, nowMs: number): ResetTarget | undefined {
-  const offset = given.integer("to-offset", Number.MAX_SAFE_INTEGER);
+export function targetOf(options: Given, nowMs: number): ResetTarget | undefined {
+  const offset = options.integer("to-offset", Number.MAX_SAFE_INTEGER);
   if (offset !== undefined) return { to: "offset", offset };
   for (const to of ["earliest", "latest", "current"] as const) {
-    if (given.has(`to-${to}`)) return { to };
+    if (options.has(`to-${to}`)) return { to };
   }
-  const by = given.integer("shift-by", Number.MAX_SAFE_INTEGER);
+  const by = options.integer("shift-by", Number.MAX_SAFE_INTEGER);
   if (by !== undefined) return { to: "shift", by };
-  const timestampMs = timestamp(given, nowMs);
+  const timestampMs = timestamp(options, nowMs);
   return timestampMs === undefined ? undefined : { to: "time", timestampMs };
 }
 
@@ -25,10 +25,10 @@ export function datetimeMs(datetime: string): number {
   throw new Error(`java.text.ParseException: ${reason}`);
 }
 
-function timestamp(given: Given, nowMs: number): number | undefined {
-  const datetime = given.text("to-datetime");
+function timestamp(options: Given, nowMs: number): number | undefined {
+  const datetime = options.text("to-datetime");
   if (datetime !== undefined) return datetimeMs(datetime);
-  const duration = given.text("by-duration");
+  const duration = options.text("by-duration");
   if (duration === undefined) return undefined;
   const ms = durationMs(duration);
   if (ms === undefined) throw new Error("Text cannot be parsed to a Duration");

@@ -5,13 +5,13 @@ import { withUsage } from "../framework/tool.ts";
 /** Resolves --topic arguments to partitions: all for `orders`, or two for `orders:0,1`. */
 export async function namedPartitions(
   admin: ToolAdmin,
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<TopicPartition[]> {
-  const named = words.map(topicArgument);
-  const topics = await admin.describeTopics([...new Set(named.map(({ topic }) => topic))]);
-  const places = new Map<string, TopicPartition>();
+  const requested = args.map(topicArgument);
+  const topics = await admin.describeTopics([...new Set(requested.map(({ topic }) => topic))]);
+  const topicPartitions = new Map<string, TopicPartition>();
   const missing: string[] = [];
-  for (const { topic, partitions } of named) {
+  for (const { topic, partitions } of requested) {
     const found = topics.find(({ name, error }) => name === topic && error === "NONE");
     if (found === undefined) {
       // Kafka's tool prints the wrapped exception only if the argument lists partitions.
@@ -22,24 +22,24 @@ export async function namedPartitions(
     const all = found.partitions.map(({ index }) => index);
     for (const partition of partitions ?? all) {
       const name = `${topic}-${partition}`;
-      if (all.includes(partition)) places.set(name, { topic, partition });
+      if (all.includes(partition)) topicPartitions.set(name, { topic, partition });
       else missing.push(name);
     }
   }
   if (missing.length > 0) throw new Error(`The partitions "${missing.join(",")}" do not exist`);
-  return [...places.values()].toSorted(comparePartitions);
+  return [...topicPartitions.values()].toSorted(comparePartitions);
 }
 
 /** Parses `orders` or `orders:0,1`. */
-export function topicArgument(word: string): { topic: string; partitions: number[] | null } {
-  const [topic = "", list, ...more] = word.split(":");
+export function topicArgument(arg: string): { topic: string; partitions: number[] | null } {
+  const [topic = "", list, ...rest] = arg.split(":");
   if (list === undefined) return { topic, partitions: null };
-  if (topic === "" || list === "" || more.length > 0) {
-    throw withUsage(`Invalid topic arg '${word}', expected topic name and partitions`);
+  if (topic === "" || list === "" || rest.length > 0) {
+    throw withUsage(`Invalid topic arg '${arg}', expected topic name and partitions`);
   }
   const partitions = list.split(",").map((part) => {
     if (/^\d+$/.test(part)) return Number(part);
-    throw withUsage(`Invalid partition '${part}' specified in topic arg '${word}''`);
+    throw withUsage(`Invalid partition '${part}' specified in topic arg '${arg}''`);
   });
   return { topic, partitions };
 }

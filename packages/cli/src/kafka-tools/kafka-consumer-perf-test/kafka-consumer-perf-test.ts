@@ -12,7 +12,7 @@ import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool
 import type { Services } from "../../services.ts";
 import { flags, type Given } from "./flags.ts";
 
-const about = "Measures how fast a consumer reads.";
+const description = "Measures how fast a consumer reads.";
 const COLUMNS =
   "data.consumed.in.MB, MB.sec, data.consumed.in.nMsg, nMsg.sec, rebalance.time.ms, fetch.time.ms, fetch.MB.sec, fetch.nMsg.sec";
 const POLL_MS = 100;
@@ -27,91 +27,95 @@ interface Progress {
 
 /** Runs kafka-consumer-perf-test. As in Kafka's tool, a timeout is only a warning. */
 export function kafkaConsumerPerfTest(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, (given) =>
-    orFailure(io, async () => {
-      checkFlags(given, io);
-      const properties = await propertiesOf(given, services);
-      await using kafka = await clientOf(properties, "consumer", services, io);
-      const consumer = await measure(kafka, given, services, io);
-      const names = {
-        group: "consumer-fetch-manager-metrics",
-        clientId: properties.get("client.id")!,
-      };
-      if (given.has("print-metrics"))
-        for (const line of metricLines(consumer.metrics(), names)) io.out(line);
-      return exitCodeOfStop(services);
-    }),
+  return runTool(
+    { flags, about: description, aboutWithoutArguments: description },
+    { words: args, io },
+    (options) =>
+      orFailure(io, async () => {
+        checkFlags(options, io);
+        const properties = await propertiesOf(options, services);
+        await using kafka = await clientOf(properties, "consumer", services, io);
+        const consumer = await measure(kafka, options, services, io);
+        const names = {
+          group: "consumer-fetch-manager-metrics",
+          clientId: properties.get("client.id")!,
+        };
+        if (options.has("print-metrics"))
+          for (const line of metricLines(consumer.metrics(), names)) io.out(line);
+        return exitCodeOfStop(services);
+      }),
   );
 }
 
-function checkFlags(given: Given, io: Io): void {
-  requireFlags(given, ["bootstrap-server"]);
-  for (const [one, other] of [
+function checkFlags(options: Given, io: Io): void {
+  requireFlags(options, ["bootstrap-server"]);
+  for (const [flag, other] of [
     ["topic", "include"],
     ["messages", "num-records"],
   ] as const) {
-    if (given.has(one) !== given.has(other)) continue;
-    throw withUsage(`Exactly one of the following arguments is required: [${one}], [${other}]`);
+    if (options.has(flag) !== options.has(other)) continue;
+    throw withUsage(`Exactly one of the following arguments is required: [${flag}], [${other}]`);
   }
-  if (given.has("consumer.config") && given.has("command-config")) {
+  if (options.has("consumer.config") && options.has("command-config")) {
     throw withUsage(`Option "[consumer.config]" can't be used with option "[command-config]"`);
   }
   for (const [old, name] of [
     ["messages", "num-records"],
     ["consumer.config", "command-config"],
   ] as const) {
-    if (given.has(old)) io.out(`Warning: --${old} is deprecated. Use --${name} instead.`);
+    if (options.has(old)) io.out(`Warning: --${old} is deprecated. Use --${name} instead.`);
   }
 }
 
-async function propertiesOf(given: Given, services: Services): Promise<Properties> {
+async function propertiesOf(options: Given, services: Services): Promise<Properties> {
   return new Map([
     ["client.id", "perf-consumer-client"],
     ...(await clientFileProperties(
-      given.text("command-config") ?? given.text("consumer.config"),
+      options.text("command-config") ?? options.text("consumer.config"),
       services,
     )),
-    ...propertiesFromArgs(given.all("command-property")),
-    ...given.all("socket-buffer-size").map((size) => ["receive.buffer.bytes", size] as const),
-    ["bootstrap.servers", given.text("bootstrap-server")!],
+    ...propertiesFromArgs(options.all("command-property")),
+    ...options.all("socket-buffer-size").map((size) => ["receive.buffer.bytes", size] as const),
+    ["bootstrap.servers", options.text("bootstrap-server")!],
     [
       "group.id",
-      given.text("group") ?? `perf-consumer-${services.runtime.random.integer(100_000)}`,
+      options.text("group") ?? `perf-consumer-${services.runtime.random.integer(100_000)}`,
     ],
-    ["max.partition.fetch.bytes", String(given.integer("fetch-size") ?? MB)],
-    ["auto.offset.reset", given.has("from-latest") ? "latest" : "earliest"],
+    ["max.partition.fetch.bytes", String(options.integer("fetch-size") ?? MB)],
+    ["auto.offset.reset", options.has("from-latest") ? "latest" : "earliest"],
     ["check.crcs", "false"],
   ]);
 }
 
-function limitsOf(given: Given) {
-  const long = (name: Parameters<Given["has"]>[0]) => given.integer(name, Number.MAX_SAFE_INTEGER);
+function limitsOf(options: Given) {
+  const long = (name: Parameters<Given["has"]>[0]) =>
+    options.integer(name, Number.MAX_SAFE_INTEGER);
   const intervalMs = long("reporting-interval") ?? 5_000;
   if (intervalMs <= 0) throw new Error("Reporting interval must be greater than 0.");
   return {
     recordCount: long("num-records") ?? long("messages")!,
     timeoutMs: long("timeout") ?? 10_000,
-    intervalMs: given.has("show-detailed-stats") ? intervalMs : Infinity,
-    date: javaDateFormat(given.text("date-format") ?? "yyyy-MM-dd HH:mm:ss:SSS"),
+    intervalMs: options.has("show-detailed-stats") ? intervalMs : Infinity,
+    date: javaDateFormat(options.text("date-format") ?? "yyyy-MM-dd HH:mm:ss:SSS"),
   };
 }
 
 async function measure(
   kafka: Kafka,
-  given: Given,
+  options: Given,
   { runtime: { clock }, stop }: Services,
   io: Io,
 ): Promise<Consumer> {
-  const { recordCount, timeoutMs, intervalMs, date } = limitsOf(given);
-  const isDetailed = given.has("show-detailed-stats");
-  if (!given.has("hide-header"))
+  const { recordCount, timeoutMs, intervalMs, date } = limitsOf(options);
+  const isDetailed = options.has("show-detailed-stats");
+  if (!options.has("hide-header"))
     io.out(`${isDetailed ? "time, threadId" : "start.time, end.time"}, ${COLUMNS}`);
   const now: Progress = { atMs: clock.nowMs(), records: 0, bytes: 0, rebalanceMs: 0 };
-  const consumer = subscribe(kafka, given, now);
+  const consumer = subscribe(kafka, options, now);
   let reported = { ...now };
   let receivedAtMs = now.atMs;
   while (now.records < recordCount && !stop.aborted) {
@@ -138,11 +142,13 @@ async function measure(
 }
 
 /** Creates a consumer that adds the duration of each rebalance to `progress`. */
-function subscribe(kafka: Kafka, given: Given, progress: Progress): Consumer {
+function subscribe(kafka: Kafka, options: Given, progress: Progress): Consumer {
   const { clock } = kafka.runtime;
   let joiningSinceMs: number | undefined = progress.atMs;
   return kafka.consumer({
-    topics: given.has("topic") ? given.all("topic") : new RegExp(`^(?:${given.text("include")})$`),
+    topics: options.has("topic")
+      ? options.all("topic")
+      : new RegExp(`^(?:${options.text("include")})$`),
     onPartitionsRevoked() {
       joiningSinceMs = clock.nowMs();
     },

@@ -7,7 +7,8 @@ import { exitCodeOfStop, orFailure, runTool, settingsOf, withUsage } from "../fr
 import type { Services } from "../../services.ts";
 import { flags, type Given } from "./flags.ts";
 
-const about = "Measures the time from sending a record to receiving it, one record at a time.";
+const description =
+  "Measures the time from sending a record to receiving it, one record at a time.";
 /** The required flags, in the order of the deprecated positional arguments. */
 const required = [
   "bootstrap-server",
@@ -21,25 +22,25 @@ const PRINT_EVERY = 1_000;
 
 /** Apache Kafka's kafka-e2e-latency: measures the time from producing to consuming a record. */
 export async function kafkaE2eLatency(
-  given: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
   const code = await orFailure(io, () =>
     runTool(
-      { flags, about, aboutWithoutArguments: about },
-      { words: withFlags(given, io), io },
+      { flags, about: description, aboutWithoutArguments: description },
+      { words: withFlags(args, io), io },
       (read) => measure(read, services, io),
     ),
   );
   return exitCodeOfStop(services) || code;
 }
 
-function withFlags(words: readonly string[], io: Io): readonly string[] {
-  if (words.length === 0 || words.some((word) => word.startsWith("--"))) return words;
-  if (words.length !== required.length && words.length !== required.length + 1) {
+function withFlags(args: readonly string[], io: Io): readonly string[] {
+  if (args.length === 0 || args.some((arg) => arg.startsWith("--"))) return args;
+  if (args.length !== required.length && args.length !== required.length + 1) {
     throw new Error(
-      `Invalid number of arguments. Expected 5 or 6 positional arguments, but got ${words.length}. ` +
+      `Invalid number of arguments. Expected 5 or 6 positional arguments, but got ${args.length}. ` +
         `Usage: ${required.join(" ")} [optional] command-config`,
     );
   }
@@ -47,12 +48,12 @@ function withFlags(words: readonly string[], io: Io): readonly string[] {
     "WARNING: Positional argument usage is deprecated and will be removed in Apache Kafka 5.0. " +
       `Please use named arguments instead: --${required.join(", --")}`,
   );
-  return words.flatMap((word, index) => [`--${required[index] ?? "command-config"}`, word]);
+  return args.flatMap((arg, index) => [`--${required[index] ?? "command-config"}`, arg]);
 }
 
-function checkFlags(given: Given): void {
-  requireFlags(given, required);
-  if (!["1", "all"].includes(given.text("producer-acks")!)) {
+function checkFlags(options: Given): void {
+  requireFlags(options, required);
+  if (!["1", "all"].includes(options.text("producer-acks")!)) {
     throw withUsage(
       "Invalid value for --producer-acks. Latency testing requires synchronous acknowledgement. Please use '1' or 'all'.",
     );
@@ -65,25 +66,25 @@ function checkFlags(given: Given): void {
     ["record-header-size", -1, "a non-negative integer or -1 for null header value"],
     ["num-headers", 0, "a non-negative integer"],
   ] as const;
-  for (const [name, least, expected] of limits) {
-    if ((given.integer(name) ?? least) < least)
+  for (const [name, min, expected] of limits) {
+    if ((options.integer(name) ?? min) < min)
       throw withUsage(`Value for --${name} must be ${expected}.`);
   }
 }
 
-async function measure(given: Given, services: Services, io: Io): Promise<number> {
-  checkFlags(given);
+async function measure(options: Given, services: Services, io: Io): Promise<number> {
+  checkFlags(options);
   const { clock, random } = services.runtime;
-  const settings = await settingsOf(given.text("command-config"), { services, io });
-  await using kafka = await services.kafka(given.text("bootstrap-server")!, settings);
-  const consumer = await consumerAtEnd(kafka, given.text("topic")!, io);
+  const settings = await settingsOf(options.text("command-config"), { services, io });
+  await using kafka = await services.kafka(options.text("bootstrap-server")!, settings);
+  const consumer = await consumerAtEnd(kafka, options.text("topic")!, io);
   const producer = kafka.producer({
-    acks: given.text("producer-acks") === "1" ? 1 : "all",
+    acks: options.text("producer-acks") === "1" ? 1 : "all",
     lingerMs: 0,
   });
   const latencies = new Histogram();
-  for (let index = 0; index < given.integer("num-records")!; index += 1) {
-    const record = randomRecord(given, random);
+  for (let index = 0; index < options.integer("num-records")!; index += 1) {
+    const record = randomRecord(options, random);
     const fromMs = clock.monotonicMs();
     await producer.send(record);
     const received = await consumer.poll({ timeoutMs: POLL_TIMEOUT_MS, signal: services.stop });
@@ -120,18 +121,18 @@ async function consumerAtEnd(kafka: Kafka, topic: string, io: Io): Promise<Consu
   return consumer;
 }
 
-function randomRecord(given: Given, random: Random): ProducerRecord & { value: Uint8Array } {
+function randomRecord(options: Given, random: Random): ProducerRecord & { value: Uint8Array } {
   const letters = (name: Parameters<Given["has"]>[0]): Uint8Array =>
-    randomLetters(random, given.integer(name) ?? 0);
+    randomLetters(random, options.integer(name) ?? 0);
   return {
-    topic: given.text("topic")!,
+    topic: options.text("topic")!,
     key: letters("record-key-size"),
     value: letters("record-size"),
-    headers: indexes(given.integer("num-headers") ?? 0).map(
+    headers: indexes(options.integer("num-headers") ?? 0).map(
       () =>
         [
           Buffer.from(letters("record-header-key-size")).toString(),
-          given.integer("record-header-size") === -1 ? null : letters("record-header-size"),
+          options.integer("record-header-size") === -1 ? null : letters("record-header-size"),
         ] as const,
     ),
   };

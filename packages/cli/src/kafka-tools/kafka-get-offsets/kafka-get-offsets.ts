@@ -5,29 +5,29 @@ import type { Services } from "../../services.ts";
 import { flags, type Given } from "./flags.ts";
 import { partitionFilter, type PartitionFilter } from "./partition-filter.ts";
 
-const about = "An interactive shell for getting topic-partition offsets.";
-const tool = { flags, about, aboutWithoutArguments: about };
+const description = "An interactive shell for getting topic-partition offsets.";
+const tool = { flags, about: description, aboutWithoutArguments: description };
 
 /** Apache Kafka's kafka-get-offsets: prints `topic:partition:offset` for each partition. */
 export function kafkaGetOffsets(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words, io }, (given) => run(given, services, io));
+  return runTool(tool, { words: args, io }, (options) => run(options, services, io));
 }
 
-async function run(given: Given, services: Services, io: Io): Promise<number> {
-  if (!given.has("bootstrap-server")) {
+async function run(options: Given, services: Services, io: Io): Promise<number> {
+  if (!options.has("bootstrap-server")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
-  const settings = await settingsOf(given.text("command-config"), { services, io });
+  const settings = await settingsOf(options.text("command-config"), { services, io });
   try {
-    const spec = offsetSpec(given.text("time") ?? "latest");
-    const isWanted = partitionFilter(given);
-    const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
+    const spec = offsetSpec(options.text("time") ?? "latest");
+    const isWanted = partitionFilter(options);
+    const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
-      for (const line of await lines(cluster, { given, spec, isWanted })) io.out(line);
+      for (const line of await lines(cluster, { given: options, spec, isWanted })) io.out(line);
     } finally {
       cluster.close();
     }
@@ -49,18 +49,18 @@ async function lines(
   { given, spec, isWanted }: OffsetQuery,
 ): Promise<readonly string[]> {
   const admin = new ToolAdmin(cluster);
-  const places = (await admin.listTopics())
+  const topicPartitions = (await admin.listTopics())
     .filter(({ isInternal }) => !(isInternal && given.has("exclude-internal-topics")))
     .map(({ name, partitions }) => ({
       name,
       indexes: partitions.map(({ index }) => index).filter((index) => isWanted(name, index)),
     }))
     .filter(({ indexes }) => indexes.length > 0);
-  if (places.length === 0) {
+  if (topicPartitions.length === 0) {
     throw new Error("Could not match any topic-partitions with the specified filters");
   }
   const found: string[] = [];
-  for (const { name, indexes } of places) {
+  for (const { name, indexes } of topicPartitions) {
     const offsets = await admin.listOffsets(name, spec);
     // Sort as strings, so that 10 comes before 2, as in Kafka's tool.
     for (const index of indexes.toSorted((a, b) => (String(a) < String(b) ? -1 : 1))) {
@@ -86,12 +86,12 @@ const specs: Readonly<Record<string, OffsetSpec>> = {
   "-6": { timestampMs: -6 },
 };
 
-function offsetSpec(word: string): OffsetSpec {
-  const known = Object.hasOwn(specs, word) ? specs[word] : undefined;
+function offsetSpec(text: string): OffsetSpec {
+  const known = Object.hasOwn(specs, text) ? specs[text] : undefined;
   if (known !== undefined) return known;
-  if (/^\d+$/.test(word)) return { timestampMs: Number(word) };
+  if (/^\d+$/.test(text)) return { timestampMs: Number(text) };
   throw new Error(
-    `Malformed time argument ${word}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / ` +
+    `Malformed time argument ${text}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / ` +
       "-4 or earliest-local / -5 or latest-tiered / -6 or earliest-pending-upload, or a specified long " +
       "format timestamp",
   );

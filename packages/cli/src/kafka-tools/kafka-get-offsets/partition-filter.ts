@@ -5,17 +5,17 @@ import type { Given } from "./flags.ts";
 export type PartitionFilter = (topic: string, partition: number) => boolean;
 
 /** Returns the filter for --topic-partitions, or for --topic and --partitions. */
-export function partitionFilter(given: Given): PartitionFilter {
-  const rules = given.text("topic-partitions");
+export function partitionFilter(options: Given): PartitionFilter {
+  const rules = options.text("topic-partitions");
   if (rules !== undefined) {
-    if (given.has("topic") || given.has("partitions")) {
+    if (options.has("topic") || options.has("partitions")) {
       throw new Error("--topic-partitions cannot be used with --topic or --partitions");
     }
     const filters = rules.split(",").map(ruleFilter);
     return (topic, partition) => filters.some((filter) => filter(topic, partition));
   }
-  const isTopic = topicFilter(given.text("topic") ?? ".*");
-  const list = given.text("partitions");
+  const isTopic = topicFilter(options.text("topic") ?? ".*");
+  const list = options.text("partitions");
   const partitions = list === undefined ? null : new Set(partitionIds(list));
   return (topic, partition) => isTopic(topic) && (partitions?.has(partition) ?? true);
 }
@@ -29,16 +29,16 @@ function ruleFilter(rule: string): PartitionFilter {
     // Kafka's tool wraps this exception, so the message includes the class name.
     throw new Error(`org.apache.kafka.tools.TerseException: Invalid rule specification: ${rule}`);
   }
-  const [, name = "", one = "", from = "", to = ""] = match;
+  const [, name = "", single = "", from = "", to = ""] = match;
   const isTopic = topicFilter(name === "" ? ".*" : name);
-  const first = one === "" ? Number(from) : Number(one);
-  const end = one === "" ? (to === "" ? Infinity : Number(to)) : first + 1;
+  const first = single === "" ? Number(from) : Number(single);
+  const end = single === "" ? (to === "" ? Infinity : Number(to)) : first + 1;
   return (topic, partition) => isTopic(topic) && partition >= first && partition < end;
 }
 
 function partitionIds(list: string): number[] {
-  return list.split(",").map((word) => {
-    if (/^\d+$/.test(word)) return Number(word);
+  return list.split(",").map((entry) => {
+    if (/^\d+$/.test(entry)) return Number(entry);
     throw new Error(
       `--partitions expects a comma separated list of numeric partition ids, but received: ${list}`,
     );

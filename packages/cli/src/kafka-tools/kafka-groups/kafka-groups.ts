@@ -9,19 +9,19 @@ import { flags, kinds, type Given } from "./flags.ts";
 const tool = { flags, about: "This tool helps to list groups of all types." };
 
 /** Apache Kafka's kafka-groups: lists groups of all types. */
-export function kafkaGroups(words: readonly string[], services: Services, io: Io): Promise<number> {
-  return runTool(tool, { words, io }, (given) => run(given, services, io));
+export function kafkaGroups(args: readonly string[], services: Services, io: Io): Promise<number> {
+  return runTool(tool, { words: args, io }, (options) => run(options, services, io));
 }
 
-async function run(given: Given, services: Services, io: Io): Promise<number> {
-  if (!given.has("list")) throw withUsage("Command must include exactly one action: --list.");
-  if (!given.has("bootstrap-server")) {
+async function run(options: Given, services: Services, io: Io): Promise<number> {
+  if (!options.has("list")) throw withUsage("Command must include exactly one action: --list.");
+  if (!options.has("bootstrap-server")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
-  const isWanted = groupFilter(given);
-  const settings = await settingsOf(given.text("command-config"), { services, io });
+  const isWanted = groupFilter(options);
+  const settings = await settingsOf(options.text("command-config"), { services, io });
   try {
-    const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
+    const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
       const groups = await new PublicAdmin(cluster).listGroups();
       for (const line of lines(groups.filter(isWanted))) io.out(line);
@@ -38,33 +38,37 @@ async function run(given: Given, services: Services, io: Io): Promise<number> {
 const TYPES = ["classic", "consumer", "share", "streams"];
 
 /** Returns the filter from the flags. Without one, all groups match. */
-function groupFilter(given: Given): (group: GroupListing) => boolean {
-  const asked = kinds.filter((kind) => given.has(kind));
-  const hasType = given.has("group-type") || given.has("protocol");
-  for (const kind of asked) {
-    const other = asked.find((each) => each !== kind) ?? (hasType ? filterName(given) : undefined);
+function groupFilter(options: Given): (group: GroupListing) => boolean {
+  const selected = kinds.filter((kind) => options.has(kind));
+  const hasType = options.has("group-type") || options.has("protocol");
+  for (const kind of selected) {
+    const other =
+      selected.find((each) => each !== kind) ?? (hasType ? filterName(options) : undefined);
     if (other !== undefined)
       throw withUsage(`Option "[${kind}]" can't be used with option "[${other}]"`);
   }
-  const type = given.text("group-type")?.toLowerCase();
+  const type = options.text("group-type")?.toLowerCase();
   if (type !== undefined && !TYPES.includes(type)) {
     throw withUsage("--group-type must be a valid group type.");
   }
-  const protocol = given.text("protocol");
-  const [kind] = asked;
+  const protocol = options.text("protocol");
+  const [kind] = selected;
   return ({ type: groupType, protocol: protocolType }) => {
-    const its = groupType.toLowerCase();
+    const lowerCaseType = groupType.toLowerCase();
     if (kind === "consumer") {
-      const isClassic = its === "classic" && (protocolType === "consumer" || protocolType === "");
-      return its === "consumer" || isClassic;
+      const isClassic =
+        lowerCaseType === "classic" && (protocolType === "consumer" || protocolType === "");
+      return lowerCaseType === "consumer" || isClassic;
     }
-    if (kind !== undefined) return its === kind;
-    return (type === undefined || its === type) && (protocol ?? protocolType) === protocolType;
+    if (kind !== undefined) return lowerCaseType === kind;
+    return (
+      (type === undefined || lowerCaseType === type) && (protocol ?? protocolType) === protocolType
+    );
   };
 }
 
-function filterName(given: Given): string {
-  return given.has("group-type") ? "group-type" : "protocol";
+function filterName(options: Given): string {
+  return options.has("group-type") ? "group-type" : "protocol";
 }
 
 /**

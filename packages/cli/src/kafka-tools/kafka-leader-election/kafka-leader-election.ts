@@ -7,37 +7,39 @@ import type { Services } from "../../services.ts";
 import { requestedPartitions } from "./requested-partitions.ts";
 import { flags, type Given } from "./flags.ts";
 
-const about =
+const description =
   "This tool attempts to elect a new leader for a set of topic partitions. " +
   "The type of elections supported are preferred replicas and unclean replicas.";
 
 /** Apache Kafka's kafka-leader-election: runs preferred and unclean leader elections. */
 export function kafkaLeaderElection(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  const tool = { flags, about, aboutWithoutArguments: about };
-  return runTool(tool, { words, io }, (given) => orFailure(io, () => run(given, { services, io })));
+  const tool = { flags, about: description, aboutWithoutArguments: description };
+  return runTool(tool, { words: args, io }, (options) =>
+    orFailure(io, () => run(options, { services, io })),
+  );
 }
 
 async function run(
-  given: Given,
+  options: Given,
   context: { readonly services: Services; readonly io: Io },
 ): Promise<number> {
   const { services, io } = context;
-  checkFlags(given);
-  const type = electionType(given.text("election-type")!);
-  const partitions = await requestedPartitions(given, services);
-  if (given.has("admin.config")) {
+  checkFlags(options);
+  const type = electionType(options.text("election-type")!);
+  const partitions = await requestedPartitions(options, services);
+  if (options.has("admin.config")) {
     io.out(
       "Option --admin.config has been deprecated and will be removed in a future version. " +
         "Use --command-config instead.",
     );
   }
-  const file = given.text("command-config") ?? given.text("admin.config");
+  const file = options.text("command-config") ?? options.text("admin.config");
   const settings = await settingsOf(file, context);
-  const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
+  const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
   try {
     return await elect(cluster, { type, partitions }, io);
   } finally {
@@ -45,37 +47,39 @@ async function run(
   }
 }
 
-const ways = ["topic", "all-topic-partitions", "path-to-json-file"] as const;
+const selectors = ["topic", "all-topic-partitions", "path-to-json-file"] as const;
 
-function checkFlags(given: Given): void {
+function checkFlags(options: Given): void {
   const missing = (["bootstrap-server", "election-type"] as const).filter(
-    (name) => !given.has(name),
+    (name) => !options.has(name),
   );
   if (missing.length > 0) throw new Error(`Missing required option(s): ${missing.join(", ")}`);
-  if (ways.filter((name) => given.has(name)).length !== 1) {
-    throw new Error(`One and only one of the following options is required: ${ways.join(", ")}`);
+  if (selectors.filter((name) => options.has(name)).length !== 1) {
+    throw new Error(
+      `One and only one of the following options is required: ${selectors.join(", ")}`,
+    );
   }
-  if (given.has("topic") && !given.has("partition")) {
+  if (options.has("topic") && !options.has("partition")) {
     throw new Error("Missing required option(s): partition");
   }
-  if (given.has("partition") && !given.has("topic")) {
+  if (options.has("partition") && !options.has("topic")) {
     throw new Error("Option partition is only allowed if topic is used");
   }
 }
 
-function electionType(word: string): ElectionType {
-  const type = word.toLowerCase();
+function electionType(text: string): ElectionType {
+  const type = text.toLowerCase();
   if (type === "preferred" || type === "unclean") return type;
-  throw new Error(`Cannot parse argument '${word}' of option election-type`);
+  throw new Error(`Cannot parse argument '${text}' of option election-type`);
 }
 
 async function elect(
   cluster: Cluster,
-  asked: Parameters<ToolAdmin["electLeaders"]>[0],
+  request: Parameters<ToolAdmin["electLeaders"]>[0],
   io: Io,
 ): Promise<number> {
-  const outcomes = await new ToolAdmin(cluster).electLeaders(asked);
-  const type = asked.type.toUpperCase();
+  const outcomes = await new ToolAdmin(cluster).electLeaders(request);
+  const type = request.type.toUpperCase();
   const namesOf = (error: ErrorName): string =>
     outcomes
       .filter((outcome) => outcome.error === error)
@@ -92,8 +96,8 @@ async function elect(
     ({ error }) => error !== "NONE" && error !== "ELECTION_NOT_NEEDED",
   );
   for (const { name, error, message } of failed) {
-    const why = javaException(error, message ?? undefined);
-    io.out(`Error completing leader election (${type}) for partition: ${name}: ${why}`);
+    const reason = javaException(error, message ?? undefined);
+    io.out(`Error completing leader election (${type}) for partition: ${name}: ${reason}`);
   }
   if (failed.length > 0) throw new Error(`${failed.length} replica(s) could not be elected`);
   return 0;

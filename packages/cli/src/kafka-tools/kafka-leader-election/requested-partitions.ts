@@ -4,12 +4,12 @@ import type { Given } from "./flags.ts";
 
 /** Returns the partitions that the flags name, or undefined for all. Throws Kafka's messages. */
 export async function requestedPartitions(
-  given: Given,
+  options: Given,
   services: Services,
 ): Promise<readonly TopicPartition[] | undefined> {
-  const topic = given.text("topic");
-  if (topic !== undefined) return [{ topic, partition: given.integer("partition") ?? 0 }];
-  const file = given.text("path-to-json-file");
+  const topic = options.text("topic");
+  if (topic !== undefined) return [{ topic, partition: options.integer("partition") ?? 0 }];
+  const file = options.text("path-to-json-file");
   return file === undefined ? undefined : inFile(await textOf(file, services));
 }
 
@@ -22,7 +22,7 @@ async function textOf(file: string, services: Services): Promise<string> {
 }
 
 function inFile(text: string): TopicPartition[] {
-  const data = parsed(text);
+  const data = tryParseJson(text);
   if (data === undefined) throw new Error("Replica election data is empty");
   const { partitions } = data as { readonly partitions?: unknown };
   if (!Array.isArray(partitions)) {
@@ -30,15 +30,15 @@ function inFile(text: string): TopicPartition[] {
   }
   const found = partitions.map(partitionIn);
   const names = found.map(({ topic, partition }) => `${topic}-${partition}`);
-  const twice = names.filter((name, index) => names.indexOf(name) !== index);
-  if (twice.length > 0) {
-    const list = [...new Set(twice)].join(", ");
+  const duplicates = names.filter((name, index) => names.indexOf(name) !== index);
+  if (duplicates.length > 0) {
+    const list = [...new Set(duplicates)].join(", ");
     throw new Error(`Replica election data contains duplicate partitions: [${list}]`);
   }
   return found;
 }
 
-function parsed(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text) ?? undefined;
   } catch {

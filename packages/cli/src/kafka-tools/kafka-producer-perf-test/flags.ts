@@ -54,24 +54,24 @@ type Name = keyof typeof flags;
 export type Given = GivenFlags<Name>;
 
 /** Parses the arguments. Throws Kafka's message for the first error. */
-export function readFlags(words: readonly string[]): Given {
-  const given = new GivenFlags(flags, withRepeatedFlags(words));
+export function readFlags(args: readonly string[]): Given {
+  const options = new GivenFlags(flags, withRepeatedFlags(args));
   const missing = (["topic", "num-records", "throughput"] as const).find(
-    (name) => !given.has(name),
+    (name) => !options.has(name),
   );
   if (missing !== undefined) throw new Error(`argument --${missing} is required`);
-  const among = (...names: Name[]): Name[] => names.filter((name) => given.has(name));
+  const among = (...names: Name[]): Name[] => names.filter((name) => options.has(name));
   const payloads = among("record-size", "payload-file", "payload-monotonic");
-  const number = (name: Name): number => given.integer(name, Number.MAX_SAFE_INTEGER) ?? NaN;
-  const mistakes: (readonly [boolean, string])[] = [
+  const number = (name: Name): number => options.integer(name, Number.MAX_SAFE_INTEGER) ?? NaN;
+  const rules: (readonly [boolean, string])[] = [
     [
       payloads.length === 0,
       "one of the arguments --record-size --payload-file --payload-monotonic is required",
     ],
     [payloads.length > 1, `argument --${payloads[1]}: not allowed with argument --${payloads[0]}`],
     [
-      !Number(given.text("throughput")),
-      `argument --throughput: found '${given.text("throughput")}', expected a rate above 0, or -1`,
+      !Number(options.text("throughput")),
+      `argument --throughput: found '${options.text("throughput")}', expected a rate above 0, or -1`,
     ],
     ...among("num-records", "record-size", "transaction-duration-ms", "reporting-interval").map(
       (name) => [number(name) <= 0, `--${name} should be greater than zero.`] as const,
@@ -98,9 +98,9 @@ export function readFlags(words: readonly string[]): Given {
         ] as const,
     ),
   ];
-  const mistake = mistakes.find(([isMade]) => isMade);
-  if (mistake !== undefined) throw new Error(mistake[1]);
-  return given;
+  const violation = rules.find(([applies]) => applies);
+  if (violation !== undefined) throw new Error(violation[1]);
+  return options;
 }
 
 export const renamedFlags = [
@@ -109,12 +109,12 @@ export const renamedFlags = [
 ] as const;
 
 /** Repeats the flag before each property, since this tool accepts several after one flag. */
-function withRepeatedFlags(words: readonly string[]): string[] {
-  return words.flatMap((word, index) => {
-    const flagAt = words.findLastIndex((each, at) => at <= index && each.startsWith("--"));
-    const flag = words[flagAt];
-    const isFurther =
+function withRepeatedFlags(args: readonly string[]): string[] {
+  return args.flatMap((arg, index) => {
+    const flagAt = args.findLastIndex((each, at) => at <= index && each.startsWith("--"));
+    const flag = args[flagAt];
+    const isExtraValue =
       index > flagAt + 1 && (flag === "--command-property" || flag === "--producer-props");
-    return isFurther ? [flag, word] : word;
+    return isExtraValue ? [flag, arg] : arg;
   });
 }

@@ -20,16 +20,16 @@ const POOL_BYTES = 4 * 2 ** 20;
 
 /** Runs kafka-producer-perf-test. As in Kafka's tool, failed records are logged, not counted. */
 export async function kafkaProducerPerfTest(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  if (words.length === 0 || words.includes("--help") || words.includes("-h")) {
+  if (args.length === 0 || args.includes("--help") || args.includes("-h")) {
     for (const line of ["Measures how fast a producer sends.", ...usage(flags)]) io.out(line);
-    return words.length === 0 ? 0 : 1;
+    return args.length === 0 ? 0 : 1;
   }
   try {
-    await measure(readFlags(words), services, io);
+    await measure(readFlags(args), services, io);
     return exitCodeOfStop(services);
   } catch (error) {
     io.err(
@@ -39,22 +39,22 @@ export async function kafkaProducerPerfTest(
   }
 }
 
-async function measure(given: Given, services: Services, io: Io): Promise<void> {
-  const valueOf = await valuesOf(given, services, io);
-  for (const [old, name] of renamedFlags.filter(([flag]) => given.has(flag))) {
+async function measure(options: Given, services: Services, io: Io): Promise<void> {
+  const valueOf = await valuesOf(options, services, io);
+  for (const [old, name] of renamedFlags.filter(([flag]) => options.has(flag))) {
     io.out(
       `Option --${old} has been deprecated and will be removed in a future version. Use --${name} instead.`,
     );
   }
-  const properties = await propertiesOf(given, services);
+  const properties = await propertiesOf(options, services);
   const plan: PerfPlan = {
-    topic: given.text("topic")!,
-    recordCount: Number(given.text("num-records")),
-    recordsPerSecond: Number(given.text("throughput")),
-    warmUpCount: Number(given.text("warmup-records") ?? 0),
-    reportEveryMs: Number(given.text("reporting-interval") ?? 5_000),
+    topic: options.text("topic")!,
+    recordCount: Number(options.text("num-records")),
+    recordsPerSecond: Number(options.text("throughput")),
+    warmUpCount: Number(options.text("warmup-records") ?? 0),
+    reportEveryMs: Number(options.text("reporting-interval") ?? 5_000),
     transactionMs: properties.has("transactional.id")
-      ? Number(given.text("transaction-duration-ms") ?? 3_000)
+      ? Number(options.text("transaction-duration-ms") ?? 3_000)
       : undefined,
     valueOf,
   };
@@ -66,26 +66,27 @@ async function measure(given: Given, services: Services, io: Io): Promise<void> 
     );
   }
   await new PerfRun(plan, services.runtime.clock, io).run(producer, services.stop);
-  if (!given.has("print-metrics")) return;
+  if (!options.has("print-metrics")) return;
   const clientId = properties.get("client.id")!;
   for (const line of metricLines(producer.metrics(), { group: "producer-metrics", clientId }))
     io.out(line);
 }
 
-async function propertiesOf(given: Given, services: Services): Promise<Properties> {
+async function propertiesOf(options: Given, services: Services): Promise<Properties> {
   const properties = new Map([
     ["client.id", "perf-producer-client"],
     // Match the Java producer's default. Naru's producer does not linger by default.
     ["linger.ms", "5"],
     ...(await clientFileProperties(
-      given.text("command-config") ?? given.text("producer.config"),
+      options.text("command-config") ?? options.text("producer.config"),
       services,
     )),
-    ...propertiesFromArgs([...given.all("command-property"), ...given.all("producer-props")]),
+    ...propertiesFromArgs([...options.all("command-property"), ...options.all("producer-props")]),
   ]);
-  for (const servers of given.all("bootstrap-server")) properties.set("bootstrap.servers", servers);
-  for (const id of given.all("transactional-id")) properties.set("transactional.id", id);
-  if (given.has("transaction-duration-ms") && !properties.has("transactional.id")) {
+  for (const servers of options.all("bootstrap-server"))
+    properties.set("bootstrap.servers", servers);
+  for (const id of options.all("transactional-id")) properties.set("transactional.id", id);
+  if (options.has("transaction-duration-ms") && !properties.has("transactional.id")) {
     properties.set(
       "transactional.id",
       `performance-producer-${randomUuid(services.runtime.random)}`,
@@ -94,13 +95,13 @@ async function propertiesOf(given: Given, services: Services): Promise<Propertie
   return properties;
 }
 
-async function valuesOf(given: Given, services: Services, io: Io): Promise<PerfPlan["valueOf"]> {
+async function valuesOf(options: Given, services: Services, io: Io): Promise<PerfPlan["valueOf"]> {
   const { random } = services.runtime;
-  const [size, file] = [given.integer("record-size"), given.text("payload-file")];
+  const [size, file] = [options.integer("record-size"), options.text("payload-file")];
   if (size !== undefined) {
     const pool = randomLetters(
       random,
-      size + Math.min(POOL_BYTES, size * Number(given.text("num-records"))),
+      size + Math.min(POOL_BYTES, size * Number(options.text("num-records"))),
     );
     return (index) => {
       const at = (index * size) % POOL_BYTES;
@@ -111,7 +112,7 @@ async function valuesOf(given: Given, services: Services, io: Io): Promise<PerfP
   io.out(`Reading payloads from: ${resolve(file)}`);
   const texts = (await services.readText(file)).split(
     // Line endings in the file have been converted to line feeds.
-    new RegExp((given.text("payload-delimiter") ?? "\n").replaceAll(/\\r\\n|\r\n/g, "\n")),
+    new RegExp((options.text("payload-delimiter") ?? "\n").replaceAll(/\\r\\n|\r\n/g, "\n")),
   );
   if (texts.at(-1) === "") texts.pop();
   if (texts.length === 0) throw new Error("File does not exist or empty file provided.");

@@ -98,16 +98,16 @@ export async function cancel(tool: ReassignContext): Promise<void> {
       ? "None of the specified partition reassignments are active."
       : `Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join()}`,
   );
-  const back = (await admin.describeReplicaLogDirs(plan.logDirs)).flatMap((replica) => {
+  const reverseMoves = (await admin.describeReplicaLogDirs(plan.logDirs)).flatMap((replica) => {
     const { currentReplicaLogDir: logDir, futureReplicaLogDir } = replica;
     return logDir === undefined || futureReplicaLogDir === undefined
       ? []
       : [{ ...replica, logDir }];
   });
   // Kafka's tool prints this message without a line feed.
-  if (back.length === 0)
+  if (reverseMoves.length === 0)
     await io.write(Buffer.from("None of the specified partition moves are active."));
-  await moveLogDirs(tool, back);
+  await moveLogDirs(tool, reverseMoves);
   await clearThrottles(tool, plan);
 }
 
@@ -115,9 +115,9 @@ function checkPlan({ partitions }: Plan): void {
   if (partitions.length === 0) throw new Error("Partition reassignment list cannot be empty");
   if (partitions.some(({ replicas }) => replicas.length === 0))
     throw new Error("Partition replica list cannot be empty");
-  const twice = duplicatesIn(partitions.map(nameOf)).join();
-  if (twice !== "")
-    throw new Error(`Partition reassignment contains duplicate topic partitions: ${twice}`);
+  const duplicates = duplicatesIn(partitions.map(nameOf)).join();
+  if (duplicates !== "")
+    throw new Error(`Partition reassignment contains duplicate topic partitions: ${duplicates}`);
   const repeated = partitions.flatMap((each) => {
     const ids = duplicatesIn(each.replicas).join();
     return ids === "" ? [] : [`${nameOf(each)} contains multiple entries for ${ids}`];
@@ -185,8 +185,8 @@ async function moveLogDirs(
       throw new Error(`Failed to alter dir for ${replicaName(pending[index]!)}`, { cause });
     }
     for (const replica of pending.filter((_, index) => !failures.has(index))) {
-      const which = `replica ${nameOf(replica)} with broker ${replica.brokerId}`;
-      io.out(`Successfully started moving log directory to ${replica.logDir} for ${which} `);
+      const replicaLabel = `replica ${nameOf(replica)} with broker ${replica.brokerId}`;
+      io.out(`Successfully started moving log directory to ${replica.logDir} for ${replicaLabel} `);
     }
     pending = pending.filter((_, index) => failures.has(index));
     if (pending.length === 0) return;

@@ -74,25 +74,25 @@ const required = {
 type Action = keyof typeof required;
 
 /** Returns the action that the flags select. Throws Kafka's message for invalid flags. */
-export function actionOf(given: Given): Action {
+export function actionOf(options: Given): Action {
   const actions = Object.keys(required) as Action[];
-  const [action, ...more] = actions.filter((name) => given.has(name));
-  if (action === undefined || more.length > 0) {
+  const [action, ...rest] = actions.filter((name) => options.has(name));
+  if (action === undefined || rest.length > 0) {
     throw withUsage(
       `Command must include exactly one action: ${actions.map((name) => `--${name}`).join(", ")}`,
     );
   }
-  if (given.has("bootstrap-server") === given.has("bootstrap-controller")) {
+  if (options.has("bootstrap-server") === options.has("bootstrap-controller")) {
     throw withUsage(
-      given.has("bootstrap-server")
+      options.has("bootstrap-server")
         ? "Please don't specify both --bootstrap-server and --bootstrap-controller"
         : "Please specify either --bootstrap-server or --bootstrap-controller",
     );
   }
-  const missing = required[action].find((name) => !given.has(name));
+  const missing = required[action].find((name) => !options.has(name));
   if (missing !== undefined) throw withUsage(`Missing required argument "[${missing}]"`);
   const table: Readonly<Record<string, Flag>> = flags;
-  const foreign = given.order.find((name) => table[name]?.onlyWith?.includes(action) === false);
+  const foreign = options.order.find((name) => table[name]?.onlyWith?.includes(action) === false);
   if (foreign === undefined) return action;
   throw withUsage(`Option "[${foreign}]" can't be used with action "[${action}]"`);
 }

@@ -11,16 +11,21 @@ export async function generate(tool: ReassignContext): Promise<void> {
   const topics = (await entriesIn(tool, "topics-to-move-json-file", "topics")).map(({ topic }) =>
     String(topic),
   );
-  const twice = duplicatesIn(topics).join(", ");
-  if (twice !== "")
-    throw new Error(`List of topics to reassign contains duplicate entries: [${twice}]`);
+  const duplicates = duplicatesIn(topics).join(", ");
+  if (duplicates !== "")
+    throw new Error(`List of topics to reassign contains duplicate entries: [${duplicates}]`);
   const current = await partitionsOf(admin, topics);
-  const proposed = [...groupBy(current, ({ topic }) => topic)].flatMap(([topic, ofTopic]) => {
-    const placement = { partitions: ofTopic.length, replicationFactor: ofTopic[0]!.target.length };
-    const placed = placeReplicas(placement, brokers, services.runtime.random);
-    if (typeof placed === "string") throw new Error(placed);
-    return placed.map((replicas, partition) => ({ topic, partition, replicas }));
-  });
+  const proposed = [...groupBy(current, ({ topic }) => topic)].flatMap(
+    ([topic, topicPartitions]) => {
+      const placement = {
+        partitions: topicPartitions.length,
+        replicationFactor: topicPartitions[0]!.target.length,
+      };
+      const placed = placeReplicas(placement, brokers, services.runtime.random);
+      if (typeof placed === "string") throw new Error(placed);
+      return placed.map((replicas, partition) => ({ topic, partition, replicas }));
+    },
+  );
   printText(io, `Current partition replica assignment\n${await currentPlanText(admin, current)}\n`);
   io.out("Proposed partition reassignment configuration");
   io.out(planText({ partitions: proposed, logDirs: [] }));
@@ -31,12 +36,12 @@ async function listedBrokers({
   admin,
   given,
 }: ReassignContext): Promise<Parameters<typeof placeReplicas>[1]> {
-  const words = given.text("broker-list")!.split(",");
-  const wrong = words.find((word) => !/^[+-]?\d+$/.test(word));
-  if (wrong !== undefined) throw new Error(`For input string: "${wrong}"`);
-  const ids = words.map(Number);
-  const twice = duplicatesIn(ids).join(", ");
-  if (twice !== "") throw new Error(`Broker list contains duplicate entries: [${twice}]`);
+  const idTexts = given.text("broker-list")!.split(",");
+  const invalid = idTexts.find((id) => !/^[+-]?\d+$/.test(id));
+  if (invalid !== undefined) throw new Error(`For input string: "${invalid}"`);
+  const ids = idTexts.map(Number);
+  const duplicates = duplicatesIn(ids).join(", ");
+  if (duplicates !== "") throw new Error(`Broker list contains duplicate entries: [${duplicates}]`);
   const usesRacks = !given.has("disable-rack-aware");
   const brokers = (await admin.describeCluster()).nodes
     .filter(({ nodeId }) => ids.includes(nodeId))

@@ -8,29 +8,33 @@ import { generate } from "./generate.ts";
 import { TerseError } from "./plan.ts";
 import { list, verify } from "./verify.ts";
 
-const about = "This tool helps to move topic partitions between replicas.";
+const description = "This tool helps to move topic partitions between replicas.";
 const actions = { generate, execute, verify, cancel, list };
 
 /** Apache Kafka's kafka-reassign-partitions: moves replicas according to a plan file. */
 export function kafkaReassignPartitions(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, async (given) => {
-    const action = actions[actionOf(given)];
-    const settings = await settingsOf(given.text("command-config"), { services, io });
-    const endpoints = given.has("bootstrap-controller") ? "controllers" : "brokers";
-    const servers = given.text("bootstrap-controller") ?? given.text("bootstrap-server")!;
-    const cluster = await services.connect(servers, { ...settings, endpoints });
-    try {
-      await action({ admin: new PublicAdmin(cluster), given, services, io });
-      return 0;
-    } catch (error) {
-      printText(io, error instanceof TerseError ? error.message : `Error: ${bareFailure(error)}`);
-      return 1;
-    } finally {
-      cluster.close();
-    }
-  });
+  return runTool(
+    { flags, about: description, aboutWithoutArguments: description },
+    { words: args, io },
+    async (options) => {
+      const action = actions[actionOf(options)];
+      const settings = await settingsOf(options.text("command-config"), { services, io });
+      const endpoints = options.has("bootstrap-controller") ? "controllers" : "brokers";
+      const servers = options.text("bootstrap-controller") ?? options.text("bootstrap-server")!;
+      const cluster = await services.connect(servers, { ...settings, endpoints });
+      try {
+        await action({ admin: new PublicAdmin(cluster), given: options, services, io });
+        return 0;
+      } catch (error) {
+        printText(io, error instanceof TerseError ? error.message : `Error: ${bareFailure(error)}`);
+        return 1;
+      } finally {
+        cluster.close();
+      }
+    },
+  );
 }

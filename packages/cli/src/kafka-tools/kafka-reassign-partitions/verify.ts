@@ -44,7 +44,8 @@ export async function verify(tool: ReassignContext): Promise<void> {
   const found = await readPartitions(admin, topicsOf(plan.partitions));
   const byName = new Map(found.map((each) => [nameOf(each), each]));
   io.out("Status of partition reassignment:");
-  for (const wanted of plan.partitions) io.out(partitionState(wanted, byName.get(nameOf(wanted))));
+  for (const planned of plan.partitions)
+    io.out(partitionState(planned, byName.get(nameOf(planned))));
   const replicas = await admin.describeReplicaLogDirs(plan.logDirs);
   printText(
     io,
@@ -75,10 +76,10 @@ export async function clearThrottles(
   await clearTopicThrottles(admin, topics);
 }
 
-function partitionState(wanted: Assignment, found: PlacedPartition | undefined): string {
-  const name = nameOf(wanted);
+function partitionState(planned: Assignment, found: PlacedPartition | undefined): string {
+  const name = nameOf(planned);
   if (found?.isMoving === true) return `Reassignment of partition ${name} is still in progress.`;
-  const [has, target] = [found?.replicas.join() ?? "", wanted.replicas.join()];
+  const [has, target] = [found?.replicas.join() ?? "", planned.replicas.join()];
   if (has === target) return `Reassignment of partition ${name} is completed.`;
   return `There is no active reassignment of partition ${name}, but replica set is ${has} rather than ${target}.`;
 }

@@ -12,37 +12,38 @@ const actions = ["list", "describe", "delete", "reset-offsets", "delete-offsets"
 const selectors = ["to-datetime", "to-earliest", "to-latest"] as const;
 
 /** Returns the requested action. Throws Kafka's message for conflicting flags. */
-export function checkFlags(given: Given): (typeof actions)[number] {
-  checkAvailable(given);
-  if (!given.has("bootstrap-server"))
+export function checkFlags(options: Given): (typeof actions)[number] {
+  checkAvailable(options);
+  if (!options.has("bootstrap-server"))
     throw withUsage('Missing required argument "[bootstrap-server]"');
-  const requested = actions.filter((action) => given.has(action));
+  const requested = actions.filter((action) => options.has(action));
   if (requested.length !== 1)
     throw withUsage(`Command must include exactly one action: --${actions.join(", --")}.`);
-  if (given.has("describe")) checkDescribe(given, given.has("group") || given.has("all-groups"));
-  if (given.has("delete")) checkDelete(given);
-  if (given.has("delete-offsets") && !(given.has("group") && given.has("topic")))
+  if (options.has("describe"))
+    checkDescribe(options, options.has("group") || options.has("all-groups"));
+  if (options.has("delete")) checkDelete(options);
+  if (options.has("delete-offsets") && !(options.has("group") && options.has("topic")))
     throw withUsage("Option [delete-offsets] takes the following options: [group], [topic]");
-  if (given.has("reset-offsets")) checkReset(given);
-  checkClashes(given);
+  if (options.has("reset-offsets")) checkReset(options);
+  checkClashes(options);
   return requested[0]!;
 }
 
-function checkDelete(given: Given): void {
-  if (!given.has("group") && !given.has("all-groups"))
+function checkDelete(options: Given): void {
+  if (!options.has("group") && !options.has("all-groups"))
     throw withUsage("Option [delete] takes the options [group] or [all-groups]");
-  if (given.has("topic")) throw withUsage("Option [delete] does not take the option: [topic]");
+  if (options.has("topic")) throw withUsage("Option [delete] does not take the option: [topic]");
 }
 
-function checkReset(given: Given): void {
-  if (given.has("dry-run") && given.has("execute"))
+function checkReset(options: Given): void {
+  if (options.has("dry-run") && options.has("execute"))
     throw withUsage("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
-  if (!given.has("dry-run") && !given.has("execute"))
+  if (!options.has("dry-run") && !options.has("execute"))
     throw withUsage("Option [reset-offsets] takes the option: [execute] or [dry-run]");
-  if (!given.has("group")) throw withUsage("Option [reset-offsets] takes the option: [group]");
-  if (!given.has("topic") && !given.has("all-topics"))
+  if (!options.has("group")) throw withUsage("Option [reset-offsets] takes the option: [group]");
+  if (!options.has("topic") && !options.has("all-topics"))
     throw oneOf("reset-offsets", "[all-topics], [topic]");
-  const [first, second] = selectors.filter((selector) => given.has(selector));
+  const [first, second] = selectors.filter((selector) => options.has(selector));
   if (first === undefined) throw oneOf("reset-offsets", `[${selectors.join("], [")}]`);
   if (second !== undefined) throw clash(first, second);
 }

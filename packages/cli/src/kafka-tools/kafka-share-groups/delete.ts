@@ -7,9 +7,9 @@ import type { Given } from "../kafka-consumer-groups/flags.ts";
 import { selectedGroups } from "./describe.ts";
 
 /** Runs --delete. It never deletes a group of another type. */
-export async function deleteGroups(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
+export async function deleteGroups(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
   const shareGroups = await admin.listGroups({ types: ["share"] });
-  const deletions = (await selectedGroups(admin, given)).map(async (name) => ({
+  const deletions = (await selectedGroups(admin, options)).map(async (name) => ({
     name,
     failure: await deleteGroup(admin, name, shareGroups),
   }));
@@ -32,12 +32,12 @@ async function deleteGroup(
 }
 
 /** Runs --delete-offsets, and prints the outcome for each topic. */
-export async function deleteOffsets(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
+export async function deleteOffsets(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
   const rows = [["TOPIC", "STATUS"]];
   let groupFailure: string[] = [];
-  for (const topic of [...new Set(given.all("topic"))].sort()) {
+  for (const topic of [...new Set(options.all("topic"))].sort()) {
     try {
-      await admin.deleteShareGroupOffsets(given.text("group")!, topic);
+      await admin.deleteShareGroupOffsets(options.text("group")!, topic);
       rows.push([topic, "Successful"]);
     } catch (error) {
       if (!(error instanceof ItemError)) throw error;

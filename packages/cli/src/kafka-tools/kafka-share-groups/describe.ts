@@ -13,43 +13,47 @@ type Column<Row> = readonly [
 ];
 
 /** Runs --list. */
-export async function list(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
-  const states = named(given.text("state"), ["Stable", "Dead", "Empty"], {
+export async function list(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+  const states = named(options.text("state"), ["Stable", "Dead", "Empty"], {
     list: "state list",
     all: "states",
   });
   const groups = await admin.listGroups({ types: ["share"], states });
   const rows = groups.map(({ groupId, groupState }) => [groupId, groupState]);
-  const lines = given.has("state")
+  const lines = options.has("state")
     ? columns([["GROUP", "STATE"], ...rows], [15])
     : groups.map(({ groupId }) => groupId);
   for (const line of lines) io.out(line);
 }
 
 /** Returns the sorted group IDs that --group or --all-groups selects. */
-export async function selectedGroups(admin: ToolAdmin, given: Given): Promise<string[]> {
-  const groupIds = given.has("all-groups")
+export async function selectedGroups(admin: ToolAdmin, options: Given): Promise<string[]> {
+  const groupIds = options.has("all-groups")
     ? (await admin.listGroups({ types: ["share"] })).map(({ groupId }) => groupId)
-    : given.all("group");
+    : options.all("group");
   return [...new Set(groupIds)].sort();
 }
 
 /** Runs --describe, which prints the offsets, --members or --state of each group. */
-export async function describe(admin: ToolAdmin, given: Given, io: Io): Promise<void> {
-  const groupIds = await selectedGroups(admin, given);
+export async function describe(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+  const groupIds = await selectedGroups(admin, options);
   for (const group of await Promise.all(groupIds.map((id) => admin.describeShareGroup(id)))) {
-    const view = given.has("members") ? memberLines : given.has("state") ? stateLines : undefined;
+    const view = options.has("members")
+      ? memberLines
+      : options.has("state")
+        ? stateLines
+        : undefined;
     if (view !== undefined && group.groupState === "Empty")
       io.err(`\nShare group '${group.groupId}' has no active members.`);
-    const lines = view?.(group, given) ?? (await offsetLines(admin, group.groupId, given));
+    const lines = view?.(group, options) ?? (await offsetLines(admin, group.groupId, options));
     if (lines.length > 0) for (const line of ["", ...lines]) io.out(line);
   }
 }
 
-async function offsetLines(admin: ToolAdmin, groupId: string, given: Given): Promise<string[]> {
+async function offsetLines(admin: ToolAdmin, groupId: string, options: Given): Promise<string[]> {
   const offsets = await admin.listShareGroupOffsets(groupId);
   if (offsets.length === 0) return [`Share group '${groupId}' has no offset information.`];
-  return table(offsets, given, [
+  return table(offsets, options, [
     ["GROUP", 15, () => groupId],
     ["TOPIC", 15, ({ topic }) => topic],
     ["PARTITION", 10, ({ partition }) => partition],
@@ -59,10 +63,10 @@ async function offsetLines(admin: ToolAdmin, groupId: string, given: Given): Pro
   ]);
 }
 
-function memberLines({ groupId, members }: ShareGroupDescription, given: Given): string[] {
+function memberLines({ groupId, members }: ShareGroupDescription, options: Given): string[] {
   if (members.length === 0) return [];
   const sorted = members.toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1));
-  return table(sorted, given, [
+  return table(sorted, options, [
     ["GROUP", 15, () => groupId],
     ["CONSUMER-ID", 15, ({ memberId }) => memberId],
     ["HOST", 15, ({ host }) => host],
@@ -77,9 +81,9 @@ function memberLines({ groupId, members }: ShareGroupDescription, given: Given):
   ]);
 }
 
-function stateLines(group: ShareGroupDescription, given: Given): string[] {
+function stateLines(group: ShareGroupDescription, options: Given): string[] {
   const { host, port, nodeId } = group.coordinator;
-  return table([group], given, [
+  return table([group], options, [
     ["GROUP", 15, ({ groupId }) => groupId],
     ["COORDINATOR (ID)", 25, () => `${host}:${port}  (${nodeId})`],
     ["STATE", 15, ({ groupState }) => groupState],
@@ -90,12 +94,14 @@ function stateLines(group: ShareGroupDescription, given: Given): string[] {
 }
 
 /** Formats a table. Epochs are printed only with --verbose, and unknown numbers as a dash. */
-function table<Row>(rows: readonly Row[], given: Given, all: readonly Column<Row>[]): string[] {
-  const shown = all.filter(([title]) => given.has("verbose") || !title.endsWith("-EPOCH"));
+function table<Row>(rows: readonly Row[], options: Given, all: readonly Column<Row>[]): string[] {
+  const visibleColumns = all.filter(
+    ([title]) => options.has("verbose") || !title.endsWith("-EPOCH"),
+  );
   const text = (value: string | number): string => (value === -1 ? "-" : String(value));
-  const cells = rows.map((row) => shown.map(([, , cell]) => text(cell(row))));
+  const cells = rows.map((row) => visibleColumns.map(([, , cell]) => text(cell(row))));
   return columns(
-    [shown.map(([title]) => title), ...cells],
-    shown.map(([, width]) => width),
+    [visibleColumns.map(([title]) => title), ...cells],
+    visibleColumns.map(([, width]) => width),
   );
 }

@@ -13,8 +13,8 @@ import { deleteGroups, deleteOffsets } from "./delete.ts";
 import { describe, list } from "./describe.ts";
 import { flags } from "./flags.ts";
 
-const about = "Lists, describes, resets and deletes share groups.";
-const tool = { flags, about, aboutWithoutArguments: about };
+const description = "Lists, describes, resets and deletes share groups.";
+const tool = { flags, about: description, aboutWithoutArguments: description };
 const actions = { list, describe, delete: deleteGroups, "delete-offsets": deleteOffsets };
 
 /**
@@ -22,13 +22,13 @@ const actions = { list, describe, delete: deleteGroups, "delete-offsets": delete
  * printed on standard output with exit code 0. A usage error exits with 1.
  */
 export function kafkaShareGroups(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words, io }, async (given) => {
+  return runTool(tool, { words: args, io }, async (options) => {
     try {
-      await run(given, services, io);
+      await run(options, services, io);
     } catch (error) {
       if (error instanceof UsageError) throw error;
       const reason =
@@ -42,38 +42,38 @@ export function kafkaShareGroups(
   });
 }
 
-async function run(given: Given, services: Services, io: Io): Promise<void> {
-  const action = checkFlags(given);
-  const timeoutMs = given.integer("timeout");
-  const cluster = await services.connect(given.text("bootstrap-server")!, {
-    ...(await settingsOf(given.text("command-config"), { services, io })),
+async function run(options: Given, services: Services, io: Io): Promise<void> {
+  const action = checkFlags(options);
+  const timeoutMs = options.integer("timeout");
+  const cluster = await services.connect(options.text("bootstrap-server")!, {
+    ...(await settingsOf(options.text("command-config"), { services, io })),
     ...(timeoutMs !== undefined && { requestTimeoutMs: timeoutMs }),
   });
   try {
-    if (action === "reset-offsets") await resetOffsets(cluster, given, io);
-    else await actions[action](new ToolAdmin(cluster), given, io);
+    if (action === "reset-offsets") await resetOffsets(cluster, options, io);
+    else await actions[action](new ToolAdmin(cluster), options, io);
   } finally {
     cluster.close();
   }
 }
 
-async function resetOffsets(cluster: Cluster, given: Given, io: Io): Promise<void> {
+async function resetOffsets(cluster: Cluster, options: Given, io: Io): Promise<void> {
   const admin = new ToolAdmin(cluster);
-  const groupId = given.text("group")!;
+  const groupId = options.text("group")!;
   const group = await admin.findShareGroup(groupId);
   if (group !== undefined && group.groupState !== "Empty")
     throw new UsageError(`Share group '${groupId}' is not empty.`, { showsUsage: false });
-  const partitions = given.has("topic")
-    ? await namedPartitions(admin, given.all("topic"))
+  const partitions = options.has("topic")
+    ? await namedPartitions(admin, options.all("topic"))
     : await admin.listShareGroupOffsets(groupId);
-  const target = targetOf(given, cluster.runtime.clock.nowMs())!;
+  const target = targetOf(options, cluster.runtime.clock.nowMs())!;
   const { offsets, notes } = await planOffsetReset(cluster, {
     groupId,
     partitions,
     target,
     isShareGroup: true,
   });
-  if (given.has("execute")) await admin.resetShareGroup(groupId, offsets);
+  if (options.has("execute")) await admin.resetShareGroup(groupId, offsets);
   const warnings = notes.flatMap(({ text }) => ["", `Warn: ${text}`]);
   for (const line of [...warnings, "", ...tableLines([[groupId, offsets]])]) io.out(line);
 }

@@ -4,8 +4,8 @@ import { featuresOf } from "./bootstrap-records.ts";
 import type { Given } from "./flags.ts";
 
 function levelsOf(release: string | undefined, ...features: string[]): (number | undefined)[] {
-  const given = { text: () => release, all: () => features } as unknown as Given;
-  const levels = featuresOf(given);
+  const options = { text: () => release, all: () => features } as unknown as Given;
+  const levels = featuresOf(options);
   return ["metadata.version", "share.version"].map(
     (feature) => levels.find(({ name }) => name === feature)?.level,
   );

@@ -20,8 +20,8 @@ const mechanisms = [
 const scramKeys: readonly string[] = ["name", "password", "iterations", "salt", "saltedpassword"];
 
 /** Returns the feature levels for --release-version and --feature, with metadata.version first. */
-export function featuresOf(given: Given): { name: string; level: number }[] {
-  const release = given.text("release-version") ?? "4.3";
+export function featuresOf(options: Given): { name: string; level: number }[] {
+  const release = options.text("release-version") ?? "4.3";
   const short = release.split(".").slice(0, 2).join(".");
   const known = Object.entries(metadataVersions).findLast(
     ([, name]) => name === short || name.startsWith(`${short}-`),
@@ -35,10 +35,10 @@ export function featuresOf(given: Given): { name: string; level: number }[] {
   const levels = new Map<string, number>([[METADATA_VERSION, metadataVersion]]);
   for (const { name, level, since } of featureDefaults)
     if (metadataVersion >= since) levels.set(name, level);
-  for (const word of given.all("feature")) {
-    const [, name = word, level] = /^(.+)=(\d+)$/.exec(word) ?? [];
+  for (const arg of options.all("feature")) {
+    const [, name = arg, level] = /^(.+)=(\d+)$/.exec(arg) ?? [];
     // kraft.version follows from the initial voters and has no FeatureLevelRecord.
-    if (/^kraft\.version=[01]$/.test(word)) continue;
+    if (/^kraft\.version=[01]$/.test(arg)) continue;
     const feature = featureDefaults.findLast((each) => each.name === name);
     if (feature === undefined || level === undefined) {
       const names = [
@@ -56,10 +56,10 @@ export function featuresOf(given: Given): { name: string; level: number }[] {
 
 /** Parses one --add-scram. Errors never repeat the argument, which contains a password. */
 export async function scramUserOf(
-  word: string,
+  arg: string,
   { crypto, random }: Runtime,
 ): Promise<ScramUpsertion> {
-  const { mechanism, digest, values } = readScram(word);
+  const { mechanism, digest, values } = readScram(arg);
   const [name, password, count = "4096", saltText, salted] = scramKeys.map((key) =>
     values.get(key),
   );
@@ -88,8 +88,8 @@ export async function scramUserOf(
   return { ...user, saltedPassword: Buffer.from(salted!, "base64") };
 }
 
-function readScram(word: string): (typeof mechanisms)[number] & { values: Map<string, string> } {
-  const [, name, list] = /^([\w-]+)=\[(.*)\]$/s.exec(word.trim()) ?? [];
+function readScram(arg: string): (typeof mechanisms)[number] & { values: Map<string, string> } {
+  const [, name, list] = /^([\w-]+)=\[(.*)\]$/s.exec(arg.trim()) ?? [];
   if (list === undefined)
     throw new Error("Expected add-scram as MECHANISM=[name=NAME,password=PASSWORD]");
   const found = mechanisms.find((each) => each.name === name);

@@ -10,25 +10,25 @@ const FLAGS_TEXT = "--standalone, --initial-controllers, or --no-initial-control
  * Returns the initial voters of a new directory (KIP-853). A static or existing quorum has none.
  */
 export function initialVoters(
-  given: Given,
+  options: Given,
   entries: readonly ConfigEntry[],
-  own: Omit<Voter, "endpoints">,
+  localVoter: Omit<Voter, "endpoints">,
 ): Voter[] {
-  checkFlags(given, entries);
+  checkFlags(options, entries);
   const name = (listOf(entries, "controller.listener.names")[0] ?? "CONTROLLER").toUpperCase();
-  const initial = given.text("initial-controllers");
+  const initial = options.text("initial-controllers");
   if (initial !== undefined) return parseVoters(initial, name);
-  if (!given.has("standalone")) return [];
+  if (!options.has("standalone")) return [];
   const listener = ["advertised.listeners", "listeners"]
     .flatMap((key) => listenersOf(entries, key))
     .find((each) => each.name === name);
   if (listener === undefined) throw new Error("You can only use --standalone on a controller.");
   const host = listener.host === "" ? "localhost" : listener.host;
-  return [{ ...own, endpoints: [{ ...listener, host }] }];
+  return [{ ...localVoter, endpoints: [{ ...listener, host }] }];
 }
 
-function checkFlags(given: Given, entries: readonly ConfigEntry[]): void {
-  const [flag, second] = quorumFlags.filter((each) => given.has(each));
+function checkFlags(options: Given, entries: readonly ConfigEntry[]): void {
+  const [flag, second] = quorumFlags.filter((each) => options.has(each));
   if (second !== undefined)
     throw new Error(
       `kafka-storage: error: argument --${second}: not allowed with argument --${flag}`,
@@ -48,7 +48,7 @@ function checkFlags(given: Given, entries: readonly ConfigEntry[]): void {
     );
   }
   const wrongLevel = isStatic || flag === undefined ? 1 : 0;
-  if (given.all("feature").includes(`kraft.version=${wrongLevel}`)) {
+  if (options.all("feature").includes(`kraft.version=${wrongLevel}`)) {
     throw new Error(
       `Cannot set kraft.version to ${wrongLevel}. It is 1 exactly when controller.quorum.voters is ` +
         `empty and one of the flags ${FLAGS_TEXT} is used.`,
@@ -58,12 +58,12 @@ function checkFlags(given: Given, entries: readonly ConfigEntry[]): void {
 
 function parseVoters(text: string, name: string): Voter[] {
   const voters = new Map<number, Voter>();
-  for (const word of text.split(",")) {
+  for (const entry of text.split(",")) {
     const [, id, host = "", port, voterDirectoryId] =
-      /^(\d+)@\[?(.+?)\]?:(\d+):([\w-]{22})$/.exec(word.trim()) ?? [];
+      /^(\d+)@\[?(.+?)\]?:(\d+):([\w-]{22})$/.exec(entry.trim()) ?? [];
     if (voterDirectoryId === undefined)
       throw new Error(
-        `--initial-controllers: found '${word}', expected ID@HOST:PORT:DIRECTORY_ID.`,
+        `--initial-controllers: found '${entry}', expected ID@HOST:PORT:DIRECTORY_ID.`,
       );
     const voterId = Number(id);
     if (voters.has(voterId)) throw new Error(`Node id ${id} was specified more than once.`);

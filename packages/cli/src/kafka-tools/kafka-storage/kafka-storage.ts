@@ -17,7 +17,7 @@ import { featuresOf, scramUserOf } from "./bootstrap-records.ts";
 import { initialVoters } from "./initial-voters.ts";
 import { flags, shortFlags, type Given } from "./flags.ts";
 
-const about = "usage: kafka-storage {info,format,random-uuid} ...";
+const description = "usage: kafka-storage {info,format,random-uuid} ...";
 /** Kafka's default for `log.dir`. */
 const DEFAULT_DIRECTORY = "/tmp/kafka-logs";
 
@@ -31,34 +31,34 @@ interface StorageConfig {
 }
 
 /** Apache Kafka's kafka-storage: formats or describes a log directory. */
-export function kafkaStorage(
-  words: readonly string[],
-  services: Services,
-  io: Io,
-): Promise<number> {
-  const spelled = words.map((word) =>
-    Object.hasOwn(shortFlags, word) ? `--${shortFlags[word]}` : word,
+export function kafkaStorage(args: readonly string[], services: Services, io: Io): Promise<number> {
+  const spelled = args.map((arg) =>
+    Object.hasOwn(shortFlags, arg) ? `--${shortFlags[arg]}` : arg,
   );
-  return runTool({ flags, about, aboutWithoutArguments: about }, { words: spelled, io }, (given) =>
-    orFailure(io, async () => {
-      const { runtime } = services;
-      if (words[0] === "info") return info(await configOf(given, services), runtime, io);
-      if (words[0] === "format") await format(given, await configOf(given, services), runtime, io);
-      else if (words[0] === "random-uuid") io.out(randomUuid(runtime.random));
-      else throw withUsage(about);
-      return 0;
-    }),
+  return runTool(
+    { flags, about: description, aboutWithoutArguments: description },
+    { words: spelled, io },
+    (options) =>
+      orFailure(io, async () => {
+        const { runtime } = services;
+        if (args[0] === "info") return info(await configOf(options, services), runtime, io);
+        if (args[0] === "format")
+          await format(options, await configOf(options, services), runtime, io);
+        else if (args[0] === "random-uuid") io.out(randomUuid(runtime.random));
+        else throw withUsage(description);
+        return 0;
+      }),
   );
 }
 
-function required(given: Given, name: "config" | "cluster-id"): string {
-  const value = given.text(name);
+function requireFlag(options: Given, name: "config" | "cluster-id"): string {
+  const value = options.text(name);
   if (value === undefined) throw new Error(`kafka-storage: error: argument --${name} is required`);
   return value;
 }
 
-async function configOf(given: Given, services: Services): Promise<StorageConfig> {
-  const source = required(given, "config");
+async function configOf(options: Given, services: Services): Promise<StorageConfig> {
+  const source = requireFlag(options, "config");
   const entries = Array.from(await fileProperties(source, services), ([key, value]) => ({
     key,
     value,
@@ -67,23 +67,24 @@ async function configOf(given: Given, services: Services): Promise<StorageConfig
   const logs = ["log.dirs", "log.dir"]
     .map((key) => listOf(entries, key))
     .find(({ length }) => length > 0);
-  const named = [...listOf(entries, "metadata.log.dir"), ...(logs ?? [DEFAULT_DIRECTORY])].map(
-    (directory) => path.resolve(directory),
-  );
+  const configuredPaths = [
+    ...listOf(entries, "metadata.log.dir"),
+    ...(logs ?? [DEFAULT_DIRECTORY]),
+  ].map((directory) => path.resolve(directory));
   const nodeId = Number(listOf(entries, "node.id")[0]);
   if (!Number.isInteger(nodeId)) throw new Error(`${source}: expected a number in node.id.`);
   return {
-    directories: [...new Set(named)].toSorted(),
-    metadataDirectory: named[0]!,
+    directories: [...new Set(configuredPaths)].toSorted(),
+    metadataDirectory: configuredPaths[0]!,
     nodeId,
     entries,
   };
 }
 
 function info({ directories }: StorageConfig, runtime: Runtime, io: Io): number {
-  const list = (lines: readonly string[], [one, many]: readonly [string, string]): void => {
+  const list = (lines: readonly string[], [singular, plural]: readonly [string, string]): void => {
     if (lines.length > 0)
-      printText(io, `Found ${lines.length === 1 ? one : many}:\n  ${lines.join("\n  ")}\n`);
+      printText(io, `Found ${lines.length === 1 ? singular : plural}:\n  ${lines.join("\n  ")}\n`);
   };
   const found = directories.filter((directory) => runtime.disk.stat(directory) !== undefined);
   const identities = directories.map((directory) => readIdentity(runtime, directory));
@@ -110,20 +111,20 @@ function info({ directories }: StorageConfig, runtime: Runtime, io: Io): number 
 }
 
 async function format(
-  given: Given,
+  options: Given,
   config: StorageConfig,
   runtime: Runtime,
   io: Io,
 ): Promise<void> {
   const { nodeId, entries } = config;
-  const clusterId = required(given, "cluster-id");
-  const quorum = initialVoters(given, entries, {
+  const clusterId = requireFlag(options, "cluster-id");
+  const quorum = initialVoters(options, entries, {
     voterId: nodeId,
     voterDirectoryId: randomUuid(runtime.random),
   });
-  const features = featuresOf(given);
-  const users = await Promise.all(given.all("add-scram").map((word) => scramUserOf(word, runtime)));
-  const directories = config.directories.filter((directory) => isNew(directory, given, runtime));
+  const features = featuresOf(options);
+  const users = await Promise.all(options.all("add-scram").map((arg) => scramUserOf(arg, runtime)));
+  const directories = config.directories.filter((directory) => isNew(directory, options, runtime));
   if (directories.length === 0) return io.out("All of the log directories are already formatted.");
   io.out(bootstrapLine(features, users));
   const version = metadataVersionName(features[0]!.level);
@@ -131,13 +132,13 @@ async function format(
   for (const directory of directories) {
     const hasMetadata = directory === config.metadataDirectory;
     const voters = hasMetadata ? quorum : [];
-    const own = voters.find(({ voterId }) => voterId === nodeId);
+    const localVoter = voters.find(({ voterId }) => voterId === nodeId);
     const kind = `${voters.length > 0 ? "dynamic " : ""}${hasMetadata ? "metadata" : "data"}`;
     io.out(
-      `Formatting ${kind}${own === undefined ? "" : " voter"} directory ${directory} with metadata.version ${version}.`,
+      `Formatting ${kind}${localVoter === undefined ? "" : " voter"} directory ${directory} with metadata.version ${version}.`,
     );
     runtime.disk.makeFolder(directory);
-    const directoryId = own?.voterDirectoryId ?? randomUuid(runtime.random);
+    const directoryId = localVoter?.voterDirectoryId ?? randomUuid(runtime.random);
     await formatDirectory(runtime, { ...common, path: directory, directoryId, voters });
   }
 }
@@ -146,16 +147,16 @@ async function format(
  * Returns whether a directory is unformatted. Throws if it is formatted, unless it belongs to this
  * cluster and --ignore-formatted is set.
  */
-function isNew(directory: string, given: Given, runtime: Runtime): boolean {
+function isNew(directory: string, options: Given, runtime: Runtime): boolean {
   const present = readIdentity(runtime, directory);
   if (present === undefined) return true;
-  const clusterId = required(given, "cluster-id");
+  const clusterId = requireFlag(options, "cluster-id");
   if (present.clusterId !== clusterId) {
     throw new Error(
       `Invalid cluster.id in: ${directory}/meta.properties. Expected ${clusterId}, but read ${present.clusterId}`,
     );
   }
-  if (given.has("ignore-formatted")) return false;
+  if (options.has("ignore-formatted")) return false;
   throw new Error(
     `Log directory ${directory} is already formatted. Use --ignore-formatted to ignore this directory and format the others.`,
   );

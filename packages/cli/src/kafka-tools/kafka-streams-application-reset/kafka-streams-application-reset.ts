@@ -19,7 +19,7 @@ import {
 } from "../../streams/stopped-application.ts";
 import { flags, targets, type Given } from "./flags.ts";
 
-const about =
+const description =
   "This tool resets a stopped application: it moves the offsets of its input topics, and " +
   "deletes its internal topics.";
 
@@ -34,30 +34,34 @@ interface Call {
 
 /** Apache Kafka's kafka-streams-application-reset. */
 export function kafkaStreamsApplicationReset(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool({ flags, about, aboutWithoutArguments: about }, { words, io }, (given) => {
-    const [groupId] = given.all("application-id");
-    if (groupId === undefined) throw withUsage("Missing required option(s) [application-id]");
-    const [first, second] = targets.filter((name) => given.has(name));
-    if (second !== undefined)
-      throw withUsage(`Option "[${first}]" can't be used with option "[${second}]"`);
-    const failures = { err: (line: string) => io.err(`ERROR: ${line}`) };
-    return orFailure(failures, () =>
-      withKafka(services, clusterOf(given), (kafka) =>
-        reset({
-          given,
-          groupId,
-          admin: kafka.admin(),
-          cluster: clusterBehind(kafka),
-          services,
-          io,
-        }),
-      ),
-    );
-  });
+  return runTool(
+    { flags, about: description, aboutWithoutArguments: description },
+    { words: args, io },
+    (options) => {
+      const [groupId] = options.all("application-id");
+      if (groupId === undefined) throw withUsage("Missing required option(s) [application-id]");
+      const [first, second] = targets.filter((name) => options.has(name));
+      if (second !== undefined)
+        throw withUsage(`Option "[${first}]" can't be used with option "[${second}]"`);
+      const failures = { err: (line: string) => io.err(`ERROR: ${line}`) };
+      return orFailure(failures, () =>
+        withKafka(services, clusterOf(options), (kafka) =>
+          reset({
+            given: options,
+            groupId,
+            admin: kafka.admin(),
+            cluster: clusterBehind(kafka),
+            services,
+            io,
+          }),
+        ),
+      );
+    },
+  );
 }
 
 async function reset(call: Call): Promise<number> {
@@ -65,10 +69,10 @@ async function reset(call: Call): Promise<number> {
   const dryRun = given.has("dry-run");
   const inputs = listOf(given, "input");
   const intermediates = listOf(given, "intermediate");
-  const named = [...inputs, ...intermediates];
+  const topicNames = [...inputs, ...intermediates];
   const stopped = await stoppedApplication(admin, groupId, {
     force: given.has("force"),
-    inputs: named,
+    inputs: topicNames,
   });
   const { topics, ownersOf } = stopped;
   const internalTopics = topics.filter((topic) => ownersOf(topic).length > 0);
@@ -85,7 +89,7 @@ async function reset(call: Call): Promise<number> {
     io.out(
       "----Dry run displays the actions which will be performed when running Streams Reset Tool----",
     );
-  if (named.length === 0) io.out("No input or intermediate topics specified. Skipping seek.");
+  if (topicNames.length === 0) io.out("No input or intermediate topics specified. Skipping seek.");
   if (inputs.length > 0) io.out(`Reset-offsets for input topics [${inputs.join(", ")}]`);
   if (intermediates.length > 0)
     io.out(`Seek-to-end for intermediate topics [${intermediates.join(", ")}]`);
@@ -94,7 +98,7 @@ async function reset(call: Call): Promise<number> {
   io.out(`Deleting ${kind} internal topics [${toDelete.join(", ")}]`);
   if (!dryRun) await admin.deleteTopics(toDelete);
   io.out("Done.");
-  return Number(named.some((topic) => !topics.includes(topic)));
+  return Number(topicNames.some((topic) => !topics.includes(topic)));
 }
 
 /** Kafka's tool deletes every topic with the prefix, even if another group may own it. */
@@ -166,13 +170,13 @@ async function inputTarget({ given, groupId, services }: Call): Promise<ResetTar
   };
 }
 
-function listOf(given: Given, kind: "input" | "intermediate" | "internal"): string[] {
-  return given.all(`${kind}-topics`).flatMap((text) => text.split(","));
+function listOf(options: Given, kind: "input" | "intermediate" | "internal"): string[] {
+  return options.all(`${kind}-topics`).flatMap((text) => text.split(","));
 }
 
-function clusterOf(given: Given): Parameters<typeof withKafka>[1] {
+function clusterOf(options: Given): Parameters<typeof withKafka>[1] {
   return {
-    bootstrapServer: given.text("bootstrap-server"),
-    commandConfig: clientConfigFile(given.text("command-config") ?? given.text("config-file")),
+    bootstrapServer: options.text("bootstrap-server"),
+    commandConfig: clientConfigFile(options.text("command-config") ?? options.text("config-file")),
   };
 }

@@ -5,13 +5,13 @@ import { replicaAssignment } from "./replica-assignment.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
 /** Runs --alter: adds partitions to every matching topic. Prints nothing on success. */
-export async function alter(admin: ToolAdmin, given: GivenTopicFlags): Promise<void> {
-  const topics = await matchingTopics(admin, given);
-  mustExist(topics, given);
+export async function alter(admin: ToolAdmin, options: GivenTopicFlags): Promise<void> {
+  const topics = await matchingTopics(admin, options);
+  mustExist(topics, options);
   if (topics.length === 0) return;
-  const totalCount = given.integer("partitions") ?? 0;
-  const assignment = given.text("replica-assignment");
-  const more = topics.map(({ name, partitions }) => ({
+  const totalCount = options.integer("partitions") ?? 0;
+  const assignment = options.text("replica-assignment");
+  const increases = topics.map(({ name, partitions }) => ({
     name,
     totalCount,
     // The leading entries of the assignment are for partitions that already exist.
@@ -19,7 +19,7 @@ export async function alter(admin: ToolAdmin, given: GivenTopicFlags): Promise<v
       ? {}
       : { newAssignments: replicaAssignment(assignment).slice(partitions.length) }),
   }));
-  const outcomes = await admin.createPartitions(more);
+  const outcomes = await admin.createPartitions(increases);
   const failed = outcomes.find(({ error }) => error !== "NONE");
   if (failed !== undefined) throw outcomeError(failed);
 }

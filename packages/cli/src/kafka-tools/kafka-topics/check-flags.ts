@@ -21,73 +21,73 @@ const reports = [
  * Returns the requested action, and prints warnings about the flags. Throws Kafka's message for
  * conflicting flags.
  */
-export function checkFlags(given: GivenTopicFlags, io: Pick<Io, "out" | "err">): Action {
-  const asked = actions.filter((action) => given.has(action));
-  const [action] = asked;
-  if (action === undefined || asked.length > 1) {
+export function checkFlags(options: GivenTopicFlags, io: Pick<Io, "out" | "err">): Action {
+  const selected = actions.filter((action) => options.has(action));
+  const [action] = selected;
+  if (action === undefined || selected.length > 1) {
     throw withUsage(
       "Command must include exactly one action: --list, --describe, --create, --alter or --delete",
     );
   }
-  if (given.has("delete-config")) {
+  if (options.has("delete-config")) {
     io.err(
       "delete-config option is no longer supported and deprecated since version 4.0. " +
         "The config will be fully removed in future releases.",
     );
   }
-  checkRequired(given, action);
-  if (isDescribedIfExists(given, action) && given.has("topic") && given.has("topic-id")) {
+  checkRequired(options, action);
+  if (isDescribedIfExists(options, action) && options.has("topic") && options.has("topic-id")) {
     io.out(
       "Only topic id will be used when both --topic and --topic-id are specified and topicId is not Uuid.ZERO_UUID",
     );
   }
   for (const [name, flag] of Object.entries<TopicFlag>(flags)) {
     if (flag.actions === undefined || flag.actions.includes(action)) continue;
-    if (given.has(name as FlagName)) throw clash(name, action);
+    if (options.has(name as FlagName)) throw conflictError(name, action);
   }
-  checkCombinations(given, action);
+  checkCombinations(options, action);
   return action;
 }
 
-function checkRequired(given: GivenTopicFlags, action: Action): void {
-  if (!given.has("bootstrap-server")) {
+function checkRequired(options: GivenTopicFlags, action: Action): void {
+  if (!options.has("bootstrap-server")) {
     throw new UsageError("--bootstrap-server must be specified", { showsUsage: false });
   }
-  const hasTopic = given.has("topic");
-  if (isDescribedIfExists(given, action) && !hasTopic && !given.has("topic-id")) {
+  const hasTopic = options.has("topic");
+  if (isDescribedIfExists(options, action) && !hasTopic && !options.has("topic-id")) {
     throw withUsage("--topic or --topic-id is required to describe a topic");
   }
-  if (action !== "list" && action !== "describe" && !hasTopic) throw missing("topic");
+  if (action !== "list" && action !== "describe" && !hasTopic) throw missingFlagError("topic");
   if (action !== "alter") return;
-  if (given.has("config")) {
+  if (options.has("config")) {
     throw withUsage(
       `Option combination "[[bootstrap-server], [config]]" can't be used with option "[alter]" ` +
         `(To alter topic configurations, the kafka-configs tool can be used.)`,
     );
   }
-  if (!given.has("partitions")) throw missing("partitions");
+  if (!options.has("partitions")) throw missingFlagError("partitions");
 }
 
-function isDescribedIfExists(given: GivenTopicFlags, action: Action): boolean {
-  return action === "describe" && given.has("if-exists");
+function isDescribedIfExists(options: GivenTopicFlags, action: Action): boolean {
+  return action === "describe" && options.has("if-exists");
 }
 
-function checkCombinations(given: GivenTopicFlags, action: Action): void {
-  if (action === "create" && given.has("replica-assignment")) {
+function checkCombinations(options: GivenTopicFlags, action: Action): void {
+  if (action === "create" && options.has("replica-assignment")) {
     for (const other of ["partitions", "replication-factor"] as const) {
-      if (given.has(other)) throw clash("replica-assignment", other);
+      if (options.has(other)) throw conflictError("replica-assignment", other);
     }
   }
-  if (!given.has("topics-with-overrides")) return;
+  if (!options.has("topics-with-overrides")) return;
   for (const report of reports) {
-    if (given.has(report)) throw clash(report, "topics-with-overrides");
+    if (options.has(report)) throw conflictError(report, "topics-with-overrides");
   }
 }
 
-function missing(name: FlagName): UsageError {
+function missingFlagError(name: FlagName): UsageError {
   return withUsage(`Missing required argument "[${name}]"`);
 }
 
-function clash(name: string, other: string): UsageError {
+function conflictError(name: string, other: string): UsageError {
   return withUsage(`Option "[${name}]" can't be used with option "[${other}]"`);
 }

@@ -5,14 +5,14 @@ import type { GivenTopicFlags } from "./flags.ts";
 import { replicaAssignment } from "./replica-assignment.ts";
 
 /** Runs --create for one topic. */
-export async function create(admin: ToolAdmin, given: GivenTopicFlags, io: Io): Promise<void> {
-  const topic = newTopic(given);
+export async function create(admin: ToolAdmin, options: GivenTopicFlags, io: Io): Promise<void> {
+  const topic = newTopic(options);
   const problem = problemOf(topic);
   const [outcome] = problem === undefined ? await admin.createTopics([topic]) : [];
   // Periods and underscores collide in metric names. Kafka's tool validates configs before warning.
   if (/[._]/.test(topic.name) && outcome?.error !== "INVALID_CONFIG") io.out(COLLISION_WARNING);
   if (problem !== undefined) throw new Error(problem);
-  if (outcome?.error === "TOPIC_ALREADY_EXISTS" && given.has("if-not-exists")) return;
+  if (outcome?.error === "TOPIC_ALREADY_EXISTS" && options.has("if-not-exists")) return;
   if (outcome !== undefined && outcome.error !== "NONE") throw outcomeError(outcome);
   io.out(`Created topic ${topic.name}.`);
 }
@@ -27,30 +27,30 @@ function problemOf({ numPartitions, replicationFactor }: NewTopic): string | und
   return undefined;
 }
 
-function newTopic(given: GivenTopicFlags): NewTopic {
-  const name = given.text("topic") ?? "";
-  const numPartitions = given.integer("partitions");
-  const replicationFactor = given.integer("replication-factor");
-  const assignment = given.text("replica-assignment");
+function newTopic(options: GivenTopicFlags): NewTopic {
+  const name = options.text("topic") ?? "";
+  const numPartitions = options.integer("partitions");
+  const replicationFactor = options.integer("replication-factor");
+  const assignment = options.text("replica-assignment");
   return {
     name,
-    configs: configsOf(given),
+    configs: configsOf(options),
     ...(numPartitions === undefined ? {} : { numPartitions }),
     ...(replicationFactor === undefined ? {} : { replicationFactor }),
     ...(assignment === undefined ? {} : { replicasAssignments: replicaAssignment(assignment) }),
   };
 }
 
-function configsOf(given: GivenTopicFlags): Record<string, string> {
+function configsOf(options: GivenTopicFlags): Record<string, string> {
   const configs: Record<string, string> = {};
-  for (const word of given.all("config")) {
-    const equals = word.indexOf("=");
-    if (equals < 0 || equals === word.length - 1) {
+  for (const arg of options.all("config")) {
+    const equals = arg.indexOf("=");
+    if (equals < 0 || equals === arg.length - 1) {
       throw new Error(
         `requirement failed: Invalid topic config: all configs to be added must be in the format "key=val".`,
       );
     }
-    configs[word.slice(0, equals).trim()] = word.slice(equals + 1).trim();
+    configs[arg.slice(0, equals).trim()] = arg.slice(equals + 1).trim();
   }
   return configs;
 }

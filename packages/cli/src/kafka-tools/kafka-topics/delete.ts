@@ -4,9 +4,9 @@ import type { GivenTopicFlags } from "./flags.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
 /** Runs --delete for every matching topic. Prints nothing on success. */
-export async function deleteMatching(admin: ToolAdmin, given: GivenTopicFlags): Promise<void> {
-  const topics = await matchingTopics(admin, given);
-  mustExist(topics, given);
+export async function deleteMatching(admin: ToolAdmin, options: GivenTopicFlags): Promise<void> {
+  const topics = await matchingTopics(admin, options);
+  mustExist(topics, options);
   if (topics.length === 0) return;
   const outcomes = await admin.deleteTopics(topics.map(({ name }) => name));
   const failed = outcomes.find(({ error }) => error !== "NONE");

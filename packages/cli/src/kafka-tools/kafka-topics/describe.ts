@@ -14,7 +14,7 @@ import { matchingTopics, mustExist } from "./topic-filter.ts";
 /** The DescribeConfigs source of a default value. */
 const DEFAULT_CONFIG = 5;
 
-interface Described {
+interface DescribedTopic {
   readonly name: string;
   readonly topicId: string;
   /** The eligible leaders are undefined if they were not requested. */
@@ -44,10 +44,10 @@ interface PartitionContext {
 /** Runs --describe. Prints a line for each topic, followed by a line for each partition. */
 export async function describe(
   { admin, cluster }: { admin: ToolAdmin; cluster: Cluster },
-  given: GivenTopicFlags,
+  options: GivenTopicFlags,
   io: Io,
 ): Promise<void> {
-  const topics = await describedTopics({ admin, cluster }, given);
+  const topics = await describedTopics({ admin, cluster }, options);
   if (topics.length === 0) return;
   const resources = topics.map(({ name }) => ({ type: "topic" as const, name }));
   const [configs, view, reassignments] = await Promise.all([
@@ -58,22 +58,22 @@ export async function describe(
   const liveBrokers = new Set(view.brokers.keys());
   for (const topic of topics) {
     const entries = configs.find(({ name }) => name === topic.name)?.configs ?? [];
-    describeTopic(topic, entries, { given, liveBrokers, reassignments, io });
+    describeTopic(topic, entries, { given: options, liveBrokers, reassignments, io });
   }
 }
 
 function describeTopic(
-  topic: Described,
+  topic: DescribedTopic,
   entries: ResourceConfigs["configs"],
   { given, liveBrokers, reassignments, io }: DescribeContext,
 ): void {
-  const own = entries.filter(({ configSource }) => configSource !== DEFAULT_CONFIG);
+  const overrides = entries.filter(({ configSource }) => configSource !== DEFAULT_CONFIG);
   const minIsr = Number(entries.find(({ name }) => name === "min.insync.replicas")?.value ?? 1);
   const reassignmentOf = (index: number): PartitionReassignment | undefined =>
     reassignments.find((each) => each.topic === topic.name && each.partition === index);
   const isOverviewOnly = given.has("topics-with-overrides");
-  if (!isReport(given) && (!isOverviewOnly || own.length > 0)) {
-    const configText = own.map(({ name, value }) => `${name}=${value ?? "null"}`).join(",");
+  if (!isReport(given) && (!isOverviewOnly || overrides.length > 0)) {
+    const configText = overrides.map(({ name, value }) => `${name}=${value ?? "null"}`).join(",");
     io.out(topicLine(topic, reassignmentOf(0), configText));
   }
   if (isOverviewOnly) return;
@@ -86,14 +86,14 @@ function describeTopic(
 
 async function describedTopics(
   { admin, cluster }: { admin: ToolAdmin; cluster: Cluster },
-  given: GivenTopicFlags,
-): Promise<readonly Described[]> {
-  const topicId = given.text("topic-id");
-  if (topicId !== undefined && topicId !== ZERO_UUID) return topicOfId(cluster, topicId, given);
-  const names = (await matchingTopics(admin, given)).map(({ name }) => name);
-  mustExist(names, given);
+  options: GivenTopicFlags,
+): Promise<readonly DescribedTopic[]> {
+  const topicId = options.text("topic-id");
+  if (topicId !== undefined && topicId !== ZERO_UUID) return topicOfId(cluster, topicId, options);
+  const names = (await matchingTopics(admin, options)).map(({ name }) => name);
+  mustExist(names, options);
   if (names.length === 0) return [];
-  const partitionCountMax = given.integer("partition-size-limit-per-response");
+  const partitionCountMax = options.integer("partition-size-limit-per-response");
   return admin.describeTopicPartitions(
     names,
     partitionCountMax === undefined ? {} : { partitionCountMax },
@@ -103,8 +103,8 @@ async function describedTopics(
 async function topicOfId(
   cluster: Cluster,
   topicId: string,
-  given: GivenTopicFlags,
-): Promise<readonly Described[]> {
+  options: GivenTopicFlags,
+): Promise<readonly DescribedTopic[]> {
   if (!isUuid(topicId)) {
     const bytes = Buffer.from(topicId, "base64url").length;
     throw new Error(
@@ -113,22 +113,22 @@ async function topicOfId(
   }
   const view = await cluster.refresh(null);
   const found = [...view.topics.values()].filter((topic) => topic.topicId === topicId);
-  if (found.length === 0 && !given.has("if-exists")) {
+  if (found.length === 0 && !options.has("if-exists")) {
     throw new Error(`TopicId '${topicId}' does not exist as expected`);
   }
   return found;
 }
 
-function isReport(given: GivenTopicFlags): boolean {
+function isReport(options: GivenTopicFlags): boolean {
   return (
-    given.has("under-replicated-partitions") ||
-    given.has("unavailable-partitions") ||
-    given.has("under-min-isr-partitions") ||
-    given.has("at-min-isr-partitions")
+    options.has("under-replicated-partitions") ||
+    options.has("unavailable-partitions") ||
+    options.has("under-min-isr-partitions") ||
+    options.has("at-min-isr-partitions")
   );
 }
 
-function isShown(partition: Described["partitions"][number], now: PartitionContext): boolean {
+function isShown(partition: DescribedTopic["partitions"][number], now: PartitionContext): boolean {
   const { given, liveBrokers, minIsr, reassignment } = now;
   const { leaderId, isr } = partition;
   if (!isReport(given)) return true;
@@ -151,7 +151,7 @@ function replicaCount(
 }
 
 function topicLine(
-  { name, topicId, partitions }: Described,
+  { name, topicId, partitions }: DescribedTopic,
   reassignment: PartitionReassignment | undefined,
   configs: string,
 ): string {
@@ -165,7 +165,7 @@ function topicLine(
 
 function partitionLine(
   topic: string,
-  partition: Described["partitions"][number],
+  partition: DescribedTopic["partitions"][number],
   reassignment: PartitionReassignment | undefined,
 ): string {
   const { index, leaderId, replicas, isr, eligibleLeaders, lastKnownEligibleLeaders } = partition;

@@ -20,16 +20,16 @@ const tool = {
  * Apache Kafka's kafka-topics, with the same flags, output and exit codes. As in Kafka, failures go
  * to standard output and usage errors to standard error.
  */
-export function kafkaTopics(words: readonly string[], services: Services, io: Io): Promise<number> {
-  return runTool(tool, { words, io }, (given) => run(given, services, io));
+export function kafkaTopics(args: readonly string[], services: Services, io: Io): Promise<number> {
+  return runTool(tool, { words: args, io }, (options) => run(options, services, io));
 }
 
-async function run(given: GivenTopicFlags, services: Services, io: Io): Promise<number> {
-  const action = checkFlags(given, io);
-  const settings = await settingsOf(given.text("command-config"), { services, io });
+async function run(options: GivenTopicFlags, services: Services, io: Io): Promise<number> {
+  const action = checkFlags(options, io);
+  const settings = await settingsOf(options.text("command-config"), { services, io });
   try {
-    const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
-    await act(action, { given, cluster, io });
+    const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
+    await act(action, { given: options, cluster, io });
     return 0;
   } catch (error) {
     io.out(`Error while executing topic command : ${bareFailure(error)}`);
@@ -60,8 +60,8 @@ async function act(
   }
 }
 
-async function list(admin: ToolAdmin, given: GivenTopicFlags, io: Io): Promise<void> {
-  const topics = await matchingTopics(admin, given);
+async function list(admin: ToolAdmin, options: GivenTopicFlags, io: Io): Promise<void> {
+  const topics = await matchingTopics(admin, options);
   // As in Kafka's tool, this prints an empty line if no topic matches.
   printText(io, topics.map(({ name }) => name).join("\n"));
 }

@@ -17,8 +17,8 @@ export function replicaAssignment(text: string): number[][] {
   return partitions;
 }
 
-function brokerId(word: string): number {
-  const trimmed = word.trim();
+function brokerId(text: string): number {
+  const trimmed = text.trim();
   if (!/^[+-]?\d+$/.test(trimmed)) throw new Error(`For input string: "${trimmed}"`);
   return Number(trimmed);
 }

@@ -4,13 +4,13 @@ import type { GivenTopicFlags } from "./flags.ts";
 /** Returns the sorted topics that --topic names or matches, or all topics without it. */
 export async function matchingTopics(
   admin: ToolAdmin,
-  given: GivenTopicFlags,
+  options: GivenTopicFlags,
 ): Promise<TopicView[]> {
-  const pattern = given.text("topic");
+  const pattern = options.text("topic");
   const isWanted = pattern === undefined ? () => true : topicFilter(pattern);
   const topics = await admin.listTopics();
   return topics.filter(({ name, isInternal }) => {
-    return isWanted(name) && !(isInternal && given.has("exclude-internal"));
+    return isWanted(name) && !(isInternal && options.has("exclude-internal"));
   });
 }
 
@@ -30,9 +30,9 @@ export function topicFilter(pattern: string): (name: string) => boolean {
 }
 
 /** Throws Kafka's error if a named topic was not found. */
-export function mustExist(found: readonly unknown[], given: GivenTopicFlags): void {
-  const name = given.text("topic");
-  if (found.length === 0 && name !== undefined && !given.has("if-exists")) {
+export function mustExist(found: readonly unknown[], options: GivenTopicFlags): void {
+  const name = options.text("topic");
+  if (found.length === 0 && name !== undefined && !options.has("if-exists")) {
     throw new Error(`Topic '${name}' does not exist as expected`);
   }
 }

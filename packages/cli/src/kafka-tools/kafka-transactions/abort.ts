@@ -5,15 +5,18 @@ import type { Given } from "./parse.ts";
 import { Failure, orFail } from "./report.ts";
 
 /** Runs `abort`. Prints nothing on success. */
-export async function abort(admin: PublicAdmin, given: Given): Promise<void> {
-  const where = { topic: given.text("topic") ?? "", partition: given.number("partition") ?? 0 };
-  const startOffset = given.number("start-offset");
+export async function abort(admin: PublicAdmin, options: Given): Promise<void> {
+  const topicPartition = {
+    topic: options.text("topic") ?? "",
+    partition: options.number("partition") ?? 0,
+  };
+  const startOffset = options.number("start-offset");
   const spec =
     startOffset === undefined
-      ? specOfFlags(where, given)
-      : await specOfPartition(admin, where, startOffset);
+      ? specOfFlags(topicPartition, options)
+      : await specOfPartition(admin, topicPartition, startOffset);
   const text =
-    `AbortTransactionSpec(topicPartition=${nameOf(where)}, producerId=${spec.exactProducerId ?? spec.producerId}, ` +
+    `AbortTransactionSpec(topicPartition=${nameOf(topicPartition)}, producerId=${spec.exactProducerId ?? spec.producerId}, ` +
     `producerEpoch=${spec.producerEpoch}, coordinatorEpoch=${spec.coordinatorEpoch})`;
   await orFail(
     `Failed to abort transaction ${text}`,
@@ -22,44 +25,49 @@ export async function abort(admin: PublicAdmin, given: Given): Promise<void> {
   );
 }
 
-function specOfFlags(where: TopicPartition, given: Given): AbortTransactionSpec {
-  const producerId = given.number("producer-id");
+function specOfFlags(topicPartition: TopicPartition, options: Given): AbortTransactionSpec {
+  const producerId = options.number("producer-id");
   if (producerId === undefined) {
     throw new Failure(
       "The transaction to abort must be identified either with --start-offset (for brokers on 3.0 or above) " +
         "or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)",
     );
   }
-  const producerEpoch = given.number("producer-epoch");
+  const producerEpoch = options.number("producer-epoch");
   if (producerEpoch === undefined) throw new Failure("Missing required argument --producer-epoch");
-  const coordinatorEpoch = given.number("coordinator-epoch");
+  const coordinatorEpoch = options.number("coordinator-epoch");
   if (coordinatorEpoch === undefined) {
     throw new Failure("Missing required argument --coordinator-epoch");
   }
-  return { ...where, producerId, producerEpoch, coordinatorEpoch: Math.max(0, coordinatorEpoch) };
+  return {
+    ...topicPartition,
+    producerId,
+    producerEpoch,
+    coordinatorEpoch: Math.max(0, coordinatorEpoch),
+  };
 }
 
 async function specOfPartition(
   admin: PublicAdmin,
-  where: TopicPartition,
+  topicPartition: TopicPartition,
   startOffset: number,
 ): Promise<AbortTransactionSpec> {
   const found = await orFail(
-    `Failed to validate producer state for partition ${nameOf(where)}`,
-    () => admin.describeProducers([where]),
+    `Failed to validate producer state for partition ${nameOf(topicPartition)}`,
+    () => admin.describeProducers([topicPartition]),
   );
   const producer = found
     .flatMap(({ producers }) => producers)
     .find(({ transactionStartOffset }) => transactionStartOffset === startOffset);
   if (producer === undefined) {
     throw new Failure(
-      `Could not find any open transactions starting at offset ${startOffset} on partition ${nameOf(where)}`,
+      `Could not find any open transactions starting at offset ${startOffset} on partition ${nameOf(topicPartition)}`,
     );
   }
   const { producerId, exactProducerId, producerEpoch, coordinatorEpoch } = producer;
   // The coordinator epoch is -1 until the first marker is written. Use 0, the lowest valid epoch.
   return {
-    ...where,
+    ...topicPartition,
     producerId,
     exactProducerId,
     producerEpoch,

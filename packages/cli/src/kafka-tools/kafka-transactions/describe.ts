@@ -8,10 +8,10 @@ import { orFail, printRows } from "./report.ts";
 /** Runs `describe`: prints the state of one transactional ID. */
 export async function describe(
   admin: PublicAdmin,
-  given: Given,
+  options: Given,
   { io, nowMs }: { readonly io: Io; readonly nowMs: number },
 ): Promise<void> {
-  const id = given.text("transactional-id") ?? "";
+  const id = options.text("transactional-id") ?? "";
   const found = await orFail(
     `Failed to describe transaction state of transactional-id \`${id}\``,
     async () => (await admin.describeTransactions([id]))[0]!,
@@ -56,13 +56,16 @@ function javaHash({ topic, partition }: TopicPartition): number {
 }
 
 /** Runs `describe-producers`: prints a replica's producer state for a partition. */
-export async function describeProducers(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
-  const where = { topic: given.text("topic") ?? "", partition: given.number("partition") ?? 0 };
-  const brokerId = given.number("broker-id");
+export async function describeProducers(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+  const topicPartition = {
+    topic: options.text("topic") ?? "",
+    partition: options.number("partition") ?? 0,
+  };
+  const brokerId = options.number("broker-id");
   const on = brokerId === undefined ? "leader" : `broker ${brokerId}`;
   const found = await orFail(
-    `Failed to describe producers for partition ${nameOf(where)} on ${on}`,
-    () => admin.describeProducers([where], { brokerId }),
+    `Failed to describe producers for partition ${nameOf(topicPartition)} on ${on}`,
+    () => admin.describeProducers([topicPartition], { brokerId }),
   );
   const rows = found
     .flatMap(({ producers }) => producers)

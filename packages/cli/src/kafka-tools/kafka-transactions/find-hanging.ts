@@ -9,12 +9,12 @@ const MINUTE_MS = 60_000;
 /** Runs `find-hanging`: lists open transactions that no coordinator will complete. */
 export async function findHanging(
   cluster: Cluster,
-  given: Given,
+  options: Given,
   { io, nowMs }: { readonly io: Io; readonly nowMs: number },
 ): Promise<void> {
-  const topic = given.text("topic");
-  const partition = given.number("partition");
-  const brokerId = given.number("broker-id");
+  const topic = options.text("topic");
+  const partition = options.number("partition");
+  const brokerId = options.number("broker-id");
   if (topic === undefined && brokerId === undefined) {
     throw new Failure(
       "The `find-hanging` command requires either --topic or --broker-id to limit the scope of the search",
@@ -23,7 +23,7 @@ export async function findHanging(
   if (partition !== undefined && topic === undefined) {
     throw new Failure("The --partition argument requires --topic to be provided");
   }
-  const minutes = given.number("max-transaction-timeout") ?? DEFAULT_MINUTES;
+  const minutes = options.number("max-transaction-timeout") ?? DEFAULT_MINUTES;
   const hanging = await orFail("Failed to describe 1 topics", () =>
     findHangingTransactions(cluster, {
       topic,

@@ -55,15 +55,15 @@ const cases: readonly (readonly [words: string, code: number, out: string, err?:
   ],
 ];
 
-for (const [words, code, out, err = ""] of cases) {
-  test(`kafka-transactions ${words}`, async () => {
+for (const [argLine, code, out, err = ""] of cases) {
+  test(`kafka-transactions ${argLine}`, async () => {
     const rig = await CommandRig.start();
     await rig.line("topic create t");
-    assert.deepEqual(await rig.kafkaTool("kafka-transactions", words), { code, out, err });
+    assert.deepEqual(await rig.kafkaTool("kafka-transactions", argLine), { code, out, err });
   });
 }
 
-const wrongWords: readonly (readonly [words: string, message: string])[] = [
+const invalidArgs: readonly (readonly [words: string, message: string])[] = [
   ["", "too few arguments"],
   [AT, "too few arguments"],
   ["list", "argument --bootstrap-server is required"],
@@ -82,9 +82,9 @@ const wrongWords: readonly (readonly [words: string, message: string])[] = [
   ],
 ];
 
-for (const [words, message] of wrongWords) {
-  test(`kafka-transactions ${words}: ${message}`, async () => {
-    const result = await (await CommandRig.start()).kafkaTool("kafka-transactions", words);
+for (const [argLine, message] of invalidArgs) {
+  test(`kafka-transactions ${argLine}: ${message}`, async () => {
+    const result = await (await CommandRig.start()).kafkaTool("kafka-transactions", argLine);
     const [usage, error] = result.err.split("\n");
     assert.deepEqual([result.code, result.out], [1, ""]);
     assert.match(usage ?? "", /^usage: kafka-transactions\.sh /);
@@ -94,8 +94,8 @@ for (const [words, message] of wrongWords) {
 
 test("a force-terminated transactional ID is listed and described in state Empty", async () => {
   const rig = await CommandRig.start();
-  const run = (words: string): ReturnType<CommandRig["kafkaTool"]> =>
-    rig.kafkaTool("kafka-transactions", `${AT} ${words}`);
+  const run = (argLine: string): ReturnType<CommandRig["kafkaTool"]> =>
+    rig.kafkaTool("kafka-transactions", `${AT} ${argLine}`);
   const ended = await run("forceTerminateTransaction --transactionalId rd-1");
   assert.deepEqual(ended, { code: 0, out: "", err: "" });
   const listed = await run("list");

@@ -16,11 +16,11 @@ const KAFKA_COMMIT = "26b251a451ce941d";
 
 /** Apache Kafka's kafka-transactions. Failures go to standard error, with exit code 1. */
 export async function kafkaTransactions(
-  words: readonly string[],
+  args: readonly string[],
   services: Services,
   io: Io,
 ): Promise<number> {
-  const invocation = parse(words);
+  const invocation = parse(args);
   switch (invocation.kind) {
     case "version":
       io.out(`${KAFKA_VERSION} (Commit:${KAFKA_COMMIT})`);
@@ -43,12 +43,16 @@ interface Context {
   readonly io: Io;
 }
 
-async function run(name: SubcommandName, given: Given, { services, io }: Context): Promise<number> {
+async function run(
+  name: SubcommandName,
+  options: Given,
+  { services, io }: Context,
+): Promise<number> {
   try {
-    const settings = await settingsOf(given.text("command-config"), { services, io });
-    const cluster = await services.connect(given.text("bootstrap-server") ?? "", settings);
+    const settings = await settingsOf(options.text("command-config"), { services, io });
+    const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
-      await act(name, cluster, { given, io, nowMs: services.runtime.clock.nowMs() });
+      await act(name, cluster, { given: options, io, nowMs: services.runtime.clock.nowMs() });
     } finally {
       cluster.close();
     }

@@ -4,9 +4,9 @@ import type { Given } from "./parse.ts";
 import { orFail, printRows } from "./report.ts";
 
 /** Runs `list`: prints the transactional IDs of all coordinators. */
-export async function list(admin: PublicAdmin, given: Given, io: Io): Promise<void> {
-  const durationMs = given.number("duration-filter");
-  const transactionalIdPattern = given.text("transactional-id-pattern");
+export async function list(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+  const durationMs = options.number("duration-filter");
+  const transactionalIdPattern = options.text("transactional-id-pattern");
   const listed = await orFail(
     "Failed to list transactions",
     () =>

@@ -37,18 +37,18 @@ const PROGRAM = "kafka-transactions.sh";
 const ROOT_USAGE = `${PROGRAM} [-h] [-v] [--command-config FILE] --bootstrap-server host:port COMMAND ...`;
 
 /** Parses `[global flags] COMMAND [command flags]`, as Kafka's tool does. */
-export function parse(words: readonly string[]): Invocation {
-  const queue = [...words];
+export function parse(args: readonly string[]): Invocation {
+  const queue = [...args];
   const values = new Map<string, string | number>();
   const globals = takeFlags(queue, globalFlags, values);
   if (globals === "help") return { kind: "help", lines: rootHelp() };
   if (globals === "version") return { kind: "version" };
-  if (globals !== undefined) return wrong(ROOT_USAGE, globals);
+  if (globals !== undefined) return usageError(ROOT_USAGE, globals);
   const name = queue.shift();
-  if (name === undefined) return wrong(ROOT_USAGE, "too few arguments");
+  if (name === undefined) return usageError(ROOT_USAGE, "too few arguments");
   if (!isSubcommand(name)) {
     const names = Object.keys(subcommands).map((each) => `'${each}'`);
-    return wrong(ROOT_USAGE, `invalid choice: '${name}' (choose from ${names.join(", ")})`);
+    return usageError(ROOT_USAGE, `invalid choice: '${name}' (choose from ${names.join(", ")})`);
   }
   return parseSubcommand(name, queue, values);
 }
@@ -59,21 +59,22 @@ function parseSubcommand(
   values: Map<string, string | number>,
 ): Invocation {
   const { flags } = subcommands[name];
-  const own = takeFlags(queue, flags, values);
-  if (own === "help") return { kind: "help", lines: subcommandHelp(name) };
+  const subcommandResult = takeFlags(queue, flags, values);
+  if (subcommandResult === "help") return { kind: "help", lines: subcommandHelp(name) };
   const usage = subcommandUsage(name);
-  if (own !== undefined && own !== "version") return wrong(usage, own);
-  if (queue.length > 0 || own === "version") {
-    return wrong(usage, `unrecognized arguments: '${queue.join(" ")}'`);
+  if (subcommandResult !== undefined && subcommandResult !== "version")
+    return usageError(usage, subcommandResult);
+  if (queue.length > 0 || subcommandResult === "version") {
+    return usageError(usage, `unrecognized arguments: '${queue.join(" ")}'`);
   }
-  for (const [all, its] of [
+  for (const [all, usageText] of [
     [flags, usage],
     [globalFlags, ROOT_USAGE],
   ] as const) {
     const missing = Object.entries<TransactionsFlag>(all).find(
       ([flag, { isRequired }]) => isRequired === true && !values.has(flag),
     );
-    if (missing !== undefined) return wrong(its, `argument --${missing[0]} is required`);
+    if (missing !== undefined) return usageError(usageText, `argument --${missing[0]} is required`);
   }
   return { kind: "run", name, values: new Given(values) };
 }
@@ -84,12 +85,12 @@ function takeFlags(
   flags: Readonly<Record<string, TransactionsFlag>>,
   values: Map<string, string | number>,
 ): string | undefined {
-  for (let word = queue[0]; word?.startsWith("-") === true; word = queue[0]) {
-    const infoFlag = Object.hasOwn(infoFlags, word) ? infoFlags[word] : undefined;
+  for (let arg = queue[0]; arg?.startsWith("-") === true; arg = queue[0]) {
+    const infoFlag = Object.hasOwn(infoFlags, arg) ? infoFlags[arg] : undefined;
     if (infoFlag !== undefined) return infoFlag;
-    const [, name = "", inline] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+    const [, name = "", inline] = /^--([^=]+)(?:=(.*))?$/s.exec(arg) ?? [];
     const flag = Object.hasOwn(flags, name) ? flags[name] : undefined;
-    if (flag === undefined) return `unrecognized arguments: '${word}'`;
+    if (flag === undefined) return `unrecognized arguments: '${arg}'`;
     queue.shift();
     const value = readValue(flag, inline ?? queue.shift());
     if (value instanceof Error) return `argument --${name}: ${value.message}`;
@@ -105,12 +106,12 @@ const infoFlags: Readonly<Record<string, "help" | "version">> = {
   "--version": "version",
 };
 
-function readValue({ kind }: TransactionsFlag, word: string | undefined): string | number | Error {
-  if (word === undefined) return new Error("expected one argument");
-  if (kind === "text") return word;
-  const isNumber = /^[+-]?\d+$/.test(word) && Math.abs(Number(word)) <= maxValues[kind];
-  if (isNumber) return Number(word);
-  return new Error(`could not convert '${word}' to ${kind} (For input string: "${word}")`);
+function readValue({ kind }: TransactionsFlag, name: string | undefined): string | number | Error {
+  if (name === undefined) return new Error("expected one argument");
+  if (kind === "text") return name;
+  const isNumber = /^[+-]?\d+$/.test(name) && Math.abs(Number(name)) <= maxValues[kind];
+  if (isNumber) return Number(name);
+  return new Error(`could not convert '${name}' to ${kind} (For input string: "${name}")`);
 }
 
 const maxValues = { Short: 32_767, Integer: 2_147_483_647, Long: Number.MAX_SAFE_INTEGER } as const;
@@ -119,7 +120,7 @@ function isSubcommand(name: string): name is SubcommandName {
   return Object.hasOwn(subcommands, name);
 }
 
-function wrong(usage: string, message: string): Invocation {
+function usageError(usage: string, message: string): Invocation {
   return { kind: "wrong", usage: `usage: ${usage}`, message: `${PROGRAM}: error: ${message}` };
 }
 
@@ -139,8 +140,8 @@ function rootHelp(): string[] {
 function subcommandUsage(name: SubcommandName): string {
   const flags = Object.entries<TransactionsFlag>(subcommands[name].flags).map(
     ([flag, { isRequired }]) => {
-      const words = `--${flag} ${flag.toUpperCase().replaceAll("-", "_")}`;
-      return isRequired === true ? words : `[${words}]`;
+      const flagUsage = `--${flag} ${flag.toUpperCase().replaceAll("-", "_")}`;
+      return isRequired === true ? flagUsage : `[${flagUsage}]`;
     },
   );
   return `${PROGRAM} --bootstrap-server host:port ${name} [-h] ${flags.join(" ")}`;

@@ -7,9 +7,9 @@ import { bareFailure } from "../framework/tool.ts";
 /** An error that is printed on standard error and exits with code 1. */
 export class Failure extends Error {}
 
-/** Runs `attempt`. As in Kafka's tool, a failure's message is prefixed with `what`. */
+/** Runs `attempt`. As in Kafka's tool, a failure's message is prefixed with `description`. */
 export async function orFail<T>(
-  what: string,
+  description: string,
   attempt: () => Promise<T>,
   reasonOf: (error: ProtocolError) => string = ({ code }) => javaMessage(code),
 ): Promise<T> {
@@ -17,13 +17,13 @@ export async function orFail<T>(
     return await attempt().catch(throwFirstFailure);
   } catch (error) {
     const reason = error instanceof ProtocolError ? reasonOf(error) : bareFailure(error);
-    throw new Failure(failureMessage(what, reason));
+    throw new Failure(failureMessage(description, reason));
   }
 }
 
 /** Formats a failure and its reason as Kafka's tool does. */
-export function failureMessage(what: string, reason: string): string {
-  return `${what}: ${reason}. Enable debug logging for additional detail.`;
+export function failureMessage(description: string, reason: string): string {
+  return `${description}: ${reason}. Enable debug logging for additional detail.`;
 }
 
 /** Prints a table. Each column is as wide as its widest cell and is followed by a tab. */

@@ -99,8 +99,8 @@ function defaultMechanisms(settings: Settings, source: string): ConfigEntry[] {
   ];
 }
 
-function clientUsers(given: BitnamiVariables, variables: Users["variables"]): Users | undefined {
-  const [names, passwords] = variables.map((name) => given.get(name)?.match(/[^,;\s]+/g));
+function clientUsers(bitnami: BitnamiVariables, variables: Users["variables"]): Users | undefined {
+  const [names, passwords] = variables.map((name) => bitnami.get(name)?.match(/[^,;\s]+/g));
   if (!names || !passwords) return undefined;
   if (names.length === passwords.length)
     return { variables, passwords: names.map((name, index) => [name, passwords[index]!]) };
@@ -111,9 +111,9 @@ function clientUsers(given: BitnamiVariables, variables: Users["variables"]): Us
   throw new ConfigError([{ key, source, problem }]);
 }
 
-function nodeUser(given: BitnamiVariables, prefix: string): Users | undefined {
+function nodeUser(bitnami: BitnamiVariables, prefix: string): Users | undefined {
   const variables = [`${prefix}_USER`, `${prefix}_PASSWORD`] as const;
-  const [name, password] = variables.map((variable) => given.get(variable));
+  const [name, password] = variables.map((variable) => bitnami.get(variable));
   if (name === undefined || password === undefined) return undefined;
   return { variables, passwords: [[name, password]] };
 }

@@ -45,8 +45,8 @@ export class Settings {
     const [interBroker] = ["inter.broker.listener.name", "security.inter.broker.protocol"].flatMap(
       lowered,
     );
-    const own = lowered("listeners").map((listener) => listener.replace(/:.*/, ""));
-    return Array.from(new Set([...own, ...controllers]), (name) => ({
+    const listenerNames = lowered("listeners").map((listener) => listener.replace(/:.*/, ""));
+    return Array.from(new Set([...listenerNames, ...controllers]), (name) => ({
       name,
       protocol: (protocols.get(name) ?? name).toUpperCase(),
       role: controllers.includes(name)
@@ -60,13 +60,15 @@ export class Settings {
   /** Returns the SASL mechanisms that a listener accepts, and the one for connecting to it. */
   mechanismsOf({ name, protocol, role }: Listener): string[] {
     if (protocol !== "SASL_PLAINTEXT" && protocol !== "SASL_SSL") return [];
-    const own = `listener.name.${name}.sasl.enabled.mechanisms`;
+    const listenerKey = `listener.name.${name}.sasl.enabled.mechanisms`;
     const outgoing = {
       client: [],
       "inter-broker": this.list("sasl.mechanism.inter.broker.protocol"),
       controller: this.list("sasl.mechanism.controller.protocol"),
     }[role];
-    const enabled = this.list(this.#values.has(own) ? own : "sasl.enabled.mechanisms");
+    const enabled = this.list(
+      this.#values.has(listenerKey) ? listenerKey : "sasl.enabled.mechanisms",
+    );
     return [...new Set([...enabled, ...outgoing])];
   }
 

@@ -25,19 +25,22 @@ export async function jaasEntries(
 ): Promise<ConfigEntry[]> {
   const { environment, warn } = context;
   const missing = new Settings(entries).missingLogins();
-  const named = jaasPathIn(environment);
+  const configuredPath = jaasPathIn(environment);
   if (missing.length === 0) {
-    if (named !== undefined)
+    if (configuredPath !== undefined)
       warn(
         "The JAAS file in KAFKA_OPTS is not applied, because no SASL listener lacks sasl.jaas.config.",
       );
     return [];
   }
-  const candidates = [named ?? [], bitnamiConfigPaths("kafka_jaas.conf", environment)].flat();
+  const candidates = [
+    configuredPath ?? [],
+    bitnamiConfigPaths("kafka_jaas.conf", environment),
+  ].flat();
   const source = await firstExisting(candidates, context);
   if (source === undefined) {
-    if (named !== undefined)
-      warn(`The JAAS file in KAFKA_OPTS is not applied, because ${named} does not exist.`);
+    if (configuredPath !== undefined)
+      warn(`The JAAS file in KAFKA_OPTS is not applied, because ${configuredPath} does not exist.`);
     return [];
   }
   const sections = await readSections(source, context);

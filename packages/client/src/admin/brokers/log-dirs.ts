@@ -43,7 +43,7 @@ export function describeLogDirsOf(
   return {
     failed: "brokers did not describe their log.dirs",
     place: namedBroker,
-    async ask(brokerId, asked) {
+    async ask(brokerId, requested) {
       const response = await cluster.requestNode(brokerId, describeLogDirsCall, { topics: null });
       // Before Kafka 3.2, the response has no error code, and is empty if authorization fails.
       const isDenied = response.errorCode === 0 && response.results.length === 0;
@@ -51,7 +51,7 @@ export function describeLogDirsOf(
       throwErrorOf(`log.dirs of broker ${brokerId}`, { errorCode });
 
       const logDirs = response.results.map(descriptionOf);
-      return asked.map(() => ({ brokerId, logDirs }));
+      return requested.map(() => ({ brokerId, logDirs }));
     },
   };
 }

@@ -100,8 +100,8 @@ export function addRaftVoter(
   voter: RaftVoter & { readonly endpoints: readonly RaftVoterEndpoint[] },
   options: RaftVoterOptions,
 ): Promise<void> {
-  const what = `controller ${voter.voterId}`;
-  const call = { failed: `${what} was not added`, place: quorumLeader };
+  const subject = `controller ${voter.voterId}`;
+  const call = { failed: `${subject} was not added`, place: quorumLeader };
   return callAt(cluster, call, options, async () => {
     const response = await cluster.requestAny(addRaftVoterCall, {
       clusterId: options.clusterId ?? null,
@@ -110,7 +110,7 @@ export function addRaftVoter(
       voterDirectoryId: voter.voterDirectoryId,
       listeners: voter.endpoints,
     });
-    throwErrorOf(what, response);
+    throwErrorOf(subject, response);
   });
 }
 
@@ -119,13 +119,13 @@ export function removeRaftVoter(
   voter: RaftVoter,
   options: RaftVoterOptions,
 ): Promise<void> {
-  const what = `controller ${voter.voterId}`;
-  const call = { failed: `${what} was not removed`, place: quorumLeader };
+  const subject = `controller ${voter.voterId}`;
+  const call = { failed: `${subject} was not removed`, place: quorumLeader };
   return callAt(cluster, call, options, async () => {
     const response = await cluster.requestAny(removeRaftVoterCall, {
       clusterId: options.clusterId ?? null,
       ...voter,
     });
-    throwErrorOf(what, response);
+    throwErrorOf(subject, response);
   });
 }

@@ -34,7 +34,10 @@ export function alterReplicaLogDirsOf(cluster: Cluster): BatchedCall<ReplicaLogD
     async ask(brokerId, replicas) {
       const dirs = Array.from(
         groupBy(replicas, ({ logDir }) => logDir),
-        ([path, those]) => ({ path, topics: byTopic(those, ({ partition }) => partition) }),
+        ([path, directoryReplicas]) => ({
+          path,
+          topics: byTopic(directoryReplicas, ({ partition }) => partition),
+        }),
       );
       const response = await cluster.requestNode(brokerId, alterReplicaLogDirsCall, { dirs });
       const topics = response.results.map(({ topicName, ...topic }) => {
@@ -57,8 +60,8 @@ export function describeReplicaLogDirsOf(
     failed: "replicas were not described",
     place: namedBroker,
     async ask(brokerId, replicas) {
-      const [answer] = await ask(brokerId, [{ brokerId }]);
-      const { logDirs } = answer as { readonly logDirs: readonly LogDirDescription[] };
+      const [result] = await ask(brokerId, [{ brokerId }]);
+      const { logDirs } = result as { readonly logDirs: readonly LogDirDescription[] };
       return replicas.map((replica) => infoOf(replica, logDirs));
     },
   };

@@ -11,9 +11,9 @@ export function unregisterBroker(
   brokerId: number,
   options: AdminCallOptions,
 ): Promise<void> {
-  const what = `broker ${brokerId}`;
-  const call = { failed: `${what} was not unregistered`, place: quorumLeader };
+  const subject = `broker ${brokerId}`;
+  const call = { failed: `${subject} was not unregistered`, place: quorumLeader };
   return callAt(cluster, call, options, async () => {
-    throwErrorOf(what, await cluster.requestAny(unregisterBrokerCall, { brokerId }));
+    throwErrorOf(subject, await cluster.requestAny(unregisterBrokerCall, { brokerId }));
   });
 }

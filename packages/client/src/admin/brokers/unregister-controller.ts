@@ -11,9 +11,9 @@ export function unregisterController(
   controllerId: number,
   options: AdminCallOptions,
 ): Promise<void> {
-  const what = `controller ${controllerId}`;
-  const call = { failed: `${what} was not unregistered`, place: quorumLeader };
+  const subject = `controller ${controllerId}`;
+  const call = { failed: `${subject} was not unregistered`, place: quorumLeader };
   return callAt(cluster, call, options, async () => {
-    throwErrorOf(what, await cluster.requestAny(unregisterControllerCall, { controllerId }));
+    throwErrorOf(subject, await cluster.requestAny(unregisterControllerCall, { controllerId }));
   });
 }

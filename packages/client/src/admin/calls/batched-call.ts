@@ -48,8 +48,8 @@ export function callAt<Value>(
   options: AdminCallOptions,
   send: (nodeId: number) => Promise<Value>,
 ): Promise<Value> {
-  const ask = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
-  return callForOne(cluster, undefined, { ...call, ask }, options);
+  const sendRequest = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
+  return callForOne(cluster, undefined, { ...call, ask: sendRequest }, options);
 }
 
 export function valuesOf<Value>(failed: string, outcomes: readonly (Value | Error)[]): Value[] {
@@ -95,19 +95,24 @@ export async function settleEach<Item, Value>(
   const attempt = async (): Promise<void> => {
     attempts += 1;
     const indexes = [...open];
-    const asked = indexes.map((index) => items[index]!);
+    const batch = indexes.map((index) => items[index]!);
     // Record each outcome as it arrives, because the call may time out before other brokers
     // respond.
-    const answered = (at: number, outcome: Value | Error): void => {
+    const onOutcome = (at: number, outcome: Value | Error): void => {
       const index = indexes[at]!;
       outcomes[index] = outcome;
       const isOpen =
         isError(outcome) &&
-        isRetriableAt(cluster, call.place, { item: asked[at]!, error: outcome, attempt: attempts });
+        isRetriableAt(cluster, call.place, { item: batch[at]!, error: outcome, attempt: attempts });
       if (!isOpen) open.delete(index);
     };
     const lastError = outcomes[indexes[0]!];
-    await askBrokers(cluster, call, { items: asked, attempt: attempts, lastError, answered });
+    await sendToBrokers(cluster, call, {
+      items: batch,
+      attempt: attempts,
+      lastError,
+      answered: onOutcome,
+    });
     const [first] = open;
     if (first === undefined) return;
 
@@ -131,18 +136,18 @@ interface Round<Item, Value> {
   readonly answered: (at: number, outcome: Value | Error) => void;
 }
 
-async function askBrokers<Item, Value>(
+async function sendToBrokers<Item, Value>(
   cluster: Cluster,
   { place, ask }: BatchedCall<Item, Value>,
   { items, attempt, lastError, answered }: Round<Item, Value>,
 ): Promise<void> {
   const nodes = await place.find(cluster, items, attempt, lastError);
   const byNode = groupBy(items.keys(), (index) => nodes[index]!);
-  const asked = Array.from(byNode, async ([node, indexes]) => {
-    const answers = isError(node) ? indexes.map(() => node) : await answersOf(node, indexes);
-    for (const [at, index] of indexes.entries()) answered(index, answers[at]!);
+  const requests = Array.from(byNode, async ([node, indexes]) => {
+    const results = isError(node) ? indexes.map(() => node) : await answersOf(node, indexes);
+    for (const [at, index] of indexes.entries()) answered(index, results[at]!);
   });
-  await Promise.all(asked);
+  await Promise.all(requests);
 
   /** If the whole request fails, every item gets its error. */
   async function answersOf(nodeId: number, indexes: readonly number[]) {

@@ -2,11 +2,11 @@ import { groupBy } from "@naru/runtime";
 import type { TopicPartition } from "../../consumer/topic-partition.ts";
 
 /** Groups partitions by topic, as requests require. */
-export function byTopic<Asked extends TopicPartition, Entry>(
-  asked: readonly Asked[],
-  entryOf: (each: Asked) => Entry,
+export function byTopic<Item extends TopicPartition, Entry>(
+  items: readonly Item[],
+  entryOf: (each: Item) => Entry,
 ): { name: string; partitions: Entry[] }[] {
-  const topics = groupBy(asked, ({ topic }) => topic);
+  const topics = groupBy(items, ({ topic }) => topic);
   return Array.from(topics, ([name, each]) => ({ name, partitions: each.map(entryOf) }));
 }
 
@@ -27,14 +27,14 @@ export function nameOfPartition({ topic, partition }: TopicPartition): string {
 /** Returns a function that looks up partitions in a response that is grouped by topic. */
 export function partitionsIn<Found extends { readonly partitionIndex: number }>(
   topics: readonly { readonly name: string; readonly partitions: readonly Found[] }[],
-): (where: TopicPartition) => Found | undefined {
+): (topicPartition: TopicPartition) => Found | undefined {
   const found = new Map<string, Found>();
   for (const { name, partitions } of topics) {
     for (const each of partitions) {
       found.set(nameOfPartition({ topic: name, partition: each.partitionIndex }), each);
     }
   }
-  return (where) => found.get(nameOfPartition(where));
+  return (topicPartition) => found.get(nameOfPartition(topicPartition));
 }
 
 /** Orders partitions by topic name, then by number. */

@@ -28,12 +28,12 @@ export function requestTimeoutMs(
 
 /**
  * Runs `attempt` and retries it after retriable errors. Rejects on timeout or abort, even while a
- * request is in flight. `what` is the prefix of the timeout error's message. A call that is still
+ * request is in flight. `operation` is the prefix of the timeout error's message. A call that is still
  * retried after the grace period logs an outage.
  */
 export async function withOptions<T>(
   cluster: Cluster,
-  what: string,
+  operation: string,
   options: AdminCallOptions,
   attempt: () => Promise<T>,
 ): Promise<T> {
@@ -55,14 +55,16 @@ export async function withOptions<T>(
     });
   const timer = scheduleExpiry(runtime.clock, timeoutMs, () => {
     const last = cause === undefined ? "" : ` Last error: ${messageOf(cause)}`;
-    ended.abort(new TimeoutError(`${what}: timed out after ${timeoutMs} ms.${last}`, { cause }));
+    ended.abort(
+      new TimeoutError(`${operation}: timed out after ${timeoutMs} ms.${last}`, { cause }),
+    );
   });
 
   const isEnded = new Promise<never>((_, reject) => {
     ended.signal.addEventListener("abort", () => reject(ended.signal.reason as Error));
   });
   try {
-    const done = cluster.withRetries(what, recorded, { signal: ended.signal, timeoutMs });
+    const done = cluster.withRetries(operation, recorded, { signal: ended.signal, timeoutMs });
     const result = await Promise.race([done, isEnded]);
     adminOutages.recovered();
     return result;

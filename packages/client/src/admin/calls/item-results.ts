@@ -19,35 +19,35 @@ export class ItemError extends ProtocolError {
 
 /** Returns the error of an item, with the broker's message if there is one, or undefined. */
 export function errorOf(
-  what: string,
+  description: string,
   { errorCode, errorMessage }: ItemResult,
 ): ItemError | undefined {
   const code = errorByCode(errorCode);
   if (code === "NONE") return undefined;
-  return new ItemError(what, code, errorMessage === "" ? null : (errorMessage ?? null));
+  return new ItemError(description, code, errorMessage === "" ? null : (errorMessage ?? null));
 }
 
-export function throwErrorOf(what: string, answer: ItemResult): void {
-  const error = errorOf(what, answer);
+export function throwErrorOf(description: string, result: ItemResult): void {
+  const error = errorOf(description, result);
   if (error !== undefined) throw error;
 }
 
 /** How the items of a request are matched to those of its response. */
-interface Matching<Item, Found extends ItemResult, Value> {
+interface ItemMatcher<Item, Found extends ItemResult, Value> {
   /** Names an item, as in "topic orders". */
   readonly what: (item: Item) => string;
   readonly answerTo: (item: Item) => Found | undefined;
-  readonly valueOf: (answer: Found, item: Item) => Value;
+  readonly valueOf: (result: Found, item: Item) => Value;
 }
 
 /** Returns the value or error of each item, in the order of the items. */
 export function valuesOrErrors<Item, Found extends ItemResult, Value>(
   items: readonly Item[],
-  { what, answerTo, valueOf }: Matching<Item, Found, Value>,
+  { what, answerTo, valueOf }: ItemMatcher<Item, Found, Value>,
 ): (Value | Error)[] {
   return items.map((item) => {
-    const answer = answerTo(item);
-    if (answer !== undefined) return errorOf(what(item), answer) ?? valueOf(answer, item);
+    const result = answerTo(item);
+    if (result !== undefined) return errorOf(what(item), result) ?? valueOf(result, item);
     return new ProtocolError(
       "UNKNOWN_SERVER_ERROR",
       `${what(item)}: missing from the broker's response.`,

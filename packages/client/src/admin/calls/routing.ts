@@ -32,8 +32,8 @@ export interface Route<Item> {
 }
 
 /** Returns a route that also retries these errors. */
-export function alsoRetrying<Item>(route: Route<Item>, ...more: ErrorName[]): Route<Item> {
-  return { ...route, retriableErrors: new Set([...route.retriableErrors, ...more]) };
+export function alsoRetrying<Item>(route: Route<Item>, ...extraErrors: ErrorName[]): Route<Item> {
+  return { ...route, retriableErrors: new Set([...route.retriableErrors, ...extraErrors]) };
 }
 
 export function isKnownPartition(
@@ -124,10 +124,10 @@ export const leader: Route<TopicPartition> = {
   isKnown: isKnownPartition,
 };
 
-function leaderless(cluster: Cluster, where: TopicPartition): ProtocolError {
-  const name = nameOfPartition(where);
-  const error = cluster.metadata.errorOf(where.topic);
-  if (isKnownPartition(cluster, where) || error === "LEADER_NOT_AVAILABLE") {
+function leaderless(cluster: Cluster, topicPartition: TopicPartition): ProtocolError {
+  const name = nameOfPartition(topicPartition);
+  const error = cluster.metadata.errorOf(topicPartition.topic);
+  if (isKnownPartition(cluster, topicPartition) || error === "LEADER_NOT_AVAILABLE") {
     return new ProtocolError("LEADER_NOT_AVAILABLE", `${name}: the partition has no leader.`);
   }
   const code = error ?? "UNKNOWN_TOPIC_OR_PARTITION";

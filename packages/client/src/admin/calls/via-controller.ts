@@ -25,8 +25,8 @@ export async function viaController<Value>(
   failed: string,
   send: (nodeId: number) => Promise<Value>,
 ): Promise<Value> {
-  const ask = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
-  const [outcome] = await settleViaController(cluster, [undefined], { failed, ask });
+  const sendRequest = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
+  const [outcome] = await settleViaController(cluster, [undefined], { failed, ask: sendRequest });
   if (isError(outcome)) throw outcome;
   return outcome as Value;
 }

@@ -24,7 +24,7 @@ export async function listConfigResources(
   throwErrorOf("resources", response);
   return response.configResources.flatMap(({ resourceType, resourceName }) => {
     const type = nameOf(resourceTypes, resourceType);
-    const isAsked = type !== "unknown" && (types.length === 0 || types.includes(type));
-    return isAsked ? [{ type, name: resourceName }] : [];
+    const isRequested = type !== "unknown" && (types.length === 0 || types.includes(type));
+    return isRequested ? [{ type, name: resourceName }] : [];
   });
 }

@@ -43,11 +43,11 @@ export function listConsumerGroupOffsetsOf(
   cluster: Cluster,
   { requireStable = false }: ListGroupOffsetsOptions,
 ): BatchedCall<GroupOffsetsSpec, GroupOffset[]> {
-  const place = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
+  const route = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
   return {
     failed: "groups did not return their offsets",
     // An offset is unstable until the transaction that commits it has completed.
-    place: alsoRetrying(place, "UNSTABLE_OFFSET_COMMIT"),
+    place: alsoRetrying(route, "UNSTABLE_OFFSET_COMMIT"),
     async ask(nodeId, specs) {
       const groups = await requestGroupOffsets(cluster, nodeId, { groups: specs, requireStable });
       return valuesOrErrors(specs, {
@@ -69,13 +69,13 @@ export function listConsumerGroupOffsetsOf(
 /** Returns the requested offsets in order (-1 if not committed), or all committed offsets. */
 export function offsetsIn(
   topics: FetchedGroup["topics"],
-  asked?: readonly TopicPartition[],
+  requested?: readonly TopicPartition[],
 ): GroupOffset[] {
   const find = partitionsIn(topics);
   const all = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex }) => ({ topic: name, partition: partitionIndex })),
   );
-  const offsets = (asked ?? all).map(({ topic, partition }) => {
+  const offsets = (requested ?? all).map(({ topic, partition }) => {
     const found = find({ topic, partition });
     return {
       topic,
@@ -85,7 +85,7 @@ export function offsetsIn(
       metadata: found?.metadata ?? null,
     };
   });
-  return asked === undefined ? offsets.filter(({ offset }) => offset >= 0) : offsets;
+  return requested === undefined ? offsets.filter(({ offset }) => offset >= 0) : offsets;
 }
 
 /** Options for changing a group's committed offsets. */
@@ -117,11 +117,11 @@ export function alterConsumerGroupOffsetsOf(
 ): BatchedCall<OffsetToAlter, void> {
   const hasRetention = retentionMs !== undefined;
   const commitCall = hasRetention ? retentionCommitCall : offsetCommitCall;
-  const place = { ...inGroup(groupId), isKnown: isKnownPartition };
+  const route = { ...inGroup(groupId), isKnown: isKnownPartition };
   return {
     failed: `offsets of group ${groupId} were not altered`,
     // A member's generation ends with the rebalance, so its commit is not retried.
-    place: member === undefined ? alsoRetrying(place, "REBALANCE_IN_PROGRESS") : place,
+    place: member === undefined ? alsoRetrying(route, "REBALANCE_IN_PROGRESS") : route,
     async ask(nodeId, offsets) {
       const response = await cluster.requestNode(nodeId, commitCall, {
         groupId,
@@ -144,7 +144,7 @@ export function alterConsumerGroupOffsetsOf(
       // Fresh metadata distinguishes a missing topic from one that the coordinator has yet to load.
       if (unknown.length > 0) await cluster.refresh(unknown.map(({ name }) => name));
       return valuesOrErrors(offsets, {
-        what: (where) => `group ${groupId}, ${nameOfPartition(where)}`,
+        what: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
         answerTo: partitionsIn(response.topics),
         valueOf: () => undefined,
       });
@@ -166,7 +166,7 @@ export function deleteConsumerGroupOffsetsOf(
       });
       throwErrorOf(`group ${groupId}`, response);
       return valuesOrErrors(partitions, {
-        what: (where) => `group ${groupId}, ${nameOfPartition(where)}`,
+        what: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
         answerTo: partitionsIn(response.topics),
         valueOf: () => undefined,
       });

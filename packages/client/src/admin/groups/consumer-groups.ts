@@ -51,8 +51,8 @@ export function describeConsumerGroupsOf(
   cluster: Cluster,
   options: DescribeOptions,
 ): BatchedCall<string, ConsumerGroupDescription> {
-  return describeWith(cluster, options, async (question) => {
-    const group = await describeEither(cluster, question);
+  return describeWith(cluster, options, async (query) => {
+    const group = await describeEither(cluster, query);
     const { groupId, protocolType } = group;
     if (protocolType === "consumer" || protocolType === "") return consumerGroupOf(group);
     throw new ProtocolError(
@@ -66,10 +66,10 @@ export function describeClassicGroupsOf(
   cluster: Cluster,
   options: DescribeOptions,
 ): BatchedCall<string, ClassicGroupDescription> {
-  return describeWith(cluster, options, async (question) => {
-    const group = await describeClassicGroup(cluster, question);
+  return describeWith(cluster, options, async (query) => {
+    const group = await describeClassicGroup(cluster, query);
     return {
-      ...commonOf(group),
+      ...commonFields(group),
       protocol: group.protocolType,
       protocolData: group.assignor,
       state: group.state,
@@ -80,7 +80,7 @@ export function describeClassicGroupsOf(
 function describeWith<Description>(
   cluster: Cluster,
   { includeAuthorizedOperations }: DescribeOptions,
-  describe: (question: GroupQuery) => Promise<Description>,
+  describe: (query: GroupQuery) => Promise<Description>,
 ): BatchedCall<string, Description> {
   return {
     failed: "groups were not described",
@@ -101,7 +101,7 @@ function describeWith<Description>(
 
 function consumerGroupOf(group: GroupDescription): ConsumerGroupDescription {
   return {
-    ...commonOf(group),
+    ...commonFields(group),
     type: group.groupEpoch === null ? "classic" : "consumer",
     groupState: group.state,
     partitionAssignor: group.assignor,
@@ -110,7 +110,7 @@ function consumerGroupOf(group: GroupDescription): ConsumerGroupDescription {
   };
 }
 
-function commonOf(group: GroupDescription): DescribedGroup {
+function commonFields(group: GroupDescription): DescribedGroup {
   const { groupId, protocolType, coordinator, members, authorizedOperations } = group;
   const isSimpleConsumerGroup = protocolType === "";
   return { groupId, isSimpleConsumerGroup, coordinator, members, authorizedOperations };

@@ -19,8 +19,8 @@ export function throwGroupError(
 ): void {
   const error = errorByCode(errorCode);
   if (error === "NONE") return;
-  const words = message === null || message === "" ? undefined : message;
-  throw new ProtocolError(error, words ?? `group ${groupId}: the coordinator returned ${error}.`);
+  const detail = message === null || message === "" ? undefined : message;
+  throw new ProtocolError(error, detail ?? `group ${groupId}: the coordinator returned ${error}.`);
 }
 
 /** Returns the error for a requested group that is missing from the response. */

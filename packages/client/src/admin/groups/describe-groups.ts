@@ -20,11 +20,10 @@ import { missingGroupError, throwGroupError } from "./coordinator.ts";
 /** Describes a group with ConsumerGroupDescribe, falling back to DescribeGroups. */
 export async function describeEither(
   cluster: Cluster,
-  question: GroupQuery,
+  query: GroupQuery,
 ): Promise<GroupDescription> {
   return (
-    (await describeConsumerGroup(cluster, question)) ??
-    (await describeClassicGroup(cluster, question))
+    (await describeConsumerGroup(cluster, query)) ?? (await describeClassicGroup(cluster, query))
   );
 }
 

@@ -15,7 +15,7 @@ import { Admin } from "../admin.ts";
 import { deleteGroups } from "./delete-groups.ts";
 import { planOffsetReset } from "./offset-reset-plan.ts";
 
-const place = { topic: "t", partition: 0 };
+const topicPartition = { topic: "t", partition: 0 };
 const ignore = (): void => {};
 
 /** Starts the coordinator of "g", whose start offset is 9. It first returns each of the errors. */
@@ -64,7 +64,9 @@ test("listing share group offsets retries the errors of coordinators and leaders
 test("altering share group offsets retries a topic that the coordinator does not know yet", async () => {
   const cluster = await start(["UNKNOWN_TOPIC_OR_PARTITION"]);
   await cluster.run(
-    new Admin(cluster.client()).alterShareGroupOffsets("g", [{ ...place, startOffset: 4 }]),
+    new Admin(cluster.client()).alterShareGroupOffsets("g", [
+      { ...topicPartition, startOffset: 4 },
+    ]),
   );
   assert.equal(cluster.countOf(apis.AlterShareGroupOffsets), 2);
 });
@@ -94,8 +96,10 @@ test("a share group shifts from the end of the log only if it has no lag", async
   ] as const) {
     const cluster = await start([], lag);
     cluster.on(apis.ListOffsets, from3To20);
-    const request = { groupId: "g", partitions: [place], target, isShareGroup: true };
+    const request = { groupId: "g", partitions: [topicPartition], target, isShareGroup: true };
     const { offsets } = await cluster.run(planOffsetReset(cluster.client(), request));
-    assert.deepEqual(offsets, [{ ...place, startOffset: 3, endOffset: 20, committed, offset }]);
+    assert.deepEqual(offsets, [
+      { ...topicPartition, startOffset: 3, endOffset: 20, committed, offset },
+    ]);
   }
 });

@@ -103,9 +103,12 @@ async function currentOffsets(
 }
 
 /** Throws for missing partitions up front, because ListOffsets would retry before failing. */
-async function rejectMissing(cluster: Cluster, named: readonly TopicPartition[]): Promise<void> {
-  const { topics } = await cluster.refresh([...new Set(named.map(({ topic }) => topic))]);
-  const missing = named.filter(({ topic, partition }) => {
+async function rejectMissing(
+  cluster: Cluster,
+  requested: readonly TopicPartition[],
+): Promise<void> {
+  const { topics } = await cluster.refresh([...new Set(requested.map(({ topic }) => topic))]);
+  const missing = requested.filter(({ topic, partition }) => {
     const view = topics.get(topic);
     if (view?.error === "NONE") return view.partitions.every(({ index }) => index !== partition);
     return view?.error === "UNKNOWN_TOPIC_OR_PARTITION";
@@ -131,15 +134,15 @@ function newOffset(
       // A committed offset is kept even if it is out of range.
       return committed ?? endOffset;
     case "offset":
-      return clamped(target.offset, before, notes);
+      return clampOffset(target.offset, before, notes);
     case "offsets":
-      return clamped(
+      return clampOffset(
         target.offsets.find((each) => nameOfPartition(each) === name)!.offset,
         before,
         notes,
       );
     case "shift":
-      if (committed !== null) return clamped(committed + target.by, before, notes);
+      if (committed !== null) return clampOffset(committed + target.by, before, notes);
       throw new NothingToShiftError(
         `Cannot shift offset for partition ${name} since there is no current committed offset`,
       );
@@ -153,14 +156,18 @@ function newOffset(
   }
 }
 
-function clamped(wanted: number, before: PartitionOffsets, notes: ResetPlan["notes"]): number {
-  const nearest = Math.max(before.startOffset, Math.min(wanted, before.endOffset));
-  if (nearest === wanted) return wanted;
-  const relation = wanted > nearest ? "higher than latest" : "lower than earliest";
+function clampOffset(
+  requested: number,
+  before: PartitionOffsets,
+  notes: ResetPlan["notes"],
+): number {
+  const nearest = Math.max(before.startOffset, Math.min(requested, before.endOffset));
+  if (nearest === requested) return requested;
+  const relation = requested > nearest ? "higher than latest" : "lower than earliest";
   notes.push({
     isWarning: true,
     text:
-      `New offset (${wanted}) is ${relation} offset for topic partition ` +
+      `New offset (${requested}) is ${relation} offset for topic partition ` +
       `${nameOfPartition(before)}. Value will be set to ${nearest}`,
   });
   return nearest;

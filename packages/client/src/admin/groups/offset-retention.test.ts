@@ -24,22 +24,22 @@ interface Commits {
 
 async function start(): Promise<Commits> {
   const cluster = await ScriptedCluster.start();
-  const place = { nodeId: 1, host: "broker1", port: 9092 };
+  const endpoint = { nodeId: 1, host: "broker1", port: 9092 };
   cluster.on(
     apis.FindCoordinator,
     script(decodeFindCoordinatorRequest, encodeFindCoordinatorResponse, () => ({
-      coordinators: [{ key: "g", ...place, errorCode: 0, errorMessage: null }],
+      coordinators: [{ key: "g", ...endpoint, errorCode: 0, errorMessage: null }],
     })),
   );
-  const asked: Commits["asked"] = [];
+  const requests: Commits["asked"] = [];
   cluster.on(
     apis.OffsetCommit,
     script(decodeOffsetCommitRequest, encodeOffsetCommitResponse, (request, version) => {
-      asked.push({ request, version });
+      requests.push({ request, version });
       return { topics: [{ name: "t", partitions: [{ partitionIndex: 0, errorCode: 0 }] }] };
     }),
   );
-  return { cluster, admin: new Admin(cluster.client()), asked };
+  return { cluster, admin: new Admin(cluster.client()), asked: requests };
 }
 
 test("retentionMs is sent with OffsetCommit version 4, the last version that has the field", async () => {

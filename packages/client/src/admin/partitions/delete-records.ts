@@ -34,10 +34,10 @@ export function deleteRecordsOf(
         })),
         timeoutMs: requestTimeoutMs(cluster, options),
       });
-      const answerTo = partitionsIn(response.topics);
+      const resultFor = partitionsIn(response.topics);
       return valuesOrErrors(partitions, {
         what: nameOfPartition,
-        answerTo,
+        answerTo: resultFor,
         valueOf: ({ lowWatermark }, { topic, partition }) => ({ topic, partition, lowWatermark }),
       });
     },

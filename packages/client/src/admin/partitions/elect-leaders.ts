@@ -37,14 +37,17 @@ export async function electLeaders(
   options: AdminCallOptions,
 ): Promise<ElectedLeader[]> {
   const failed = "partitions did not elect a leader";
-  const answers = await callAt(cluster, { failed, place: controller }, options, (nodeId) =>
+  const results = await callAt(cluster, { failed, place: controller }, options, (nodeId) =>
     askForElections(cluster, nodeId, request, options),
   );
   const partitions = request.partitions ?? [];
   const inOrder =
     request.partitions === undefined
-      ? [...answers.values()]
-      : partitions.map((where) => answers.get(nameOfPartition(where)) ?? notElected(where));
+      ? [...results.values()]
+      : partitions.map(
+          (topicPartition) =>
+            results.get(nameOfPartition(topicPartition)) ?? notElected(topicPartition),
+        );
   return valuesOf(failed, inOrder);
 }
 
@@ -68,18 +71,21 @@ export async function askForElections(
     timeoutMs: requestTimeoutMs(cluster, options),
   });
   throwErrorOf("election of leaders", response);
-  const answers = new Map<string, ElectedLeader | Error>();
+  const results = new Map<string, ElectedLeader | Error>();
   for (const { topic, partitionResult } of response.replicaElectionResults) {
-    for (const { partitionId, ...answer } of partitionResult) {
-      const where = { topic, partition: partitionId };
-      const isNeeded = errorByCode(answer.errorCode) !== "ELECTION_NOT_NEEDED";
-      const error = isNeeded ? errorOf(nameOfPartition(where), answer) : undefined;
+    for (const { partitionId, ...result } of partitionResult) {
+      const topicPartition = { topic, partition: partitionId };
+      const isNeeded = errorByCode(result.errorCode) !== "ELECTION_NOT_NEEDED";
+      const error = isNeeded ? errorOf(nameOfPartition(topicPartition), result) : undefined;
       // A ZooKeeper broker that is not the controller reports this for each partition.
       if (error?.code === "NOT_CONTROLLER") throw error;
-      answers.set(nameOfPartition(where), error ?? { ...where, isElected: isNeeded });
+      results.set(
+        nameOfPartition(topicPartition),
+        error ?? { ...topicPartition, isElected: isNeeded },
+      );
     }
   }
-  return answers;
+  return results;
 }
 
 /** The broker may omit partitions that need no election. */

@@ -37,7 +37,7 @@ export async function requestListOffsets(
   nodeId: number,
   queries: readonly TimestampQuery[],
   options: { readonly isCommittedOnly: boolean; readonly timeoutMs?: number },
-): Promise<(where: TopicPartition) => PartitionResult | undefined> {
+): Promise<(topicPartition: TopicPartition) => PartitionResult | undefined> {
   // An older broker would treat a special timestamp as a time, and return the first record.
   const newest = Object.values(specs).findLast((spec) =>
     queries.some(({ timestamp }) => timestamp === spec.timestamp),
@@ -87,9 +87,9 @@ export function listOffsetsOf(
     async ask(nodeId, queries) {
       const offsets: (ListedOffset | Error)[] = [];
       for (const indexes of eachPartitionOnce(queries)) {
-        const asked = indexes.map((index) => queries[index]!);
-        const answers = await askOnce(cluster, nodeId, asked, options);
-        for (const [at, index] of indexes.entries()) offsets[index] = answers[at]!;
+        const batch = indexes.map((index) => queries[index]!);
+        const results = await queryOnce(cluster, nodeId, batch, options);
+        for (const [at, index] of indexes.entries()) offsets[index] = results[at]!;
       }
       return offsets;
     },
@@ -111,7 +111,7 @@ function eachPartitionOnce(queries: readonly OffsetQuery[]): Iterable<readonly n
   return requests.values();
 }
 
-async function askOnce(
+async function queryOnce(
   cluster: Cluster,
   nodeId: number,
   partitions: readonly OffsetQuery[],
@@ -121,13 +121,13 @@ async function askOnce(
     const { timestamp } = typeof spec === "string" ? specs[spec] : spec;
     return { topic, partition, timestamp };
   });
-  const answerTo = await requestListOffsets(cluster, nodeId, queries, {
+  const resultFor = await requestListOffsets(cluster, nodeId, queries, {
     isCommittedOnly: options.isolationLevel === "read_committed",
     timeoutMs: requestTimeoutMs(cluster, options),
   });
   return valuesOrErrors(partitions, {
     what: nameOfPartition,
-    answerTo,
+    answerTo: resultFor,
     valueOf: ({ offset, timestamp, leaderEpoch }, { topic, partition }) => ({
       topic,
       partition,

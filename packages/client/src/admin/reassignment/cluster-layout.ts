@@ -72,13 +72,13 @@ async function readBrokers(admin: Admin, nodes: readonly ClusterNode[]): Promise
   const described = nodes
     .toSorted((a, b) => a.nodeId - b.nodeId)
     .map(async (node) => {
-      const [answer] = await admin
+      const [result] = await admin
         .describeLogDirs(node.isFenced ? [] : [node.nodeId], { timeoutMs: LOG_DIRS_TIMEOUT_MS })
         .catch((): BrokerLogDirs[] => []);
-      const replicas = answer?.logDirs.flatMap((dir) => dir.replicas);
+      const replicas = result?.logDirs.flatMap((dir) => dir.replicas);
       return {
         ...node,
-        isCordoned: answer?.logDirs.every((dir) => dir.isCordoned) ?? false,
+        isCordoned: result?.logDirs.every((dir) => dir.isCordoned) ?? false,
         sizes: replicas && new Map(replicas.map((each) => [nameOfPartition(each), each.sizeBytes])),
       };
     });

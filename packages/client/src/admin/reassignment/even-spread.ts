@@ -60,12 +60,12 @@ class Spread {
   constructor(placements: readonly Placement[], brokers: readonly number[], rules: SpreadRules) {
     this.#brokers = brokers;
     this.#rules = rules;
-    for (const ofTopic of groupBy(placements, ({ topic }) => topic).values()) {
+    for (const topicPartitions of groupBy(placements, ({ topic }) => topic).values()) {
       const topic: TopicLoad = new Map();
-      for (const placement of ofTopic) {
+      for (const placement of topicPartitions) {
         for (const id of rules.holdersOf(placement)) this.#add(topic, placement, id);
       }
-      if (ofTopic.some(({ isFixed }) => !isFixed)) this.#topics.push(topic);
+      if (topicPartitions.some(({ isFixed }) => !isFixed)) this.#topics.push(topic);
     }
   }
 
@@ -100,8 +100,8 @@ class Spread {
   }
 
   #apply({ topic, placement, from, to }: Shift): void {
-    const held = topic.get(from)!;
-    held.splice(held.lastIndexOf(placement), 1);
+    const hosted = topic.get(from)!;
+    hosted.splice(hosted.lastIndexOf(placement), 1);
     this.#totals.set(from, this.#totalOf(from) - 1);
     placement.replicas = this.#rules.shifted(placement, from, to);
     this.#add(topic, placement, to);
@@ -109,9 +109,9 @@ class Spread {
   }
 
   #add(topic: TopicLoad, placement: Placement, id: number): void {
-    const held = topic.get(id) ?? [];
-    held.push(placement);
-    topic.set(id, held);
+    const hosted = topic.get(id) ?? [];
+    hosted.push(placement);
+    topic.set(id, hosted);
     this.#totals.set(id, this.#totalOf(id) + 1);
   }
 

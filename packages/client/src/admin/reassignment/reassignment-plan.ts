@@ -69,11 +69,11 @@ export async function startReassignment(admin: Admin, moves: readonly Move[]): P
     ({ target, targetReplicas }) => target.join() !== targetReplicas.join(),
   );
   for (let at = 0; at < changed.length; at += PARTITIONS_PER_REQUEST) {
-    const some = changed.slice(at, at + PARTITIONS_PER_REQUEST);
+    const chunk = changed.slice(at, at + PARTITIONS_PER_REQUEST);
     await admin.alterPartitionReassignments(
-      some.filter(needsCancellation).map((move) => ({ ...move, targetReplicas: null })),
+      chunk.filter(needsCancellation).map((move) => ({ ...move, targetReplicas: null })),
     );
-    await admin.alterPartitionReassignments(some);
+    await admin.alterPartitionReassignments(chunk);
   }
 }
 

@@ -36,9 +36,9 @@ export async function setThrottles(
 ): Promise<void> {
   const topics = Array.from(
     groupBy(copies, ({ topic }) => topic),
-    ([name, ofTopic]) => {
+    ([name, topicPartitions]) => {
       const list = (side: "sources" | "destinations"): string =>
-        ofTopic
+        topicPartitions
           .flatMap((copy) => copy[side].map((id) => `${copy.partition}:${id}`))
           .toSorted()
           .join();

@@ -24,11 +24,11 @@ const resourceTypes = {
 const patternTypes = { any: 1, match: 2, literal: 3, prefixed: 4 } as const;
 const permissionTypes = { any: 1, deny: 2, allow: 3 } as const;
 
-type Named<Names> = Exclude<keyof Names, "any">;
+type ConcreteName<Names> = Exclude<keyof Names, "any">;
 
 /** An ACL that allows or denies a principal an operation on a resource. */
 export interface AclBinding {
-  readonly resourceType: Named<typeof resourceTypes>;
+  readonly resourceType: ConcreteName<typeof resourceTypes>;
   /** The resource name. Use "*" for all resources of the type, "kafka-cluster" for the cluster. */
   readonly resourceName: string;
   /** Whether the resource name is an exact name or a prefix. */
@@ -38,7 +38,7 @@ export interface AclBinding {
   /** An address, or "*". */
   readonly host: string;
   readonly operation: Exclude<AclOperation, "any">;
-  readonly permissionType: Named<typeof permissionTypes>;
+  readonly permissionType: ConcreteName<typeof permissionTypes>;
 }
 
 /**
@@ -71,10 +71,10 @@ export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
           permissionType: permissionTypes[binding.permissionType],
         })),
       });
-      const answers = new Map(bindings.map((binding, at) => [binding, response.results[at]]));
+      const results = new Map(bindings.map((binding, at) => [binding, response.results[at]]));
       return valuesOrErrors(bindings, {
         what: ({ resourceType, resourceName }) => `ACL of ${resourceType} ${resourceName}`,
-        answerTo: (binding) => answers.get(binding),
+        answerTo: (binding) => results.get(binding),
         valueOf: () => undefined,
       });
     },

@@ -84,10 +84,10 @@ export function alterClientQuotasOf(
         })),
         validateOnly: options.validateOnly ?? false,
       });
-      const answers = new Map(response.entries.map((entry) => [keyOf(entry.entity), entry]));
+      const results = new Map(response.entries.map((entry) => [keyOf(entry.entity), entry]));
       return valuesOrErrors(alterations, {
         what: ({ entity }) => `quotas of ${JSON.stringify(entity)}`,
-        answerTo: ({ entity }) => answers.get(keyOf(partsOf(entity))),
+        answerTo: ({ entity }) => results.get(keyOf(partsOf(entity))),
         valueOf: () => undefined,
       });
     },

@@ -58,9 +58,9 @@ export async function askForCredentials(
   nodeId: number,
   users: readonly string[] | undefined,
 ): Promise<(UserScramCredentials | Error)[]> {
-  const asked = users?.map((name) => ({ name })) ?? null;
+  const requested = users?.map((name) => ({ name })) ?? null;
   const response = await requestAt(cluster, nodeId, describeUserScramCredentialsCall, {
-    users: asked,
+    users: requested,
   });
   throwErrorOf("SCRAM credentials", response);
   return valuesOrErrors(users ?? response.results.map(({ user }) => user), {
@@ -111,7 +111,7 @@ interface HashedCredential {
 /** Returns the salted credential to upsert, or an empty list for a deletion. */
 async function credentialOf(
   { runtime }: Cluster,
-  { user, mechanism, password, ...given }: UserScramCredentialAlteration,
+  { user, mechanism, password, ...rest }: UserScramCredentialAlteration,
 ): Promise<HashedCredential[]> {
   if (password === null) return [];
   // An undefined password, for example from an unset variable, would be hashed as an empty one.
@@ -120,8 +120,8 @@ async function credentialOf(
       `user ${user}: the password is missing. Pass a string, or null to delete the credential.`,
     );
   }
-  const { iterations = DEFAULT_ITERATIONS } = given;
-  const salt = given.salt ?? runtime.random.bytes(new Uint8Array(SALT_BYTES));
+  const { iterations = DEFAULT_ITERATIONS } = rest;
+  const salt = rest.salt ?? runtime.random.bytes(new Uint8Array(SALT_BYTES));
   const saltedPassword = await runtime.crypto.pbkdf2(digests[mechanism], {
     password: new TextEncoder().encode(password),
     salt,

@@ -62,10 +62,10 @@ export function createTopicsOf(
       validateOnly: options.validateOnly ?? false,
     });
 
-    const answers = new Map(response.topics.map((topic) => [topic.name, topic]));
+    const results = new Map(response.topics.map((topic) => [topic.name, topic]));
     return valuesOrErrors(topics, {
       what: ({ name }) => `topic ${name}`,
-      answerTo: ({ name }) => answers.get(name),
+      answerTo: ({ name }) => results.get(name),
       valueOf: ({ name, topicId, numPartitions, replicationFactor }, draft) => ({
         name,
         topicId,
@@ -114,8 +114,8 @@ async function withBrokerDefaults(
   const broker = { type: "broker", name: String(nodeId) } as const;
   const [config] = await describeConfigsOf(cluster, {}).ask(nodeId!, [broker]);
 
-  const resolve = (given: number, key: string): number => {
-    if (given !== -1) return given;
+  const resolve = (requested: number, key: string): number => {
+    if (requested !== -1) return requested;
     const value = isError(config) ? undefined : config?.entries.get(key)?.value;
     if (typeof value === "string") return Number(value);
     throw new ProtocolError(

@@ -19,8 +19,8 @@ export async function listTopics(
   cluster: Cluster,
   options: ListTopicsOptions,
 ): Promise<TopicListing[]> {
-  const what = "admin: topics were not listed";
-  const { topics } = await withOptions(cluster, what, options, () => cluster.refresh(null));
+  const failure = "admin: topics were not listed";
+  const { topics } = await withOptions(cluster, failure, options, () => cluster.refresh(null));
   return [...topics.values()]
     .filter(({ isInternal }) => options.listInternal === true || !isInternal)
     .map(({ name, topicId, isInternal }) => ({ name, topicId, isInternal }))

@@ -29,8 +29,8 @@ export function abortTransaction(
   const call: BatchedCall<AbortTransactionSpec, void> = {
     failed: "the transaction was not aborted",
     place: alsoRetrying(leader, "BROKER_NOT_AVAILABLE"),
-    async ask(nodeId, [where]) {
-      const { topic, partition, ...producer } = where!;
+    async ask(nodeId, [topicPartition]) {
+      const { topic, partition, ...producer } = topicPartition!;
       const marker = {
         ...producer,
         producerId: producerIdOf(producer),
@@ -40,7 +40,7 @@ export function abortTransaction(
       const response = await cluster.requestNode(nodeId, writeTxnMarkersCall, {
         markers: [marker],
       });
-      return valuesOrErrors([where!], {
+      return valuesOrErrors([topicPartition!], {
         what: nameOfPartition,
         answerTo: partitionsIn(response.markers.flatMap(({ topics }) => topics)),
         valueOf: () => undefined,

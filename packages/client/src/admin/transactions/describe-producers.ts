@@ -46,10 +46,10 @@ export function describeProducersOf(
       const response = await cluster.requestNode(nodeId, describeProducersCall, {
         topics: indexesByTopic(partitions),
       });
-      const answerTo = partitionsIn(response.topics);
+      const resultFor = partitionsIn(response.topics);
       return valuesOrErrors(partitions, {
         what: nameOfPartition,
-        answerTo,
+        answerTo: resultFor,
         valueOf: ({ activeProducers }, { topic, partition }) => ({
           topic,
           partition,

@@ -34,15 +34,15 @@ export function describeTransactionsOf(
       return valuesOrErrors(transactionalIds, {
         what: (id) => `transactional id ${id}`,
         answerTo: (id) => response.transactionStates.find((each) => each.transactionalId === id),
-        valueOf: (answer, transactionalId) => ({
+        valueOf: (result, transactionalId) => ({
           transactionalId,
           coordinatorId: nodeId,
-          state: answer.transactionState,
-          ...producerIdFields(producerIdOf(answer)),
-          producerEpoch: answer.producerEpoch,
-          timeoutMs: answer.transactionTimeoutMs,
-          startMs: answer.transactionStartTimeMs < 0 ? undefined : answer.transactionStartTimeMs,
-          partitions: answer.topics.flatMap(({ topic, partitions }) =>
+          state: result.transactionState,
+          ...producerIdFields(producerIdOf(result)),
+          producerEpoch: result.producerEpoch,
+          timeoutMs: result.transactionTimeoutMs,
+          startMs: result.transactionStartTimeMs < 0 ? undefined : result.transactionStartTimeMs,
+          partitions: result.topics.flatMap(({ topic, partitions }) =>
             partitions.map((partition) => ({ topic, partition })),
           ),
         }),

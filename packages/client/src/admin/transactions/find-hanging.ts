@@ -38,8 +38,8 @@ export async function findHangingTransactions(
   const partitions = await partitionsOf(cluster, search);
   const old: OpenTransaction[] = [];
   for (let at = 0; at < partitions.length; at += PARTITION_COUNT_MAX) {
-    const some = partitions.slice(at, at + PARTITION_COUNT_MAX);
-    old.push(...(await openAndOld(cluster, some, search)));
+    const chunk = partitions.slice(at, at + PARTITION_COUNT_MAX);
+    old.push(...(await openAndOld(cluster, chunk, search)));
   }
   if (old.length === 0) return [];
   const producerIds = [...new Set(old.map(({ producer }) => producerIdOf(producer)))];

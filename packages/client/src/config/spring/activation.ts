@@ -79,10 +79,12 @@ function isOnProfile(document: PropertySource, { profiles, sources }: Activation
 }
 
 function isOnPlatform(document: PropertySource, { env, sources }: Activation): boolean {
-  const wanted = platformIn(document.find(ON_PLATFORM), sources);
-  if (wanted === undefined) return true;
+  const requiredPlatform = platformIn(document.find(ON_PLATFORM), sources);
+  if (requiredPlatform === undefined) return true;
   const enforced = platformIn(findFirst(sources, "spring.main.cloud-platform"), sources);
-  return wanted === (enforced ?? Object.keys(platforms).find((name) => platforms[name]!(env)));
+  return (
+    requiredPlatform === (enforced ?? Object.keys(platforms).find((name) => platforms[name]!(env)))
+  );
 }
 
 function platformIn(property: SpringProperty | undefined, sources: Sources): string | undefined {

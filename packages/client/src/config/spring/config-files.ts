@@ -51,10 +51,12 @@ export function loadSources(
   const profiles = activeProfiles(unconditional, options.profiles ?? []);
   const walk = new SourceWalk(options, profiles);
   const sources = walk.sourcesOf(main);
-  const named = profiles.filter((profile) => profile !== "default");
+  const namedProfiles = profiles.filter((profile) => profile !== "default");
   const mayMissFiles =
-    options.path === undefined && named.length > 0 && !main.documents.some(profileCondition);
-  const note = `Profile-specific files such as application-${named[0]}.yml were not read. Set the path option to read them.`;
+    options.path === undefined &&
+    namedProfiles.length > 0 &&
+    !main.documents.some(profileCondition);
+  const note = `Profile-specific files such as application-${namedProfiles[0]}.yml were not read. Set the path option to read them.`;
   return { sources, notes: [...walk.notes, ...(mayMissFiles ? [note] : [])] };
 }
 
@@ -84,9 +86,9 @@ class SourceWalk {
     const locations = (stem === main.path ? [] : [".yaml", ".yml", ".properties"]).map(
       (format) => ({ stem: stem!, extension: format, format, isOptional: true }),
     );
-    const own = this.#walk(main, []);
-    const variants = this.#variants(locations).flatMap((file) => this.#walk(file, own));
-    return [...this.#overrides, ...external, ...variants, ...own];
+    const mainDocuments = this.#walk(main, []);
+    const variants = this.#variants(locations).flatMap((file) => this.#walk(file, mainDocuments));
+    return [...this.#overrides, ...external, ...variants, ...mainDocuments];
   }
 
   /** `outer` has the documents that led to this file, for placeholders. */

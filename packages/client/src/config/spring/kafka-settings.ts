@@ -25,7 +25,7 @@ export interface KafkaSettings extends Required<FileSettings> {
 }
 
 /** The result of reading one setting. */
-interface Reading {
+interface ParsedSetting {
   readonly part?: Part;
   readonly entry?: ConfigEntry;
   /** Whether the key is under `properties`, which overrides Spring's own keys. */
@@ -51,7 +51,7 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
     settings.has(id),
   );
   if (hasStreams && !hasId && name !== undefined) settings.set("streams.application-id", name);
-  const readings = Array.from(settings, ([path, property]): Reading => {
+  const readings = Array.from(settings, ([path, property]): ParsedSetting => {
     try {
       return readSetting(path, property, { sources, settings, mainFile });
     } catch (error) {
@@ -60,9 +60,11 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
     }
   });
   const entriesOf = (wanted: Part): ConfigEntry[] => {
-    const own = readings.filter(({ part }) => part === wanted);
-    const [raw, named] = [true, false].map((isRaw) => own.filter((each) => each.isRaw === isRaw));
-    return [...named!, ...raw!].flatMap(({ entry }) => entry ?? []);
+    const partReadings = readings.filter(({ part }) => part === wanted);
+    const [raw, typedSettings] = [true, false].map((isRaw) =>
+      partReadings.filter((each) => each.isRaw === isRaw),
+    );
+    return [...typedSettings!, ...raw!].flatMap(({ entry }) => entry ?? []);
   };
   const binder = cloudStreamSettings(sources);
   const isBinderOnly = !settings.has("bootstrap-servers");
@@ -87,7 +89,7 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
   };
 }
 
-function readSetting(path: string, property: SpringProperty, context: Context): Reading {
+function readSetting(path: string, property: SpringProperty, context: Context): ParsedSetting {
   const { source } = property;
   const [, part = "common", key = ""] =
     /^(?:(producer|consumer|admin|streams)\.)?(.*)$/s.exec(path) ?? [];
@@ -104,7 +106,7 @@ function readSetting(path: string, property: SpringProperty, context: Context): 
   return value === "" ? {} : { part, isRaw: false, entry: { key: keys[key]!, value, source } };
 }
 
-function readRaw(part: Part, entry: ConfigEntry): Reading {
+function readRaw(part: Part, entry: ConfigEntry): ParsedSetting {
   const { key, value } = entry;
   if (part === "common" && streamsPrefixes.some((prefix) => key.startsWith(prefix)))
     return { handedOn: [`properties.${key}`, value] };
@@ -114,9 +116,9 @@ function readRaw(part: Part, entry: ConfigEntry): Reading {
   return { part, isRaw: true, entry };
 }
 
-function readOther(path: string, property: SpringProperty, context: Context): Reading {
+function readOther(path: string, property: SpringProperty, context: Context): ParsedSetting {
   const { source } = property;
-  const unsupported = (advice: string): Reading => {
+  const unsupported = (advice: string): ParsedSetting => {
     return { problem: { key: path, source, problem: `it is not supported. ${advice}` } };
   };
   if (path.endsWith("ssl.bundle")) {
@@ -136,7 +138,11 @@ function readOther(path: string, property: SpringProperty, context: Context): Re
   return { handedOn: [path, value] };
 }
 
-function readUnknown(path: string, { source }: SpringProperty, { settings }: Context): Reading {
+function readUnknown(
+  path: string,
+  { source }: SpringProperty,
+  { settings }: Context,
+): ParsedSetting {
   const side = (["producer", "consumer"] as const).find((each) => path.startsWith(`${each}.`));
   const part = side === undefined ? "" : `${side}.`;
   const siblings = knownPaths
@@ -180,7 +186,7 @@ function cloudStreamSettings(sources: Sources): ConfigProblem[] {
 }
 
 /** Warns if the brokers are set only under an application-specific key, which is not read. */
-function misplacedServers(sources: Sources, settings: Context["settings"]): Reading {
+function misplacedServers(sources: Sources, settings: Context["settings"]): ParsedSetting {
   if ([...settings.keys()].some((path) => /bootstrap.servers$/.test(path))) return {};
   const found = sources
     .flatMap(({ properties }) => properties)

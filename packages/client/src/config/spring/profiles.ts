@@ -7,10 +7,10 @@ const INCLUDE = "spring.profiles.include";
 const DEFAULT = "spring.profiles.default";
 
 /** Returns the profiles that apply, with the members of their groups. Later ones win. */
-export function activeProfiles(sources: Sources, given: readonly string[]): string[] {
+export function activeProfiles(sources: Sources, explicit: readonly string[]): string[] {
   const listOf = (name: string): string[] => resolveList(findFirst(sources, name), sources);
   const included = sources.flatMap((source) => resolveList(source.findList(INCLUDE), sources));
-  const named = [...included, ...(given.length > 0 ? given : listOf(ACTIVE))];
+  const namedProfiles = [...included, ...(explicit.length > 0 ? explicit : listOf(ACTIVE))];
   const defaults = findFirst(sources, DEFAULT) === undefined ? ["default"] : listOf(DEFAULT);
   const profiles = new Set<string>();
   const add = (profile: string): void => {
@@ -18,7 +18,7 @@ export function activeProfiles(sources: Sources, given: readonly string[]): stri
     profiles.add(profile);
     listOf(`spring.profiles.group.${profile}`).forEach(add);
   };
-  (named.length > 0 ? named : defaults).forEach(add);
+  (namedProfiles.length > 0 ? namedProfiles : defaults).forEach(add);
   return [...profiles];
 }
 

@@ -24,7 +24,7 @@ export class PropertySource {
     this.isEnvironment = isEnvironment;
     for (const property of this.properties.toReversed()) {
       this.#relaxed.set(relaxedName(property.name), property);
-      if (isEnvironment) this.#relaxed.set(relaxedName(dotted(property.name)), property);
+      if (isEnvironment) this.#relaxed.set(relaxedName(toDottedName(property.name)), property);
     }
   }
 
@@ -39,7 +39,7 @@ export class PropertySource {
   find(name: string): SpringProperty | undefined {
     const found = this.#exact.get(name) ?? this.#relaxed.get(relaxedName(name));
     if (found !== undefined || !this.isEnvironment) return found;
-    return this.#relaxed.get(relaxedName(dotted(name)));
+    return this.#relaxed.get(relaxedName(toDottedName(name)));
   }
 
   /** Finds a name as it is spelled, or as an environment variable in upper case. */
@@ -90,6 +90,6 @@ export function invalidProperty({ name, source }: SpringProperty, problem: strin
 /** Reports a property that is ignored. */
 export type Warn = (property: SpringProperty, message: string) => void;
 
-function dotted(name: string): string {
+function toDottedName(name: string): string {
   return name.replaceAll(/[_-]/g, ".");
 }

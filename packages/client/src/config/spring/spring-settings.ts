@@ -21,15 +21,19 @@ export function springSettings(sources: Sources): Map<string, SpringProperty> {
       const path = pathOf(property.name, source);
       if (path === undefined) continue;
       // A variable does not distinguish `retry.topic.max-delay` from `retry.topic.max.delay`.
-      const name = handedOn.test(path) ? flat(path) : path;
-      byName.set(name, [path, preferred(path, property, source)]);
+      const name = handedOn.test(path) ? flattenName(path) : path;
+      byName.set(name, [path, canonicalSettings(path, property, source)]);
     }
   }
   return new Map(byName.values());
 }
 
 /** Joins the items of a list, and lets the canonical spelling win within one document. */
-function preferred(path: string, property: SpringProperty, source: PropertySource): SpringProperty {
+function canonicalSettings(
+  path: string,
+  property: SpringProperty,
+  source: PropertySource,
+): SpringProperty {
   if (!knownPaths.includes(path)) return property;
   const found = source.findList(`spring.kafka.${path}`);
   const index = indexOf(property.name);
@@ -48,13 +52,13 @@ function pathOf(name: string, { isEnvironment }: PropertySource): string | undef
   const [spring = "", kafka = "", ...elements] = isVariable
     ? name.toLowerCase().split("_")
     : elementsOf(name);
-  if (flat(spring) !== "spring" || flat(kafka) !== "kafka" || elements.length === 0)
+  if (flattenName(spring) !== "spring" || flattenName(kafka) !== "kafka" || elements.length === 0)
     return undefined;
-  const part = PART.test(flat(elements[0]!)) ? [flat(elements.shift()!)] : [];
-  if (elements.length > 1 && flat(elements[0]!) === "properties") {
+  const part = PART.test(flattenName(elements[0]!)) ? [flattenName(elements.shift()!)] : [];
+  if (elements.length > 1 && flattenName(elements[0]!) === "properties") {
     return [...part, "properties", ...elements.slice(1)].join(".");
   }
-  if (isVariable) return knownPath([...part, elements.join("-")].join("."), flat);
+  if (isVariable) return knownPath([...part, elements.join("-")].join("."), flattenName);
   return knownPath([...part, ...elements].join("."), relaxedName);
 }
 
@@ -64,6 +68,6 @@ function knownPath(path: string, form: (name: string) => string): string {
   return knownPaths.find((known) => form(known) === whole) ?? path;
 }
 
-function flat(name: string): string {
+function flattenName(name: string): string {
   return relaxedName(name).replaceAll(".", "");
 }

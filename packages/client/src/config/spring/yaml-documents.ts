@@ -13,7 +13,7 @@ const NO_BREAK_SPACE = /^ *(?:\u00a0+[ \u00a0]*[\w.-]+:|[\w.-]+:\u00a0)/m;
 /** Reads the documents of a YAML file. Throws a ConfigError with the line of each syntax error. */
 export function readYaml(text: string, path: string | undefined): PropertySource[] {
   const lines = new LineCounter();
-  const placeOf = (offset: number): string => lineOf(path, lines.linePos(offset).line);
+  const locationOf = (offset: number): string => lineOf(path, lines.linePos(offset).line);
   const documents = parseAllDocuments(text, {
     // Scalars stay text here, because `scalarText` resolves them by SnakeYAML's rules.
     schema: "failsafe",
@@ -25,28 +25,28 @@ export function readYaml(text: string, path: string | undefined): PropertySource
     errors.map(({ message, pos }) => {
       // Some messages end with the text of a token.
       const problem = `invalid YAML: ${message.replace(/: ".*/s, "")}`;
-      return { key: "", source: placeOf(pos[0]), problem };
+      return { key: "", source: locationOf(pos[0]), problem };
     }),
   );
   const space = text.search(NO_BREAK_SPACE);
   if (space >= 0) {
     const problem = "invalid YAML: found a no-break space (U+00A0). Replace it with a space.";
-    throw new ConfigError([{ key: "", source: placeOf(space), problem }]);
+    throw new ConfigError([{ key: "", source: locationOf(space), problem }]);
   }
   if (problems.length > 0) throw new ConfigError(problems);
-  return [...documents].map((document) => new Flattener(document, placeOf).read());
+  return [...documents].map((document) => new Flattener(document, locationOf).read());
 }
 
 /** Converts the tree of one document to properties. */
 class Flattener {
   readonly #document: Document;
-  readonly #placeOf: (offset: number) => string;
+  readonly #locationOf: (offset: number) => string;
   readonly #properties: SpringProperty[] = [];
   #nodeCount = 0;
 
-  constructor(document: Document, placeOf: (offset: number) => string) {
+  constructor(document: Document, locationOf: (offset: number) => string) {
     this.#document = document;
-    this.#placeOf = placeOf;
+    this.#locationOf = locationOf;
   }
 
   read(): PropertySource {
@@ -71,7 +71,7 @@ class Flattener {
     } else if (isSeq(node) && node.items.length > 0) {
       node.items.forEach((item, index) => this.#add(`${name}[${index}]`, item, depth + 1));
     } else {
-      const source = `${this.#placeOf(node?.range?.[0] ?? 0)} (${name})`;
+      const source = `${this.#locationOf(node?.range?.[0] ?? 0)} (${name})`;
       this.#properties.push({ name, value: isScalar(node) ? scalarText(node) : "", source });
     }
   }
@@ -106,7 +106,7 @@ class Flattener {
   }
 
   #invalid(node: Node | undefined, reason: string): ConfigError {
-    const source = this.#placeOf(node?.range?.[0] ?? 0);
+    const source = this.#locationOf(node?.range?.[0] ?? 0);
     return new ConfigError([{ key: "", source, problem: `invalid YAML: ${reason}` }]);
   }
 }

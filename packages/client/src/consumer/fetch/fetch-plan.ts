@@ -59,7 +59,7 @@ export class FetchPlan {
     for (const partition of this.#changed) {
       this.#changed.delete(partition);
       if (partition.isInFlight) partition.request!.toRevisit.add(partition);
-      else this.#place(partition, nowMs);
+      else this.#planPartition(partition, nowMs);
     }
   }
 
@@ -83,7 +83,7 @@ export class FetchPlan {
     return this.#metadata.leaderOf(topic, partition) ?? -1;
   }
 
-  #place(partition: AssignedPartition, nowMs: number): void {
+  #planPartition(partition: AssignedPartition, nowMs: number): void {
     this.#lastSources.get(partition)?.delete(partition);
     this.#backedOff.delete(partition);
     this.leaderless.delete(partition);

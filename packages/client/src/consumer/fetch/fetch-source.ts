@@ -56,9 +56,9 @@ export class FetchSource {
   }
 
   /** Lists the partitions that may be fetched now. */
-  *ready(which: Selection = "all"): Generator<AssignedPartition> {
-    if (which !== "caught up") yield* this.#lagging;
-    if (which === "lagging") return;
+  *ready(selection: Selection = "all"): Generator<AssignedPartition> {
+    if (selection !== "caught up") yield* this.#lagging;
+    if (selection === "lagging") return;
     yield* this.#caughtUp;
     if (this.#hasUnchanged) yield* this.longPoll;
   }
@@ -79,12 +79,12 @@ export class FetchSource {
   }
 
   /** Starts the session's next request. */
-  startLongPoll(positionOf: PositionOf, which: Selection = "all"): PlannedFetch {
-    const lagging = which === "caught up" ? [] : this.#lagging;
+  startLongPoll(positionOf: PositionOf, selection: Selection = "all"): PlannedFetch {
+    const lagging = selection === "caught up" ? [] : this.#lagging;
     const { session, longPoll: requested } = this;
     // A broker fills its response in the order of a full request, so that order must rotate.
     const added = inReadOrder(
-      session.isIncremental ? [...lagging, ...this.#caughtUp] : this.ready(which),
+      session.isIncremental ? [...lagging, ...this.#caughtUp] : this.ready(selection),
     );
     // The response omits a partition whose records do not fit. That partition still has lag.
     for (const partition of lagging) requested.toRevisit.add(partition);
@@ -97,9 +97,9 @@ export class FetchSource {
   }
 
   /** Starts a request outside the session. */
-  startImmediate(which: Selection, positionOf: PositionOf): PlannedFetch {
+  startImmediate(selection: Selection, positionOf: PositionOf): PlannedFetch {
     const requested = new RequestedPartitions();
-    const added = inReadOrder(this.ready(which));
+    const added = inReadOrder(this.ready(selection));
     for (const partition of added) requested.toRevisit.add(partition);
 
     return { requested, added, fields: singleRequest(this.#start(requested, added, positionOf)) };

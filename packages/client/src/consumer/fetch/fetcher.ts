@@ -182,9 +182,9 @@ export class Fetcher {
     return fetchMaxWaitMs > POLL_INTERVAL_MS ? POLL_INTERVAL_MS : Number.POSITIVE_INFINITY;
   }
 
-  async #longPoll(source: FetchSource, which: Selection): Promise<void> {
+  async #longPoll(source: FetchSource, selection: Selection): Promise<void> {
     const { settings, lane } = this.#options;
-    const fetch = source.startLongPoll(this.#positionOf, which);
+    const fetch = source.startLongPoll(this.#positionOf, selection);
     const response = await this.#send(source.nodeId, fetch, lane, settings.fetchMaxWaitMs);
     if (response === undefined) source.session.reset();
     else if (errorByCode(response.errorCode) === "NONE") source.session.answered(response);
@@ -200,9 +200,9 @@ export class Fetcher {
     else this.#onFetchCompleted();
   }
 
-  async #fetchImmediately(source: FetchSource, which: Selection): Promise<void> {
+  async #fetchImmediately(source: FetchSource, selection: Selection): Promise<void> {
     source.isFetchingImmediately = true;
-    const fetch = source.startImmediate(which, this.#positionOf);
+    const fetch = source.startImmediate(selection, this.#positionOf);
     await this.#send(source.nodeId, fetch, this.#immediateLane, 0);
 
     fetch.requested.end(this.#clock.monotonicMs());

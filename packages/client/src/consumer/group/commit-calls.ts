@@ -97,7 +97,8 @@ export class CommitCalls {
       timeoutMs,
       rules: errorRules.offsetCommit,
       check: generationId < 0 ? (connection) => this.#checkTopics(connection, topicIds) : undefined,
-      errorsOf: (said) => outcomesOf(said, topicIds).map(({ errorCode }) => errorCode),
+      errorsOf: (commitResponse) =>
+        outcomesOf(commitResponse, topicIds).map(({ errorCode }) => errorCode),
     });
     const failed = outcomesOf(response, topicIds).find(({ errorCode }) => errorCode !== 0);
     if (failed === undefined) return undefined;

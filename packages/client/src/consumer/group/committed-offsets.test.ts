@@ -19,27 +19,28 @@ for (const offsetFetchMax of [5, 7]) {
     const cluster = await ScriptedCluster.start();
     cluster.versions.set(apis.FindCoordinator.key, { min: 0, max: 3 });
     cluster.versions.set(apis.OffsetFetch.key, { min: 1, max: offsetFetchMax });
-    const asked: unknown[] = [];
+    const keys: unknown[] = [];
     cluster.on(
       apis.FindCoordinator,
       script(decodeFindCoordinatorRequest, encodeFindCoordinatorResponse, ({ key }) => {
-        asked.push(key);
+        keys.push(key);
         return { errorCode: 0, errorMessage: null, nodeId: 1, host: "broker1", port: 9092 };
       }),
     );
     cluster.on(
       apis.OffsetFetch,
       script(decodeOffsetFetchRequest, encodeOffsetFetchResponse, (request) => {
-        asked.push(request.groupId, request.topics?.[0]?.name, request.requireStable);
+        keys.push(request.groupId, request.topics?.[0]?.name, request.requireStable);
         const partitions = [{ partitionIndex: 2, committedOffset: 9, metadata: "", errorCode: 0 }];
         return { topics: [{ name: "orders", partitions }] };
       }),
     );
     const settings = { groupId: "billing", defaultApiTimeoutMs: 1_000 } as ConsumerSettings;
-    const place = { topic: "orders", partition: 2 };
-    assert.deepEqual(await cluster.run(fetchCommitted(cluster.client(), settings, [place])), [
-      { ...place, offset: 9, leaderEpoch: -1, metadata: "" },
-    ]);
-    assert.deepEqual(asked, ["billing", "billing", "orders", offsetFetchMax === 7]);
+    const topicPartition = { topic: "orders", partition: 2 };
+    assert.deepEqual(
+      await cluster.run(fetchCommitted(cluster.client(), settings, [topicPartition])),
+      [{ ...topicPartition, offset: 9, leaderEpoch: -1, metadata: "" }],
+    );
+    assert.deepEqual(keys, ["billing", "billing", "orders", offsetFetchMax === 7]);
   });
 }

@@ -34,7 +34,7 @@ export async function fetchCommitted(
 
   const request = { groups: [{ groupId, partitions }], requireStable: "ifSupported" } as const;
   const key = { type: "group", id: groupId } as const;
-  const ask = async ({ nodeId }: { readonly nodeId: number }): Promise<CommittedOffset[]> => {
+  const send = async ({ nodeId }: { readonly nodeId: number }): Promise<CommittedOffset[]> => {
     const groups = await requestGroupOffsets(cluster, nodeId, request);
     const group = groups.get(groupId);
     const committed = committedIn(groupId, group);
@@ -47,7 +47,7 @@ export async function fetchCommitted(
     return committed;
   };
   const onRetry = pendingOffsetsWarning(cluster, groupId);
-  return cluster.coordinators.with(key, ask, { timeoutMs, onRetry });
+  return cluster.coordinators.with(key, send, { timeoutMs, onRetry });
 }
 
 /** Returns a retry callback that warns once if a transaction keeps blocking the offsets. */

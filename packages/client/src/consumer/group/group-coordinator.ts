@@ -5,7 +5,7 @@ import { ErrorReporter } from "../../error-reporter.ts";
 import { actionFor, asRetriable, errorRules, type ErrorRules } from "../error-rules.ts";
 import { watchSlowJoin } from "./slow-join.ts";
 
-interface AskOptions {
+interface CoordinatorRequestOptions {
   /** Default: `errorRules.coordinator`. */
   readonly rules?: ErrorRules;
   /** How long the request is retried. Default: indefinitely. */
@@ -48,7 +48,7 @@ export class GroupCoordinator {
   ask<Draft, Response extends { readonly errorCode: number }>(
     call: ApiCall<Draft, Response>,
     request: Draft,
-    options: AskOptions = {},
+    options: CoordinatorRequestOptions = {},
   ): Promise<Response> {
     return this.askFor(call, request, {
       ...options,
@@ -60,20 +60,22 @@ export class GroupCoordinator {
   async askFor<Draft, Response>(
     call: ApiCall<Draft, Response>,
     request: Draft,
-    options: AskOptions & { readonly errorsOf: (response: Response) => readonly number[] },
+    options: CoordinatorRequestOptions & {
+      readonly errorsOf: (response: Response) => readonly number[];
+    },
   ): Promise<Response> {
     const { waitsMs, timeoutMs = Number.POSITIVE_INFINITY, signal, errorsOf } = options;
     const { rules = errorRules.coordinator } = options;
-    const waits = { lane: `${this.#lane} joining`, timeoutMs: (waitsMs ?? 0) + MARGIN_MS };
-    const how = waitsMs === undefined ? { lane: this.#lane } : waits;
+    const joinOptions = { lane: `${this.#lane} joining`, timeoutMs: (waitsMs ?? 0) + MARGIN_MS };
+    const callOptions = waitsMs === undefined ? { lane: this.#lane } : joinOptions;
 
     const attempt = async ({ nodeId }: { readonly nodeId: number }): Promise<Response> => {
       // The heartbeats and offset fetches that follow a join use the other connection.
       if (waitsMs !== undefined) this.#cluster.preconnect(nodeId, this.#lane);
       if (options.check !== undefined)
-        await options.check(await this.#cluster.connection(nodeId, how.lane));
+        await options.check(await this.#cluster.connection(nodeId, callOptions.lane));
 
-      const sent = this.#cluster.requestNode(nodeId, call, request, how);
+      const sent = this.#cluster.requestNode(nodeId, call, request, callOptions);
       const response = await (waitsMs === undefined ? sent : this.#warnIfSlow(sent));
       const error = errorsOf(response)
         .map(errorByCode)

@@ -11,16 +11,16 @@ test("awaitOverdueHeartbeat waits for the response, and does not wait again afte
     heartbeatIntervalMs: 3_000,
     maxPollIntervalMs: 60_000,
   });
-  const answer = (): void => lease.renew(clock.monotonicMs(), { isStable: true });
+  const respond = (): void => lease.renew(clock.monotonicMs(), { isStable: true });
   const secondsWaitedAfter = async (handlerMs: number): Promise<number> => {
     await sim.run(clock.after(handlerMs));
     const beganMs = clock.monotonicMs();
     await sim.run(lease.awaitOverdueHeartbeat());
     return Math.round((clock.monotonicMs() - beganMs) / 1_000);
   };
-  answer();
+  respond();
   assert.equal(await secondsWaitedAfter(3_000), 0);
-  clock.schedule(12_000, answer);
+  clock.schedule(12_000, respond);
   assert.equal(await secondsWaitedAfter(10_000), 2);
   assert.equal(await secondsWaitedAfter(10_000), 4);
   assert.equal(await secondsWaitedAfter(10_000), 0);

@@ -93,8 +93,8 @@ export class ScriptedCoordinator {
         })),
       })),
     );
-    this.#answerMembers();
-    this.#answerHeartbeats();
+    this.#scriptMembership();
+    this.#scriptHeartbeats();
     // Limit OffsetCommit to the versions with topic names, as before Kafka 4.2.
     cluster.versions.set(apis.OffsetCommit.key, { min: 2, max: 9 });
     cluster.on(
@@ -131,7 +131,7 @@ export class ScriptedCoordinator {
   }
 
   /** The member gets all partitions of topic "t" when it joins. */
-  #answerHeartbeats(): void {
+  #scriptHeartbeats(): void {
     this.cluster.on(
       apis.ConsumerGroupHeartbeat,
       script(
@@ -156,7 +156,7 @@ export class ScriptedCoordinator {
     );
   }
 
-  #answerMembers(): void {
+  #scriptMembership(): void {
     this.cluster.on(
       apis.JoinGroup,
       script(decodeJoinGroupRequest, encodeJoinGroupResponse, (request) => {

@@ -91,10 +91,10 @@ export class StandaloneMember implements GroupMember {
   enforceRebalance(): void {}
 
   /** Delays the first assignment until the topic metadata has been fetched. */
-  #lookUp(asked: Promise<void>): void {
+  #lookUp(lookup: Promise<void>): void {
     this.#isLookedUp = false;
     this.#isAssigned = false;
-    void asked.then(() => {
+    void lookup.then(() => {
       this.#isLookedUp = true;
       this.#loop.wake();
     });
@@ -109,8 +109,10 @@ export class StandaloneMember implements GroupMember {
       partitions.map(({ index }) => ({ topic: name, partition: index })),
     );
     // A lost partition would restart according to auto.offset.reset.
-    const gone = this.#owned.without(current).filter(({ topic }) => !this.#watch.isHidden(topic));
-    if (gone.length > 0) return { kind: "lose", partitions: gone };
+    const revoked = this.#owned
+      .without(current)
+      .filter(({ topic }) => !this.#watch.isHidden(topic));
+    if (revoked.length > 0) return { kind: "lose", partitions: revoked };
     if (!this.#isLookedUp || !this.#watch.isAnswered) return { kind: "wait" };
     const added = current.filter((each) => !this.#owned.has(each));
     const hasChanged = added.length > 0 || !this.#isAssigned;

@@ -142,9 +142,9 @@ export class TopicWatch implements MetadataFollower {
     this.#options.onUpdate();
     const { runtime, metadata, updates } = this.#options.cluster;
     this.#missing?.cancel();
-    const named = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
-    const missing = named.filter((name) => !this.#exists(name));
-    for (const name of named) if (updates.hasRefreshed(name)) this.#reportError(name);
+    const topicNames = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
+    const missing = topicNames.filter((name) => !this.#exists(name));
+    for (const name of topicNames) if (updates.hasRefreshed(name)) this.#reportError(name);
     this.#warnOfMissing(
       new Set(missing.filter((name) => metadata.errorOf(name) === "UNKNOWN_TOPIC_OR_PARTITION")),
     );
@@ -195,8 +195,8 @@ export class TopicWatch implements MetadataFollower {
 
   #refresh(): Promise<void> {
     const { cluster, settings } = this.#options;
-    const named = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
-    return cluster.updates.update(named, {
+    const topicNames = this.#subscription.kind === "topics" ? this.#subscription.topics : [];
+    return cluster.updates.update(topicNames, {
       allowAutoTopicCreation: settings.allowAutoCreateTopics,
     });
   }

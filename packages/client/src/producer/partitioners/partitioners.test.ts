@@ -88,10 +88,10 @@ describe("partitioners", () => {
       );
     }
     const uniform = partitionerNamed("uniformSticky")!(random, settings);
-    const places = Array.from({ length: 20 }, () =>
+    const partitions = Array.from({ length: 20 }, () =>
       uniform.partition(record("21"), topic({ beginsBatch: () => true })),
     );
-    assert.ok(new Set(places).size > 1);
+    assert.ok(new Set(partitions).size > 1);
   });
 
   test("the default partitioner prefers partitions with shorter queues", () => {

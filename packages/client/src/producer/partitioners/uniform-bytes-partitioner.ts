@@ -55,8 +55,8 @@ export class UniformBytesPartitioner implements Partitioner {
     if (!this.#settings.partitionerAdaptivePartitioningEnable || !isKnown) {
       return anyOf(this.#random, candidates);
     }
-    const most = Math.max(...queued);
-    const weights = queued.map((count) => most + 1 - count);
+    const maxQueued = Math.max(...queued);
+    const weights = queued.map((count) => maxQueued + 1 - count);
     let draw = this.#random.integer(weights.reduce((sum, weight) => sum + weight, 0));
     const index = weights.findIndex((weight) => (draw -= weight) < 0);
     return candidates[index] ?? 0;

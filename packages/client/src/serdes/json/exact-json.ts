@@ -35,10 +35,10 @@ export function stringifyExact(value: unknown): string {
       hasBigInt = true;
       return `${marker}${item}`;
     });
-  const plain = write("");
-  if (!hasBigInt) return plain;
+  const json = write("");
+  if (!hasBigInt) return json;
   let marker = "bigint";
-  while (plain.includes(marker)) marker += "_".repeat(marker.length);
+  while (json.includes(marker)) marker += "_".repeat(marker.length);
   return write(marker).replaceAll(new RegExp(`"${marker}(-?\\d+)"`, "g"), "$1");
 }
 

@@ -32,7 +32,7 @@ export class AvroCompatibility {
           "Keep the type, or use a union of both types in the reader.",
       );
     }
-    if ("name" in reader) return this.#named(reader, writer as NamedType);
+    if ("name" in reader) return this.#compareNamed(reader, writer as NamedType);
     if (!("element" in reader && "element" in writer)) return [];
     return under(elementKeys[reader.kind], this.problems(reader.element, writer.element));
   }
@@ -50,7 +50,7 @@ export class AvroCompatibility {
     );
   }
 
-  #named(reader: NamedType, writer: NamedType): Problems {
+  #compareNamed(reader: NamedType, writer: NamedType): Problems {
     if (!hasName(reader, writer))
       return problem(
         "NAME_MISMATCH",

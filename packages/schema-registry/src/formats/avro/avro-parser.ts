@@ -136,7 +136,7 @@ export class AvroParser {
   #record(json: JsonObject, outer: Scope): AvroRecord {
     const isError = json.get("type") === "error";
     const record = this.#define<AvroRecord>({
-      ...this.#named(json, outer),
+      ...this.#parseName(json, outer),
       kind: "record",
       isError,
       fields: new Map(),
@@ -146,10 +146,10 @@ export class AvroParser {
       dialectNamespace: dialectNamespaceOf(json, outer),
       place: record.name,
     };
-    const given = json.get("fields");
-    if (!Array.isArray(given) || !given.every((field) => field instanceof Map))
+    const fieldsJson = json.get("fields");
+    if (!Array.isArray(fieldsJson) || !fieldsJson.every((field) => field instanceof Map))
       fail(scope, '"fields" must be an array of objects');
-    const fields = given.map((field) => this.#field(field, scope));
+    const fields = fieldsJson.map((field) => this.#field(field, scope));
     checkUnique(
       fields.map(({ name }) => name),
       scope,
@@ -183,8 +183,8 @@ export class AvroParser {
   }
 
   #enum(json: JsonObject, outer: Scope): AvroEnum {
-    const named = this.#named(json, outer);
-    const scope = { ...outer, place: named.name };
+    const namedType = this.#parseName(json, outer);
+    const scope = { ...outer, place: namedType.name };
     const symbols = json.get("symbols");
     if (!isStringArray(symbols)) fail(scope, '"symbols" must be an array of strings');
     this.#checkNames(symbols, scope);
@@ -192,20 +192,25 @@ export class AvroParser {
     const fallback = optionalText(json, "default");
     if (fallback !== undefined && !symbols.includes(fallback))
       fail(scope, '"default" must be one of the symbols');
-    named.properties.delete("default");
-    return this.#define({ ...named, kind: "enum", symbols: new Set(symbols), default: fallback });
+    namedType.properties.delete("default");
+    return this.#define({
+      ...namedType,
+      kind: "enum",
+      symbols: new Set(symbols),
+      default: fallback,
+    });
   }
 
   #fixed(json: JsonObject, outer: Scope): NamedType {
-    const named = this.#named(json, outer);
+    const namedType = this.#parseName(json, outer);
     const size = json.get("size");
     const syntax = this.#allowsDialect ? /^\d{1,9}(?:\.0+)?$/ : /^\d{1,9}$/;
     if (!(size instanceof JsonNumber && syntax.test(size.text)))
-      fail({ place: named.name }, '"size" must be a number of bytes');
-    return this.#define({ ...named, kind: "fixed", size: Number(size.text) });
+      fail({ place: namedType.name }, '"size" must be a number of bytes');
+    return this.#define({ ...namedType, kind: "fixed", size: Number(size.text) });
   }
 
-  #named(json: JsonObject, scope: Scope): Named {
+  #parseName(json: JsonObject, scope: Scope): Named {
     if (this.#allowsDialect && !json.has("name"))
       json.set("name", `(anonymous ${this.defined.size})`);
     const namespace = optionalText(json, "namespace") ?? scope.namespace;

@@ -48,12 +48,13 @@ export class AvroPrinter {
         `With its references inlined, the schema exceeds ${NESTING_MAX} levels of nesting.`,
       );
     this.#depth += 1;
-    const json = "name" in type ? this.#named(type, namespace) : this.#unnamed(type, namespace);
+    const json =
+      "name" in type ? this.#namedType(type, namespace) : this.#unnamedType(type, namespace);
     this.#depth -= 1;
     return json;
   }
 
-  #unnamed(type: Exclude<AvroType, NamedType>, namespace: string): Json {
+  #unnamedType(type: Exclude<AvroType, NamedType>, namespace: string): Json {
     if (type.kind === "union") return type.branches.map((branch) => this.#type(branch, namespace));
     const element: Entries =
       "element" in type ? [[elementKeys[type.kind], this.#type(type.element, namespace)]] : [];
@@ -61,7 +62,7 @@ export class AvroPrinter {
     return json.size === 1 ? type.kind : json;
   }
 
-  #named(type: NamedType, outer: string): Json {
+  #namedType(type: NamedType, outer: string): Json {
     if (this.#known.has(type.name)) return this.#relative(type.name, { namespace: outer });
     this.#known.add(type.name);
     const namespace = namespaceOf(type.name);
@@ -126,17 +127,17 @@ export class AvroPrinter {
   }
 
   #properties({ properties }: { properties: JsonObject }): Entries {
-    return this.#isNormalized ? this.#sorted(properties) : [...properties];
+    return this.#isNormalized ? this.#sortedEntries(properties) : [...properties];
   }
 
-  #sorted(object: JsonObject): Entries {
+  #sortedEntries(object: JsonObject): Entries {
     return [...object.keys()].sort().map((key) => [key, this.#value(object.get(key)!)]);
   }
 
   #value(value: Json): Json {
     if (!this.#sortsValues) return value;
     if (Array.isArray(value)) return value.map((item) => this.#value(item));
-    return value instanceof Map ? objectOf(this.#sorted(value)) : value;
+    return value instanceof Map ? objectOf(this.#sortedEntries(value)) : value;
   }
 }
 

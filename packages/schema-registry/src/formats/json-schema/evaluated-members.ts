@@ -6,7 +6,7 @@ import type { Json, JsonObject } from "../exact-json.ts";
 import { itemsOf, membersOf } from "./structure-rules.ts";
 
 /** A subschema that applies to the same value as its parent. */
-interface Applied {
+interface AppliedSchema {
   readonly schema: JsonObject;
   /** False for a branch that applies to only some values. */
   readonly isUnconditional: boolean;
@@ -27,7 +27,7 @@ export function withEvaluatedMembers(
   return copy;
 }
 
-function declareProperties(copy: Map<string, Json>, applied: readonly Applied[]): void {
+function declareProperties(copy: Map<string, Json>, applied: readonly AppliedSchema[]): void {
   if (applied.some(({ schema }) => allows(schema, "additionalProperties", "unevaluatedProperties")))
     copy.delete("unevaluatedProperties");
   const rest = copy.get("unevaluatedProperties") ?? true;
@@ -37,7 +37,7 @@ function declareProperties(copy: Map<string, Json>, applied: readonly Applied[])
   }
 }
 
-function declareItems(copy: Map<string, Json>, applied: readonly Applied[]): void {
+function declareItems(copy: Map<string, Json>, applied: readonly AppliedSchema[]): void {
   const keywords = ["items", "additionalItems", "unevaluatedItems", "contains"];
   if (allows(copy, "contains") || applied.some(({ schema }) => allows(schema, ...keywords)))
     copy.delete("unevaluatedItems");
@@ -48,7 +48,7 @@ function declareItems(copy: Map<string, Json>, applied: readonly Applied[]): voi
 
 /** Returns for each declared member a schema that its value always satisfies. */
 function merge<Key>(
-  applied: readonly Applied[],
+  applied: readonly AppliedSchema[],
   declarationsOf: (schema: JsonObject) => Iterable<[Key, Json]>,
   rest: Json,
 ): Map<Key, Json> {
@@ -58,10 +58,10 @@ function merge<Key>(
   return new Map(
     Array.from(
       groupBy(declarations, ({ key }) => key),
-      ([key, own]) => [
+      ([key, keyEntries]) => [
         key,
-        own.find(({ isUnconditional }) => isUnconditional)?.member ??
-          new Map([["anyOf", [...own.map(({ member }) => member), rest]]]),
+        keyEntries.find(({ isUnconditional }) => isUnconditional)?.member ??
+          new Map([["anyOf", [...keyEntries.map(({ member }) => member), rest]]]),
       ],
     ),
   );
@@ -78,7 +78,7 @@ function allows(schema: JsonObject, ...keywords: string[]): boolean {
 }
 
 /** Returns the direct and indirect applied subschemas. */
-function appliedSchemas(root: JsonObject, targets: ReadonlyMap<JsonObject, Json>): Applied[] {
+function appliedSchemas(root: JsonObject, targets: ReadonlyMap<JsonObject, Json>): AppliedSchema[] {
   const valuesOf = (schema: JsonObject, ...keywords: string[]): Json[] =>
     keywords.flatMap((keyword) => schema.get(keyword) ?? []);
   const always = (schema: JsonObject): Json[] => [

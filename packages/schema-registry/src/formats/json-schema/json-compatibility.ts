@@ -29,7 +29,9 @@ export class JsonCompatibility {
     [true, ANYTHING],
     [false, NOTHING],
   ]);
-  readonly #comparison = new Comparison<Shape>((reader, writer) => this.#combined(reader, writer));
+  readonly #comparison = new Comparison<Shape>((reader, writer) =>
+    this.#compareCombined(reader, writer),
+  );
 
   constructor(options: { targets: ReadonlyMap<JsonObject, Json>; isLenient: boolean }) {
     this.#targets = options.targets;
@@ -66,12 +68,12 @@ export class JsonCompatibility {
     return parts.length > 1 ? { kind: "allOf", parts: () => parts } : (parts[0] ?? ANYTHING);
   }
 
-  #combined(reader: Shape, writer: Shape): Problems {
+  #compareCombined(reader: Shape, writer: Shape): Problems {
     if (reader.kind === "allOf")
       return reader.parts().flatMap((part) => this.#compare(part, writer));
     if (writer.kind === "allOf") return this.#conjunction(reader, writer);
     if (reader.kind === "plain") {
-      if (writer.kind === "plain") return this.#plain(reader.schema, writer.schema);
+      if (writer.kind === "plain") return this.#compareSimple(reader.schema, writer.schema);
       return writer.parts().flatMap((part) => this.#compare(reader, part));
     }
     if (writer.kind !== "plain") return this.#unions(reader, writer);
@@ -120,7 +122,7 @@ export class JsonCompatibility {
     );
   }
 
-  #plain(reader: JsonObject, writer: JsonObject): Problems {
+  #compareSimple(reader: JsonObject, writer: JsonObject): Problems {
     const mismatch = typeProblems(reader, writer);
     if (mismatch.length > 0) return mismatch;
     const pair = {

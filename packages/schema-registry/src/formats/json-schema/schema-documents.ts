@@ -38,17 +38,17 @@ export class SchemaDocuments {
       if (!this.#byName.has(name)) this.#byName.set(name, parseJson(text));
     this.#visitDocuments();
     // Resolving can add schemas under unknown keywords, and this loop then reaches them too.
-    for (const [schema, place] of this.places) {
+    for (const [schema, location] of this.places) {
       const ref = referenceKeywords
         .map((name) => schema.get(name))
         .find((value) => typeof value === "string");
       if (ref === undefined) continue;
-      const target = this.#resolve(ref, place) ?? this.#findInAnnotations(ref, place);
+      const target = this.#resolve(ref, location) ?? this.#findInAnnotations(ref, location);
       if (target !== undefined) {
         this.targets.set(schema, target);
       } else {
         this.unresolved.set(schema, ref);
-        this.#report(place, notFound(ref));
+        this.#report(location, notFound(ref));
       }
     }
   }
@@ -78,21 +78,21 @@ export class SchemaDocuments {
     if (!(schema instanceof Map))
       return this.#report(outer, "a schema must be an object or a boolean");
     if (this.places.has(schema)) return;
-    const place = this.#identify(schema, outer);
-    this.places.set(schema, place);
-    for (const [keyword, value] of schema) this.#visitKeyword(keyword, value, place);
+    const location = this.#identify(schema, outer);
+    this.places.set(schema, location);
+    for (const [keyword, value] of schema) this.#visitKeyword(keyword, value, location);
   }
 
-  #visitKeyword(keyword: string, value: Json, place: SchemaLocation): void {
+  #visitKeyword(keyword: string, value: Json, location: SchemaLocation): void {
     const syntax = keywords.get(keyword);
     if (syntax === undefined) {
-      if (value instanceof Map) this.#annotations.set(value, place);
+      if (value instanceof Map) this.#annotations.set(value, location);
       return;
     }
     if (!syntax.accepts(value))
-      return this.#report(place, `"${keyword}" must be ${syntax.expected}`);
+      return this.#report(location, `"${keyword}" must be ${syntax.expected}`);
     for (const [suffix, child] of syntax.children?.(value) ?? [])
-      this.#visit(child, { ...place, path: `${place.path}/${keyword}${suffix}` });
+      this.#visit(child, { ...location, path: `${location.path}/${keyword}${suffix}` });
   }
 
   /** Indexes a schema by its identifiers. After draft 4, `id` does not start a resource. */
@@ -107,13 +107,13 @@ export class SchemaDocuments {
     return { ...outer, base, ...(isResource && { resource: schema, draft }) };
   }
 
-  #resolve(ref: string, place: SchemaLocation): Json | undefined {
+  #resolve(ref: string, location: SchemaLocation): Json | undefined {
     const [name = "", fragment = ""] = ref.split("#");
-    const uri = name === "" ? place.base : resolveUri(name, place);
+    const uri = name === "" ? location.base : resolveUri(name, location);
     // A URI is not always unique, so the enclosing resource and the literal name come first.
-    const isLocal = name === "" || uri === this.places.get(place.resource as JsonObject)?.base;
+    const isLocal = name === "" || uri === this.places.get(location.resource as JsonObject)?.base;
     const documents = [
-      isLocal ? place.resource : undefined,
+      isLocal ? location.resource : undefined,
       uri === documentUri(name) ? this.#byName.get(name) : undefined,
       this.#byUri.get(uri),
       this.#byName.get(name),
@@ -127,22 +127,23 @@ export class SchemaDocuments {
   }
 
   #find(document: Json, fragment: string): Json | undefined {
-    const place = this.places.get(document as JsonObject);
-    if (place === undefined) return fragment === "" ? document : undefined;
-    const target = /^[^/]/.test(fragment) ? undefined : follow(document, fragment);
+    const location = this.places.get(document as JsonObject);
+    if (location === undefined) return fragment === "" ? document : undefined;
+    const target = /^[^/]/.test(fragment) ? undefined : followPointer(document, fragment);
     if (!isSchema(target))
-      return fragment === "/" ? document : this.#byUri.get(`${place.base}#${fragment}`);
-    this.#visit(target!, { ...place, path: `#${fragment}` });
+      return fragment === "/" ? document : this.#byUri.get(`${location.base}#${fragment}`);
+    this.#visit(target!, { ...location, path: `#${fragment}` });
     return target;
   }
 
   #findInAnnotations(ref: string, from: SchemaLocation): Json | undefined {
-    for (const [object, place] of this.#annotations) {
+    for (const [object, location] of this.#annotations) {
       this.#annotations.delete(object);
-      if (uriOf(object, place) !== undefined || object.has("$anchor")) this.#visit(object, place);
+      if (uriOf(object, location) !== undefined || object.has("$anchor"))
+        this.#visit(object, location);
       else
         for (const member of object.values())
-          if (member instanceof Map) this.#annotations.set(member, place);
+          if (member instanceof Map) this.#annotations.set(member, location);
     }
     return this.#resolve(ref, from);
   }
@@ -183,7 +184,7 @@ function resolveUri(name: string, { base }: { base: string }): string {
 }
 
 /** Evaluates a percent-encoded JSON Pointer. */
-function follow(document: Json, pointer: string): Json | undefined {
+function followPointer(document: Json, pointer: string): Json | undefined {
   const decoded = pointer.replaceAll(/(%[\da-f]{2})+/gi, (hex) =>
     Buffer.from(hex.replaceAll("%", ""), "hex").toString(),
   );

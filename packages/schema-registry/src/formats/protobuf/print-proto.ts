@@ -80,7 +80,7 @@ class ProtoPrinter {
       this.#style.isNormalized ? imports.sort() : imports,
       this.#statements(file, scope),
       [
-        ...this.#interleaved(
+        ...this.#memberSections(
           [this.#extends(file.extension, scope)],
           file.messageType,
           scope,
@@ -101,7 +101,7 @@ class ProtoPrinter {
       for (const type of nestedType.slice(0, last + 1)) this.#keptEntries.add(type);
     }
     const byOneof = groupBy(this.#ordered(message.field), (field) => oneofOf(message, field));
-    const plain = (byOneof.get(undefined) ?? []).map((field) => ({
+    const regularFields = (byOneof.get(undefined) ?? []).map((field) => ({
       text: this.#labeledField(field, scope),
       fields: [field],
     }));
@@ -122,8 +122,8 @@ class ProtoPrinter {
     return block([
       this.#reserved(this.#byStart(message.reservedRange).map(fieldRange), message.reservedName),
       this.#statements(message, scope),
-      ...this.#interleaved(
-        [plain, oneofs, this.#extends(message.extension, scope)],
+      ...this.#memberSections(
+        [regularFields, oneofs, this.#extends(message.extension, scope)],
         nestedType,
         scope,
       ),
@@ -135,7 +135,7 @@ class ProtoPrinter {
   }
 
   /** Prints the member sections. Nested messages follow them, unless they must precede a group. */
-  #interleaved(
+  #memberSections(
     parts: readonly Member[][],
     types: readonly pb.DescriptorProto[],
     scope: string,
@@ -192,11 +192,11 @@ class ProtoPrinter {
   /** Returns the shortest name that resolves to a type, without abbreviating its package. */
   #typeName(fullName: string, scope: string): string {
     if (this.#style.isNormalized) return fullName;
-    const own = scopeOf(this.#file);
+    const fileScope = scopeOf(this.#file);
     const prefixes: string[] = [];
-    for (let outer = scope; outer.length > own.length; outer = parentOf(outer))
+    for (let outer = scope; outer.length > fileScope.length; outer = parentOf(outer))
       prefixes.push(outer);
-    const names = [...prefixes, own, ""]
+    const names = [...prefixes, fileScope, ""]
       .filter((prefix) => fullName.startsWith(`${prefix}.`))
       .map((prefix) => fullName.slice(prefix.length + 1))
       .filter((name) => !scalarTypes.has(name) && !KEYWORD.test(name));
@@ -246,8 +246,8 @@ class ProtoPrinter {
     return `service ${service.name} ${block([this.#statements(service, scope), methods])}`;
   }
 
-  #reserved(ranges: readonly string[], given: readonly string[]): string[] {
-    const names = this.#style.sortsDeclarations ? given.toSorted() : given;
+  #reserved(ranges: readonly string[], declaredNames: readonly string[]): string[] {
+    const names = this.#style.sortsDeclarations ? declaredNames.toSorted() : declaredNames;
     return [ranges, this.#file.syntax === "editions" ? names : names.map(stringLiteral)]
       .filter((items) => items.length > 0)
       .map((items) => `reserved ${items.join(", ")};`);

@@ -140,18 +140,18 @@ export class ProtoParser {
     if (this.file.syntax === "" && tokens.accept("group")) {
       if (!/^[A-Z]/.test(tokens.token)) tokens.expected("a capitalized group name");
       const name = tokens.identifier();
-      const group = this.#numbered(newField(name, name.toLowerCase()));
+      const group = this.#numberAndOptions(newField(name, name.toLowerCase()));
       group.type = pb.FieldDescriptorProto_Type.GROUP;
       siblings.push(this.#message(name));
       return group;
     }
-    const field = this.#numbered(newField(tokens.name(), tokens.identifier()));
+    const field = this.#numberAndOptions(newField(tokens.name(), tokens.identifier()));
     tokens.expect(";");
     return field;
   }
 
   /** Reads `= 1 [options]`. */
-  #numbered(field: pb.FieldDescriptorProto): pb.FieldDescriptorProto {
+  #numberAndOptions(field: pb.FieldDescriptorProto): pb.FieldDescriptorProto {
     const tokens = this.#tokens;
     tokens.expect("=");
     field.number = Number(tokens.integer(1, FIELD_NUMBER_MAX));
@@ -176,7 +176,7 @@ export class ProtoParser {
     tokens.expect(">");
     const fieldName = tokens.identifier();
     const name = mapEntryNameOf(fieldName);
-    const field = this.#numbered(newField(name, fieldName));
+    const field = this.#numberAndOptions(newField(name, fieldName));
     tokens.expect(";");
     field.label = Label.REPEATED;
     message.field.push(field);
@@ -325,10 +325,10 @@ function newField(typeName: string, name: string): pb.FieldDescriptorProto {
 
 /** A descriptor represents each proto3 optional field as a oneof with one field. */
 function addSyntheticOneofs(message: pb.DescriptorProto): void {
-  const taken = new Set([...message.field, ...message.oneofDecl].map(({ name }) => name));
+  const usedNames = new Set([...message.field, ...message.oneofDecl].map(({ name }) => name));
   for (const field of message.field.filter(({ proto3Optional }) => proto3Optional)) {
     let name = field.name.replace(/^_?/, "_");
-    while (taken.has(name)) name = `X${name}`;
+    while (usedNames.has(name)) name = `X${name}`;
     field.oneofIndex = message.oneofDecl.push(create(pb.OneofDescriptorProtoSchema, { name })) - 1;
   }
 }

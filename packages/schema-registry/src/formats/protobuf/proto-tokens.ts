@@ -114,9 +114,9 @@ export class ProtoTokens {
     this.#depth -= 1;
   }
 
-  expected(what: string): never {
+  expected(expected: string): never {
     const found = this.token === "" ? "the end of the schema" : quoted(this.token);
-    return this.fail(`expected ${what}, found ${found}.`);
+    return this.fail(`expected ${expected}, found ${found}.`);
   }
 
   fail(problem: string): never {

@@ -19,61 +19,61 @@ export function validateProto(symbols: ProtoSymbols): void {
   checkUnique("The file", "import", file.dependency);
   checkUnique("The file", "name", namesIn(file));
   for (const symbol of symbols.own()) {
-    const place = quoted(symbol.fullName.slice(1));
-    if (symbol.kind === "enum") validateEnum(symbol.proto, place, file);
+    const label = quoted(symbol.fullName.slice(1));
+    if (symbol.kind === "enum") validateEnum(symbol.proto, label, file);
     if (symbol.kind !== "message") continue;
-    validateMessage(symbol.proto, place);
+    validateMessage(symbol.proto, label);
     for (const field of symbol.proto.field) validateField(field, symbol.fullName, symbols);
   }
 }
 
-function validateMessage(message: DescriptorProto, place: string): void {
-  checkUnique(place, "name", namesIn(message));
+function validateMessage(message: DescriptorProto, label: string): void {
+  checkUnique(label, "name", namesIn(message));
   checkUnique(
-    place,
+    label,
     "field number",
     message.field.map(({ number }) => number),
   );
   const ranges = [IMPLEMENTATION_RANGE, ...message.reservedRange, ...message.extensionRange];
-  checkNotReserved(place, message.field, ranges, message.reservedName);
+  checkNotReserved(label, message.field, ranges, message.reservedName);
   if (!message.options?.mapEntry) return;
   const layout = message.field.map(({ name, number }) => `${name}=${number}`).join();
   if (layout !== "key=1,value=2" || !/\d|bool|string/.test(keywordOf(message.field[0]!.type)))
     throw new InvalidSchemaError(
-      `${place} is not a valid map entry. Use an integer, bool or string key.`,
+      `${label} is not a valid map entry. Use an integer, bool or string key.`,
     );
 }
 
 function validateField(field: FieldDescriptorProto, scope: string, symbols: ProtoSymbols): void {
-  const place = quoted(`${scope.slice(1)}.${field.name}`);
+  const label = quoted(`${scope.slice(1)}.${field.name}`);
   const isRepeated = field.label === Label.REPEATED;
-  if (Object.hasOwn(field, "defaultValue")) validateDefault(field, place, symbols);
+  if (Object.hasOwn(field, "defaultValue")) validateDefault(field, label, symbols);
   const isMap = isRepeated && field.typeName === `${scope}.${mapEntryNameOf(field.name)}`;
   if (symbols.message(field.typeName)?.options?.mapEntry && !isMap)
-    throw new InvalidSchemaError(`${place} uses a map entry as its type. Use map<key, value>.`);
+    throw new InvalidSchemaError(`${label} uses a map entry as its type. Use map<key, value>.`);
 }
 
-function validateDefault(field: FieldDescriptorProto, place: string, symbols: ProtoSymbols): void {
+function validateDefault(field: FieldDescriptorProto, label: string, symbols: ProtoSymbols): void {
   if (
     symbols.file.syntax === "proto3" ||
     field.label === Label.REPEATED ||
     field.type === Type.MESSAGE
   )
-    throw new InvalidSchemaError(`${place} cannot have a default value. Remove the default.`);
+    throw new InvalidSchemaError(`${label} cannot have a default value. Remove the default.`);
   const type = symbols.get(field.typeName);
   if (type?.kind === "enum" && !type.proto.value.some(({ name }) => name === field.defaultValue))
     throw new InvalidSchemaError(
-      `The default of ${place} is not a value of its enum. Choose one of the values.`,
+      `The default of ${label} is not a value of its enum. Choose one of the values.`,
     );
 }
 
-function validateEnum(type: EnumDescriptorProto, place: string, file: FileDescriptorProto): void {
+function validateEnum(type: EnumDescriptorProto, label: string, file: FileDescriptorProto): void {
   const numbers = type.value.map(({ number }) => number);
   if (numbers.length === 0 || (file.syntax === "proto3" && numbers[0] !== 0))
-    throw new InvalidSchemaError(`${place} has no default value. Add a first value with number 0.`);
-  if (!type.options?.allowAlias) checkUnique(place, "number", numbers);
+    throw new InvalidSchemaError(`${label} has no default value. Add a first value with number 0.`);
+  if (!type.options?.allowAlias) checkUnique(label, "number", numbers);
   const ranges = type.reservedRange.map(({ start, end }) => ({ start, end: end + 1 }));
-  checkNotReserved(place, type.value, ranges, type.reservedName);
+  checkNotReserved(label, type.value, ranges, type.reservedName);
 }
 
 /** Enum values belong to the scope that contains the enum. */
@@ -87,32 +87,32 @@ function namesIn(scope: FileDescriptorProto | DescriptorProto): string[] {
   ].map(({ name }) => name);
 }
 
-function checkUnique(place: string, what: string, values: readonly (string | number)[]): void {
+function checkUnique(label: string, kind: string, values: readonly (string | number)[]): void {
   const seen = new Set<string | number>();
   for (const value of values) {
     if (seen.has(value))
       throw new InvalidSchemaError(
-        `${place} uses the ${what} ${quoted(String(value))} twice. Change or remove one.`,
+        `${label} uses the ${kind} ${quoted(String(value))} twice. Change or remove one.`,
       );
     seen.add(value);
   }
 }
 
 function checkNotReserved(
-  place: string,
+  label: string,
   members: readonly { name: string; number: number }[],
   ranges: readonly { start: number; end: number }[],
   reservedNames: readonly string[],
 ): void {
   if (ranges.length > RANGES_MAX)
     throw new InvalidSchemaError(
-      `${place} exceeds the limit of ${RANGES_MAX} reserved ranges. Merge adjacent ranges.`,
+      `${label} exceeds the limit of ${RANGES_MAX} reserved ranges. Merge adjacent ranges.`,
     );
   const names = new Set(reservedNames);
   for (const { name, number } of members) {
     if (names.has(name) || ranges.some(({ start, end }) => number >= start && number < end))
       throw new InvalidSchemaError(
-        `${place} uses a reserved name or number in ${quoted(`${name} = ${number}`)}. Choose another.`,
+        `${label} uses a reserved name or number in ${quoted(`${name} = ${number}`)}. Choose another.`,
       );
   }
 }

@@ -25,14 +25,15 @@ export const avroFormat: SerdeFormat = {
     },
   },
   codec(source, { avroFailOnTrailingData: rejectsTrailingData, logger }) {
-    const own = source && parse(source);
+    const localType = source && parse(source);
     return {
       encoder(schema) {
-        const target = schema === source ? own! : parse(schema);
-        if (own !== undefined) warnIfRenamed({ target: target.root, own: own.root }, logger);
-        return avroEncoder(target, (own ?? target).root);
+        const target = schema === source ? localType! : parse(schema);
+        if (localType !== undefined)
+          warnIfRenamed({ target: target.root, own: localType.root }, logger);
+        return avroEncoder(target, (localType ?? target).root);
       },
-      decoder: (writer) => avroDecoder(writer, { reader: own?.root, rejectsTrailingData }),
+      decoder: (writer) => avroDecoder(writer, { reader: localType?.root, rejectsTrailingData }),
     };
   },
 };
@@ -73,8 +74,8 @@ export function avroDecoder(
   };
 }
 
-function avroEncoder({ root, rootName }: AvroParser, own: AvroType): Encoder {
-  const write = datumWriter(root, own);
+function avroEncoder({ root, rootName }: AvroParser, localType: AvroType): Encoder {
+  const write = datumWriter(root, localType);
   const { Output, idle } = root.kind === "bytes" ? pools.raw : pools.standard;
   return {
     recordName: rootName,

@@ -150,19 +150,19 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
   const call = (read: Read): string => `reads[${reads.push(read) - 1}](input)`;
   const uses = new Map<AvroField, string[]>();
   const members = Array.from(reader.fields.values(), (field, index) => {
-    const place = `${reader.name}.${field.name}`;
+    const location = `${reader.name}.${field.name}`;
     const key = field.name === "__proto__" ? '["__proto__"]' : literal(field.name);
-    const source = sourceOf(field, { writer, reader, place });
+    const source = sourceOf(field, { writer, reader, place: location });
     if (source === undefined) return `${key}: ${call(defaultOf(field))}`;
-    const read = datumReader({ writer: source.type, reader: field.type, place });
+    const read = datumReader({ writer: source.type, reader: field.type, place: location });
     uses.set(source, [...(uses.get(source) ?? []), `const field${index} = ${call(read)};`]);
     return `${key}: field${index}`;
   });
   const steps = Array.from(writer.fields.values(), (field) => {
-    const { type, name: place } = field;
+    const { type, name: location } = field;
     const statements = uses.get(field);
     if (statements === undefined)
-      return `${call(datumReader({ writer: type, reader: type, place }))};`;
+      return `${call(datumReader({ writer: type, reader: type, place: location }))};`;
     // Through aliases, several of the reader's fields can have the same source.
     return `start = input.position; ${statements.join("input.position = start;")}`;
   });

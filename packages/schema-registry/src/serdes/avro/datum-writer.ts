@@ -30,14 +30,19 @@ interface Pair {
 }
 
 /** Compiles the function that writes one value. Branches and elements are compiled on first use. */
-export const datumWriter: (target: AvroType, own: AvroType) => Write = oncePerPair(
-  (target, own): Write => {
-    if (target.kind === "union" && haveSameBranches({ target, own }))
-      return unionWriter({ target, own });
-    if (target.kind === "union" || own.kind === "union") return mappingWriter({ target, own });
-    if (target.kind === "record") return recordWriter(target, own.kind === "record" ? own : target);
-    if (!("element" in target)) return scalarWriter({ target, own });
-    const elements = { target: target.element, own: ("element" in own ? own : target).element };
+export const datumWriter: (target: AvroType, localType: AvroType) => Write = oncePerPair(
+  (target, localType): Write => {
+    if (target.kind === "union" && haveSameBranches({ target, own: localType }))
+      return unionWriter({ target, own: localType });
+    if (target.kind === "union" || localType.kind === "union")
+      return mappingWriter({ target, own: localType });
+    if (target.kind === "record")
+      return recordWriter(target, localType.kind === "record" ? localType : target);
+    if (!("element" in target)) return scalarWriter({ target, own: localType });
+    const elements = {
+      target: target.element,
+      own: ("element" in localType ? localType : target).element,
+    };
     return target.kind === "array" ? arrayWriter(elements) : mapWriter(elements);
   },
 );
@@ -64,10 +69,10 @@ function haveSameBranches({ target, own }: Pair): boolean {
 function unionWriter({ target, own }: Pair): Write {
   const branches = branchesOf(target);
   const writes: Write[] = [];
-  return (output, given) => {
-    const isNamed = given instanceof BranchValue;
-    const value = isNamed ? given.value : given;
-    const branch = isNamed ? given.branch : selectBranch(branches, value ?? null);
+  return (output, input) => {
+    const isNamed = input instanceof BranchValue;
+    const value = isNamed ? input.value : input;
+    const branch = isNamed ? input.branch : selectBranch(branches, value ?? null);
     if (branch === undefined) throw new InvalidValue(value, target);
     const index = branches.indexOf(branch);
     output.int(index);
@@ -196,7 +201,7 @@ function mapWriter({ target, own }: Pair): Write {
   };
 }
 
-function recordWriter(target: AvroRecord, own: AvroRecord): Write {
+function recordWriter(target: AvroRecord, localType: AvroRecord): Write {
   const writes: Write[] = [];
   const call = (write: Write): string => `writes[${writes.push(write) - 1}](output, item);`;
   const ifSupplied = (field: AvroField, { name, type }: AvroField): string => {
@@ -205,7 +210,7 @@ function recordWriter(target: AvroRecord, own: AvroRecord): Write {
     return `if ((name = ${literal(name)}, item = ${property}) !== undefined) ${call(datumWriter(field.type, type))} else`;
   };
   const steps = Array.from(target.fields.values(), (field) => {
-    const source = ownFieldOf(field, own) ?? field;
+    const source = ownFieldOf(field, localType) ?? field;
     const sources = source.name === field.name ? [source] : [field, source];
     return `${sources.map((each) => ifSupplied(field, each)).join(" ")} ${call(missingFieldWriter(field, source))}`;
   });
@@ -225,8 +230,8 @@ function ownFieldOf({ name, aliases }: AvroField, { fields }: AvroRecord): AvroF
 }
 
 /** Without a default in either schema, only a union with null accepts a missing value. */
-function missingFieldWriter(field: AvroField, own: AvroField): Write {
-  const source = [field, own].find((each) => each.default !== undefined);
+function missingFieldWriter(field: AvroField, localField: AvroField): Write {
+  const source = [field, localField].find((each) => each.default !== undefined);
   const write = datumWriter(field.type, (source ?? field).type);
   if (source === undefined) return write;
   const create = defaultOf(source);

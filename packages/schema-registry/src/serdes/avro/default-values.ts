@@ -55,10 +55,10 @@ class DefaultDecoder {
   /** Schemas in older registries have defaults such as `""` and `[]` in place of `{}`. */
   #record({ fields }: AvroRecord, json: Json): unknown {
     if (json === null && fields.size > 0) return undefined;
-    const given: JsonObject = json instanceof Map ? json : new Map();
+    const object: JsonObject = json instanceof Map ? json : new Map();
     const entries: [string, unknown][] = [];
     for (const { name, type, default: fallback } of fields.values()) {
-      const value = this.decode(type, given.has(name) ? given.get(name) : fallback);
+      const value = this.decode(type, object.has(name) ? object.get(name) : fallback);
       if (value === undefined) return undefined;
       entries.push([name, value]);
     }

@@ -67,8 +67,9 @@ function convert(type: AvroType, json: unknown, encoding: Encoding): unknown {
 }
 
 function fromUnion(type: Union, json: unknown, outer: Encoding): unknown {
-  const named = outer === "avro" ? unwrap(type, json) : undefined;
-  if (named) return new BranchValue(named.branch, convert(named.branch, named.value, outer));
+  const unwrapped = outer === "avro" ? unwrap(type, json) : undefined;
+  if (unwrapped)
+    return new BranchValue(unwrapped.branch, convert(unwrapped.branch, unwrapped.value, outer));
 
   const encoding = outer === "avro" && hasWrapper(type, json) ? "avro" : "plain";
   if (encoding === "plain" && fits(type, json)) return json;

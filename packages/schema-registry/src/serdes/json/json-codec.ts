@@ -32,16 +32,18 @@ export const jsonFormat: SerdeFormat = {
     },
   },
   codec(source, { jsonFailInvalidSchema: validates }) {
-    const own = source && new SchemaDocuments(source);
+    const localDocuments = source && new SchemaDocuments(source);
     return {
       encoder(schema) {
-        const target = schema === source ? own! : new SchemaDocuments(schema);
+        const target = schema === source ? localDocuments! : new SchemaDocuments(schema);
         return encoder(target, validates === false ? undefined : validatorOf(target));
       },
       decoder(schema) {
         if (validates !== true) return decoder(undefined);
         const writer = (): Validate => validatorOf(new SchemaDocuments(schema));
-        return decoder(own === undefined ? writer() : readerValidator(own, writer));
+        return decoder(
+          localDocuments === undefined ? writer() : readerValidator(localDocuments, writer),
+        );
       },
     };
   },

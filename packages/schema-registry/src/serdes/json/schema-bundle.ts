@@ -20,7 +20,7 @@ const VALIDATING = new Set([
 ]);
 const SINCE_2019 = /^(?:unevaluated|dependent[RS]|m..Contains)/;
 
-type Plain = Record<string, unknown>;
+type PlainObject = Record<string, unknown>;
 
 /** The outermost schema for each dynamic anchor, and the definitions that use them. */
 interface Scope {
@@ -56,7 +56,7 @@ export class SchemaBundle {
         );
     }
     const root = this.#refer(documents.root, { anchors: new Map(), indexes: new Map() });
-    const $defs: Plain = {};
+    const $defs: PlainObject = {};
     // Translating appends definitions, and this loop then reaches them too.
     for (const [index, [schema, scope]] of this.#definitions.entries())
       $defs[index] = this.#translate(schema, scope);
@@ -64,14 +64,14 @@ export class SchemaBundle {
     this.targets = this.#definitions.map(([target]) => target);
   }
 
-  #refer(target: Json, scope: Scope): Plain {
+  #refer(target: Json, scope: Scope): PlainObject {
     if (!scope.indexes.has(target))
       scope.indexes.set(target, this.#definitions.push([target, scope]) - 1);
     return { $ref: `#/$defs/${scope.indexes.get(target)}` };
   }
 
   #translate(schema: Json, outer: Scope): unknown {
-    if (!(schema instanceof Map)) return plain(schema);
+    if (!(schema instanceof Map)) return toPlainValue(schema);
     const { draft, resource } = this.#documents.places.get(schema)!;
     const scope = this.#enter(resource, outer);
     const result = annotationsOf(schema);
@@ -93,7 +93,7 @@ export class SchemaBundle {
 
   #keyword(keyword: string, value: Json, scope: Scope): unknown {
     const { accepts, children } = keywords.get(keyword)!;
-    if (children === undefined || !accepts(value)) return plain(value);
+    if (children === undefined || !accepts(value)) return toPlainValue(value);
     if (Array.isArray(value)) return value.map((item) => this.#translate(item, scope));
     if (children(value)[0]?.[1] === value) return this.#translate(value, scope);
     return Object.fromEntries(
@@ -113,19 +113,22 @@ export class SchemaBundle {
   }
 
   #enter(resource: Json, outer: Scope): Scope {
-    const own = this.#anchorsByResource.get(resource);
-    if (own === undefined || [...own.keys()].every((anchor) => outer.anchors.has(anchor)))
+    const resourceAnchors = this.#anchorsByResource.get(resource);
+    if (
+      resourceAnchors === undefined ||
+      [...resourceAnchors.keys()].every((anchor) => outer.anchors.has(anchor))
+    )
       return outer;
     if (++this.#scopeCount > SCOPES_MAX)
       throw new RangeError(`its dynamic anchors form more than ${SCOPES_MAX} scopes`);
-    return { anchors: new Map([...own, ...outer.anchors]), indexes: new Map() };
+    return { anchors: new Map([...resourceAnchors, ...outer.anchors]), indexes: new Map() };
   }
 }
 
-function annotationsOf(schema: JsonObject): Plain {
+function annotationsOf(schema: JsonObject): PlainObject {
   const [fallback, description] = [schema.get("default"), schema.get("description")];
   return {
-    ...(fallback !== undefined && { default: plain(fallback) }),
+    ...(fallback !== undefined && { default: toPlainValue(fallback) }),
     ...(typeof description === "string" && { description }),
   };
 }
@@ -136,7 +139,11 @@ function applies(keyword: string, draft: number): boolean {
 }
 
 /** Rewrites the forms that draft 2020-12 or Ajv does not accept. */
-function upgrade({ additionalItems, dependentRequired, ...schema }: Plain): Plain | false {
+function upgrade({
+  additionalItems,
+  dependentRequired,
+  ...schema
+}: PlainObject): PlainObject | false {
   // The registry also accepts schemas in `dependentRequired`, as in the older `dependencies`.
   if (dependentRequired !== undefined) addConstraint(schema, { dependencies: dependentRequired });
   if (Array.isArray(schema["items"]))
@@ -150,7 +157,7 @@ function upgrade({ additionalItems, dependentRequired, ...schema }: Plain): Plai
   return Array.isArray(schema["enum"]) && schema["enum"].length === 0 ? false : schema;
 }
 
-function addConstraint(schema: Plain, constraint: Plain): void {
+function addConstraint(schema: PlainObject, constraint: PlainObject): void {
   schema["allOf"] = [constraint, schema["allOf"] ?? []].flat();
 }
 
@@ -163,6 +170,6 @@ function hasDefault(schema: JsonObject, name: string): boolean {
   return property instanceof Map && property.has("default");
 }
 
-function plain(json: Json): unknown {
+function toPlainValue(json: Json): unknown {
   return JSON.parse(printJson(json));
 }

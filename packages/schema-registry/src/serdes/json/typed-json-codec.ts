@@ -24,11 +24,11 @@ export function typedJsonFormat(schema: object, use: "topic" | "state"): SerdeFo
     "~standard" in schema ? (value) => parseWith(schema as StandardSchema, value) : undefined;
   return {
     ...jsonFormat,
-    codec(own, settings) {
-      const untyped = jsonFormat.codec(own, settings);
+    codec(localSchema, settings) {
+      const untyped = jsonFormat.codec(localSchema, settings);
       // An output has all its defaults, although Valibot does not list them as required.
       const bundle = new SchemaBundle(
-        new SchemaDocuments(own!),
+        new SchemaDocuments(localSchema!),
         parse && { defaulted: "required" },
       );
       const validate = jsonValidator(bundle);

@@ -15,11 +15,13 @@ export function undeclaredProperties({ schema: root }: SchemaBundle, json: unkno
     if (typeof value !== "object" || value === null) return [];
     const schemas = withSubschemas(declared, $defs);
     if (Array.isArray(value))
-      return value.flatMap((item, index) => visit(ofItem(schemas, index), item, [...path, "*"]));
+      return value.flatMap((item, index) =>
+        visit(itemSchemas(schemas, index), item, [...path, "*"]),
+      );
 
     const listsProperties = schemas.some((each) => entriesOf(each["properties"]).length > 0);
     return Object.entries(value).flatMap(([name, item]) => {
-      const inner = schemas.flatMap((each) => ofProperty(each, name));
+      const inner = schemas.flatMap((each) => propertySchemas(each, name));
       if (inner.length === 0 && listsProperties) return [fieldName([...path, name])];
       return visit(inner, item, [...path, name]);
     });
@@ -42,11 +44,11 @@ function withSubschemas(schemas: readonly unknown[], definitions: Schema): Schem
   return [...found];
 }
 
-function ofItem(schemas: readonly Schema[], index: number): unknown[] {
+function itemSchemas(schemas: readonly Schema[], index: number): unknown[] {
   return schemas.map(({ prefixItems, items }) => (prefixItems as unknown[])?.[index] ?? items);
 }
 
-function ofProperty(schema: Schema, name: string): unknown[] {
+function propertySchemas(schema: Schema, name: string): unknown[] {
   const { properties, patternProperties, additionalProperties, unevaluatedProperties } = schema;
   const matches = [
     ...entriesOf(properties).filter(([key]) => key === name),

@@ -20,15 +20,15 @@ export interface FieldMapping {
 type Convert = (value: unknown) => unknown;
 
 /** Returns the fields that a value may have, in the order in which they are written. */
-export function fieldMappings(own: DescMessage, selected: DescMessage): FieldMapping[] {
+export function fieldMappings(localType: DescMessage, selected: DescMessage): FieldMapping[] {
   const byNumber = new Map(selected.fields.map((field) => [field.number, field]));
   const byName = new Map(selected.fields.map((field) => [field.localName, field]));
   const mappings = new Map(
     selected.fields.map((field) => [pathOf(field), { source: field, target: field }]),
   );
-  for (const source of own.fields) {
-    const [numbered, named] = [byNumber.get(source.number), byName.get(source.localName)];
-    const candidates = numbered || named ? [numbered, named] : [source];
+  for (const source of localType.fields) {
+    const [numbered, sameName] = [byNumber.get(source.number), byName.get(source.localName)];
+    const candidates = numbered || sameName ? [numbered, sameName] : [source];
     const target = candidates.find((field) => field && isCompatible(source, field));
     if (target !== undefined) mappings.set(pathOf(source), { source, target });
   }
@@ -66,14 +66,16 @@ export function scalarConversion({ source, target }: FieldMapping): Convert | un
   if (symbols.length === 0 && source.scalar === target.scalar) return undefined;
   const numbers = new Map<unknown, number>(symbols.map(({ name, number }) => [name, number]));
   const [from, to] = [scalarOf(source.scalar), scalarOf(target.scalar)];
-  return (given) => {
-    const value = numbers.get(given) ?? given;
-    return to.isValid(value) || !from.isValid(value) ? value : (converted(value, target) ?? value);
+  return (input) => {
+    const value = numbers.get(input) ?? input;
+    return to.isValid(value) || !from.isValid(value)
+      ? value
+      : (losslessConversion(value, target) ?? value);
   };
 }
 
 /** Returns undefined if the conversion would lose information. */
-function converted(value: unknown, { scalar }: DescField): unknown {
+function losslessConversion(value: unknown, { scalar }: DescField): unknown {
   if (scalar === ScalarType.BYTES)
     return typeof value === "string" ? Buffer.from(value) : undefined;
   if (ArrayBuffer.isView(value)) {

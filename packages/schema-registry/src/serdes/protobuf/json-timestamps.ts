@@ -8,11 +8,11 @@ export function withRfcTimestamps(type: DescMessage, json: unknown): unknown {
 
   return mapValues(json, (value, key) => {
     const field = type.fields.find(({ name, jsonName }) => name === key || jsonName === key);
-    return field === undefined ? value : ofField(field, value);
+    return field === undefined ? value : convertField(field, value);
   });
 }
 
-function ofField({ message, fieldKind }: DescField, value: unknown): unknown {
+function convertField({ message, fieldKind }: DescField, value: unknown): unknown {
   if (message === undefined) return value;
 
   const convert = (item: unknown): unknown => withRfcTimestamps(message, item);

@@ -34,7 +34,7 @@ let idleWriter: BinaryWriter | undefined;
 
 /** Writes values in the shape of one message type as the same type, or as another version of it. */
 export class MessageWriter {
-  readonly #own: DescMessage;
+  readonly #localType: DescMessage;
   /** A slot is an index into these mappings. */
   readonly #mappings: readonly FieldMapping[];
   readonly #writes: readonly Write[];
@@ -43,15 +43,16 @@ export class MessageWriter {
   /** The slots of each required field, and of each field or oneof that several properties set. */
   readonly #constraints: readonly (readonly number[])[];
 
-  static of(own: DescMessage, selected: DescMessage): MessageWriter {
+  static of(localType: DescMessage, selected: DescMessage): MessageWriter {
     const byOwn = compiled.get(selected) ?? new WeakMap<DescMessage, MessageWriter>();
-    if (!byOwn.has(own)) compiled.set(selected, byOwn.set(own, new MessageWriter(own, selected)));
-    return byOwn.get(own)!;
+    if (!byOwn.has(localType))
+      compiled.set(selected, byOwn.set(localType, new MessageWriter(localType, selected)));
+    return byOwn.get(localType)!;
   }
 
-  private constructor(own: DescMessage, selected: DescMessage) {
-    const mappings = fieldMappings(own, selected);
-    this.#own = own;
+  private constructor(localType: DescMessage, selected: DescMessage) {
+    const mappings = fieldMappings(localType, selected);
+    this.#localType = localType;
     this.#mappings = mappings;
     this.#writes = mappings.map(fieldWriter);
     for (const [slot, { source }] of mappings.entries()) {
@@ -106,7 +107,7 @@ export class MessageWriter {
   }
 
   #fromDate(value: unknown): Record<string, unknown> {
-    const { typeName } = this.#own;
+    const { typeName } = this.#localType;
     if (typeName === "google.protobuf.Timestamp" && isValidDate(value))
       return timestampFromDate(value);
     throw new InvalidField(value, typeName);
@@ -120,7 +121,7 @@ export class MessageWriter {
       const slot = this.#fieldSlots.get(key);
       if (slot !== undefined) values[slot] = value;
       else {
-        const expected = this.#takeOther(key, value, values);
+        const expected = this.#takeSpecialProperty(key, value, values);
         if (expected !== undefined)
           throw InvalidField.under(key, new InvalidField(value, expected));
       }
@@ -129,8 +130,9 @@ export class MessageWriter {
   }
 
   /** Handles a property that is not a plain field. Returns what was expected if it is invalid. */
-  #takeOther(key: string, value: unknown, values: unknown[]): string | undefined {
-    if (key === "$typeName") return value === this.#own.typeName ? undefined : this.#own.typeName;
+  #takeSpecialProperty(key: string, value: unknown, values: unknown[]): string | undefined {
+    if (key === "$typeName")
+      return value === this.#localType.typeName ? undefined : this.#localType.typeName;
     if (key === "$unknown") return Array.isArray(value) ? undefined : "an array";
     const cases = this.#oneofSlots.get(key);
     if (cases === undefined)
@@ -258,13 +260,14 @@ function valueWriter(mapping: FieldMapping, fieldNumber: number): Write {
 }
 
 function contentWriter(source: DescField, type: DescMessage): Write {
-  const own = source.message!;
-  if (isUnwrapped(source)) return fieldWriter({ source: own.fields[0]!, target: type.fields[0]! });
+  const localType = source.message!;
+  if (isUnwrapped(source))
+    return fieldWriter({ source: localType.fields[0]!, target: type.fields[0]! });
   const isJson = isJsonObject(source);
   // Compiled on first use, because types can be recursive.
   let message: MessageWriter | undefined;
   return (writer, value) =>
-    (message ??= MessageWriter.of(own, type)).write(writer, isJson ? toStruct(value) : value);
+    (message ??= MessageWriter.of(localType, type)).write(writer, isJson ? toStruct(value) : value);
 }
 
 /** The items of a packed list have no tag. */
@@ -274,9 +277,9 @@ function scalarWriter(mapping: FieldMapping, tag: number | undefined): Write {
   const convert = scalarConversion(mapping);
   const isSingular = target.fieldKind !== "list" && target.fieldKind !== "map";
   const isZero = isSingular && target.presence === Presence.IMPLICIT ? zeroTest(target) : undefined;
-  return (writer, given) => {
-    const value = convert === undefined ? given : convert(given);
-    if (!isValid(value)) throw new InvalidField(given, typeText(target));
+  return (writer, input) => {
+    const value = convert === undefined ? input : convert(input);
+    if (!isValid(value)) throw new InvalidField(input, typeText(target));
     if (isZero?.(value)) return;
     if (tag !== undefined) writer.uint32(tag);
     write(writer, value as never);

@@ -20,10 +20,10 @@ export function protobufFormat(message: string | undefined): SerdeFormat {
     type: "PROTOBUF",
     namesIn: protoImportPaths,
     codec(source, { protobufMaxDecodedBytes }) {
-      const own = source && ProtoFile.of(source).named(message).type;
-      const name = own?.typeName ?? message;
+      const localType = source && ProtoFile.of(source).named(message).type;
+      const name = localType?.typeName ?? message;
       return {
-        encoder: (schema) => encoder(ProtoFile.of(schema), name, own),
+        encoder: (schema) => encoder(ProtoFile.of(schema), name, localType),
         decoder(writer) {
           const file = ProtoFile.of(writer);
           const expected = name === undefined ? undefined : file.named(name).type;
@@ -31,7 +31,7 @@ export function protobufFormat(message: string | undefined): SerdeFormat {
             if (type !== (expected ?? type))
               throw new TypeError(`the message type is ${type.typeName}, expected ${name}`);
             const budget = new MemoryBudget(protobufMaxDecodedBytes);
-            return MessageReader.of(own ?? type).decode(bytes, start, budget);
+            return MessageReader.of(localType ?? type).decode(bytes, start, budget);
           });
         },
       };
@@ -50,9 +50,16 @@ export function protobufJsonDecoder(
   );
 }
 
-function encoder(file: ProtoFile, name: string | undefined, own: DescMessage | undefined): Encoder {
+function encoder(
+  file: ProtoFile,
+  name: string | undefined,
+  localType: DescMessage | undefined,
+): Encoder {
   const { type, indexes } = file.named(name);
-  const [mapped, direct] = [MessageWriter.of(own ?? type, type), MessageWriter.of(type, type)];
+  const [mapped, direct] = [
+    MessageWriter.of(localType ?? type, type),
+    MessageWriter.of(type, type),
+  ];
   return {
     recordName: type.typeName,
     messageIndexes: indexes,

@@ -25,34 +25,38 @@ export function protobufJson(
   registry: Registry,
   budget: MemoryBudget,
 ): string {
-  const ofData = (desc: DescMessage, bytes: Uint8Array): unknown =>
-    ofMessage(reflect(desc, MessageReader.of(desc).decode(bytes, 0, budget)));
-  const ofMessage = (each: ReflectMessage): unknown => {
+  const bytesToJson = (desc: DescMessage, bytes: Uint8Array): unknown =>
+    messageToJson(reflect(desc, MessageReader.of(desc).decode(bytes, 0, budget)));
+  const messageToJson = (each: ReflectMessage): unknown => {
     try {
       if (each.desc.typeName === "google.protobuf.Any") {
         // `toJson` decodes the content without a limit, so it must fit the budget first.
         const { typeUrl, value } = each.message as Any;
         const content = registry.getMessage(typeUrl.split("/").at(-1)!);
         budget.use(value.length);
-        if (content !== undefined) ofData(content, value);
+        if (content !== undefined) bytesToJson(content, value);
       }
       if (each.desc.typeName.startsWith("google.protobuf."))
         return toJson(each.desc, each.message, { registry, useProtoFieldName: true });
     } catch {
       // An Any of an unknown type, or a Timestamp that is out of range, is shown by its fields.
     }
-    const shown = each.fields.filter(
+    const visibleFields = each.fields.filter(
       (field) => each.isSet(field) || field.presence === FeatureSet_FieldPresence.IMPLICIT,
     );
-    budget.use(FIELD_BYTES * shown.length);
-    return Object.fromEntries(shown.map((field) => [field.name, ofField(field, each.get(field))]));
+    budget.use(FIELD_BYTES * visibleFields.length);
+    return Object.fromEntries(
+      visibleFields.map((field) => [field.name, fieldToJson(field, each.get(field))]),
+    );
   };
-  const ofField = (field: DescField, value: unknown): unknown => {
-    if (isReflectMessage(value)) return ofMessage(value);
-    if (isReflectList(value)) return Array.from(value, (item) => ofField(field, item));
+  const fieldToJson = (field: DescField, value: unknown): unknown => {
+    if (isReflectMessage(value)) return messageToJson(value);
+    if (isReflectList(value)) return Array.from(value, (item) => fieldToJson(field, item));
     if (isReflectMap(value))
-      return Object.fromEntries(Array.from(value, ([key, item]) => [key, ofField(field, item)]));
+      return Object.fromEntries(
+        Array.from(value, ([key, item]) => [key, fieldToJson(field, item)]),
+      );
     return field.enum?.value[value as number]?.name ?? value;
   };
-  return jsonOf(ofData(type, data));
+  return jsonOf(bytesToJson(type, data));
 }

@@ -54,7 +54,7 @@ export function replayClassicGroup(group: ClassicGroup, value: GroupMetadataValu
     value.members.map((stored) => {
       const member = storedMember(stored, value.protocol);
       const live = before.get(member.memberId);
-      return [member.memberId, live === undefined ? member : updated(live, member)];
+      return [member.memberId, live === undefined ? member : updateMember(live, member)];
     }),
   );
   group.staticMembers = new Map(
@@ -71,7 +71,7 @@ export function replayClassicGroup(group: ClassicGroup, value: GroupMetadataValu
  * Updates an in-memory member from a record. The member keeps the state that records do not store:
  * its other protocols and its pending requests.
  */
-function updated(live: ClassicMember, stored: ClassicMember): ClassicMember {
+function updateMember(live: ClassicMember, stored: ClassicMember): ClassicMember {
   const [protocol] = stored.protocols;
   const isKnown = live.protocols.some(
     ({ name, metadata }) =>

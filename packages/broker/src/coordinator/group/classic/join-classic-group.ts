@@ -31,7 +31,7 @@ export function joinClassicGroup(context: GroupContext, group: ClassicGroup, cal
   const { state, step } = context;
   const { request, to } = call;
   const { memberId } = request;
-  if (!hasRoomFor(state, group, memberId)) {
+  if (!hasCapacityFor(state, group, memberId)) {
     removeMember(step, group, memberId);
     step.reply(to, failedJoin("", "GROUP_MAX_SIZE_REACHED"));
     if (group.state === "PreparingRebalance") completeIfAllJoined(step, group);
@@ -44,7 +44,11 @@ export function joinClassicGroup(context: GroupContext, group: ClassicGroup, cal
   else joinAgain(context, group, call);
 }
 
-function hasRoomFor({ config }: GroupShardState, group: ClassicGroup, memberId: string): boolean {
+function hasCapacityFor(
+  { config }: GroupShardState,
+  group: ClassicGroup,
+  memberId: string,
+): boolean {
   const { groupSizeMax } = config;
   switch (group.state) {
     case "Empty":

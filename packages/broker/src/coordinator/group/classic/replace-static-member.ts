@@ -35,7 +35,7 @@ export function replaceStaticMember(
   const member = { ...newMember(call, memberId), assignment: old.assignment, isNew: old.isNew };
   fence(step, old);
   endSession(step, group, replacedId);
-  putInPlace(group, replacedId, member);
+  swapMember(group, replacedId, member);
   member.awaitingJoin = call.to;
   armSession(step, group, member);
   switch (group.state) {
@@ -64,7 +64,7 @@ function fence(step: GroupStep, old: ClassicMember): void {
 }
 
 /** Replaces a member, keeping the member order. The new member inherits the leader role. */
-function putInPlace(group: ClassicGroup, replacedId: string, member: ClassicMember): void {
+function swapMember(group: ClassicGroup, replacedId: string, member: ClassicMember): void {
   const { memberId, groupInstanceId } = member;
   group.members = new Map(
     Array.from(group.members, ([id, other]) =>

@@ -46,10 +46,10 @@ function syncError(group: ClassicGroup, request: SyncGroupRequest): ErrorName | 
   if (error !== undefined) return error;
   if (request.generationId !== group.generationId) return "ILLEGAL_GENERATION";
   const { protocolType, protocolName } = request;
-  const isOther =
+  const isOtherProtocol =
     (protocolType !== null && protocolType !== group.protocolType) ||
     (protocolName !== null && protocolName !== group.protocolName);
-  if (isOther) return "INCONSISTENT_GROUP_PROTOCOL";
+  if (isOtherProtocol) return "INCONSISTENT_GROUP_PROTOCOL";
   if (group.state === "Empty") return "UNKNOWN_MEMBER_ID";
   return group.state === "PreparingRebalance" ? "REBALANCE_IN_PROGRESS" : undefined;
 }

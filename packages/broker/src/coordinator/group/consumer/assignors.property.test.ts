@@ -72,14 +72,14 @@ test("every partition of a subscribed topic is assigned to exactly one subscribe
       members,
       fc.constantFrom(...assignors),
       (counts, all, assignor) => {
-        const asked = group(counts, all);
-        const owners = ownersOf(assignor.assign(asked));
-        for (const { id, partitionCount } of asked.topics.values()) {
-          const isRead = [...asked.members.values()].some(({ topicIds }) => topicIds.has(id));
+        const input = group(counts, all);
+        const owners = ownersOf(assignor.assign(input));
+        for (const { id, partitionCount } of input.topics.values()) {
+          const isRead = [...input.members.values()].some(({ topicIds }) => topicIds.has(id));
           for (let partition = 0; partition < partitionCount; partition += 1) {
             const owner = owners.get(`${id}-${partition}`);
             assert.equal(owner !== undefined, isRead);
-            if (owner !== undefined) assert.ok(asked.members.get(owner)!.topicIds.has(id));
+            if (owner !== undefined) assert.ok(input.members.get(owner)!.topicIds.has(id));
           }
         }
       },
@@ -91,9 +91,9 @@ test("with equal subscriptions, the uniform assignor balances partition counts t
   fc.assert(
     fc.property(partitionCounts, members, members, (counts, before, after) => {
       const earlier = uniform!.assign(group(counts, sameFor(before)));
-      const asked = group(counts, sameFor(after), earlier);
-      const assignment = uniform!.assign(asked);
-      const sizes = Array.from(asked.members.keys(), (id) => countOf(assignment.get(id)));
+      const input = group(counts, sameFor(after), earlier);
+      const assignment = uniform!.assign(input);
+      const sizes = Array.from(input.members.keys(), (id) => countOf(assignment.get(id)));
       assert.ok(Math.max(...sizes) - Math.min(...sizes) <= 1, sizes.join(" "));
     }),
   );

@@ -18,7 +18,7 @@ import { topicsChanged } from "./group-epoch.ts";
 // their assignments and report them in heartbeats, unless a command overrides that.
 const directory = new URL("./testdata/", import.meta.url);
 
-type Command = (words: readonly string[], options: Options) => void | Promise<void>;
+type Command = (args: readonly string[], options: Options) => void | Promise<void>;
 
 class GoldenScript {
   readonly rig = new GroupRig();
@@ -80,7 +80,7 @@ class GoldenScript {
         { failed: (error) => ({ error }), done: ({ error }) => this.output.push(`-> ${error}`) },
       ),
     describe: () => this.#describe(),
-    set: (_words, options) => {
+    set: (_args, options) => {
       for (const [key, value] of Object.entries(options)) {
         if (key === "size") this.rig.config.consumerGroupSizeMax = Number(value);
         else Object.assign(this.rig.consumerConfig, { [key]: Number(value) });
@@ -165,10 +165,10 @@ class GoldenScript {
       this.output.push(`${name} <- ${errorOf(response)} ${response.errorMessage ?? ""}`.trimEnd());
       return;
     }
-    const told = response.assignment?.topicPartitions.map(
+    const assigned = response.assignment?.topicPartitions.map(
       ({ topicId, partitions }) => `${topicId.replace(/A+$/, "")}:${partitions.join()}`,
     );
-    const what = told === undefined ? "" : ` has ${told.join(";") || "nothing"}`;
+    const what = assigned === undefined ? "" : ` has ${assigned.join(";") || "nothing"}`;
     this.output.push(`${name} <- epoch ${response.memberEpoch}${what}`);
   }
 }

@@ -135,7 +135,7 @@ class World {
     const group = this.#group();
     if (group === undefined || group.members.size === 0) return;
     assert.equal(group.state, "Stable");
-    const given = [...group.members.values()].flatMap(({ assigned }) =>
+    const assignedPartitions = [...group.members.values()].flatMap(({ assigned }) =>
       [...assigned].flatMap(([id, partitions]) => [...partitions.keys()].map((p) => `${id}-${p}`)),
     );
     const read = [...group.subscribedTopics].flatMap((name) => {
@@ -143,7 +143,7 @@ class World {
       const indexes = Array.from({ length: topic?.partitionCount ?? 0 }, (_, index) => index);
       return indexes.map((index) => `${topic!.id}-${index}`);
     });
-    assert.deepEqual(given.toSorted(), read.toSorted());
+    assert.deepEqual(assignedPartitions.toSorted(), read.toSorted());
   }
 
   #change(topic: string, count: number): void {

@@ -43,13 +43,13 @@ describe("members of a consumer group", () => {
       { memberId: "a", groupInstanceId: null },
       { memberId: "", groupInstanceId: "i" },
     ];
-    const heard: LeaveGroupResponseDraft[] = [];
+    const responses: LeaveGroupResponseDraft[] = [];
     rig.ask<LeaveGroupResponseDraft>(
       (context, to) => leaveGroup(context, { groupId: GROUP, leavers, to }),
-      { failed: () => ({ errorCode: -1 }), done: (response) => heard.push(response) },
+      { failed: () => ({ errorCode: -1 }), done: (response) => responses.push(response) },
     );
-    assert.equal(heard[0]?.errorCode, 0);
-    const errors = heard[0]?.members?.map(({ errorCode }) => errorOf({ errorCode }));
+    assert.equal(responses[0]?.errorCode, 0);
+    const errors = responses[0]?.members?.map(({ errorCode }) => errorOf({ errorCode }));
     assert.deepEqual(errors, ["UNKNOWN_MEMBER_ID", "UNKNOWN_MEMBER_ID"]);
   });
 });

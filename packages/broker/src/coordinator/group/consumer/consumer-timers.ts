@@ -39,8 +39,8 @@ export function consumerTimerExpired(
       const member = group.members.get(timer.memberId);
       // The member may have since switched to the consumer protocol.
       if (member === undefined || member.classic === null) return;
-      const what = timer.kind === "member-join" ? "join again" : "request its assignment";
-      return removeTimedOutMember(context, group, member, `did not ${what} in time`);
+      const action = timer.kind === "member-join" ? "join again" : "request its assignment";
+      return removeTimedOutMember(context, group, member, `did not ${action} in time`);
     }
     default:
       // The timer was armed when the group was a classic group.

@@ -30,10 +30,10 @@ export class Counts {
 
   /** Returns the name with the highest count. The name added first wins a tie. */
   mostFrequent(): string | undefined {
-    let most: string | undefined;
+    let mostFrequent: string | undefined;
     for (const [name, count] of this.#counts) {
-      if (most === undefined || count > this.of(most)) most = name;
+      if (mostFrequent === undefined || count > this.of(mostFrequent)) mostFrequent = name;
     }
-    return most;
+    return mostFrequent;
   }
 }

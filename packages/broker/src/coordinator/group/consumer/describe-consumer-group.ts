@@ -70,19 +70,19 @@ function describedMember(
     memberType: member.classic === null ? CONSUMER_MEMBER : CLASSIC_MEMBER,
     assignment: {
       topicPartitions: Array.from(topicIds).flatMap((topicId) =>
-        described(topics, topicId, partitionsOf(topicId)),
+        describePartitions(topics, topicId, partitionsOf(topicId)),
       ),
     },
     targetAssignment: {
       topicPartitions: Array.from(target).flatMap(([topicId, partitions]) =>
-        described(topics, topicId, partitions),
+        describePartitions(topics, topicId, partitions),
       ),
     },
   };
 }
 
 /** Describes a topic's partitions. Omits a deleted topic, whose name is no longer known. */
-function described(
+function describePartitions(
   topics: TopicsView,
   topicId: string,
   partitions: Iterable<number>,

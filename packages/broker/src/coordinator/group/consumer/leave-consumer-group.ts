@@ -43,13 +43,13 @@ export function leaveHeartbeat(
  * running, so it is removed if it does not return in time.
  */
 function leaveTemporarily(step: GroupStep, group: ConsumerGroup, member: ConsumerMember): void {
-  const away: ConsumerMember = {
+  const departed: ConsumerMember = {
     ...member,
     memberEpoch: STATIC_LEAVE_EPOCH,
     assigned: withEpoch(member.assigned, 0),
     pendingRevocation: noPartitions,
   };
-  step.write(currentRecord(group.groupId, away));
+  step.write(currentRecord(group.groupId, departed));
 }
 
 /**

@@ -30,7 +30,8 @@ export function reconcile(member: ConsumerMember, inputs: ReconcileInputs): Cons
       if (member.memberEpoch !== inputs.targetEpoch) return towardsTarget(member, inputs);
       return inputs.hasSubscriptionChanged ? revokeUnsubscribed(member, inputs) : member;
     case "UNREVOKED_PARTITIONS":
-      if (!hasSome(member.pendingRevocation, inputs.reported)) return towardsTarget(member, inputs);
+      if (!mayOwnAny(member.pendingRevocation, inputs.reported))
+        return towardsTarget(member, inputs);
       return inputs.hasSubscriptionChanged ? revokeUnsubscribed(member, inputs) : member;
     case "UNRELEASED_PARTITIONS":
       return towardsTarget(member, inputs);
@@ -44,7 +45,7 @@ function towardsTarget(member: ConsumerMember, inputs: ReconcileInputs): Consume
   const { assigned, revoked } = split(member.assigned, (topicId, partition) =>
     isWanted(inputs, topicId, partition),
   );
-  if (revoked.size > 0 && hasSome(revoked, inputs.reported)) {
+  if (revoked.size > 0 && mayOwnAny(revoked, inputs.reported)) {
     return {
       ...atEpoch(member, member.memberEpoch),
       state: "UNREVOKED_PARTITIONS",
@@ -65,9 +66,9 @@ function towardsTarget(member: ConsumerMember, inputs: ReconcileInputs): Consume
 function revokeUnsubscribed(member: ConsumerMember, inputs: ReconcileInputs): ConsumerMember {
   const { assigned, revoked } = split(member.assigned, (topicId) => inputs.isSubscribed(topicId));
   if (revoked.size === 0) return member;
-  const pendingRevocation = merged(member.pendingRevocation, revoked);
+  const pendingRevocation = mergePartitions(member.pendingRevocation, revoked);
   const next = { ...atEpoch(member, member.memberEpoch), assigned };
-  return hasSome(pendingRevocation, inputs.reported)
+  return mayOwnAny(pendingRevocation, inputs.reported)
     ? { ...next, state: "UNREVOKED_PARTITIONS", pendingRevocation }
     : next;
 }
@@ -89,8 +90,8 @@ function withFreePartitions(
     const free = new Map<number, number>();
     for (const partition of partitions) {
       if (kept.get(topicId)?.has(partition) === true) continue;
-      const isOwn = member.pendingRevocation.get(topicId)?.has(partition) === true;
-      if (inputs.isHeld(topicId, partition) && !isOwn) isSomeHeld = true;
+      const isOwned = member.pendingRevocation.get(topicId)?.has(partition) === true;
+      if (inputs.isHeld(topicId, partition) && !isOwned) isSomeHeld = true;
       else free.set(partition, targetEpoch);
     }
     if (free.size > 0) all.set(topicId, new Map([...(kept.get(topicId) ?? []), ...free]));
@@ -119,7 +120,7 @@ function split(
   return { assigned, revoked };
 }
 
-function merged(a: OwnedPartitions, b: OwnedPartitions): OwnedPartitions {
+function mergePartitions(a: OwnedPartitions, b: OwnedPartitions): OwnedPartitions {
   const all = new Map(a);
   for (const [topicId, partitions] of b) {
     all.set(topicId, new Map([...(a.get(topicId) ?? []), ...partitions]));
@@ -131,12 +132,12 @@ function merged(a: OwnedPartitions, b: OwnedPartitions): OwnedPartitions {
  * Returns whether the member may still own any of these partitions. If it did not report its
  * partitions, it is assumed to own them.
  */
-function hasSome(owned: OwnedPartitions, reported: PartitionsByTopic | null): boolean {
+function mayOwnAny(owned: OwnedPartitions, reported: PartitionsByTopic | null): boolean {
   if (reported === null) return true;
   for (const [topicId, partitions] of reported) {
-    const some = owned.get(topicId);
-    if (some === undefined) continue;
-    for (const partition of partitions) if (some.has(partition)) return true;
+    const ownedPartitions = owned.get(topicId);
+    if (ownedPartitions === undefined) continue;
+    for (const partition of partitions) if (ownedPartitions.has(partition)) return true;
   }
   return false;
 }

@@ -71,7 +71,7 @@ function replayMember(
   value: ConsumerGroupMemberMetadataValueDraft | null,
 ): void {
   if (value === null) group.remove(memberId);
-  else group.put(described(memberOf(group, memberId), value));
+  else group.put(withMetadata(memberOf(group, memberId), value));
 }
 
 function replayTarget(
@@ -128,7 +128,7 @@ function memberOf(group: ConsumerGroup, memberId: string): ConsumerMember {
   return group.members.get(memberId) ?? newConsumerMember(memberId);
 }
 
-function described(
+function withMetadata(
   member: ConsumerMember,
   value: ConsumerGroupMemberMetadataValueDraft,
 ): ConsumerMember {

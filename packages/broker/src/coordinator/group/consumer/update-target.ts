@@ -37,9 +37,11 @@ export function chosenAssignor(
   { config }: GroupShardState,
   { assignors }: Pick<ConsumerGroup, "assignors">,
 ): string {
-  const wanted = assignors.mostFrequent();
+  const preferred = assignors.mostFrequent();
   const { consumerAssignors } = config;
-  return wanted !== undefined && consumerAssignors.includes(wanted) ? wanted : consumerAssignors[0];
+  return preferred !== undefined && consumerAssignors.includes(preferred)
+    ? preferred
+    : consumerAssignors[0];
 }
 
 function isTooSoon(

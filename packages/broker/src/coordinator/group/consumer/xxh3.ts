@@ -59,12 +59,12 @@ function hashTo3(input: DataView): bigint {
 
 function hashTo8(input: DataView): bigint {
   const length = input.byteLength;
-  const both = halfWord(input, length - 4) + (halfWord(input, 0) << 32n);
-  let hash = both ^ word(SECRET, 8) ^ word(SECRET, 16);
-  hash ^= rotated(hash, 49n) ^ rotated(hash, 24n);
-  hash = wrapped(hash * PRIME_MX2);
+  const combined = halfWord(input, length - 4) + (halfWord(input, 0) << 32n);
+  let hash = combined ^ word(SECRET, 8) ^ word(SECRET, 16);
+  hash ^= rotateLeft(hash, 49n) ^ rotateLeft(hash, 24n);
+  hash = toUint64(hash * PRIME_MX2);
   hash ^= (hash >> 35n) + BigInt(length);
-  hash = wrapped(hash * PRIME_MX2);
+  hash = toUint64(hash * PRIME_MX2);
   return hash ^ (hash >> 28n);
 }
 
@@ -72,7 +72,9 @@ function hashTo16(input: DataView): bigint {
   const length = input.byteLength;
   const low = word(input, 0) ^ word(SECRET, 24) ^ word(SECRET, 32);
   const high = word(input, length - 8) ^ word(SECRET, 40) ^ word(SECRET, 48);
-  return avalanche(wrapped(BigInt(length) + bytesSwapped(low) + high + folded(low, high)));
+  return avalanche(
+    toUint64(BigInt(length) + bytesSwapped(low) + high + multiplyAndFold(low, high)),
+  );
 }
 
 /** Hashes 17 to 128 bytes, as pairs of 16-byte chunks taken from both ends. */
@@ -80,20 +82,20 @@ function hashTo128(input: DataView): bigint {
   const length = input.byteLength;
   let hash = BigInt(length) * PRIME64_1;
   for (let pair = (length - 1) >> 5; pair >= 0; pair -= 1) {
-    hash += mixed(input, pair * 16, pair * 32);
-    hash += mixed(input, length - (pair + 1) * 16, pair * 32 + 16);
+    hash += mix16(input, pair * 16, pair * 32);
+    hash += mix16(input, length - (pair + 1) * 16, pair * 32 + 16);
   }
-  return avalanche(wrapped(hash));
+  return avalanche(toUint64(hash));
 }
 
 function hashTo240(input: DataView): bigint {
   const length = input.byteLength;
   let hash = BigInt(length) * PRIME64_1;
-  for (let at = 0; at < 128; at += 16) hash += mixed(input, at, at);
-  hash = avalanche(wrapped(hash));
-  for (let at = 128; at + 16 <= length; at += 16) hash += mixed(input, at, at - 128 + 3);
-  hash += mixed(input, length - 16, 136 - 17);
-  return avalanche(wrapped(hash));
+  for (let at = 0; at < 128; at += 16) hash += mix16(input, at, at);
+  hash = avalanche(toUint64(hash));
+  for (let at = 128; at + 16 <= length; at += 16) hash += mix16(input, at, at - 128 + 3);
+  hash += mix16(input, length - 16, 136 - 17);
+  return avalanche(toUint64(hash));
 }
 
 function hashLong(input: DataView): bigint {
@@ -111,21 +113,21 @@ function hashLong(input: DataView): bigint {
   // The last stripe is hashed separately: it may overlap the one before.
   const stripeCount = Math.floor((length - 1) / STRIPE_BYTES);
   for (let stripe = 0; stripe < stripeCount; stripe += 1) {
-    const place = stripe % STRIPES_PER_BLOCK;
-    accumulate(lanes, input, { at: stripe * STRIPE_BYTES, secretAt: place * 8 });
-    if (place === STRIPES_PER_BLOCK - 1) scramble(lanes);
+    const stripeInBlock = stripe % STRIPES_PER_BLOCK;
+    accumulate(lanes, input, { at: stripe * STRIPE_BYTES, secretAt: stripeInBlock * 8 });
+    if (stripeInBlock === STRIPES_PER_BLOCK - 1) scramble(lanes);
   }
   const lastSecretAt = SECRET.byteLength - STRIPE_BYTES - 7;
   accumulate(lanes, input, { at: length - STRIPE_BYTES, secretAt: lastSecretAt });
   let hash = BigInt(length) * PRIME64_1;
   for (let lane = 0; lane < 8; lane += 2) {
     const secretAt = 11 + lane * 8;
-    hash += folded(
+    hash += multiplyAndFold(
       lanes[lane]! ^ word(SECRET, secretAt),
       lanes[lane + 1]! ^ word(SECRET, secretAt + 8),
     );
   }
-  return avalanche(wrapped(hash));
+  return avalanche(toUint64(hash));
 }
 
 function accumulate(
@@ -137,8 +139,8 @@ function accumulate(
     const value = word(input, at + lane * 8);
     const keyed = value ^ word(SECRET, secretAt + lane * 8);
     const neighbour = lane ^ 1;
-    lanes[neighbour] = wrapped(lanes[neighbour]! + value);
-    lanes[lane] = wrapped(lanes[lane]! + (keyed & 0xffff_ffffn) * (keyed >> 32n));
+    lanes[neighbour] = toUint64(lanes[neighbour]! + value);
+    lanes[lane] = toUint64(lanes[lane]! + (keyed & 0xffff_ffffn) * (keyed >> 32n));
   }
 }
 
@@ -146,38 +148,38 @@ function scramble(lanes: bigint[]): void {
   const secretAt = SECRET.byteLength - STRIPE_BYTES;
   for (const [lane, value] of lanes.entries()) {
     const keyed = value ^ (value >> 47n) ^ word(SECRET, secretAt + lane * 8);
-    lanes[lane] = wrapped(keyed * PRIME32_1);
+    lanes[lane] = toUint64(keyed * PRIME32_1);
   }
 }
 
 /** Mixes 16 bytes of the input with 16 bytes of the secret. */
-function mixed(input: DataView, at: number, secretAt: number): bigint {
-  return folded(
+function mix16(input: DataView, at: number, secretAt: number): bigint {
+  return multiplyAndFold(
     word(input, at) ^ word(SECRET, secretAt),
     word(input, at + 8) ^ word(SECRET, secretAt + 8),
   );
 }
 
 /** Multiplies to 128 bits and XORs the two halves. */
-function folded(a: bigint, b: bigint): bigint {
+function multiplyAndFold(a: bigint, b: bigint): bigint {
   const product = a * b;
-  return wrapped(product) ^ (product >> 64n);
+  return toUint64(product) ^ (product >> 64n);
 }
 
 function avalanche(value: bigint): bigint {
-  const hash = wrapped((value ^ (value >> 37n)) * PRIME_MX1);
+  const hash = toUint64((value ^ (value >> 37n)) * PRIME_MX1);
   return hash ^ (hash >> 32n);
 }
 
 /** The final mix of XXH64, which the shortest inputs still use. */
 function avalancheOfXxh64(value: bigint): bigint {
-  let hash = wrapped((value ^ (value >> 33n)) * PRIME64_2);
-  hash = wrapped((hash ^ (hash >> 29n)) * PRIME64_3);
+  let hash = toUint64((value ^ (value >> 33n)) * PRIME64_2);
+  hash = toUint64((hash ^ (hash >> 29n)) * PRIME64_3);
   return hash ^ (hash >> 32n);
 }
 
-function rotated(value: bigint, bits: bigint): bigint {
-  return wrapped(value << bits) | (value >> (64n - bits));
+function rotateLeft(value: bigint, bits: bigint): bigint {
+  return toUint64(value << bits) | (value >> (64n - bits));
 }
 
 function bytesSwapped(value: bigint): bigint {
@@ -186,7 +188,7 @@ function bytesSwapped(value: bigint): bigint {
   return bytes.getBigUint64(0, true);
 }
 
-function wrapped(value: bigint): bigint {
+function toUint64(value: bigint): bigint {
   return BigInt.asUintN(64, value);
 }
 

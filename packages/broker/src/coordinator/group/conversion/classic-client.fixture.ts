@@ -95,9 +95,9 @@ export class ClassicClient {
   #sync({ members, protocolName }: JoinGroupResponseDraft): void {
     this.#isWaiting = true;
     const count = this.#rig.topics.byName(TOPIC)?.partitionCount ?? 0;
-    const assignments = members.map(({ memberId }, place) => {
+    const assignments = members.map(({ memberId }, memberIndex) => {
       const all = Array.from({ length: count }, (_, index) => index);
-      const mine = all.filter((index) => index % members.length === place);
+      const mine = all.filter((index) => index % members.length === memberIndex);
       return { memberId, assignment: assignmentBytes(`${TOPIC}:${mine.join()}`), ...untagged };
     });
     const who = { ...this.#who(), protocolType: "consumer", protocolName: protocolName ?? null };

@@ -38,8 +38,8 @@ function mustRejoin(group: ConsumerGroup, member: ConsumerMember): boolean {
 function isTargetHeld(group: ConsumerGroup, { memberId, assigned }: ConsumerMember): boolean {
   for (const [topicId, partitions] of group.targetOf(memberId)) {
     for (const partition of partitions) {
-      const isOwn = assigned.get(topicId)?.has(partition) === true;
-      if (!isOwn && group.held.isHeld(topicId, partition)) return true;
+      const isOwned = assigned.get(topicId)?.has(partition) === true;
+      if (!isOwned && group.held.isHeld(topicId, partition)) return true;
     }
   }
   return false;

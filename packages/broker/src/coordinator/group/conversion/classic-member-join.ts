@@ -64,7 +64,7 @@ function join(
     const message = "Malformed embedded consumer protocol in subscription deserialization.";
     return { error: "UNKNOWN_SERVER_ERROR", message };
   }
-  const updated = describedBy(found.member, call, subscription);
+  const updated = withJoinRequest(found.member, call, subscription);
   const tooLarge = recordSizeError(step, group, { before: found.member, updated });
   if (tooLarge !== undefined) return tooLarge;
   // All checks have passed. No records are written before this point.
@@ -112,11 +112,13 @@ function supportsSome(
   if (protocolType !== "consumer") return false;
   const others = [...members.values()].flatMap(({ classic }) => classic ?? []);
   return protocols.some(({ name }) =>
-    others.every(({ supportedProtocols }) => supportedProtocols.some((one) => one.name === name)),
+    others.every(({ supportedProtocols }) =>
+      supportedProtocols.some((protocol) => protocol.name === name),
+    ),
   );
 }
 
-function describedBy(
+function withJoinRequest(
   member: ConsumerMember,
   { request, clientId, clientHost }: JoinCall,
   { topics, rackId }: ConsumerProtocolSubscription,

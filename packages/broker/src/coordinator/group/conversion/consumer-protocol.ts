@@ -42,11 +42,11 @@ export function readAssignment(bytes: Uint8Array, topics: TopicsView): ReadAssig
 
 /** Maps topic names to ids, omitting topics and partitions that do not exist. */
 export function partitionsById(
-  named: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
+  namedTopics: readonly { readonly topic: string; readonly partitions: readonly number[] }[],
   topics: TopicsView,
 ): PartitionsByTopic {
   return new Map(
-    named.flatMap(({ topic, partitions }) => {
+    namedTopics.flatMap(({ topic, partitions }) => {
       const found = topics.byName(topic);
       if (found === undefined) return [];
       const existing = partitions.filter((index) => index >= 0 && index < found.partitionCount);

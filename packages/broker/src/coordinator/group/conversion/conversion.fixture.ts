@@ -18,9 +18,9 @@ const VERSION = 3;
 export function parsePartitions(text: string): { topic: string; partitions: number[] }[] {
   return text
     .split(";")
-    .filter((word) => word !== "")
-    .map((word) => {
-      const [topic = "", indexes = ""] = word.split(":");
+    .filter((entry) => entry !== "")
+    .map((entry) => {
+      const [topic = "", indexes = ""] = entry.split(":");
       return { topic, partitions: indexes.split(",").filter(Boolean).map(Number) };
     });
 }
@@ -46,8 +46,8 @@ export function assignmentText(bytes: Uint8Array): string {
   if (bytes.length === 0) return "nothing";
   const reader = new Reader(bytes);
   const { assignedPartitions } = decodeConsumerProtocolAssignment(reader, reader.int16("version"));
-  const words = assignedPartitions.map(({ topic, partitions }) => `${topic}:${partitions.join()}`);
-  return words.join(";") || "nothing";
+  const parts = assignedPartitions.map(({ topic, partitions }) => `${topic}:${partitions.join()}`);
+  return parts.join(";") || "nothing";
 }
 
 /** Returns a topic's name. Topic ids in these tests are names padded with "A". */
@@ -58,9 +58,9 @@ function nameOf(topicId: string): string {
 export function partitionsText(
   partitions: PartitionsByTopic | ReadonlyMap<string, ReadonlyMap<number, number>>,
 ): string {
-  const words: string[] = [];
-  for (const [id, set] of partitions) words.push(`${nameOf(id)}:${[...set.keys()].join()}`);
-  return words.join(";") || "nothing";
+  const parts: string[] = [];
+  for (const [id, set] of partitions) parts.push(`${nameOf(id)}:${[...set.keys()].join()}`);
+  return parts.join(";") || "nothing";
 }
 
 /** Formats the state of the group as one line. */
@@ -158,8 +158,8 @@ function goneText({ type, key }: GroupRecord): string {
 function listed(
   partitions: readonly { readonly topicId: string; readonly partitions: readonly number[] }[],
 ): string {
-  const words = partitions.map(
+  const parts = partitions.map(
     ({ topicId, partitions: all }) => `${nameOf(topicId)}:${all.join()}`,
   );
-  return words.join(";") || "nothing";
+  return parts.join(";") || "nothing";
 }

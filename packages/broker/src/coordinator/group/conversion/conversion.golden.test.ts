@@ -166,10 +166,10 @@ class GoldenScript {
           if (response.errorCode !== 0) {
             return this.#onResponse(name, `${errorOf(response)} ${response.errorMessage}`);
           }
-          const told = response.assignment?.topicPartitions.map(
+          const assigned = response.assignment?.topicPartitions.map(
             ({ topicId, partitions }) => `${topicId.replace(/A+$/, "")}:${partitions.join()}`,
           );
-          const what = told === undefined ? "" : ` has ${told.join(";") || "nothing"}`;
+          const what = assigned === undefined ? "" : ` has ${assigned.join(";") || "nothing"}`;
           this.#onResponse(name, `epoch ${response.memberEpoch}${what}`);
         },
       },

@@ -26,8 +26,8 @@ export function canDowngrade(
     joiningCount,
   }: { readonly without: readonly ConsumerMember[]; readonly joiningCount: number },
 ): boolean {
-  const gone = new Set(without.map(({ memberId }) => memberId));
-  const left = [...members.values()].filter(({ memberId }) => !gone.has(memberId));
+  const removed = new Set(without.map(({ memberId }) => memberId));
+  const left = [...members.values()].filter(({ memberId }) => !removed.has(memberId));
   const count = left.length + joiningCount;
   const { consumerMigrationPolicy: policy } = config;
   return (
@@ -55,8 +55,8 @@ export function convertToClassicGroup(
   const { state, step } = context;
   const { without, generationId, reason } = conversion;
   const { groupId } = group;
-  const gone = new Set(without.map(({ memberId }) => memberId));
-  const converted = classicGroupFrom(state, group, gone, generationId);
+  const removed = new Set(without.map(({ memberId }) => memberId));
+  const converted = classicGroupFrom(state, group, removed, generationId);
   for (const memberId of group.members.keys()) endConsumerSession(step, group, memberId);
   for (const record of consumerGroupTombstones(group)) step.write(record);
   const assignments = Array.from(
@@ -78,14 +78,14 @@ export function convertToClassicGroup(
 function classicGroupFrom(
   { topics }: GroupShardState,
   group: ConsumerGroup,
-  gone: ReadonlySet<string>,
+  removed: ReadonlySet<string>,
   generationId: number,
 ): ClassicGroup {
   const converted = new ClassicGroup(group.groupId);
   converted.generationId = generationId;
   converted.protocolType = "consumer";
   for (const member of group.members.values()) {
-    if (!gone.has(member.memberId)) converted.add(classicMember(member));
+    if (!removed.has(member.memberId)) converted.add(classicMember(member));
   }
   converted.protocolName = chooseProtocol(converted);
   for (const member of converted.members.values()) {

@@ -28,10 +28,10 @@ export function deleteOffsets(
     return {
       name,
       partitions: partitions.map(({ partitionIndex }) => {
-        const isThere =
+        const exists =
           state.offsets.find(groupId, name, partitionIndex) !== undefined ||
           state.offsets.isPending(groupId, name, partitionIndex);
-        if (!isRead && isThere) step.write(offsetTombstone(groupId, name, partitionIndex));
+        if (!isRead && exists) step.write(offsetTombstone(groupId, name, partitionIndex));
         return { partitionIndex, errorCode };
       }),
     };

@@ -58,18 +58,18 @@ export function fetchOffsets(
     if (found === undefined || found.topicId === ZERO_UUID) return found;
     return found.topicId === state.topics.byName(name)?.id ? found : undefined;
   };
-  const asked =
+  const requested =
     topics ??
     Array.from(offsets.topicsOf(groupId), ([name, partitions]) => ({
       name,
       partitionIndexes: [...partitions.keys()].filter((index) => find(name, index) !== undefined),
     })).filter(({ partitionIndexes }) => partitionIndexes.length > 0);
-  return asked.map(({ name, partitionIndexes }) => ({
+  return requested.map(({ name, partitionIndexes }) => ({
     name,
     partitions: Array.from(partitionIndexes, (index) =>
       requireStable && offsets.isPending(groupId, name, index)
         ? { ...noOffset(index), errorCode: codeOf("UNSTABLE_OFFSET_COMMIT") }
-        : fetched(index, find(name, index)),
+        : toFetchedOffset(index, find(name, index)),
     ),
   }));
 }
@@ -84,7 +84,10 @@ export function noOffset(partitionIndex: number): FetchedOffset {
   };
 }
 
-function fetched(partitionIndex: number, found: CommittedOffset | undefined): FetchedOffset {
+function toFetchedOffset(
+  partitionIndex: number,
+  found: CommittedOffset | undefined,
+): FetchedOffset {
   if (found === undefined) return noOffset(partitionIndex);
   return {
     partitionIndex,

@@ -7,12 +7,12 @@ export interface PendingOffset {
 }
 
 /** The pending offsets of one partition, by producer id. */
-type Held = Map<number, PendingOffset>;
+type OffsetsByProducer = Map<number, PendingOffset>;
 
 /** The offsets committed by transactions that are still open. */
 export class PendingOffsets {
   /** Keyed by group id, then by `<partition>-<topic>`. Empty maps are removed. */
-  readonly #byGroup = new Map<string, Map<string, Held>>();
+  readonly #byGroup = new Map<string, Map<string, OffsetsByProducer>>();
   /** The groups for which a producer's transaction has committed offsets, by producer id. */
   readonly #groups = new Map<number, Set<string>>();
 
@@ -30,8 +30,8 @@ export class PendingOffsets {
 
   /** Yields one key for each partition of the group that has a pending offset. */
   *keysOf(groupId: string): Iterable<OffsetCommitKeyDraft> {
-    for (const held of this.#byGroup.get(groupId)?.values() ?? []) {
-      for (const { key } of held.values()) {
+    for (const byProducer of this.#byGroup.get(groupId)?.values() ?? []) {
+      for (const { key } of byProducer.values()) {
         yield key;
         break;
       }
@@ -42,10 +42,11 @@ export class PendingOffsets {
   add(producerId: number, pending: PendingOffset): void {
     const { group, topic, partition } = pending.key;
     let partitions = this.#byGroup.get(group);
-    if (partitions === undefined) this.#byGroup.set(group, (partitions = new Map<string, Held>()));
+    if (partitions === undefined)
+      this.#byGroup.set(group, (partitions = new Map<string, OffsetsByProducer>()));
     const name = `${partition}-${topic}`;
-    const held = partitions.get(name) ?? new Map<number, PendingOffset>();
-    partitions.set(name, held.set(producerId, pending));
+    const byProducer = partitions.get(name) ?? new Map<number, PendingOffset>();
+    partitions.set(name, byProducer.set(producerId, pending));
     const groups = this.#groups.get(producerId) ?? new Set<string>();
     this.#groups.set(producerId, groups.add(group));
   }
@@ -61,12 +62,12 @@ export class PendingOffsets {
   take(producerId: number): PendingOffset[] {
     const taken: PendingOffset[] = [];
     for (const group of this.#groups.get(producerId) ?? []) {
-      for (const held of this.#byGroup.get(group)?.values() ?? []) {
-        const pending = held.get(producerId);
+      for (const byProducer of this.#byGroup.get(group)?.values() ?? []) {
+        const pending = byProducer.get(producerId);
         if (pending === undefined) continue;
         taken.push(pending);
-        held.delete(producerId);
-        if (held.size === 0) this.remove(pending.key);
+        byProducer.delete(producerId);
+        if (byProducer.size === 0) this.remove(pending.key);
       }
     }
     this.#groups.delete(producerId);

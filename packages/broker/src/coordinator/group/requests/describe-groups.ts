@@ -16,8 +16,8 @@ export function describeGroup(
   const group = state.groups.get(groupId);
   if (group?.type !== "classic") {
     if (apiVersion < NOT_FOUND_SINCE_VERSION) return undescribed(groupId, "NONE", "Dead");
-    const what = group === undefined ? "not found" : "is not a classic group";
-    const errorMessage = `Group ${groupId} ${what}.`;
+    const problem = group === undefined ? "not found" : "is not a classic group";
+    const errorMessage = `Group ${groupId} ${problem}.`;
     return { ...undescribed(groupId, "GROUP_ID_NOT_FOUND", "Dead"), errorMessage };
   }
   const isStable = group.state === "Stable";

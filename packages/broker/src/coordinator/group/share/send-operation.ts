@@ -44,8 +44,8 @@ function latestResolver(
 ): (partition: OperationPartition) => Promise<number | ErrorName | undefined> {
   const unresolved = partitions.filter(({ startOffset }) => startOffset === "latest");
   const latest = new Map<string, Promise<Offsets>>();
-  for (const [topicId, ofTopic] of groupBy(unresolved, (each) => each.topicId)) {
-    const indexes = ofTopic.map(({ partition }) => partition);
+  for (const [topicId, topicPartitions] of groupBy(unresolved, (each) => each.topicId)) {
+    const indexes = topicPartitions.map(({ partition }) => partition);
     latest.set(topicId, services.latestOffsets(topicId, indexes));
   }
   // A client often sets `earliest` through another broker just before it joins. Storing the latest

@@ -106,14 +106,16 @@ export function recordResults(
   results: readonly PartitionResult[],
 ): void {
   const topics = new Map(group.stateTopics);
-  for (const [topicId, ofTopic] of groupBy(results, (each) => each.topicId)) {
+  for (const [topicId, topicPartitions] of groupBy(results, (each) => each.topicId)) {
     const topic = topics.get(topicId);
     if (topic === undefined) continue;
-    const done = ofTopic.filter(({ error }) => error === "NONE").map(({ partition }) => partition);
+    const done = topicPartitions
+      .filter(({ error }) => error === "NONE")
+      .map(({ partition }) => partition);
     if (!topic.isDeleting) {
       const initialized = new Set([...topic.initialized, ...done]);
       topics.set(topicId, stateTopic(topic.topicName, [...topic.initializing], initialized));
-    } else if (done.length === ofTopic.length && !group.isSubscribedTo(topic.topicName)) {
+    } else if (done.length === topicPartitions.length && !group.isSubscribedTo(topic.topicName)) {
       // Keep a topic that a new member subscribes to. Otherwise it would be treated as newly
       // created.
       topics.delete(topicId);

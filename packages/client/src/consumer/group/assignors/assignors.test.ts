@@ -30,9 +30,9 @@ function group(topics: string, members: string, owned: GroupAssignment = new Map
   };
 }
 
-function assign(name: string, asked: GroupToAssign): string {
-  const assigned = assignorNamed(name)!.assign(asked);
-  return asked.members
+function assign(name: string, input: GroupToAssign): string {
+  const assigned = assignorNamed(name)!.assign(input);
+  return input.members
     .map(({ memberId }) => `${memberId}: ${textOf(assigned, memberId)}`)
     .join("; ");
 }

@@ -39,22 +39,22 @@ export const rangeAssignor: PartitionAssignor = {
 
 /** Assigns same-rack partitions. Co-partitioned topics get the same member for each partition. */
 function assignNearby(divisions: readonly TopicDivision[]): void {
-  const alike = groupBy(divisions, ({ copartitionKey }) => copartitionKey);
-  for (const together of alike.values()) {
-    const [first] = together;
+  const copartitioned = groupBy(divisions, ({ copartitionKey }) => copartitionKey);
+  for (const group of copartitioned.values()) {
+    const [first] = group;
     if (first === undefined) continue;
-    if (together.length > 1) assignTogether(together, first);
+    if (group.length > 1) assignTogether(group, first);
     else if (first.needsRacks) first.fill((member, partition) => first.isNear(member, partition));
   }
 }
 
-function assignTogether(together: readonly TopicDivision[], first: TopicDivision): void {
+function assignTogether(group: readonly TopicDivision[], first: TopicDivision): void {
   for (let partition = 0; partition < first.partitionCount; partition += 1) {
     const member = first.readers.find((reader) =>
-      together.every((each) => each.isNear(reader, partition) && each.remainingQuota(reader) > 0),
+      group.every((each) => each.isNear(reader, partition) && each.remainingQuota(reader) > 0),
     );
     if (member === undefined) continue;
-    for (const division of together) division.give(member, [partition]);
+    for (const division of group) division.give(member, [partition]);
   }
 }
 
@@ -65,8 +65,8 @@ class TopicDivision {
   readonly needsRacks: boolean;
   readonly #racks: readonly ReadonlySet<string>[];
   readonly #free: Set<number>;
-  readonly #given = new Map<string, number[]>();
-  readonly #least: number;
+  readonly #assigned = new Map<string, number[]>();
+  readonly #minQuota: number;
   /** Number of members that may still get one more partition than the minimum. */
   #larger: number;
 
@@ -79,7 +79,7 @@ class TopicDivision {
     this.readers = readers;
     this.#racks = racks;
     this.#free = new Set(racks.keys());
-    this.#least = readers.length === 0 ? 0 : Math.floor(racks.length / readers.length);
+    this.#minQuota = readers.length === 0 ? 0 : Math.floor(racks.length / readers.length);
     this.#larger = readers.length === 0 ? 0 : racks.length % readers.length;
     this.needsRacks = needsRacks(readers, racks);
   }
@@ -100,14 +100,14 @@ class TopicDivision {
 
   /** How many more partitions the member may get. */
   remainingQuota({ memberId }: SubscribedMember): number {
-    const count = this.#given.get(memberId)?.length ?? 0;
-    return Math.max(0, this.#least + (this.#larger > 0 ? 1 : 0) - count);
+    const count = this.#assigned.get(memberId)?.length ?? 0;
+    return Math.max(0, this.#minQuota + (this.#larger > 0 ? 1 : 0) - count);
   }
 
   give({ memberId }: SubscribedMember, partitions: readonly number[]): void {
-    const given = [...(this.#given.get(memberId) ?? []), ...partitions];
-    this.#given.set(memberId, given);
-    if (given.length > this.#least) this.#larger -= 1;
+    const assigned = [...(this.#assigned.get(memberId) ?? []), ...partitions];
+    this.#assigned.set(memberId, assigned);
+    if (assigned.length > this.#minQuota) this.#larger -= 1;
     for (const partition of partitions) this.#free.delete(partition);
   }
 
@@ -121,7 +121,9 @@ class TopicDivision {
   }
 
   partitionsOf(memberId: string): TopicPartition[] {
-    const given = this.#given.get(memberId) ?? [];
-    return given.toSorted((a, b) => a - b).map((partition) => ({ topic: this.topic, partition }));
+    const assigned = this.#assigned.get(memberId) ?? [];
+    return assigned
+      .toSorted((a, b) => a - b)
+      .map((partition) => ({ topic: this.topic, partition }));
   }
 }

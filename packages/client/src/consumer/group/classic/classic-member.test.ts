@@ -19,7 +19,7 @@ test("a JoinGroup response that arrives after the member has left does not start
   const { brokers, coordinator, member, pass } = await startMember();
   const found = deferred<void>();
   const find = brokers.scripts.get(apis.FindCoordinator.key)!;
-  brokers.on(apis.FindCoordinator, (...asked) => found.promise.then(() => find(...asked)));
+  brokers.on(apis.FindCoordinator, (...args) => found.promise.then(() => find(...args)));
   coordinator.fail(apis.JoinGroup, "NOT_COORDINATOR");
   member.enforceRebalance();
   await pass(1_000);

@@ -46,7 +46,7 @@ export class ClassicMember implements GroupMember {
   readonly #loop: MemberLoop<ClassicStep>;
   #joined: JoinGroupResponse | undefined;
   /** Aborts a SyncGroup that is allowed to continue while this member leaves. */
-  #owedSync: AbortController | undefined;
+  #pendingSync: AbortController | undefined;
   #leaveCount = 0;
   /** A former member id that could not leave. The next rebalance would wait for its session. */
   #staleMemberId: string | undefined;
@@ -131,9 +131,9 @@ export class ClassicMember implements GroupMember {
     if (!this.#loop.isRunning) return;
     this.mayRemainInGroup = true;
     this.#rules.leave();
-    if (this.#owedSync === undefined) this.#coordinator.stopWaiting();
+    if (this.#pendingSync === undefined) this.#coordinator.stopWaiting();
     await this.#loop.end(() => this.#sendLeave(options), timeoutMs);
-    this.#owedSync?.abort();
+    this.#pendingSync?.abort();
     this.#watch.stop();
     this.#coordinator.close();
   }
@@ -229,12 +229,12 @@ export class ClassicMember implements GroupMember {
    * rejects all commits until it has the assignment, including this member's final commit.
    */
   async #syncUnlessLeaving(joined: JoinGroupResponse, leaving: AbortSignal): Promise<void> {
-    const isOwed = joined.leader === joined.memberId && this.#rules.owned.length > 0;
-    this.#owedSync = isOwed ? new AbortController() : undefined;
+    const mustSync = joined.leader === joined.memberId && this.#rules.owned.length > 0;
+    this.#pendingSync = mustSync ? new AbortController() : undefined;
     try {
-      await this.#sync(joined, this.#owedSync?.signal ?? leaving);
+      await this.#sync(joined, this.#pendingSync?.signal ?? leaving);
     } finally {
-      this.#owedSync = undefined;
+      this.#pendingSync = undefined;
     }
   }
 

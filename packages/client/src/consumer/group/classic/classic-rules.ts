@@ -136,10 +136,10 @@ export class ClassicRules {
     if (this.#target !== undefined) return this.#reconcile(this.#target);
     if (this.#phase === "joined") return { kind: "sync" };
     if (this.#joinReason === undefined) return { kind: "wait" };
-    const going = this.#isCooperative
+    const revoked = this.#isCooperative
       ? this.owned.filter(({ topic }) => !this.#topics.has(topic))
       : this.owned;
-    return going.length > 0 ? this.#revoke(going) : { kind: "join" };
+    return revoked.length > 0 ? this.#revoke(revoked) : { kind: "join" };
   }
 
   /** Records that JoinGroup is being sent. Any later reason to rejoin requires another one. */
@@ -201,20 +201,20 @@ export class ClassicRules {
   joinRefused(error: ErrorName, memberId: string): void {
     this.#phase = "apart";
     if (error === "MEMBER_ID_REQUIRED") this.#memberId = memberId;
-    this.#refused(error);
+    this.#onRejected(error);
   }
 
   /** Handles a SyncGroup error. A failed sync does not itself revoke the owned partitions. */
   syncRefused(error: ErrorName): void {
     if (this.#phase === "joined") this.#phase = "apart";
-    this.#refused(error);
+    this.#onRejected(error);
   }
 
   /** Handles the error of a heartbeat that was sent in `generationId`. */
   heartbeatRefused(error: ErrorName, generationId: number): void {
     // A pending JoinGroup will return the same error, and errors of older generations are stale.
     if (this.#phase === "joining" || generationId !== this.#generationId) return;
-    this.#refused(error);
+    this.#onRejected(error);
   }
 
   /** Handles a commit error, which can also show that the membership has ended. */
@@ -222,7 +222,7 @@ export class ClassicRules {
     if (MEMBERSHIP_ENDED.has(error)) this.heartbeatRefused(error, generationId);
   }
 
-  #refused(error: ErrorName): void {
+  #onRejected(error: ErrorName): void {
     if (error === "FENCED_INSTANCE_ID" && this.#mayBeFencedByItself) {
       this.#mayBeFencedByItself = false;
       this.#memberId = "";
@@ -254,8 +254,8 @@ export class ClassicRules {
   }
 
   #reconcile(target: readonly TopicPartition[]): ClassicStep {
-    const gone = this.#owned.without(target);
-    if (gone.length > 0) return this.#revoke(gone);
+    const revoked = this.#owned.without(target);
+    if (revoked.length > 0) return this.#revoke(revoked);
     return { kind: "assign", partitions: target.filter((each) => !this.#owned.has(each)) };
   }
 

@@ -37,7 +37,7 @@ export function readSubscription(member: {
     memberId: member.memberId,
     groupInstanceId: member.groupInstanceId,
     topics,
-    ownedPartitions: flat(ownedPartitions),
+    ownedPartitions: flattenPartitions(ownedPartitions),
     generationId,
     rackId,
     userData,
@@ -62,7 +62,7 @@ export function readAssignment(bytes: Uint8Array): {
   const reader = new Reader(bytes);
   const version = reader.int16("version");
   const read = decodeConsumerProtocolAssignment(reader, Math.min(version, VERSION));
-  return { partitions: flat(read.assignedPartitions), userData: read.userData };
+  return { partitions: flattenPartitions(read.assignedPartitions), userData: read.userData };
 }
 
 interface TopicPartitions {
@@ -77,7 +77,7 @@ function byTopic(partitions: readonly TopicPartition[]): TopicPartitions[] {
   );
 }
 
-function flat(topics: readonly TopicPartitions[]): TopicPartition[] {
+function flattenPartitions(topics: readonly TopicPartitions[]): TopicPartition[] {
   return topics.flatMap(({ topic, partitions }) =>
     partitions.map((partition) => ({ topic, partition })),
   );

@@ -85,7 +85,7 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#watch = new TopicWatch({
       cluster,
       settings,
-      onUpdate: () => this.#changed(),
+      onUpdate: () => this.#onChanged(),
       onError: (error) => owner.membershipFailed(error),
     });
     this.#loop = new MemberLoop({
@@ -112,7 +112,7 @@ export class ConsumerProtocolMember implements GroupMember {
       const begin = (): void => {
         this.#rules.start();
         this.#heartbeats.start(FIRST_INTERVAL_MS);
-        this.#changed();
+        this.#onChanged();
       };
       if (this.#watch.isByName) begin();
       else void isLookedUp.then(begin);
@@ -122,7 +122,7 @@ export class ConsumerProtocolMember implements GroupMember {
   subscribe(subscription: Subscription): boolean {
     this.#pattern = subscription.kind === "pattern" ? subscription.pattern : null;
     void this.#watch.subscribe(subscription);
-    return this.#changed();
+    return this.#onChanged();
   }
 
   commit(
@@ -163,19 +163,19 @@ export class ConsumerProtocolMember implements GroupMember {
     if (!("partitions" in step)) return;
     const { kind, partitions } = step;
     if (kind === "assign" && partitions.length > 0) this.#slowJoin?.cancel();
-    const plain = partitions.map(({ topic, partition }) => ({ topic, partition }));
-    if (kind === "revoke") await owner.partitionsRevoked(plain);
-    else if (kind === "lose") await owner.partitionsLost(plain);
-    else await owner.partitionsAssigned(plain);
+    const topicPartitions = partitions.map(({ topic, partition }) => ({ topic, partition }));
+    if (kind === "revoke") await owner.partitionsRevoked(topicPartitions);
+    else if (kind === "lose") await owner.partitionsLost(topicPartitions);
+    else await owner.partitionsAssigned(topicPartitions);
     this.#rules.done(step);
     this.#watch.follow(this.#rules.owned.map(({ topic }) => topic));
-    this.#changed();
+    this.#onChanged();
   }
 
   /**
    * Sends pending changes to the coordinator immediately. Returns whether the subscription changed.
    */
-  #changed(): boolean {
+  #onChanged(): boolean {
     const names = this.#watch.names.toSorted(compareText);
     const hasChanged = this.#rules.subscribe({ names, pattern: this.#pattern });
     if (this.#rules.hasPendingChanges) this.#heartbeats.beatNow();
@@ -208,13 +208,13 @@ export class ConsumerProtocolMember implements GroupMember {
         );
         if (this.#rules.hasUnresolvedTopics) void this.#resolveTopicNames();
         else this.#errorReporter.recovered("topic names");
-      } else await this.#refused(error, request.memberEpoch);
+      } else await this.#onRejected(error, request.memberEpoch);
     } catch (error) {
       if (isRetriable(error) || !this.#rules.needsHeartbeats) this.#rules.unanswered();
       else this.#rules.failed(toError(error));
       owner.heartbeatFailed?.(toError(error));
     }
-    this.#changed();
+    this.#onChanged();
   }
 
   #renewLease(sentMs: number, heartbeatIntervalMs: number): void {
@@ -238,7 +238,7 @@ export class ConsumerProtocolMember implements GroupMember {
     );
   }
 
-  async #refused(error: ErrorName, memberEpoch: number): Promise<void> {
+  async #onRejected(error: ErrorName, memberEpoch: number): Promise<void> {
     const { cluster, settings } = this.#options;
     const { clock } = cluster.runtime;
     if (error !== "UNRELEASED_INSTANCE_ID") {

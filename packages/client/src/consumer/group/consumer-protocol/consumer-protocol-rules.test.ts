@@ -38,15 +38,15 @@ class MemberDriver {
    */
   beat(memberEpoch: number, assignment?: string): object {
     const { request, snapshot } = this.rules.heartbeat();
-    const given = assignment?.split(" ").filter((text) => text !== "");
-    const topics = given?.map((text) => {
+    const parts = assignment?.split(" ").filter((text) => text !== "");
+    const topics = parts?.map((text) => {
       const [topicId = "", partitions = ""] = text.split(":");
       return { topicId, partitions: partitions.split(",").map(Number) };
     });
-    const answer = { throttleTimeMs: 0, errorCode: 0, errorMessage: null, memberId: "m" };
+    const response = { throttleTimeMs: 0, errorCode: 0, errorMessage: null, memberId: "m" };
     this.rules.answered(
       {
-        ...answer,
+        ...response,
         memberEpoch,
         heartbeatIntervalMs: 5_000,
         assignment: topics === undefined ? null : { topicPartitions: topics },
@@ -55,12 +55,12 @@ class MemberDriver {
       this.nowMs,
     );
     this.nowMs += 5_000;
-    const { groupId, memberId, instanceId, ...said } = request;
+    const { groupId, memberId, instanceId, ...fields } = request;
     assert.deepEqual(
       { groupId, memberId, instanceId },
       { groupId: "g", memberId: "m", instanceId: null },
     );
-    return said;
+    return fields;
   }
 }
 

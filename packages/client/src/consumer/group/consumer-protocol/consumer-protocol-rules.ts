@@ -70,7 +70,7 @@ export class ConsumerProtocolRules {
   /** No response has carried an assignment for the current subscription yet. */
   #isUnsettled = false;
   /** When the first response without that assignment arrived. */
-  #firstAnswerMs: number | undefined;
+  #firstResponseMs: number | undefined;
   /** The owner expects an assignment, even an unchanged one. */
   #isAwaited = false;
   #memberEpoch = 0;
@@ -129,7 +129,7 @@ export class ConsumerProtocolRules {
 
   owns(partitions: readonly TopicPartition[]): boolean {
     const findOwned = indexByPartition(this.owned);
-    return partitions.every((place) => findOwned(place) !== undefined);
+    return partitions.every((topicPartition) => findOwned(topicPartition) !== undefined);
   }
 
   /** Returns whether the subscription changed. If so, an assignment follows, even an equal one. */
@@ -137,7 +137,7 @@ export class ConsumerProtocolRules {
     const hasChanged = JSON.stringify(subscription) !== JSON.stringify(this.#subscription);
     if (hasChanged) {
       this.#isUnsettled = true;
-      this.#firstAnswerMs = undefined;
+      this.#firstResponseMs = undefined;
     }
     // An empty regex clears an earlier pattern subscription.
     this.#noPattern = this.#subscription.pattern === null ? this.#noPattern : "";
@@ -161,9 +161,9 @@ export class ConsumerProtocolRules {
       return partitions.length > 0 ? { kind: "revoke", partitions } : { kind: "leave" };
     }
     if (this.#target === null) return { kind: "wait" };
-    const target = this.#named(this.#target);
-    const gone = this.#owned.without(target);
-    if (gone.length > 0) return { kind: "revoke", partitions: gone };
+    const target = this.#resolveTopicNames(this.#target);
+    const revoked = this.#owned.without(target);
+    if (revoked.length > 0) return { kind: "revoke", partitions: revoked };
     const added = target.filter((each) => !this.#owned.has(each));
     const hasChanged = added.length > 0 || this.#isAwaited || !this.#isTargetApplied;
     if (!hasChanged || (added.length === 0 && this.#isEmptyPremature)) return { kind: "wait" };
@@ -232,10 +232,10 @@ export class ConsumerProtocolRules {
    * Decides whether this response, or the elapsed time, settles a new subscription's assignment.
    */
   #settle({ memberEpoch, assignment }: ConsumerGroupHeartbeatResponse, nowMs: number): void {
-    this.#firstAnswerMs ??= nowMs;
+    this.#firstResponseMs ??= nowMs;
     const isJoined = this.#memberEpoch > 0 || (assignment?.topicPartitions.length ?? 0) > 0;
     const hasChanged = isJoined && memberEpoch > this.#memberEpoch;
-    if (!hasChanged && nowMs - this.#firstAnswerMs < SETTLING_MS) return;
+    if (!hasChanged && nowMs - this.#firstResponseMs < SETTLING_MS) return;
     this.#isUnsettled = false;
     this.#isAwaited = true;
   }
@@ -279,7 +279,9 @@ export class ConsumerProtocolRules {
     this.#reported = undefined;
   }
 
-  #named(target: NonNullable<ConsumerGroupHeartbeatResponse["assignment"]>): OwnedPartition[] {
+  #resolveTopicNames(
+    target: NonNullable<ConsumerGroupHeartbeatResponse["assignment"]>,
+  ): OwnedPartition[] {
     return target.topicPartitions.flatMap(({ topicId, partitions }) => {
       const topic = this.#options.nameOf(topicId);
       if (topic === undefined) return [];

@@ -26,14 +26,14 @@ export class MemberLoads {
   constructor(subscribers: readonly number[], loads: Int32Array) {
     this.#loads = loads;
     this.#sorted = subscribers.toSorted((a, b) => loads[a]! - loads[b]! || a - b);
-    const least = loads[this.#sorted[0]!]!;
-    const most = loads[this.#sorted.at(-1)!]!;
-    this.spread = most - least;
-    this.#leastLoad = least - 1;
+    const minLoad = loads[this.#sorted[0]!]!;
+    const maxLoad = loads[this.#sorted.at(-1)!]!;
+    this.spread = maxLoad - minLoad;
+    this.#leastLoad = minLoad - 1;
     this.#mostStart = this.#sorted.length;
     this.#mostEnd = this.#sorted.length;
     this.#mostNext = this.#sorted.length - 1;
-    this.#mostLoad = most + 1;
+    this.#mostLoad = maxLoad + 1;
   }
 
   get isBalanced(): boolean {
@@ -66,16 +66,16 @@ export class MemberLoads {
 
   /** Excludes the member that `nextMost` last returned, because it has no movable partition. */
   excludeLastMost(): void {
-    const place = this.#mostNext + 1;
+    const index = this.#mostNext + 1;
     const last = this.#mostEnd - 1;
-    const member = this.#sorted[place]!;
-    this.#sorted[place] = this.#sorted[last]!;
+    const member = this.#sorted[index]!;
+    this.#sorted[index] = this.#sorted[last]!;
     this.#sorted[last] = member;
     this.#mostEnd = last;
   }
 
-  #loadAt(place: number): number | undefined {
-    const member = this.#sorted[place];
+  #loadAt(index: number): number | undefined {
+    const member = this.#sorted[index];
     return member === undefined ? undefined : this.#loads[member];
   }
 }

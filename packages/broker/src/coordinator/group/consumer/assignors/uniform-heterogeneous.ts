@@ -32,19 +32,19 @@ export function assignHeterogeneous(group: GroupToAssign): ReadonlyMap<string, P
 /** Returns the subscribed topics, sorted by descending number of partitions per subscriber. */
 function topicAssignments({ members, topics }: GroupToAssign): TopicAssignment[] {
   const subscribers = new Map<string, number[]>();
-  let place = 0;
+  let index = 0;
   for (const { topicIds } of members.values()) {
     for (const id of topicIds) {
-      const places = subscribers.get(id);
-      if (places === undefined) subscribers.set(id, [place]);
-      else places.push(place);
+      const memberIndexes = subscribers.get(id);
+      if (memberIndexes === undefined) subscribers.set(id, [index]);
+      else memberIndexes.push(index);
     }
-    place += 1;
+    index += 1;
   }
-  return Array.from(subscribers, ([id, places]) => ({
+  return Array.from(subscribers, ([id, memberIndexes]) => ({
     id,
     idBits: uuidBits(id),
-    subscribers: places,
+    subscribers: memberIndexes,
     owners: new Int32Array(topics.get(id)!.partitionCount).fill(UNASSIGNED),
   })).toSorted(
     (a, b) =>
@@ -59,15 +59,15 @@ function keepTargets(
   topics: ReadonlyMap<string, TopicAssignment>,
   loads: Int32Array,
 ): void {
-  let place = 0;
+  let index = 0;
   for (const { target, topicIds } of members.values()) {
     for (const [topicId, partitions] of target) {
       if (!topicIds.has(topicId)) continue;
       const { owners } = topics.get(topicId)!;
-      for (const partition of partitions) owners[partition] = place;
-      loads[place]! += partitions.size;
+      for (const partition of partitions) owners[partition] = index;
+      loads[index]! += partitions.size;
     }
-    place += 1;
+    index += 1;
   }
 }
 
@@ -110,7 +110,7 @@ function assignmentOf(
       else partitions.add(partition);
     }
   }
-  return new Map(memberIds.map((memberId, place) => [memberId, assigned[place]!]));
+  return new Map(memberIds.map((memberId, index) => [memberId, assigned[index]!]));
 }
 
 function uuidBits(id: string): DataView {

@@ -62,14 +62,14 @@ function keep(
   },
 ): Share[] {
   const { topicIds, partitionCount, unassigned } = options;
-  const least = Math.floor(partitionCount / members.size);
+  const minQuota = Math.floor(partitionCount / members.size);
   let extras = partitionCount % members.size;
   let membersLeft = members.size;
   const shares: Share[] = [];
   for (const [memberId, { target }] of members) {
     let mayHaveExtra = extras > 0;
-    const quota = least + (mayHaveExtra ? 1 : 0);
-    const { kept, count } = keepOf(target, { topicIds, quota, unassigned });
+    const quota = minQuota + (mayHaveExtra ? 1 : 0);
+    const { kept, count } = keepUpToQuota(target, { topicIds, quota, unassigned });
     let missing = quota - count;
     // While more members than extra partitions remain, leave the extra for a later member that may
     // already own one. This avoids moving a partition.
@@ -85,31 +85,31 @@ function keep(
 }
 
 /** Returns up to `quota` partitions of a member's target, and adds the rest to `unassigned`. */
-function keepOf(
+function keepUpToQuota(
   target: PartitionsByTopic,
   options: { topicIds: ReadonlySet<string>; quota: number; unassigned: UnassignedPartition[] },
 ): { kept: PartitionsByTopic; count: number } {
   const { topicIds, quota, unassigned } = options;
   const kept = new Map<string, ReadonlySet<number>>();
   let count = 0;
-  let isWhole = true;
+  let keepsAll = true;
   for (const [topicId, partitions] of target) {
     if (!topicIds.has(topicId)) {
-      isWhole = false;
+      keepsAll = false;
       continue;
     }
-    const mine = [...partitions].slice(0, quota - count);
-    count += mine.length;
-    if (mine.length === partitions.size) {
+    const retained = [...partitions].slice(0, quota - count);
+    count += retained.length;
+    if (retained.length === partitions.size) {
       kept.set(topicId, partitions);
       continue;
     }
-    isWhole = false;
-    if (mine.length > 0) kept.set(topicId, new Set(mine));
-    for (const partition of [...partitions].slice(mine.length))
+    keepsAll = false;
+    if (retained.length > 0) kept.set(topicId, new Set(retained));
+    for (const partition of [...partitions].slice(retained.length))
       unassigned.push({ topicId, partition });
   }
-  return { kept: isWhole ? target : kept, count };
+  return { kept: keepsAll ? target : kept, count };
 }
 
 function assignRemaining(
@@ -119,9 +119,9 @@ function assignRemaining(
   const assignment = new Map<string, PartitionsByTopic>();
   let next = 0;
   for (const { memberId, kept, missing } of shares) {
-    const got = unassigned.slice(next, next + missing);
-    next += got.length;
-    assignment.set(memberId, got.length === 0 ? kept : withMore(kept, got));
+    const added = unassigned.slice(next, next + missing);
+    next += added.length;
+    assignment.set(memberId, added.length === 0 ? kept : withMore(kept, added));
   }
   assert(
     next === unassigned.length,
@@ -130,10 +130,13 @@ function assignRemaining(
   return assignment;
 }
 
-function withMore(kept: PartitionsByTopic, got: readonly UnassignedPartition[]): PartitionsByTopic {
+function withMore(
+  kept: PartitionsByTopic,
+  added: readonly UnassignedPartition[],
+): PartitionsByTopic {
   const all = new Map<string, Set<number>>();
   for (const [topicId, partitions] of kept) all.set(topicId, new Set(partitions));
-  for (const { topicId, partition } of got) {
+  for (const { topicId, partition } of added) {
     const partitions = all.get(topicId);
     if (partitions === undefined) all.set(topicId, new Set([partition]));
     else partitions.add(partition);

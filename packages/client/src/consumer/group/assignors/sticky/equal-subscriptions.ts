@@ -28,12 +28,12 @@ class EqualDivision {
   readonly #moving = new Map<DividedPartition, string>();
   /** Partitions taken from their owners, mapped to the previous owner. */
   readonly #revokedFrom = new Map<DividedPartition, string>();
-  readonly #least: number;
+  readonly #minQuota: number;
   readonly #largerCount: number;
   #largerSoFar = 0;
   /** Members below the minimum quota, and members at the minimum that may get one more. */
-  #short: StickyMember[] = [];
-  #even: StickyMember[] = [];
+  #belowMinQuota: StickyMember[] = [];
+  #atMinQuota: StickyMember[] = [];
 
   constructor(group: StickyGroup, table: PartitionTable) {
     const { members } = group;
@@ -41,7 +41,7 @@ class EqualDivision {
     this.#partitions = table.all;
     this.#racks = new RackAwareness(members, this.#partitions);
     this.#shares = new Map(members.map(({ memberId }) => [memberId, new Set()]));
-    this.#least = Math.floor(this.#partitions.length / members.length);
+    this.#minQuota = Math.floor(this.#partitions.length / members.length);
     this.#largerCount = this.#partitions.length % members.length;
   }
 
@@ -53,8 +53,8 @@ class EqualDivision {
     const kept = new Set(this.#group.members.flatMap((member) => this.#keep(member)));
     const open = this.#racks.sort(this.#partitions.filter((each) => !kept.has(each)));
     const byId = (a: StickyMember, b: StickyMember): number => compareText(a.memberId, b.memberId);
-    this.#short.sort(byId);
-    this.#even.sort(byId);
+    this.#belowMinQuota.sort(byId);
+    this.#atMinQuota.sort(byId);
     this.#fill(this.#racks.isUsed ? this.#fillNearby(open) : open);
     return { shares: this.#shares, moving: this.#moving };
   }
@@ -62,62 +62,62 @@ class EqualDivision {
   /** Returns the owned partitions that a member keeps. */
   #keep(member: StickyMember): DividedPartition[] {
     const { disputed } = this.#group;
-    const own: DividedPartition[] = [];
+    const owned: DividedPartition[] = [];
     for (const partition of member.owned) {
       if (this.#racks.isFar(member, partition)) this.#revokedFrom.set(partition, member.memberId);
-      else if (!disputed.has(partition)) own.push(partition);
+      else if (!disputed.has(partition)) owned.push(partition);
     }
-    own.sort((a, b) => a.partition - b.partition || compareText(a.topic, b.topic));
-    const kept = own.slice(0, this.#quotaFor(member, own.length));
-    for (const partition of own.slice(kept.length))
+    owned.sort((a, b) => a.partition - b.partition || compareText(a.topic, b.topic));
+    const kept = owned.slice(0, this.#quotaFor(member, owned.length));
+    for (const partition of owned.slice(kept.length))
       this.#revokedFrom.set(partition, member.memberId);
     for (const partition of kept) this.#shares.get(member.memberId)!.add(partition);
     return kept;
   }
 
   #quotaFor(member: StickyMember, ownCount: number): number {
-    if (ownCount < this.#least) {
-      this.#short.push(member);
+    if (ownCount < this.#minQuota) {
+      this.#belowMinQuota.push(member);
       return ownCount;
     }
-    if (ownCount > this.#least && this.#mayGrow) {
-      this.#grown();
-      return this.#least + 1;
+    if (ownCount > this.#minQuota && this.#mayGrow) {
+      this.#countExtraQuota();
+      return this.#minQuota + 1;
     }
-    if (this.#mayGrow) this.#even.push(member);
-    return this.#least;
+    if (this.#mayGrow) this.#atMinQuota.push(member);
+    return this.#minQuota;
   }
 
   /**
    * Counts a member above the minimum quota. Once all extras are used, no other member may grow.
    */
-  #grown(): void {
+  #countExtraQuota(): void {
     this.#largerSoFar += 1;
-    if (!this.#mayGrow) this.#even = [];
+    if (!this.#mayGrow) this.#atMinQuota = [];
   }
 
   /** Assigns partitions round-robin to same-rack members. Returns the partitions that are left. */
   #fillNearby(open: readonly DividedPartition[]): DividedPartition[] {
     let turn = 0;
     return open.filter((partition) => {
-      const index = this.#nearest(this.#short, partition, turn);
-      const member = this.#short[index];
+      const index = this.#nearest(this.#belowMinQuota, partition, turn);
+      const member = this.#belowMinQuota[index];
       if (member !== undefined) {
-        const count = this.#give(partition, member);
-        if (count >= this.#least) {
-          this.#short.splice(index, 1);
-          if (count === this.#least && this.#mayGrow) this.#even.push(member);
+        const count = this.#assign(partition, member);
+        if (count >= this.#minQuota) {
+          this.#belowMinQuota.splice(index, 1);
+          if (count === this.#minQuota && this.#mayGrow) this.#atMinQuota.push(member);
         }
-        const next = count >= this.#least ? index : index + 1;
-        turn = this.#short.length === 0 ? 0 : next % this.#short.length;
+        const next = count >= this.#minQuota ? index : index + 1;
+        turn = this.#belowMinQuota.length === 0 ? 0 : next % this.#belowMinQuota.length;
         return false;
       }
-      const evenIndex = this.#nearest(this.#even, partition, 0);
-      const even = this.#even[evenIndex];
-      if (even === undefined) return true;
-      this.#even.splice(evenIndex, 1);
-      this.#grown();
-      this.#give(partition, even);
+      const evenIndex = this.#nearest(this.#atMinQuota, partition, 0);
+      const memberAtMin = this.#atMinQuota[evenIndex];
+      if (memberAtMin === undefined) return true;
+      this.#atMinQuota.splice(evenIndex, 1);
+      this.#countExtraQuota();
+      this.#assign(partition, memberAtMin);
       return false;
     });
   }
@@ -135,18 +135,18 @@ class EqualDivision {
   #fill(open: readonly DividedPartition[]): void {
     let turn = 0;
     for (const partition of open) {
-      if (turn >= this.#short.length) turn = 0;
-      const member = this.#short[turn] ?? this.#even.shift()!;
-      const count = this.#give(partition, member);
-      if (count === this.#least) {
-        this.#short.splice(turn, 1);
-        this.#even.push(member);
+      if (turn >= this.#belowMinQuota.length) turn = 0;
+      const member = this.#belowMinQuota[turn] ?? this.#atMinQuota.shift()!;
+      const count = this.#assign(partition, member);
+      if (count === this.#minQuota) {
+        this.#belowMinQuota.splice(turn, 1);
+        this.#atMinQuota.push(member);
       } else turn += 1;
     }
   }
 
   /** Assigns a partition, and returns the member's new partition count. */
-  #give(partition: DividedPartition, { memberId }: StickyMember): number {
+  #assign(partition: DividedPartition, { memberId }: StickyMember): number {
     const share = this.#shares.get(memberId)!;
     share.add(partition);
     const before = this.#revokedFrom.get(partition);

@@ -47,31 +47,31 @@ class MixedDivision {
   }
 
   divide(): Shares {
-    const hasGivenUp = this.#keepOwn();
+    const hasRevoked = this.#keepOwnedPartitions();
     const isNew = this.#owners.size === 0;
     const open = this.#partitions.filter((partition) => !this.#owners.has(partition));
     if (this.#racks.isUsed) this.#assignUnowned(open, (...pair) => !this.#racks.isFar(...pair));
     this.#assignUnowned(open, () => true);
-    this.#even(isNew, hasGivenUp ? [] : open);
+    this.#rebalance(isNew, hasRevoked ? [] : open);
     const shares: Shares = new Map(this.#members.map(({ memberId }) => [memberId, new Set()]));
     for (const [partition, { memberId }] of this.#owners) shares.get(memberId)!.add(partition);
     return shares;
   }
 
   /** Lets members keep their owned partitions. Returns whether any had to be revoked. */
-  #keepOwn(): boolean {
-    let hasGivenUp = false;
+  #keepOwnedPartitions(): boolean {
+    let hasRevoked = false;
     for (const member of this.#members) {
       for (const partition of member.owned) {
         const mayKeep = member.topics.has(partition.topic) && !this.#racks.isFar(member, partition);
-        if (mayKeep) this.#give(partition, member);
-        else hasGivenUp = true;
+        if (mayKeep) this.#assign(partition, member);
+        else hasRevoked = true;
       }
     }
-    return hasGivenUp;
+    return hasRevoked;
   }
 
-  #give(partition: DividedPartition, member: StickyMember): void {
+  #assign(partition: DividedPartition, member: StickyMember): void {
     const before = this.#owners.get(partition);
     if (before !== undefined) this.#counts.set(before, this.#countOf(before) - 1);
     this.#owners.set(partition, member);
@@ -89,10 +89,10 @@ class MixedDivision {
   ): void {
     for (const partition of partitions) {
       if (this.#owners.has(partition)) continue;
-      const member = this.#leastOf(
+      const member = this.#leastLoaded(
         this.#readersOf(partition).filter((reader) => isAllowed(reader, partition)),
       );
-      if (member !== undefined) this.#give(partition, member);
+      if (member !== undefined) this.#assign(partition, member);
     }
   }
 
@@ -100,19 +100,20 @@ class MixedDivision {
     return this.#readers.get(topic)!;
   }
 
-  #leastOf(members: readonly StickyMember[]): StickyMember | undefined {
-    let least: StickyMember | undefined;
+  #leastLoaded(members: readonly StickyMember[]): StickyMember | undefined {
+    let leastLoaded: StickyMember | undefined;
     for (const member of members) {
-      const lead = least === undefined ? -1 : this.#countOf(member) - this.#countOf(least);
-      if (lead < 0 || (lead === 0 && member.memberId < least!.memberId)) least = member;
+      const lead =
+        leastLoaded === undefined ? -1 : this.#countOf(member) - this.#countOf(leastLoaded);
+      if (lead < 0 || (lead === 0 && member.memberId < leastLoaded!.memberId)) leastLoaded = member;
     }
-    return least;
+    return leastLoaded;
   }
 
   /**
    * Rebalances, moving previously unowned partitions first. Reverts if the balance is no better.
    */
-  #even(isNew: boolean, open: readonly DividedPartition[]): void {
+  #rebalance(isNew: boolean, open: readonly DividedPartition[]): void {
     const isShared = (partition: DividedPartition): boolean =>
       this.#readersOf(partition).length > 1;
     const movable = this.#members.filter((member) => this.#mayChange(member));
@@ -155,18 +156,18 @@ class MixedDivision {
   /** Returns the previous owner or the least loaded subscriber, if a move improves the balance. */
   #betterOwner(partition: DividedPartition): StickyMember | undefined {
     const count = this.#countOf(this.#owners.get(partition)!);
-    const hasRoom = (member: StickyMember): boolean => count > this.#countOf(member) + 1;
+    const hasCapacity = (member: StickyMember): boolean => count > this.#countOf(member) + 1;
     const before = this.#before.get(partition);
-    if (before !== undefined && hasRoom(before)) return before;
+    if (before !== undefined && hasCapacity(before)) return before;
     const readers = this.#readersOf(partition);
-    return readers.some(hasRoom) ? this.#leastOf(readers) : undefined;
+    return readers.some(hasCapacity) ? this.#leastLoaded(readers) : undefined;
   }
 
   #moveTo(partition: DividedPartition, target: StickyMember): void {
-    const way = { from: this.#owners.get(partition)!.memberId, to: target.memberId };
-    const best = this.#movements.bestFor(partition, way);
-    this.#movements.add(best, { ...way, from: this.#owners.get(best)!.memberId });
-    this.#give(best, target);
+    const movement = { from: this.#owners.get(partition)!.memberId, to: target.memberId };
+    const best = this.#movements.bestFor(partition, movement);
+    this.#movements.add(best, { ...movement, from: this.#owners.get(best)!.memberId });
+    this.#assign(best, target);
   }
 
   /** Returns whether no member can take a partition from one with at least two more partitions. */

@@ -25,7 +25,8 @@ export class Movements {
     const origin = this.#moved.get(partition)?.from ?? from;
     const opposite = [...this.#moved]
       .filter(
-        ([each, way]) => each.topic === partition.topic && way.from === to && way.to === origin,
+        ([each, movement]) =>
+          each.topic === partition.topic && movement.from === to && movement.to === origin,
       )
       .map(([each]) => each);
     return hashMapOrder(opposite, hashOf)[0] ?? partition;

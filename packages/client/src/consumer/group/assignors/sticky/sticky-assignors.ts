@@ -47,11 +47,11 @@ function cooperativeClaim({ ownedPartitions, generationId, userData }: Subscribe
 }
 
 /** Partitions that their current owners must revoke first. */
-type Moving = Pick<ReadonlySet<DividedPartition>, "has">;
+type MovingPartitions = Pick<ReadonlySet<DividedPartition>, "has">;
 
 interface Division {
   readonly assignment: Map<string, DividedPartition[]>;
-  readonly moving: Moving;
+  readonly moving: MovingPartitions;
 }
 
 function divide(
@@ -65,7 +65,7 @@ function divide(
     return { assignment: listsOf(shares), moving };
   }
   const shares = divideMixed(group, table);
-  return { assignment: listsOf(shares), moving: movingIn(group, table, shares) };
+  return { assignment: listsOf(shares), moving: movingPartitions(group, table, shares) };
 }
 
 function listsOf(shares: Shares): Map<string, DividedPartition[]> {
@@ -75,13 +75,17 @@ function listsOf(shares: Shares): Map<string, DividedPartition[]> {
 function haveEqualSubscriptions(members: readonly SubscribedMember[]): boolean {
   const first = new Set(members[0]?.topics);
   return members.every(({ topics }) => {
-    const own = new Set(topics);
-    return own.size === first.size && [...first].every((topic) => own.has(topic));
+    const topicSet = new Set(topics);
+    return topicSet.size === first.size && [...first].every((topic) => topicSet.has(topic));
   });
 }
 
 /** Returns the partitions that are claimed, but not by their new owner. */
-function movingIn({ members }: StickyGroup, table: PartitionTable, shares: Shares): Moving {
+function movingPartitions(
+  { members }: StickyGroup,
+  table: PartitionTable,
+  shares: Shares,
+): MovingPartitions {
   const moving = new Set<DividedPartition>();
   for (const { claim } of members) {
     for (const partition of table.findAll(claim.partitions)) moving.add(partition);
