@@ -21,7 +21,7 @@ const copied = [
 ];
 const command =
   'import("./lazy.ts").then(({ made }) =>\n' +
-  "  console.log(JSON.stringify({ pid: process.pid, made, words: process.argv.slice(2) })));\n" +
+  "  console.log(JSON.stringify({ pid: process.pid, made, args: process.argv.slice(2) })));\n" +
   'if (process.argv.includes("wait")) setInterval(() => {}, 1000);\n';
 
 /** Returns a stub of `naru start`. With `keep`, it runs until the compile cache is written. */
@@ -39,7 +39,7 @@ function startCommand(made: string): string {
 interface Output {
   readonly pid: number;
   readonly made: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
 }
 
 let directory = "";
@@ -101,11 +101,11 @@ function testSh(name: string, body: () => void | Promise<void>): void {
 testSh("without a bundle, runs the sources and passes arguments unchanged", () => {
   const { output } = run("bin/naru", "topic", "a b");
   assert.equal(output.made, "first");
-  assert.deepEqual(output.words, ["topic", "a b"]);
+  assert.deepEqual(output.args, ["topic", "a b"]);
 });
 
 testSh("kafka-topics.sh runs the kafka-topics command", () => {
-  assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.words, ["kafka-topics", "--list"]);
+  assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.args, ["kafka-topics", "--list"]);
 });
 
 testSh("--max-semi-space-size in NODE_OPTIONS overrides the launcher's default", () => {
@@ -155,7 +155,7 @@ testSh(
     bundle();
     fs.rmSync(path.join(directory, "node_modules"));
     fs.rmSync(path.join(directory, "packages/cli/src"), { recursive: true });
-    assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.words, ["kafka-topics", "--list"]);
+    assert.deepEqual(run("bin/kafka-topics.sh", "--list").output.args, ["kafka-topics", "--list"]);
   },
 );
 

@@ -12,7 +12,7 @@ inspector.connect();
 await inspector.post("Profiler.enable");
 await inspector.post("Profiler.startPreciseCoverage", { callCount: true, detailed: true });
 const { serdes, topic: typedTopic } = await import("@naru/client");
-const { besideBroker, BROKER } = await import("@naru/harness/simulation/simulated-broker");
+const { withSimulatedBroker, BROKER } = await import("@naru/harness/simulation/simulated-broker");
 const kafkajs = await import("@naru/kafkajs");
 const { KafkaListeners } = await import("@naru/listener");
 const { KafkaStreams, StreamsBuilder } = await import("@naru/streams");
@@ -105,7 +105,7 @@ async function workOf(
 
 test("the work per record does not depend on the number of idle partitions", async (t) => {
   const work: [name: string, few: number, many: number][] = [];
-  await besideBroker(20, async (_, kafka) => {
+  await withSimulatedBroker(20, async (_, kafka) => {
     await kafka.admin().createTopic({ name: "many", numPartitions: 2_000 });
     for (const [name, program] of Object.entries(programs)) {
       const workOn = (topic: string) =>

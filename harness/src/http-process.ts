@@ -1,6 +1,6 @@
 import { freePort } from "./ports.ts";
 import { RunningProcess } from "./processes.ts";
-import { HopelessError, until } from "./waiting.ts";
+import { PermanentError, until } from "./waiting.ts";
 
 const START_LIMIT_MS = 50_000;
 
@@ -23,7 +23,7 @@ export async function serve(
   const running = new RunningProcess(command, [...args, address]);
   const url = `http://${address}`;
   await until(`${command} is ready`, START_LIMIT_MS, async () => {
-    if (!running.isRunning) throw new HopelessError(running.output);
+    if (!running.isRunning) throw new PermanentError(running.output);
     return (await fetch(url + readyPath)).ok || undefined;
   });
   return {

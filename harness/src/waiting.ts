@@ -16,7 +16,7 @@ export async function until<T>(
       const found = await attempt();
       if (found !== undefined) return found;
     } catch (error) {
-      if (error instanceof HopelessError) throw error;
+      if (error instanceof PermanentError) throw error;
       cause = error;
     }
     if (performance.now() > endMs) {
@@ -27,7 +27,7 @@ export async function until<T>(
 }
 
 /** Makes `until` fail immediately, because the condition can no longer become true. */
-export class HopelessError extends Error {}
+export class PermanentError extends Error {}
 
 /** Returns the result of `promise`, or throws at the timeout. */
 export async function within<T>(

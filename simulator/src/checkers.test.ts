@@ -4,8 +4,8 @@ import {
   brokenTransactions,
   fallingWatermarks,
   nonmonotonicPolls,
-  takenBack,
-  disorder,
+  lostReads,
+  orderViolations,
   duplicates,
   groupSkips,
   inconsistentOffsets,
@@ -27,7 +27,7 @@ describe("the checkers", () => {
       [
         ...lostWrites(all, log),
         ...duplicates(log),
-        ...disorder(all, log),
+        ...orderViolations(all, log),
         ...inconsistentOffsets([...log, ...log]),
         ...groupSkips(log, log),
       ],
@@ -48,8 +48,8 @@ describe("the checkers", () => {
   });
 
   test("detect reordered records, and records that were never sent", () => {
-    assert.match(disorder([sent("b"), sent("a")], log)[0] ?? "", /'b' stands behind 'a'/);
-    assert.match(disorder([sent("a")], log)[0] ?? "", /'b' was never sent/);
+    assert.match(orderViolations([sent("b"), sent("a")], log)[0] ?? "", /'b' stands behind 'a'/);
+    assert.match(orderViolations([sent("a")], log)[0] ?? "", /'b' was never sent/);
   });
 
   test("detect an offset with two different values", () => {
@@ -66,8 +66,8 @@ const reads = (...offsets: number[]) =>
 const anomalies = (findings: string[]): string => findings.map((line) => line.split(":")[0]).join();
 
 test("a record that was read and later disappeared is detected", () => {
-  assert.equal(anomalies(takenBack(reads(0), reads(0, 1))), "");
-  assert.equal(anomalies(takenBack(reads(0, 1), reads(0))), "taken back");
+  assert.equal(anomalies(lostReads(reads(0), reads(0, 1))), "");
+  assert.equal(anomalies(lostReads(reads(0, 1), reads(0))), "taken back");
 });
 
 test("polls that repeat or skip offsets are detected", () => {

@@ -45,7 +45,7 @@ export function duplicates(log: readonly Read[]): Findings {
 }
 
 /** Checks that each producer's records appear in a partition in send order. */
-export function disorder(sent: readonly Sent[], log: readonly Read[]): Findings {
+export function orderViolations(sent: readonly Sent[], log: readonly Read[]): Findings {
   const numberOf = new Map(sent.map(({ value }, index) => [value, index]));
   const producerOf = new Map(sent.map(({ value, producer }) => [value, producer]));
   const last = new Map<string, { readonly value: string; readonly number: number }>();
@@ -84,7 +84,7 @@ export function groupSkips(processed: readonly Read[], log: readonly Read[]): Fi
 }
 
 /** Checks that every record that was read is still in the log. */
-export function takenBack(reads: readonly Read[], log: readonly Read[]): Findings {
+export function lostReads(reads: readonly Read[], log: readonly Read[]): Findings {
   const kept = new Set(log.map(({ partition, offset }) => `${partition}-${offset}`));
   return reads.flatMap(({ partition, offset, value }) =>
     kept.has(`${partition}-${offset}`)

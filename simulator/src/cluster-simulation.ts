@@ -104,7 +104,7 @@ async function runWorkloads(
   const calm = new AbortController();
   const over = new AbortController();
   const settled = new AbortController();
-  const stage = { ...stageOptions, cluster, calm: calm.signal, over: over.signal };
+  const stage = { ...stageOptions, cluster, faultsEnded: calm.signal, over: over.signal };
   await cluster.startAll();
   const numbers = new Numbers(stage);
   const workloads: Workload[] = [

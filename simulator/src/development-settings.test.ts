@@ -7,7 +7,7 @@ import { memoryConfigs } from "@naru/broker/tools";
 import type { Kafka } from "@naru/client";
 import { clusterBehind } from "@naru/client/parts";
 import {
-  besideBroker,
+  withSimulatedBroker,
   BROKER,
   clientOn,
   startBrokerOn,
@@ -63,7 +63,7 @@ function groupOn(
 for (const protocol of ["classic", "consumer", "share"] as const) {
   for (const isEnabled of [true, false]) {
     test(`a join ${isEnabled ? "removes" : "by default keeps"} a killed ${protocol} member`, () =>
-      besideBroker(
+      withSimulatedBroker(
         2,
         async (sim, kafka) => {
           const group = groupOn(sim, kafka, protocol);
@@ -85,7 +85,7 @@ for (const protocol of ["classic", "consumer", "share"] as const) {
 
   if (protocol === "share") continue;
   test(`a join keeps a killed static ${protocol} member`, () =>
-    besideBroker(
+    withSimulatedBroker(
       2,
       async (sim, kafka) => {
         const group = groupOn(sim, kafka, protocol);
@@ -100,7 +100,7 @@ for (const protocol of ["classic", "consumer", "share"] as const) {
 }
 
 test("a join that is already waiting completes when the old member is killed", () =>
-  besideBroker(
+  withSimulatedBroker(
     2,
     async (sim, kafka) => {
       const group = groupOn(sim, kafka, "classic");
@@ -131,7 +131,7 @@ test("a join removes the members from before a restart of the broker", () => {
 
 for (const protocol of ["classic", "consumer"] as const) {
   test(`a ${protocol} member logs once that it may be waiting for another's session`, () =>
-    besideBroker(
+    withSimulatedBroker(
       1,
       async (sim, kafka) => {
         const warnings: string[] = [];
@@ -158,7 +158,7 @@ for (const [waitMs, error] of [
   [1_000, "NONE"],
 ] as const) {
   test(`Metadata that waits up to ${waitMs} ms for a new topic returns ${error}`, () =>
-    besideBroker(
+    withSimulatedBroker(
       1,
       async (_, kafka) => {
         const { topics } = await clusterBehind(kafka).refresh(["new"], {

@@ -43,7 +43,7 @@ const actions: Readonly<Record<string, (context: OperatorContext) => Promise<unk
  * every partition.
  */
 export async function operator(
-  { cluster, calm, report, cancelsMoves }: Stage,
+  { cluster, faultsEnded, report, cancelsMoves }: Stage,
   topics: readonly NewTopic[],
 ): Promise<void> {
   const { clock } = cluster.sim;
@@ -56,7 +56,7 @@ export async function operator(
   const choices = Object.entries(actions).filter(
     ([name]) => name !== "cancel" || cancelsMoves === true,
   );
-  while (!calm.aborted) {
+  while (!faultsEnded.aborted) {
     const [name, act] = choices[random.integer(choices.length)]!;
     const outcome = await act(context).then(() => "done", messageOf);
     report(`operator: ${name}, ${outcome}`);

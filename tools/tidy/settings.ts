@@ -87,9 +87,9 @@ export function checkClientSettings(tree: Tree, tables: ClientSettingTables): Fi
   const sources = tree.filter(
     (file) => isSource(file) && !isTest(file.path) && !file.path.endsWith("-configs.ts"),
   );
-  return clientReaders.flatMap(({ table, places }) => {
+  return clientReaders.flatMap(({ table, directories }) => {
     const isRead = readerOf(
-      sources.filter(({ path }) => places.some((directory) => isInside(path, directory))),
+      sources.filter(({ path }) => directories.some((directory) => isInside(path, directory))),
     );
     const file = `packages/client/src/options/${table}-configs.ts`;
     return Object.entries(tables[table]).flatMap(([key, setting]) =>
@@ -104,10 +104,10 @@ const CLIENT = "packages/client/src";
 const clientReaders = [
   {
     table: "client",
-    places: [`${CLIENT}/kafka-options.ts`, `${CLIENT}/cluster`, "packages/connection/src"],
+    directories: [`${CLIENT}/kafka-options.ts`, `${CLIENT}/cluster`, "packages/connection/src"],
   },
-  { table: "producer", places: [`${CLIENT}/producer`, `${CLIENT}/transactions`] },
-  { table: "consumer", places: [`${CLIENT}/consumer`] },
+  { table: "producer", directories: [`${CLIENT}/producer`, `${CLIENT}/transactions`] },
+  { table: "consumer", directories: [`${CLIENT}/consumer`] },
 ] as const;
 
 function findings(

@@ -2,7 +2,12 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { apacheKafkaMissing, kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { KafkaTools } from "@naru/harness/apache-kafka/tools";
-import { eventually, MixedNodes, PATIENCE_MS, valuesOf } from "@naru/harness/brokers/mixed-nodes";
+import {
+  eventually,
+  MixedNodes,
+  WAIT_TIMEOUT_MS,
+  valuesOf,
+} from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { freePort, quorumPort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
@@ -23,8 +28,8 @@ export const anyQuorum: Suite = {
   about: "a Naru broker registers with quorums formatted by Apache Kafka 4.0 to 4.3",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 10 * PATIENCE_MS,
-  checkLimitMs: 2 * PATIENCE_MS,
+  limitMs: 10 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 2 * WAIT_TIMEOUT_MS,
   async run({ check, isLong, note }) {
     using tools = new KafkaTools();
     await check(
@@ -178,7 +183,7 @@ async function truncatedMetadata(): Promise<void> {
       fs.readFileSync(file).includes("never-committed"),
     );
   // Connect to the controller directly, because a broker would retry against the next leader.
-  using direct = await WireConnection.open(nodes.place(leaderId));
+  using direct = await WireConnection.open(nodes.endpoint(leaderId));
   await Promise.all(others.map((id) => nodes.end(id, "SIGKILL")));
   const creating = assert.rejects(createTopic(direct, "never-committed"));
   await eventually("the topic in the leader's log", () => assert.ok(hasTopic(leaderId)));

@@ -82,7 +82,7 @@ export const brokerIncidents: IncidentContext = {
   // redpanda-data/redpanda#9602
   "a new broker at the address of a dead one is not mistaken for it": async (nodes) => {
     await nodes.end(3, "SIGKILL");
-    nodes.configure(4, { port: nodes.place(3).port });
+    nodes.configure(4, { port: nodes.endpoint(3).port });
     await nodes.start(4);
     await nodes.kafka.producer().send({ ...ORDERS, value: "third" });
     await untilPlaced(nodes, "orders", { replicas: [3, 1, 2], isr: [1, 2] });

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import { javaArgs, librariesDirectory } from "@naru/harness/apache-kafka/installation";
-import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand } from "@naru/harness/brokers/naru";
 import { lastLines, output, run, RunningProcess, type RunOptions } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
-import { HopelessError, until } from "@naru/harness/waiting";
+import { PermanentError, until } from "@naru/harness/waiting";
 
 /** Returns environment variables that point `naru` at Apache Kafka and speed up JVM startup. */
 export function kafkaHomeVariables(
@@ -30,7 +30,7 @@ export class CliSession implements AsyncDisposable {
 
   /** Runs a command that must succeed, and returns its standard output. */
   run(line: string): Promise<string> {
-    return output(naruCommand, line.split(" "), { ...this.#options, limitMs: PATIENCE_MS });
+    return output(naruCommand, line.split(" "), { ...this.#options, limitMs: WAIT_TIMEOUT_MS });
   }
 
   /** Runs a command that must exit with code 1, and returns its standard error. */
@@ -53,8 +53,8 @@ export class CliSession implements AsyncDisposable {
   /** Starts a long-running command, and resolves when it has printed its startup message. */
   start(line: string, variables: Record<string, string> = {}): Promise<RunningProcess> {
     const child = this.launch(line, variables);
-    return until(line, PATIENCE_MS, () => {
-      if (!child.isRunning) throw new HopelessError(`${line}: ended.\n${lastLines(child.output)}`);
+    return until(line, WAIT_TIMEOUT_MS, () => {
+      if (!child.isRunning) throw new PermanentError(`${line}: ended.\n${lastLines(child.output)}`);
       assert.match(child.stdout, /other terminal/, child.stderr);
       return child;
     });
@@ -62,7 +62,7 @@ export class CliSession implements AsyncDisposable {
 
   /** Returns the node ids of the quorum's leader and voters, from `naru quorum describe`. */
   quorum(controllers: string): Promise<{ readonly leaderId: number; readonly voters: number[] }> {
-    return until("a leader", PATIENCE_MS, async () => {
+    return until("a leader", WAIT_TIMEOUT_MS, async () => {
       const text = await this.run(`quorum describe --json --controllers ${controllers}`);
       const { leaderId, members } = JSON.parse(text) as {
         leaderId: number;

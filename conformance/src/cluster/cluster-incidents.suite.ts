@@ -1,4 +1,4 @@
-import { MixedNodes, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { MixedNodes, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { brokerIncidents } from "./broker-incidents.ts";
 import { reassignmentIncidents } from "./reassignment-incidents.ts";
@@ -20,7 +20,7 @@ export const clusterIncidents: Suite = {
     "incidents that operators reported: lost brokers, changed addresses and stalled reassignments",
   targets: bothTargets,
   needs: [apacheKafka],
-  limitMs: 3 * PATIENCE_MS,
+  limitMs: 3 * WAIT_TIMEOUT_MS,
   async run({ check, target }) {
     const kind = target.name === "naru" ? "naru" : "java";
     await using nodes = await MixedNodes.create({

@@ -88,12 +88,12 @@ class Faults implements Restartable {
       this.stops += 1;
       const { pid } = this.#cluster.broker(other);
       process.kill(pid, "SIGSTOP");
-      await this.#untilFenced({ fenced: other, asked: nodeId });
+      await this.#untilFenced({ fenced: other, observer: nodeId });
       process.kill(pid, "SIGCONT");
     } else if (this.kills % 8 === 1) {
       this.cuts += 1;
       this.#links.cut(other);
-      await this.#untilFenced({ fenced: other, asked: nodeId });
+      await this.#untilFenced({ fenced: other, observer: nodeId });
       this.#links.heal();
     }
     this.kills += 1;
@@ -101,8 +101,8 @@ class Faults implements Restartable {
     await this.#cluster.startBroker(nodeId);
   }
 
-  async #untilFenced({ fenced, asked }: { fenced: number; asked: number }): Promise<void> {
-    using connection = await WireConnection.open(this.#cluster.broker(asked));
+  async #untilFenced({ fenced, observer }: { fenced: number; observer: number }): Promise<void> {
+    using connection = await WireConnection.open(this.#cluster.broker(observer));
     await until(`the fencing of broker ${fenced}`, FENCE_LIMIT_MS, async () => {
       const { brokers } = await connection.response(calls.metadata, 8, { topics: [] });
       return brokers.some(({ nodeId }) => nodeId === fenced) ? undefined : true;

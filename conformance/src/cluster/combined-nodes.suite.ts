@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import type { Kafka } from "@naru/client";
 import { newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
-import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import type { RunningProcess } from "@naru/harness/processes";
 import type { Suite, SuiteContext } from "../runner/suite.ts";
@@ -19,8 +19,8 @@ export const combinedNodes: Suite = {
     "three nodes with a broker and an Apache Kafka controller each, under kills and lost disks",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 10 * PATIENCE_MS,
-  checkLimitMs: 4 * PATIENCE_MS,
+  limitMs: 10 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 4 * WAIT_TIMEOUT_MS,
   async run(context) {
     const { check, isLong, note } = context;
     await check("without Java and Kafka the error says what to install", async () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import type { Kafka } from "@naru/client";
 import { formatStorage, kafkaNodeArguments, randomUuid } from "@naru/harness/apache-kafka/launcher";
-import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { writeProperties } from "@naru/harness/brokers/settings";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
@@ -20,8 +20,8 @@ export const combinedVolumes: Suite = {
   about: "the directories of Apache Kafka's combined nodes move to Naru and back",
   targets: ["naru"],
   needs: [apacheKafka, confluentKafka],
-  limitMs: 8 * PATIENCE_MS,
-  checkLimitMs: 4 * PATIENCE_MS,
+  limitMs: 8 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 4 * WAIT_TIMEOUT_MS,
   async run({ check, isLong, note }) {
     await check("three static voters move to Naru and back, one at a time", async () => {
       await using cluster = await KafkaVolumes.create(NODE_IDS);

@@ -5,7 +5,7 @@ import { javaArgs } from "@naru/harness/apache-kafka/installation";
 import {
   eventually,
   MixedNodes,
-  PATIENCE_MS,
+  WAIT_TIMEOUT_MS,
   untilInSync,
   valuesOf,
 } from "@naru/harness/brokers/mixed-nodes";
@@ -25,8 +25,8 @@ export const damagedReplica: Suite = {
     "a last leader that lost its logs is not elected by Kafka's controller, with or without ELR",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 4 * PATIENCE_MS,
-  checkLimitMs: PATIENCE_MS,
+  limitMs: 4 * WAIT_TIMEOUT_MS,
+  checkLimitMs: WAIT_TIMEOUT_MS,
   async run({ check }) {
     await using nodes = await MixedNodes.create({ controllers: 1, brokers: 3 });
     await Promise.all(nodes.brokerIds.map((id) => nodes.start(id, "naru")));

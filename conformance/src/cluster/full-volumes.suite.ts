@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { Kafka } from "@naru/client";
-import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka, root } from "@naru/harness/prerequisites";
 import type { Suite } from "../runner/suite.ts";
 import { confluentKafka } from "../runner/toolchains.ts";
@@ -34,8 +34,8 @@ export const fullVolumes: Suite = {
   about: "three combined nodes lose and duplicate nothing when their ext4 volumes fill",
   targets: ["naru"],
   needs: [apacheKafka, confluentKafka, root],
-  limitMs: 10 * PATIENCE_MS,
-  checkLimitMs: 2 * PATIENCE_MS,
+  limitMs: 10 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 2 * WAIT_TIMEOUT_MS,
   async run({ check, isLong, note }) {
     await using cluster = await LedgerCluster.create({ brokerSettings });
     await using first = await Ext4Volume.mount(cluster.dataDir(1), VOLUME_MIB);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
-import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { quorumPort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { JavaLoad } from "./java-load.ts";
@@ -17,8 +17,8 @@ export const intoTheQuorum: Suite = {
   about: "a node under load migrates to an Apache Kafka quorum and grows to three brokers",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 10 * PATIENCE_MS,
-  checkLimitMs: 3 * PATIENCE_MS,
+  limitMs: 10 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 3 * WAIT_TIMEOUT_MS,
   async run(context) {
     const { check, isLong, note } = context;
     await check("quorum start reports that both Java and Kafka are missing", async () => {

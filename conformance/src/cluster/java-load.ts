@@ -4,7 +4,7 @@ import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
 import { javaArgs } from "@naru/harness/apache-kafka/installation";
-import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { writeProperties } from "@naru/harness/brokers/settings";
 import { RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
@@ -43,8 +43,8 @@ export class JavaLoad implements Disposable {
     const file = writeProperties(path.join(newDirectory("load"), "producer.properties"), {
       "enable.idempotence": "true",
       retries: 1_000_000,
-      "delivery.timeout.ms": 3 * PATIENCE_MS,
-      "max.block.ms": 3 * PATIENCE_MS,
+      "delivery.timeout.ms": 3 * WAIT_TIMEOUT_MS,
+      "max.block.ms": 3 * WAIT_TIMEOUT_MS,
     });
     if (commandConfig !== undefined) fs.appendFileSync(file, fs.readFileSync(commandConfig));
     const login = commandConfig === undefined ? "" : ` --command-config ${commandConfig}`;

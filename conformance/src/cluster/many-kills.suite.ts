@@ -71,8 +71,8 @@ export const manyKills: Suite = {
         const records = written * PARTITIONS.length;
         note(`${kills} kills, ${records} records`);
         for (const reader of [after, concurrentReader]) {
-          await until("all records", TIMEOUT_MS, () => reader.count >= records || reader.fault);
-          assert.deepEqual([reader.fault, reader.count], [undefined, records]);
+          await until("all records", TIMEOUT_MS, () => reader.count >= records || reader.violation);
+          assert.deepEqual([reader.violation, reader.count], [undefined, records]);
         }
       },
     );

@@ -3,7 +3,7 @@ import { Kafka } from "@naru/client";
 import {
   eventually,
   MixedNodes,
-  PATIENCE_MS,
+  WAIT_TIMEOUT_MS,
   untilInSync,
 } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
@@ -31,8 +31,8 @@ export const mixedKills: Suite = {
   about: "100,000 records copied in transactions on two Java and two Naru brokers, under faults",
   targets: bothTargets,
   needs: [apacheKafka, confluentKafka, command("kcat")],
-  limitMs: 8 * PATIENCE_MS,
-  checkLimitMs: 5 * PATIENCE_MS,
+  limitMs: 8 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 5 * WAIT_TIMEOUT_MS,
   async run(context) {
     const { check, note, isLong, target } = context;
     if (!isLong) throw new SkipError("it runs with --all");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import type { Kafka, TopicPartition } from "@naru/client";
 import { eventually } from "@naru/harness/brokers/mixed-nodes";
-import { HopelessError } from "@naru/harness/waiting";
+import { PermanentError } from "@naru/harness/waiting";
 import { countViolations, Ledger, type LedgerRecord } from "./ledger.ts";
 import { PipeliningProducer } from "./pipelining-producer.ts";
 import type { ThreeMachines } from "./three-machines.ts";
@@ -182,7 +182,7 @@ export class MixedWorkload {
     await eventually("the acknowledged records and offsets", async () => {
       const violations = await this.#ledger.audit(() => this.#read(kafka), compacted);
       const message = `The records differ from the ledger: ${countViolations(violations)}.`;
-      if (violations.some(({ kind }) => kind !== "lost")) throw new HopelessError(message);
+      if (violations.some(({ kind }) => kind !== "lost")) throw new PermanentError(message);
       assert.equal(violations.length, 0, message);
 
       for (const [groupId, offset] of Object.entries(this.#offsets)) {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as path from "node:path";
 import type { TopicPartition } from "@naru/client";
-import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { lastLines, RunningProcess } from "@naru/harness/processes";
 import { pythonCommand } from "../runner/toolchains.ts";
 import type { Ledger } from "./ledger.ts";
@@ -35,7 +35,7 @@ export class PipeliningProducer implements Disposable {
   ) {
     this.#ledger = ledger;
     this.#process = new RunningProcess(pythonCommand, [PROGRAM], {
-      limitMs: 2 * PATIENCE_MS,
+      limitMs: 2 * WAIT_TIMEOUT_MS,
       onLine: (line, stream) =>
         stream === "stdout" ? this.#acknowledge(line) : this.#trackBatch(line),
     });

@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
-import { eventually, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
@@ -21,8 +21,8 @@ export const quorumRebuild: Suite = {
   about: "combined nodes recover from backups, lost disks, erased metadata and stray nodes",
   targets: ["naru"],
   needs: [apacheKafka, confluentKafka],
-  limitMs: 20 * PATIENCE_MS,
-  checkLimitMs: 4 * PATIENCE_MS,
+  limitMs: 20 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 4 * WAIT_TIMEOUT_MS,
   async run({ check, isLong, note }) {
     await using backup = await LedgerCluster.create();
     await backup.fill();
@@ -201,7 +201,7 @@ async function lags(cluster: LedgerCluster): Promise<void> {
   cluster.workload.copyFrom(survived);
   await cluster.start();
   await cluster.workload.electEmptiedReplicas([1, 2]);
-  const kept = await until("a leader", PATIENCE_MS, () => producerIds(cluster));
+  const kept = await until("a leader", WAIT_TIMEOUT_MS, () => producerIds(cluster));
   await cluster.verify();
   const added = (await producerIds(cluster)).filter((id) => !kept.includes(id));
   assert.equal(added.length, 1);

@@ -1,4 +1,4 @@
-import { MixedNodes, PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { MixedNodes, WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { equalReplicas } from "./equal-replicas.ts";
 import { JavaLoad } from "./java-load.ts";
@@ -17,8 +17,8 @@ export const replacingBrokers: Suite = {
   about: "three Java brokers become Naru brokers and Java again, under Java clients",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 8 * PATIENCE_MS,
-  checkLimitMs: 2 * PATIENCE_MS,
+  limitMs: 8 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 2 * WAIT_TIMEOUT_MS,
   async run({ check, note, isLong }) {
     if (!isLong) throw new SkipError("it runs with --all; side-by-side replaces two brokers");
     const settings = { "min.insync.replicas": 2 };

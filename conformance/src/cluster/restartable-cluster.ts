@@ -22,7 +22,7 @@ export interface ClusterOptions extends StartOptions {
 interface NodeSpec {
   readonly port: number;
   readonly directory: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
 }
 
 const replicated: Settings = { "default.replication.factor": "3", "min.insync.replicas": "2" };
@@ -64,7 +64,7 @@ export class RestartableCluster implements AsyncDisposable {
           "PLAINTEXT:PLAINTEXT,BROKERS:PLAINTEXT,CONTROLLER:PLAINTEXT",
       };
       const args = ["start", ...setFlags(settings)];
-      return { port, reached, directory: settings["log.dirs"], words: args };
+      return { port, reached, directory: settings["log.dirs"], args };
     };
     const controller = await createSpec(CONTROLLER, "CONTROLLER", {
       "process.roles": "controller",
@@ -80,7 +80,7 @@ export class RestartableCluster implements AsyncDisposable {
       nodeSpecs.push(await createSpec(nodeId, "BROKERS", brokerSettings, port));
     }
     const cluster = new RestartableCluster(
-      new RunningProcess(naruCommand, controller.words),
+      new RunningProcess(naruCommand, controller.args),
       nodeSpecs,
     );
     await Promise.all(BROKERS.map((nodeId) => cluster.startBroker(nodeId)));
@@ -94,9 +94,10 @@ export class RestartableCluster implements AsyncDisposable {
 
   /** Starts a broker, and resolves when it responds to requests. */
   async startBroker(nodeId: number): Promise<void> {
+    const { args, ...location } = this.#nodeSpecs[nodeId - 1]!;
     this.#running.set(
       nodeId,
-      await startBrokerProcess({ command: naruCommand, ...this.#nodeSpecs[nodeId - 1]! }),
+      await startBrokerProcess({ command: naruCommand, words: args, ...location }),
     );
   }
 

@@ -3,7 +3,7 @@ import { KafkaTools } from "@naru/harness/apache-kafka/tools";
 import {
   eventually,
   MixedNodes,
-  PATIENCE_MS,
+  WAIT_TIMEOUT_MS,
   createEverywhere,
   untilMetadataArrived,
 } from "@naru/harness/brokers/mixed-nodes";
@@ -31,8 +31,8 @@ export const sideBySide: Suite = {
     "Java and Naru brokers under Kafka's controller have the same tool output and the same logs",
   targets: ["naru"],
   needs: [apacheKafka, command("kcat")],
-  limitMs: 8 * PATIENCE_MS,
-  checkLimitMs: 2 * PATIENCE_MS,
+  limitMs: 8 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 2 * WAIT_TIMEOUT_MS,
   async run({ check, note, isLong }) {
     using tools = new KafkaTools();
     await using nodes = await MixedNodes.create({ controllers: 1, brokers: 4, settings });
@@ -86,7 +86,7 @@ export const sideBySide: Suite = {
 async function decommission(nodes: MixedNodes, id: number): Promise<void> {
   const naru = (line: string): Promise<string> =>
     output(naruCommand, `${line} --bootstrap-server ${nodes.address(1)}`.split(" "), {
-      limitMs: PATIENCE_MS,
+      limitMs: WAIT_TIMEOUT_MS,
     });
   await naru("topic alter compacted --replication-factor 3");
   await untilMetadataArrived(nodes);

@@ -4,7 +4,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { fromProperties } from "@naru/client/config";
-import { eventually, PATIENCE_MS, untilInSync } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, WAIT_TIMEOUT_MS, untilInSync } from "@naru/harness/brokers/mixed-nodes";
 import { quorumPort } from "@naru/harness/ports";
 import type { RunningProcess } from "@naru/harness/processes";
 import { silentLogger } from "@naru/runtime";
@@ -92,7 +92,7 @@ export class ThreeMachines implements AsyncDisposable {
       commandConfig === undefined
         ? { bootstrapServers: this.bootstrap }
         : fromProperties(fs.readFileSync(commandConfig, "utf8"));
-    return new Kafka({ ...settings, logger: silentLogger, defaultApiTimeoutMs: PATIENCE_MS });
+    return new Kafka({ ...settings, logger: silentLogger, defaultApiTimeoutMs: WAIT_TIMEOUT_MS });
   }
 
   /** Returns librdkafka's equivalent of the settings of `client`. */

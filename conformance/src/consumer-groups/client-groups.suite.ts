@@ -35,7 +35,7 @@ export const clientGroups: Suite = {
         `${naruClient.name} and ${other.name} share a group without losing a record`,
         async () => {
           await needClients([naruClient, other]);
-          await runMixedGroup(broker, { name, ours: naruClient, other });
+          await runMixedGroup(broker, { name, naruClient, other });
         },
       );
     }
@@ -45,21 +45,25 @@ export const clientGroups: Suite = {
 /** Joins and kills members so that each client is the group leader once and is killed once. */
 async function runMixedGroup(
   broker: RunningBroker,
-  { name, ours, other }: { readonly name: string; readonly ours: Client; readonly other: Client },
+  {
+    name,
+    naruClient,
+    other,
+  }: { readonly name: string; readonly naruClient: Client; readonly other: Client },
 ): Promise<void> {
-  const options = { name, partitions: PARTITIONS, assignor: ours.assignor };
+  const options = { name, partitions: PARTITIONS, assignor: naruClient.assignor };
   await using trial = await GroupUnderLoad.open(broker, options);
-  const first = trial.join(ours, "first", 2);
+  const first = trial.join(naruClient, "first", 2);
   await trial.stable("ours alone");
   const second = trial.join(other, "second", 1);
   await trial.stable("the other came");
   await trial.kill(first);
   await trial.stable("ours was killed");
-  const third = trial.join(ours, "third", 2);
+  const third = trial.join(naruClient, "third", 2);
   await trial.stable("ours came again");
   await trial.kill(second);
   await trial.stable("the other was killed");
-  trial.join(ours, "fourth", 1);
+  trial.join(naruClient, "fourth", 1);
   await trial.stable("one more");
   await trial.leave(third);
   await trial.stable("two left");

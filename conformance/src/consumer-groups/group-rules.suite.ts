@@ -9,7 +9,7 @@ import type {
 } from "../../../packages/broker/src/coordinator/group/consumer/assignor.ts";
 import { metadataHash } from "../../../packages/broker/src/coordinator/group/consumer/metadata-hash.ts";
 import { compilePattern } from "../../../packages/broker/src/coordinator/name-pattern.ts";
-import { askKafka } from "./java-group-rules.ts";
+import { evaluateInKafka } from "./java-group-rules.ts";
 import type { Check, Suite } from "../runner/suite.ts";
 import { namesToMatch, patterns } from "./random-patterns.ts";
 import { RandomGroup } from "./random-groups.ts";
@@ -53,7 +53,9 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
   const assignor = servedAssignors.get(name)!;
   const random = new SeededRandom(seed);
   const groups = Array.from({ length: GROUP_COUNT }, () => new RandomGroup(random));
-  const orders = await askKafka(groups.map(({ topicIds }) => ({ kind: "order", ids: topicIds })));
+  const orders = await evaluateInKafka(
+    groups.map(({ topicIds }) => ({ kind: "order", ids: topicIds })),
+  );
   const requests: object[] = [];
   const actual: object[] = [];
   for (const [index, group] of groups.entries()) {
@@ -65,7 +67,7 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
       group.advance(assignment);
     }
   }
-  const expected = await askKafka(requests);
+  const expected = await evaluateInKafka(requests);
   for (const [index, response] of expected.entries()) {
     assert.deepEqual(actual[index], response, JSON.stringify(requests[index]));
   }
@@ -113,7 +115,7 @@ async function compareHashes(seed: number): Promise<void> {
       ),
     })),
   );
-  const expected = await askKafka(cases.map((topics) => ({ kind: "hash", topics })));
+  const expected = await evaluateInKafka(cases.map((topics) => ({ kind: "hash", topics })));
   for (const [index, topics] of cases.entries()) {
     const hash = metadataHash(
       topics.map(({ id, name, racks }) => ({
@@ -128,7 +130,7 @@ async function compareHashes(seed: number): Promise<void> {
 }
 
 async function comparePatterns(): Promise<void> {
-  const expected = await askKafka(
+  const expected = await evaluateInKafka(
     patterns.map((pattern) => ({ kind: "matches", pattern, names: namesToMatch })),
   );
   const differences = patterns.flatMap((pattern, index) => {

@@ -7,7 +7,7 @@ const LIMIT_MS = 120_000;
 /**
  * Sends each query as a JSON line to a Java program, and returns the results of Kafka's classes.
  */
-export async function askKafka(
+export async function evaluateInKafka(
   requests: readonly object[],
   program: string = groupRulesFile,
 ): Promise<unknown[]> {

@@ -62,8 +62,8 @@ export const perfToolParity: Suite = {
         `--topic ${topic} --num-records 20 --producer-acks all --record-size 10 --num-headers 1`.split(
           " ",
         );
-      const expected = await both.theirs("kafka-e2e-latency", argsFor("ping-1"));
-      const actual = await both.ours("kafka-e2e-latency", argsFor("ping-2"));
+      const expected = await both.runKafka("kafka-e2e-latency", argsFor("ping-1"));
+      const actual = await both.runNaru("kafka-e2e-latency", argsFor("ping-2"));
       assert.deepEqual(
         [actual.code, maskNumbers(actual.stdout)],
         [0, maskNumbers(expected.stdout)],

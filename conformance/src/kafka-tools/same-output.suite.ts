@@ -9,23 +9,23 @@ import type { Suite } from "../runner/suite.ts";
 import { checkDumps } from "./output/dumps.ts";
 import { OutputComparison } from "./output/compare-output.ts";
 import {
-  deleteQuestions,
-  groupQuestions,
+  deleteCommands,
+  groupCommands,
   groupSettings,
   makeGroups,
-  resetQuestions,
+  resetCommands,
 } from "./output/groups.ts";
 import { sortLines } from "./output/normalize-output.ts";
 import {
-  clusterQuestions,
-  configQuestions,
-  endingQuestions,
+  clusterCommands,
+  configCommands,
+  abortCommands,
   listedGroups,
-  performanceQuestions,
-  type Question,
-  recordQuestions,
-  topicQuestions,
-  transactionQuestionsOfBoth,
+  performanceCommands,
+  type CommandCase,
+  recordCommands,
+  topicCommands,
+  transactionCommands,
 } from "./output/commands.ts";
 
 const settings = {
@@ -34,25 +34,25 @@ const settings = {
   "transaction.state.log.num.partitions": "1",
 };
 
-const groupTool = (argLine: string): Question => [
+const groupTool = (argLine: string): CommandCase => [
   "kafka-consumer-groups",
   argLine,
   { plain: sortLines },
 ];
 
 /** The order matters, because later commands depend on the changes of earlier ones. */
-const cases: readonly Question[] = [
-  ...topicQuestions,
-  ...recordQuestions,
-  ...transactionQuestionsOfBoth,
-  ...clusterQuestions,
-  ...endingQuestions,
+const cases: readonly CommandCase[] = [
+  ...topicCommands,
+  ...recordCommands,
+  ...transactionCommands,
+  ...clusterCommands,
+  ...abortCommands,
   ...listedGroups,
-  ...groupQuestions.map(groupTool),
-  ...resetQuestions.map(groupTool),
-  ...deleteQuestions.map(groupTool),
-  ...configQuestions,
-  ...performanceQuestions,
+  ...groupCommands.map(groupTool),
+  ...resetCommands.map(groupTool),
+  ...deleteCommands.map(groupTool),
+  ...configCommands,
+  ...performanceCommands,
 ];
 
 /** Compares the output of the command-line tools against Naru and against Apache Kafka. */

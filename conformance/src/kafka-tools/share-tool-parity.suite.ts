@@ -67,16 +67,16 @@ export const shareToolParity: Suite = {
       await check(query, () => tools.same("kafka-share-groups", query.split(" ")));
     await check("a group with members is not reset", async () => {
       const args = "--reset-offsets --group busy --topic jobs --to-latest --execute".split(" ");
-      const expected = await tools.theirsAlone("kafka-share-groups", args);
-      for (const { code, stderr } of [expected, await tools.ours("kafka-share-groups", args)]) {
+      const expected = await tools.runKafkaInNewJvm("kafka-share-groups", args);
+      for (const { code, stderr } of [expected, await tools.runNaru("kafka-share-groups", args)]) {
         assert.equal(code, 1);
         assert.match(stderr, /Share group 'busy' is not empty/);
       }
     });
     for (const [tool, line, expected] of lifecycle) {
       await check(`${tool} ${line}`, async () => {
-        const kafkaResult = await tools.theirs(tool, `--group java ${line}`.split(" "));
-        const actual = await tools.ours(tool, `--group naru ${line}`.split(" "));
+        const kafkaResult = await tools.runKafka(tool, `--group java ${line}`.split(" "));
+        const actual = await tools.runNaru(tool, `--group naru ${line}`.split(" "));
         assert.match(kafkaResult.stdout, expected);
         assert.deepEqual(
           [actual.code, actual.stdout.replaceAll("naru", "java")],

@@ -2,7 +2,7 @@ import { clients, type Client } from "./members.ts";
 import type { Stage } from "./stage.ts";
 
 /** What is really wrong with a staged group. */
-export type Truth =
+export type ActualCause =
   | "healthy"
   | "slow"
   | "hotPartition"
@@ -20,7 +20,7 @@ export type Truth =
   | "retention";
 
 export interface Situation {
-  readonly truth: Truth;
+  readonly truth: ActualCause;
   /** Default: all three. */
   readonly clients?: readonly Client[];
   /** Stages the fault, and then applies the step that the monitor suggests for it. */

@@ -25,15 +25,15 @@ export const writeOrders = {
 /** Compares Naru's authorizer with Kafka's StandardAuthorizer. Returns the number of decisions. */
 export async function compareCidrDecisions(): Promise<number> {
   const steps = [...decisionSteps()];
-  const input = steps.map(({ words }) => `${words.join("\t")}\n`).join("");
+  const input = steps.map(({ fields }) => `${fields.join("\t")}\n`).join("");
   const java = javaArgs([program], { logLevel: "ERROR", version: newerKafkaVersion });
   const expected = (await output("java", java, { input, limitMs: 120_000 })).split("\n");
-  const different = steps.filter(({ ours }, index) => ours !== expected[index]);
+  const different = steps.filter(({ actual }, index) => actual !== expected[index]);
   assert.deepEqual(different.slice(0, 5), []);
-  return steps.filter(({ ours }) => ours !== "").length;
+  return steps.filter(({ actual }) => actual !== "").length;
 }
 
-function* decisionSteps(): Generator<{ host: string; words: readonly unknown[]; ours: string }> {
+function* decisionSteps(): Generator<{ host: string; fields: readonly unknown[]; actual: string }> {
   const { principal } = writeOrders;
   const verdict = (isAllowed: boolean): string => (isAllowed ? "ALLOWED" : "DENIED");
   for (const { host, addresses } of hostCases(new SeededRandom(seedOfRun()))) {
@@ -47,16 +47,16 @@ function* decisionSteps(): Generator<{ host: string; words: readonly unknown[]; 
     authorizer.follow(
       AclsImage.none.with({ type: "AccessControlEntryRecord", apiKey: 18, version: 0, record }),
     );
-    yield { host, words: ["begin", false], ours: "" };
-    yield { host, words: ["add", 1, ...Object.values(namedAcl(acl))], ours: "" };
+    yield { host, fields: ["begin", false], actual: "" };
+    yield { host, fields: ["add", 1, ...Object.values(namedAcl(acl))], actual: "" };
     for (const address of addresses) {
       const access = authorizer.accessOf(principal, { clientHost: address });
       const actual = verdict(access.allows("WRITE", "TOPIC", "orders"));
-      yield { host, words: ["ask", principal, address, "WRITE", "TOPIC", "orders"], ours: actual };
+      yield { host, fields: ["ask", principal, address, "WRITE", "TOPIC", "orders"], actual };
       yield {
         host,
-        words: ["any", principal, address],
-        ours: verdict(access.allowsWritingSomeTopic()),
+        fields: ["any", principal, address],
+        actual: verdict(access.allowsWritingSomeTopic()),
       };
     }
   }

@@ -4,7 +4,12 @@ import { Kafka } from "@naru/client";
 import { kafkaVersion, newerKafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { formatStorage, randomUuid } from "@naru/harness/apache-kafka/launcher";
 import { startKafka } from "@naru/harness/apache-kafka/server";
-import { eventually, MixedNodes, PATIENCE_MS, valuesOf } from "@naru/harness/brokers/mixed-nodes";
+import {
+  eventually,
+  MixedNodes,
+  WAIT_TIMEOUT_MS,
+  valuesOf,
+} from "@naru/harness/brokers/mixed-nodes";
 import { naruCommand, startNaru } from "@naru/harness/brokers/naru";
 import { writeProperties } from "@naru/harness/brokers/settings";
 import { apacheKafka, newerApacheKafka } from "@naru/harness/prerequisites";
@@ -28,8 +33,8 @@ export const newerKafka: Suite = {
   about: `Apache Kafka ${version}: default quorums and directories, CIDR ACLs and new API versions`,
   targets: ["naru"],
   needs: [apacheKafka, newerApacheKafka],
-  limitMs: 6 * PATIENCE_MS,
-  checkLimitMs: 2 * PATIENCE_MS,
+  limitMs: 6 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 2 * WAIT_TIMEOUT_MS,
   async run({ check, directory, isLong, note }) {
     for (const each of [kafkaVersion, version]) {
       await check(`joining a ${each} quorum needs naru.allow.streams.version`, () => join(each));

@@ -5,7 +5,7 @@ import { repository } from "@naru/harness/brokers/naru";
 import { quorumPort } from "@naru/harness/ports";
 import { output, type RunningProcess } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
-import { HopelessError } from "@naru/harness/waiting";
+import { PermanentError } from "@naru/harness/waiting";
 import { parse, parseAllDocuments } from "yaml";
 import { kafkaHomeVariables } from "../cluster/cli-session.ts";
 import { loopbackMachines } from "../cluster/three-machines.ts";
@@ -126,7 +126,7 @@ class LoopbackContainers implements AsyncDisposable {
   async useAt(port: number): Promise<void> {
     for (const { env, child } of this.#running) {
       await eventually("a started broker", () => {
-        if (!child.isRunning) throw new HopelessError(child.output);
+        if (!child.isRunning) throw new PermanentError(child.output);
         assert.match(child.output, /Kafka Server started/);
       });
       assert.ok(await this.#image.isHealthy(env));

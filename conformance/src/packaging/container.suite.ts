@@ -4,7 +4,7 @@ import { repository } from "@naru/harness/brokers/naru";
 import { freePort } from "@naru/harness/ports";
 import { apacheKafka, command } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
-import { HopelessError, until } from "@naru/harness/waiting";
+import { PermanentError, until } from "@naru/harness/waiting";
 import type { Suite } from "../runner/suite.ts";
 import { runComposeCluster, runStatefulSet } from "./container-clusters.ts";
 import { packedTarball } from "./project.ts";
@@ -133,7 +133,7 @@ async function useBroker(
   const address = `127.0.0.1:${port}`;
   try {
     await until("a successful health check", 90_000, async () => {
-      if (!broker.isRunning) throw new HopelessError(broker.output);
+      if (!broker.isRunning) throw new PermanentError(broker.output);
       return (await image.isHealthy(env)) || undefined;
     });
     const kcat = ["-b", address, "-t", "greetings", "-m", "50"];

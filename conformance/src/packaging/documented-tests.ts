@@ -87,7 +87,7 @@ ${runner.imports}`;
 for (const { startBilling } of [withKafkaJs, withDropIn])
   for (let round = 0; round < ${README_ROUNDS}; round += 1) ${example[0]}
 `;
-  const name = `readme-${runner.name.toLowerCase().replaceAll(/\W+/g, "-")}${runner.ending}`;
+  const name = `readme-${runner.name.toLowerCase().replaceAll(/\W+/g, "-")}${runner.suffix}`;
   return { name, text, runner };
 }
 

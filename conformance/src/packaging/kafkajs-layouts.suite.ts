@@ -164,7 +164,7 @@ function checkStripped({ check, isLong }: SuiteContext, project: Project): Promi
 
 async function runJest(project: Project): Promise<void> {
   const config = JSON.stringify({ transform: {}, testTimeout: LIMIT_MS });
-  await node(project, [...jestCommonJs.words("jest.test.js"), `--config=${config}`]);
+  await node(project, [...jestCommonJs.args("jest.test.js"), `--config=${config}`]);
 }
 
 async function runEsbuild(project: Project): Promise<void> {

@@ -4,7 +4,7 @@ import { cacheDirectory } from "@naru/harness/apache-kafka/installation";
 import { freePort } from "@naru/harness/ports";
 import type { Need } from "@naru/harness/prerequisites";
 import { output, RunningProcess } from "@naru/harness/processes";
-import { HopelessError, until } from "@naru/harness/waiting";
+import { PermanentError, until } from "@naru/harness/waiting";
 import { npmProject } from "./npm-project.ts";
 
 const START_LIMIT_MS = 60_000;
@@ -50,7 +50,7 @@ export async function startNpmRegistry(directory: string): Promise<NpmRegistry> 
     `--listen=${address}`,
   ]);
   await until("Verdaccio", START_LIMIT_MS, async () => {
-    if (!server.isRunning) throw new HopelessError(`Verdaccio exited.\n${server.output}`);
+    if (!server.isRunning) throw new PermanentError(`Verdaccio exited.\n${server.output}`);
     return fetch(`${url}-/ping`).catch(() => undefined);
   });
 

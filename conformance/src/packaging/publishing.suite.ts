@@ -4,7 +4,7 @@ import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
 import { freePort } from "@naru/harness/ports";
 import { type Finished, output, run, RunningProcess } from "@naru/harness/processes";
-import { HopelessError, until } from "@naru/harness/waiting";
+import { PermanentError, until } from "@naru/harness/waiting";
 import conformance from "../../package.json" with { type: "json" };
 import type { Suite } from "../runner/suite.ts";
 import { readmeTestAsWritten, writeServices } from "./documented-tests.ts";
@@ -122,7 +122,7 @@ async function useNpx(shell: Shell, { version }: Release): Promise<void> {
   const broker = new RunningProcess("setsid", start, shell);
   try {
     await until("the broker", LIMIT_MS, () => {
-      if (!broker.isRunning) throw new HopelessError(broker.output);
+      if (!broker.isRunning) throw new PermanentError(broker.output);
       return broker.stdout.includes(`localhost:${port}`) || undefined;
     });
     assert.ok(broker.stdout.includes(version), broker.output);
@@ -147,7 +147,7 @@ async function runReadmeTest(shell: Shell): Promise<void> {
   fs.symlinkSync(toolFile("vitest"), path.join(modules, "vitest"));
   writeServices(shell.cwd);
   fs.writeFileSync(path.join(shell.cwd, "readme.test.mjs"), readmeTestAsWritten());
-  const args = [...vitest.words("readme.test.mjs"), `--testTimeout=${LIMIT_MS}`];
+  const args = [...vitest.args("readme.test.mjs"), `--testTimeout=${LIMIT_MS}`];
   assert.match(await output(process.execPath, args, shell), /1 passed/);
 }
 

@@ -4,40 +4,40 @@ import { toolFile } from "./project.ts";
 export interface TestRunner {
   readonly name: string;
   /** File name suffix of its tests. */
-  readonly ending: string;
+  readonly suffix: string;
   readonly imports: string;
   /** Returns the `node` arguments that run one test file. */
-  readonly words: (file: string) => readonly string[];
+  readonly args: (file: string) => readonly string[];
 }
 
 const jest = toolFile("jest/bin/jest.js");
 
 export const jestCommonJs: TestRunner = {
   name: "Jest",
-  ending: ".test.js",
+  suffix: ".test.js",
   imports: "",
-  words: (file) => [jest, "--runTestsByPath", file],
+  args: (file) => [jest, "--runTestsByPath", file],
 };
 
 export const jestModules: TestRunner = {
   name: "Jest with ECMAScript modules",
-  ending: ".test.mjs",
+  suffix: ".test.mjs",
   imports: "",
-  words: (file) => ["--experimental-vm-modules", ...jestCommonJs.words(file)],
+  args: (file) => ["--experimental-vm-modules", ...jestCommonJs.args(file)],
 };
 
 export const vitest: TestRunner = {
   name: "vitest",
-  ending: ".test.mjs",
+  suffix: ".test.mjs",
   imports: `import { expect, test } from "vitest";`,
-  words: (file) => [toolFile("vitest/vitest.mjs"), "run", file],
+  args: (file) => [toolFile("vitest/vitest.mjs"), "run", file],
 };
 
 export const nodeTest: TestRunner = {
   name: "node:test",
-  ending: ".test.mjs",
+  suffix: ".test.mjs",
   imports: `import { test } from "node:test";\nimport { expect } from "expect";`,
-  words: (file) => ["--test", file],
+  args: (file) => ["--test", file],
 };
 
 export const testRunnerKinds: readonly TestRunner[] = [jestCommonJs, jestModules, vitest, nodeTest];

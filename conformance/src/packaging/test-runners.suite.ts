@@ -33,7 +33,7 @@ export const testRunners: Suite = {
     writeServices(directory);
     const runTest = async ({ name, text, runner }: TestFile): Promise<void> => {
       fs.writeFileSync(path.join(directory, name), text);
-      const args = runner.words(name);
+      const args = runner.args(name);
       // The cluster tests stop brokers on purpose.
       const expected = name.startsWith("cluster") ? REPORTS : undefined;
       await outputWithoutWarnings(process.execPath, args, {
@@ -60,7 +60,7 @@ export const testRunners: Suite = {
     await check("the tests that moved from Testcontainers pass", async () => {
       const cwd = path.join(directory, "migrated");
       writeMigratedProject(cwd);
-      await outputWithoutWarnings(process.execPath, vitest.words(vitest.ending), {
+      await outputWithoutWarnings(process.execPath, vitest.args(vitest.suffix), {
         cwd,
         env,
         limitMs: RUN_LIMIT_MS,

@@ -32,7 +32,7 @@ export const toolchains: Suite = {
     const node = (args: readonly string[]): Promise<string> =>
       output(process.execPath, args, { cwd: project, limitMs: LIMIT_MS });
     const jest = (config: object): string[] => [
-      ...jestCommonJs.words("jest.test.js"),
+      ...jestCommonJs.args("jest.test.js"),
       `--testTimeout=${LIMIT_MS}`,
       `--config=${JSON.stringify(config)}`,
     ];
@@ -40,11 +40,11 @@ export const toolchains: Suite = {
       "Jest's jsdom environment": jest({ testEnvironment: "jsdom" }),
       "Jest with global fake timers": jest({ fakeTimers: { enableGlobally: true } }),
       "Vitest with fake timers before the import": [
-        ...vitest.words("vitest.test.mjs"),
+        ...vitest.args("vitest.test.mjs"),
         "--globals",
         `--testTimeout=${LIMIT_MS}`,
       ],
-      "node:test with fake timers before the import": nodeTest.words("node.test.mjs"),
+      "node:test with fake timers before the import": nodeTest.args("node.test.mjs"),
     };
     for (const [name, args] of Object.entries(runs))
       await check(name, async () => void (await node(args)));

@@ -11,7 +11,7 @@ export const COMBINED_FIXTURES = [
   "emptied-replica",
 ] as const;
 
-type NodeOptions = Required<Pick<StartOptions, "address" | "words" | "env">>;
+type NodeOptions = Required<Pick<StartOptions, "address" | "args" | "env">>;
 
 /** The nodes that joined the quorum of `combined-node`, and were then unregistered. */
 export const REMOVED_NODE_IDS = [2, 3];
@@ -29,7 +29,7 @@ export const VOTERS_FLAG = `--voters=${[1, ...REMOVED_NODE_IDS].map(controllerOf
 export function combinedNode(nodeId: number): NodeOptions {
   return {
     address: { host: hostOf(nodeId), port: PORT },
-    words: [VOTERS_FLAG, `--host=${hostOf(nodeId)}`, "--insecure-listen"],
+    args: [VOTERS_FLAG, `--host=${hostOf(nodeId)}`, "--insecure-listen"],
     env: kafkaHomeVariables(newerKafkaVersion),
   };
 }
@@ -38,5 +38,5 @@ export function combinedNode(nodeId: number): NodeOptions {
 export function withMetadataDirectory(directory: string): NodeOptions {
   const node = combinedNode(1);
   const setting = `--set=metadata.log.dir=${path.join(directory, "metadata")}`;
-  return { ...node, words: [...node.words, setting] };
+  return { ...node, args: [...node.args, setting] };
 }

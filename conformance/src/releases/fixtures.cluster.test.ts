@@ -53,36 +53,34 @@ interface Opened {
   readonly bootstrapServers: string;
 }
 
-const fixtures: Record<
-  string,
-  { words?: string[]; checks: ((opened: Opened) => Promise<void>)[] }
-> = {
-  stopped: { checks: [appendsAfterOldRecords] },
-  killed: { checks: [appendsAfterOldRecords, abortsOpenTransaction] },
-  cluster: { words: ["--brokers=3"], checks: [appendsAfterOldRecords] },
-  secure: { words: ["--secure"], checks: [appendsAfterOldRecords, enforcesAcls] },
-  applications: { checks: [keepsMonitorHistory, resumesStreams, resumesListener] },
-  journal: { checks: [appendsAfterOldRecords] },
-  registry: { checks: [servesSchemas] },
-  "share-group": { words: shareArgs, checks: [resumesShareGroup] },
-  "tagged-state": { checks: [readsTaggedState] },
-  "windowed-state": { checks: [keepsWindowsWithNewSettings] },
-  "saved-records": {
-    words: ["--brokers=3", `--set=naru.saved.records.retention.ms=${Number.MAX_SAFE_INTEGER}`],
-    checks: [appendsAfterOldRecords, keepsSavedRecords],
-  },
-  "metadata-31": { words: authorizerArgs, checks: [hasLevel(31)] },
-  "metadata-32": { words: authorizerArgs, checks: [hasLevel(32), appliesCidrAcls] },
-  "metadata-33": { words: authorizerArgs, checks: [hasLevel(33), appliesCidrAcls] },
-  "log-start-marker": { checks: [appendsAfterOldRecords] },
-  "restored-controller": { words: ["--brokers=2"], checks: [inheritsControllerSettings] },
-  "detached-segments": {
-    words: ["--set=naru.saved.records.retention.ms=1"],
-    checks: [appendsAfterOldRecords, keepsDetachedSegment],
-  },
-  "foreign-key-join": { checks: [resumesForeignKeyJoin] },
-  "monitor-outage": { checks: [resumesOutage] },
-};
+const fixtures: Record<string, { args?: string[]; checks: ((opened: Opened) => Promise<void>)[] }> =
+  {
+    stopped: { checks: [appendsAfterOldRecords] },
+    killed: { checks: [appendsAfterOldRecords, abortsOpenTransaction] },
+    cluster: { args: ["--brokers=3"], checks: [appendsAfterOldRecords] },
+    secure: { args: ["--secure"], checks: [appendsAfterOldRecords, enforcesAcls] },
+    applications: { checks: [keepsMonitorHistory, resumesStreams, resumesListener] },
+    journal: { checks: [appendsAfterOldRecords] },
+    registry: { checks: [servesSchemas] },
+    "share-group": { args: shareArgs, checks: [resumesShareGroup] },
+    "tagged-state": { checks: [readsTaggedState] },
+    "windowed-state": { checks: [keepsWindowsWithNewSettings] },
+    "saved-records": {
+      args: ["--brokers=3", `--set=naru.saved.records.retention.ms=${Number.MAX_SAFE_INTEGER}`],
+      checks: [appendsAfterOldRecords, keepsSavedRecords],
+    },
+    "metadata-31": { args: authorizerArgs, checks: [hasLevel(31)] },
+    "metadata-32": { args: authorizerArgs, checks: [hasLevel(32), appliesCidrAcls] },
+    "metadata-33": { args: authorizerArgs, checks: [hasLevel(33), appliesCidrAcls] },
+    "log-start-marker": { checks: [appendsAfterOldRecords] },
+    "restored-controller": { args: ["--brokers=2"], checks: [inheritsControllerSettings] },
+    "detached-segments": {
+      args: ["--set=naru.saved.records.retention.ms=1"],
+      checks: [appendsAfterOldRecords, keepsDetachedSegment],
+    },
+    "foreign-key-join": { checks: [resumesForeignKeyJoin] },
+    "monitor-outage": { checks: [resumesOutage] },
+  };
 
 after(() => {
   endAllProcesses();
@@ -97,10 +95,10 @@ const archives = bySize({
 for (const archive of archives) {
   const name = path.basename(archive, ".tar.gz");
   if (COMBINED_FIXTURES.some((each) => each === name)) continue;
-  const { words = [], checks } = fixtures[name]!;
+  const { args = [], checks } = fixtures[name]!;
   test(`the fixture "${name}" of ${path.dirname(archive)} opens with its data intact`, async (t) => {
     const directory = await extract(archive);
-    await using naru = await startNaru({ sources: repository, directory, words });
+    await using naru = await startNaru({ sources: repository, directory, args });
     const { bootstrapServers } = naru;
     await using kafka = clientOf(directory, bootstrapServers);
     const expected = fs.readFileSync(path.join(directory, "contents.txt"), "utf8").split("\n");
@@ -123,7 +121,7 @@ test(
     const directory = await extract("d4fc61a5/restored-controller.tar.gz");
     await restoreController({ sources: repository, directory });
 
-    await using naru = await startNaru({ sources: repository, directory, words: ["--brokers=2"] });
+    await using naru = await startNaru({ sources: repository, directory, args: ["--brokers=2"] });
     await using kafka = clientOf(directory, naru.bootstrapServers);
     await inheritsControllerSettings({ kafka });
   },
@@ -161,8 +159,8 @@ for (const name of sample(["stopped", "journal", "cluster"])) {
     const files = fs.globSync(path.join(directory, "**/partition.metadata"));
     assert.ok(files.some((file) => fs.statSync(file).size === 0));
 
-    const { words = [] } = fixtures[name]!;
-    await using naru = await startNaru({ sources: repository, directory, words });
+    const { args = [] } = fixtures[name]!;
+    await using naru = await startNaru({ sources: repository, directory, args });
     await using kafka = clientOf(directory, naru.bootstrapServers);
 
     const expected = fs.readFileSync(path.join(directory, "contents.txt"), "utf8").split("\n");

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import * as path from "node:path";
 import type { Kafka } from "@naru/client";
-import { eventually, PATIENCE_MS, untilInSync } from "@naru/harness/brokers/mixed-nodes";
+import { eventually, WAIT_TIMEOUT_MS, untilInSync } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
 import { newerApacheKafka } from "@naru/harness/prerequisites";
 import { output } from "@naru/harness/processes";
@@ -62,8 +62,8 @@ export const releasedCombinedNode: Suite = {
   about: "a combined node that a release wrote opens with its data and its quorum intact",
   targets: ["naru"],
   needs: [newerApacheKafka],
-  limitMs: 8 * PATIENCE_MS,
-  checkLimitMs: 2 * PATIENCE_MS,
+  limitMs: 8 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 2 * WAIT_TIMEOUT_MS,
   async run({ check, isLong, note }) {
     if (!isLong) note("--all adds: the same kinds of fixture from later releases");
 

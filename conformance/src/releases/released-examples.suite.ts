@@ -10,7 +10,7 @@ const LIMIT_MS = 180_000;
 
 interface Example {
   /** Arguments that shorten the run. */
-  readonly words?: readonly string[];
+  readonly args?: readonly string[];
   /** Part of the output of a successful run. */
   readonly prints: RegExp;
 }
@@ -22,8 +22,8 @@ const secondRelease = {
   flights,
   "losing-a-broker": { prints: /acknowledged, and lost +0 / },
   "nestjs-kafkajs": { prints: /12 items cost 48[^]*order 1: billed/ },
-  "orders-and-payments": { words: ["--orders", "100", "--kills", "1"], prints: /once/ },
-  "orders-and-payments-streams": { words: ["--orders", "600", "--kills", "1"], prints: /once/ },
+  "orders-and-payments": { args: ["--orders", "100", "--kills", "1"], prints: /once/ },
+  "orders-and-payments-streams": { args: ["--orders", "600", "--kills", "1"], prints: /once/ },
 };
 
 const thirdRelease = {
@@ -42,7 +42,7 @@ const fourthRelease = {
 const releases: Readonly<Record<string, Readonly<Record<string, Example>>>> = {
   "991a72d": {
     flights,
-    "orders-and-payments": { words: ["--orders", "1000", "--kills", "1"], prints: /once/ },
+    "orders-and-payments": { args: ["--orders", "1000", "--kills", "1"], prints: /once/ },
   },
   "72ff1c0": secondRelease,
   a4d27f1e: thirdRelease,
@@ -89,7 +89,7 @@ export const releasedExamples: Suite = {
       const commits = selected.slice(index, index + 2).map(([each]) => each);
       const directory = await extractExamples(commit, path.join(context.directory, commit));
       assert.deepEqual(fs.readdirSync(directory).toSorted(), Object.keys(examples).toSorted());
-      for (const [name, { words = [], prints }] of Object.entries(examples)) {
+      for (const [name, { args = [], prints }] of Object.entries(examples)) {
         // An unchanged example runs with the next release, or in the suites of the current ones.
         if (!context.isLong && (await isUnchanged(name, commits))) continue;
 
@@ -98,7 +98,7 @@ export const releasedExamples: Suite = {
           const printed =
             name === "nestjs-kafkajs"
               ? await runWithNaruAsKafkajs(cwd, context)
-              : await output("npm", ["start", "--silent", "--", ...words], {
+              : await output("npm", ["start", "--silent", "--", ...args], {
                   cwd,
                   limitMs: LIMIT_MS,
                 });

@@ -1,5 +1,5 @@
 import { Kafka } from "@naru/client";
-import { PATIENCE_MS } from "@naru/harness/brokers/mixed-nodes";
+import { WAIT_TIMEOUT_MS } from "@naru/harness/brokers/mixed-nodes";
 import { repository } from "@naru/harness/brokers/naru";
 import { quorumPort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
@@ -52,8 +52,8 @@ export const rollingRestart: Suite = {
   about: "with --all, a cluster of the last release is upgraded and rolled back under load",
   targets: ["naru"],
   needs: [apacheKafka],
-  limitMs: 9 * PATIENCE_MS,
-  checkLimitMs: 4 * PATIENCE_MS,
+  limitMs: 9 * WAIT_TIMEOUT_MS,
+  checkLimitMs: 4 * WAIT_TIMEOUT_MS,
   async run(context) {
     if (!context.isLong) throw new SkipError("it runs with --all only");
     for (const [name, layoutOf] of Object.entries(layouts)) {

@@ -21,7 +21,7 @@ export interface StartOptions {
   /** Contains the `data` directory, and the `secure` directory if `--secure` is used. */
   readonly directory: string;
   /** Arguments of `naru start`. */
-  readonly words?: readonly string[];
+  readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   /** The address for clients. Default: a free port of localhost. */
   readonly address?: { readonly host: string; readonly port: number };
@@ -45,7 +45,7 @@ const LIFETIME_MS_MAX = 110_000;
 export async function startNaru({
   sources,
   directory,
-  words = [],
+  args = [],
   env,
   address,
 }: StartOptions): Promise<StartedNaru> {
@@ -56,8 +56,8 @@ export async function startNaru({
     `--port=${port}`,
     `--data-dir=${path.join(directory, "data")}`,
     ...settings.map((setting) => `--set=${setting}`),
-    ...words,
-    ...(words.includes("--secure") ? [`--secure-dir=${secure}`] : []),
+    ...args,
+    ...(args.includes("--secure") ? [`--secure-dir=${secure}`] : []),
   ];
   return { ...(await runNaru(sources, all, env)), bootstrapServers: `${host}:${port}` };
 }

@@ -161,7 +161,7 @@ async function divergeOneBroker(directory: string): Promise<void> {
     await using naru = await startNaru({
       sources,
       directory: dataDirectory,
-      words: ["--brokers=3"],
+      args: ["--brokers=3"],
     });
     await using kafka = clientOf(dataDirectory, naru.bootstrapServers);
     await work(kafka);
@@ -253,7 +253,7 @@ const fillForeignKeyJoin: Fill = async (kafka, { directory, bootstrapServers }) 
 /** Removes the second of three segments after a crash, before any checkpoint covers it. */
 async function loseMiddleSegment(directory: string): Promise<void> {
   const args = ["--set=replica.high.watermark.checkpoint.interval.ms=3600000"];
-  await using naru = await startNaru({ sources, directory, words: args });
+  await using naru = await startNaru({ sources, directory, args });
   await using kafka = clientOf(directory, naru.bootstrapServers);
   await kafka.admin().createTopic({ name: "large", configs: { "segment.bytes": "1048576" } });
 
@@ -288,7 +288,7 @@ function fillAtLevel(level: number): Fill {
 async function loseController(directory: string): Promise<void> {
   const args = ["--brokers=2", `--set=num.partitions=${INHERITED_PARTITION_COUNT}`];
   {
-    await using _first = await startNaru({ sources, directory, words: args });
+    await using _first = await startNaru({ sources, directory, args });
   }
   await restoreController({ sources, directory });
 }
@@ -367,7 +367,7 @@ function soleVoter(runSingleNode = startAndStop): FixtureOptions {
     fs.mkdirSync(path.join(directory, "metadata"));
     await rebuildQuorum(directory);
   };
-  return { ...node, directory, beforeStart, words: [...node.words, ...oneReplica] };
+  return { ...node, directory, beforeStart, args: [...node.args, ...oneReplica] };
 }
 
 async function until(isReached: () => Promise<boolean>): Promise<void> {
@@ -389,32 +389,32 @@ const has = (file: string): boolean => fs.existsSync(path.join(sources, "package
 await writeFixture("stopped", fillAndDeleteRecords);
 await writeFixture("killed", fillAndLeaveTransactionOpen, { isKilled: true });
 if (has("cli/src/start/start-cluster.ts"))
-  await writeFixture("cluster", fillAndDeleteRecords, { words: ["--brokers=3"] });
+  await writeFixture("cluster", fillAndDeleteRecords, { args: ["--brokers=3"] });
 if (has("cli/src/secure")) {
   extendCertificates(path.join(sources, "packages/cli/src/secure/certificates.ts"));
-  await writeFixture("secure", fillSecure, { words: ["--secure"] });
+  await writeFixture("secure", fillSecure, { args: ["--secure"] });
 }
 if (has("streams")) await writeFixture("applications", runApplications);
 if (has("streams")) await writeFixture("windowed-state", fillWindowedState);
 if (has("broker/src/log/journal")) {
   await writeFixture("journal", fillJournal, { isKilled: true, afterStop: loseUnsyncedBytes });
   await writeFixture("registry", fillRegistry);
-  await writeFixture("share-group", fillShareGroup, { words: shareArgs });
+  await writeFixture("share-group", fillShareGroup, { args: shareArgs });
   await writeFixture("tagged-state", fillTaggedState);
   await writeFixture("saved-records", awaitTruncation, {
-    words: ["--brokers=3"],
+    args: ["--brokers=3"],
     beforeStart: divergeOneBroker,
   });
 }
 if (has("broker/src/server/combined-node")) {
   for (const level of [31, 32, 33])
-    await writeFixture(`metadata-${level}`, fillAtLevel(level), { words: authorizerArgs });
+    await writeFixture(`metadata-${level}`, fillAtLevel(level), { args: authorizerArgs });
   await writeFixture("log-start-marker", deleteRecordsOnFullDisk, {
     env: { NODE_OPTIONS: `--import=${import.meta.resolve("./full-checkpoint-disk.ts")}` },
     isKilled: true,
   });
   await writeFixture("restored-controller", fillJournal, {
-    words: ["--brokers=2"],
+    args: ["--brokers=2"],
     beforeStart: loseController,
   });
 }

@@ -143,7 +143,7 @@ export class ArrangedBrokers implements AsyncDisposable {
     }
   }
 
-  #commandOf(nodeId: number): [command: string, ...words: string[]] {
+  #commandOf(nodeId: number): [command: string, ...args: string[]] {
     const file = `${this.#dataDir(nodeId)}.properties`;
     return this.kind === "naru"
       ? [naruCommand, "start", "--config", file]

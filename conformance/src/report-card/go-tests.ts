@@ -2,7 +2,7 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import type { Need } from "@naru/harness/prerequisites";
 import { run } from "@naru/harness/processes";
-import { type Brought, brought, build } from "./brought.ts";
+import { type Download, cachedDownload, build } from "./cached-download.ts";
 import { type Outcome, TEST_LIMIT_MS, type TestRun } from "./foreign-suite.ts";
 
 interface GoTestsOptions {
@@ -26,27 +26,31 @@ const outcomes: Readonly<Record<string, Outcome>> = {
 /** The tests of a Go module. They are compiled once, and each runs in its own process. */
 export class GoTests implements Need {
   readonly #options: GoTestsOptions;
-  readonly #download: Brought;
+  readonly #download: Download;
 
   constructor(options: GoTestsOptions) {
     const { module, version, packages, tags = "" } = options;
     this.#options = options;
-    this.#download = brought(`${path.basename(module)}-${version}`, "go", async (directory) => {
-      const download = ["mod", "download", "-json", `${module}@v${version}`];
-      const { Dir: cwd } = JSON.parse(await build("go", download, { cwd: directory })) as {
-        Dir: string;
-      };
-      fs.symlinkSync(cwd, path.join(directory, "module"));
-      // Copy these files, because Go may update them and the module cache is read-only.
-      for (const name of ["go.mod", "go.sum"]) {
-        fs.writeFileSync(path.join(directory, name), fs.readFileSync(path.join(cwd, name)));
-      }
-      const compile = ["test", "-c", "-vet=off", "-mod=mod", `-modfile=${directory}/go.mod`];
-      for (const name of packages) {
-        const args = [...compile, `-tags=${tags}`, "-o", this.#programOf(name), `./${name}`];
-        await build("go", args, { cwd });
-      }
-    });
+    this.#download = cachedDownload(
+      `${path.basename(module)}-${version}`,
+      "go",
+      async (directory) => {
+        const download = ["mod", "download", "-json", `${module}@v${version}`];
+        const { Dir: cwd } = JSON.parse(await build("go", download, { cwd: directory })) as {
+          Dir: string;
+        };
+        fs.symlinkSync(cwd, path.join(directory, "module"));
+        // Copy these files, because Go may update them and the module cache is read-only.
+        for (const name of ["go.mod", "go.sum"]) {
+          fs.writeFileSync(path.join(directory, name), fs.readFileSync(path.join(cwd, name)));
+        }
+        const compile = ["test", "-c", "-vet=off", "-mod=mod", `-modfile=${directory}/go.mod`];
+        for (const name of packages) {
+          const args = [...compile, `-tags=${tags}`, "-o", this.#programOf(name), `./${name}`];
+          await build("go", args, { cwd });
+        }
+      },
+    );
   }
 
   missing(): Promise<string | undefined> {

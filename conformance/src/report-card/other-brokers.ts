@@ -13,7 +13,7 @@ import { RunningProcess } from "@naru/harness/processes";
 import { within } from "@naru/harness/waiting";
 import { clientScenarios } from "../clients/naru/scenarios.ts";
 import { confluentKafka, pythonCommand } from "../runner/toolchains.ts";
-import { brought, build, cardDirectory } from "./brought.ts";
+import { cachedDownload, build, cardDirectory } from "./cached-download.ts";
 
 const SCENARIO_LIMIT_MS = 20_000;
 const ATTEMPTS_MAX = 10;
@@ -46,7 +46,7 @@ export interface ClientResult {
 }
 
 /** Requires a build of kfake, the fake broker of franz-go. */
-export const kfake = brought(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
+export const kfake = cachedDownload(`kfake-${KFAKE_VERSION}`, "go", async (cwd) => {
   fs.cpSync(path.join(cardDirectory, "kfake"), cwd, { recursive: true });
   await build("go", ["mod", "init", "brokers"], { cwd });
   // kfake's go.mod requires a franz-go version that is too old to build it.

@@ -2,7 +2,7 @@ import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { describeArrangement } from "./arranged-brokers.ts";
 import type { ForeignSuite } from "./foreign-suite.ts";
 import { type ClientResult, otherBrokers } from "./other-brokers.ts";
-import { type Dated, readResult, resultsByHand } from "./results.ts";
+import { type Dated, readResult, manualResults } from "./results.ts";
 import { foreignSuites } from "./suites/all.ts";
 import { programs } from "./suites/programs.ts";
 import { reportedBugs } from "./suites/reported-bugs.ts";
@@ -28,7 +28,7 @@ const BY_HAND = "its repository and were run manually because no package contain
 export function reportCardPage(): string {
   const rows: Row[] = [
     ...foreignSuites.flatMap((suite) => rowOf(suite) ?? []),
-    ...resultsByHand<Row>().map((row) => ({ ...row, source: BY_HAND })),
+    ...manualResults<Row>().map((row) => ({ ...row, source: BY_HAND })),
   ];
   const sum = (count: (row: Row) => number): string =>
     rows.reduce((all, row) => all + count(row), 0).toLocaleString("en");

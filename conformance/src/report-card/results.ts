@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { cardDirectory } from "./brought.ts";
+import { cardDirectory } from "./cached-download.ts";
 
 /** A result with its date, as committed to git. The page is generated from these. */
 export type Dated<T> = T & { readonly date: string };
@@ -16,7 +16,7 @@ export function readResult<T>(name: string): Dated<T> | undefined {
 }
 
 /** Returns the results in `by-hand`, for suites that are not packaged and must be run manually. */
-export function resultsByHand<T>(): Dated<T>[] {
+export function manualResults<T>(): Dated<T>[] {
   const files = fs.readdirSync(path.join(cardDirectory, "results", "by-hand")).toSorted();
   return files.flatMap((file) => readResult<T>(`by-hand/${path.parse(file).name}`) ?? []);
 }

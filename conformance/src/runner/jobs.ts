@@ -15,7 +15,7 @@ const PACKING_JOB = 0;
 interface JobsOptions {
   readonly jobCount: number;
   /** The file and arguments of a program that calls `serveAsJob`. */
-  readonly program: readonly [file: string, ...words: string[]];
+  readonly program: readonly [file: string, ...args: string[]];
 }
 
 /** Runs the suites, and returns the tally of each by its name. */

@@ -61,24 +61,24 @@ async function compare({ directory, note, isLong }: SuiteContext): Promise<void>
     return { writer, reader, seed: random.below(2 ** 32) };
   });
   const javaOfJava = await runJava(directory, cases);
-  const naru: { ofJava: DecodedPayload; ofNaru: DecodedPayload }[] = [];
+  const naru: { fromJava: DecodedPayload; fromNaru: DecodedPayload }[] = [];
   for (const [index, each] of cases.entries())
     naru.push(await runNaru(registry, { ...each, topic: `t${index}` }, javaOfJava[index]!));
   const javaOfNaru = await runJava(
     directory,
-    cases.map((each, index) => ({ ...each, hex: naru[index]!.ofNaru.hex })),
+    cases.map((each, index) => ({ ...each, hex: naru[index]!.fromNaru.hex })),
   );
   const results = cases.map((each, index) => {
-    const [first, second, { ofJava, ofNaru }] = [
+    const [first, second, { fromJava, fromNaru }] = [
       javaOfJava[index]!,
       javaOfNaru[index]!,
       naru[index]!,
     ];
-    const isIntact = [ofJava, ofNaru, second].every(({ value }) =>
+    const isIntact = [fromJava, fromNaru, second].every(({ value }) =>
       isDeepStrictEqual(value, first.value),
     );
     const [actual, expected] = [
-      [ofJava.resolved, ofNaru.resolved],
+      [fromJava.resolved, fromNaru.resolved],
       [first.resolved, second.resolved],
     ];
     const isEqual = isDeepStrictEqual(actual, expected);
@@ -86,8 +86,8 @@ async function compare({ directory, note, isLong }: SuiteContext): Promise<void>
       ...each,
       first,
       second,
-      ofJava,
-      ofNaru,
+      fromJava,
+      fromNaru,
       isEqual,
       agrees: isIntact && equalsAfterRounding(actual, expected),
     };
@@ -124,7 +124,7 @@ async function runNaru(
   registry: SchemaRegistryClient,
   { writer, reader, topic }: Case & { topic: string },
   java: DecodedPayload,
-): Promise<{ ofJava: DecodedPayload; ofNaru: DecodedPayload }> {
+): Promise<{ fromJava: DecodedPayload; fromNaru: DecodedPayload }> {
   const context = { topic, isKey: false, headers: recordHeaders([]) };
   const written = (await avro(registry, { schema: writer }).serialize(
     java.value,
@@ -142,8 +142,8 @@ async function runNaru(
     }
   };
   return {
-    ofJava: await read(java.hex),
-    ofNaru: await read(written.toString("hex", PREFIX_BYTES)),
+    fromJava: await read(java.hex),
+    fromNaru: await read(written.toString("hex", PREFIX_BYTES)),
   };
 }
 

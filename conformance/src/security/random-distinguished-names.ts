@@ -48,8 +48,8 @@ export function nameSteps(random: SeededRandom): Step[] {
   );
   const name = der(0x30, parts);
   return ["DEFAULT", random.some(rules, 2).join(", ")].map((text) => ({
-    words: ["name", name.toString("hex"), text],
-    ours: principalMapping(text)(distinguishedName(name)) ?? "no rule",
+    fields: ["name", name.toString("hex"), text],
+    actual: principalMapping(text)(distinguishedName(name)) ?? "no rule",
   }));
 }
 

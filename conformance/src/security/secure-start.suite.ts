@@ -15,7 +15,7 @@ import { freePort } from "@naru/harness/ports";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output, RunningProcess, lastLines } from "@naru/harness/processes";
 import { newDirectory } from "@naru/harness/temp-directories";
-import { HopelessError, until } from "@naru/harness/waiting";
+import { PermanentError, until } from "@naru/harness/waiting";
 import { calls } from "@naru/harness/wire/calls";
 import { SecureDirectory } from "../../../packages/cli/src/secure/secure-directory.ts";
 import type { Suite } from "../runner/suite.ts";
@@ -134,7 +134,7 @@ async function untilReady(
   isReady: () => Promise<boolean>,
 ): Promise<StartedBroker> {
   await until("the start", LIMIT_MS, async () => {
-    if (!child.isRunning) throw new HopelessError(lastLines(child.output));
+    if (!child.isRunning) throw new PermanentError(lastLines(child.output));
     return (await isReady()) || undefined;
   });
   const stop = async (): Promise<void> => {

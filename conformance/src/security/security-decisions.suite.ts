@@ -24,7 +24,7 @@ export const securityDecisions: Suite = {
     const random = new SeededRandom(seed);
     const steps = Array.from({ length: 100 }, () => [...aclSteps(random)]).flat();
     const names = Array.from({ length: 1_000 }, () => nameSteps(random)).flat();
-    const input = [...steps, ...names].map(({ words }) => `${words.join("\t")}\n`).join("");
+    const input = [...steps, ...names].map(({ fields }) => `${fields.join("\t")}\n`).join("");
     const kafkaDecisions = (
       await output("java", javaArgs([program], { logLevel: "ERROR" }), { input, limitMs: 240_000 })
     ).split("\n");
@@ -38,15 +38,15 @@ export const securityDecisions: Suite = {
 };
 
 /** Kafka ignores wildcard ACLs for a longer resource name that starts with `*` (decision 0031). */
-function escapesWildcard(fields: Step["words"]): boolean {
+function escapesWildcard(fields: Step["fields"]): boolean {
   return fields[0] === "ask" && /^\*./.test(String(fields.at(-1)));
 }
 
 function compare(steps: readonly Step[], kafkaDecisions: readonly string[]): void {
-  const different = steps.flatMap(({ words, ours, filtered = ours }, index) =>
-    (ours === kafkaDecisions[index] || escapesWildcard(words)) && ours === filtered
+  const different = steps.flatMap(({ fields, actual, filtered = actual }, index) =>
+    (actual === kafkaDecisions[index] || escapesWildcard(fields)) && actual === filtered
       ? []
-      : [`${words.join(" ")}: ours ${ours}, filter ${filtered}, Kafka ${kafkaDecisions[index]}`],
+      : [`${fields.join(" ")}: ours ${actual}, filter ${filtered}, Kafka ${kafkaDecisions[index]}`],
   );
   assert.deepEqual(different.slice(0, 5), []);
 }

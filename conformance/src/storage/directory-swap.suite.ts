@@ -8,7 +8,7 @@ import { apacheKafka } from "@naru/harness/prerequisites";
 import { within } from "@naru/harness/waiting";
 import { WireConnection } from "@naru/harness/wire/connection";
 import type { Suite } from "../runner/suite.ts";
-import { append, checkFilling, fill, type Filling as Records } from "./sample-batches.ts";
+import { append, checkFilling, fill, type ExpectedContents as Records } from "./sample-batches.ts";
 import { enableShareGroups, ShareQueue, shareQueueSettings } from "./share-queue.ts";
 
 type Start = (options: StartOptions) => Promise<RunningBroker>;

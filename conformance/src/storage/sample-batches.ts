@@ -28,7 +28,7 @@ const trimmed: PartitionName = { topic: "trimmed", partition: 0 };
 const TRIMMED_TO = 30;
 
 /** The expected state of a populated data directory, for verification on any broker. */
-export interface Filling {
+export interface ExpectedContents {
   /** Expected records as text lines, by `topic-partition`. */
   readonly lines: Map<string, string[]>;
   readonly producer: IdempotentProducer;
@@ -51,7 +51,7 @@ interface IdempotentProducer {
 export async function fill(
   connection: WireConnection,
   options: { deletesRecords?: boolean } = {},
-): Promise<Filling> {
+): Promise<ExpectedContents> {
   const configs = { "retention.ms": "-1", "segment.bytes": "1048576" };
   await createTopic(connection, "mixed", { configs });
   const zstd = { "retention.ms": "-1", "compression.type": "zstd" };
@@ -61,7 +61,7 @@ export async function fill(
   const last = { batch: new Uint8Array(0), baseOffset: -1 };
   const trimmedTo = options.deletesRecords === false ? 0 : TRIMMED_TO;
   const producer = { id, epoch, nextSequence: 0, last };
-  const contents: Filling = { lines: new Map(), producer, trimmedTo };
+  const contents: ExpectedContents = { lines: new Map(), producer, trimmedTo };
   await append(connection, contents, "first");
   const records = recordsOf("trimmed", 40);
   remember(contents, trimmed, records, await appendBatch(connection, trimmed, batchOf(records)));
@@ -74,7 +74,7 @@ export async function fill(
 /** Appends more batches, continuing the producer's sequence even on a different broker. */
 export async function append(
   connection: WireConnection,
-  contents: Filling,
+  contents: ExpectedContents,
   name: string,
 ): Promise<void> {
   for (const codec of codecs) {
@@ -115,7 +115,10 @@ async function appendBatch(
 /**
  * Verifies the records, the log start offset, the deduplication of a retry, and a topic setting.
  */
-export async function checkFilling(connection: WireConnection, contents: Filling): Promise<void> {
+export async function checkFilling(
+  connection: WireConnection,
+  contents: ExpectedContents,
+): Promise<void> {
   for (const at of [mixed, once, trimmed]) {
     const start = await offsetAt(connection, at, EARLIEST);
     const records = await readAll(connection, at, start);
@@ -148,7 +151,7 @@ function recordsOf(name: string, count = BATCH_RECORDS): RecordToFill[] {
 }
 
 function remember(
-  contents: Filling,
+  contents: ExpectedContents,
   at: PartitionName,
   records: readonly RecordToFill[],
   baseOffset: number,

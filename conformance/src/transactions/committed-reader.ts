@@ -4,10 +4,10 @@ import { RunningProcess } from "@naru/harness/processes";
  * Continuously consumes a topic from the beginning, with kcat and read_committed.
  *
  * Each partition must contain the numbers 0, 1, 2 and so on. A duplicate, a reordering or a visible
- * aborted record breaks that sequence. `fault` describes the first violation.
+ * aborted record breaks that sequence. `violation` describes the first violation.
  */
 export class CommittedReader implements Disposable {
-  fault: string | undefined;
+  violation: string | undefined;
   readonly #topic: string;
   readonly #process: RunningProcess;
   readonly #counts: number[];
@@ -34,7 +34,7 @@ export class CommittedReader implements Disposable {
     const [partition, offset, number] = line.split(" ").map(Number) as [number, number, number];
     const expected = this.#counts[partition]!;
     if (number !== expected) {
-      this.fault ??= `${this.#topic}-${partition}: record ${number} at offset ${offset}, expected ${expected}.`;
+      this.violation ??= `${this.#topic}-${partition}: record ${number} at offset ${offset}, expected ${expected}.`;
     }
     this.#counts[partition]! += 1;
   }

@@ -60,12 +60,12 @@ export async function copyUnderKills(
     clientCopier({ ...work, target: "by-naru" }, 1),
     ...extraTargets.map((target) => kafkaJsCopier({ ...work, target })),
   ];
-  await killAround(broker, copiers, { kills: killsMax, dice: new SeededRandom(seed) });
+  await killAround(broker, copiers, { kills: killsMax, random: new SeededRandom(seed) });
   for (const reader of outputs) {
     await until("all records, read_committed", READ_LIMIT_MS, () =>
-      reader.count >= records || reader.fault !== undefined ? true : undefined,
+      reader.count >= records || reader.violation !== undefined ? true : undefined,
     );
-    assert.equal(reader.fault, undefined);
+    assert.equal(reader.violation, undefined);
     assert.equal(reader.count, records);
   }
   const bounced = copiers.reduce((sum, { kills }) => sum + kills, 0);
@@ -78,14 +78,14 @@ export async function copyUnderKills(
 async function killAround(
   broker: Restartable,
   copiers: readonly Copier[],
-  { kills, dice }: { kills: number; dice: SeededRandom },
+  { kills, random }: { kills: number; random: SeededRandom },
 ): Promise<void> {
   const done = Promise.all(copiers.map((copier) => copier.done));
   done.catch(() => undefined);
   while (copiers.some((copier) => !copier.isDone) && broker.kills < kills) {
-    await Promise.race([timers.setTimeout(dice.between(800, 3_500)), done]);
-    if (dice.chance(0.4)) dice.pick(copiers).kill();
-    if (dice.chance(0.8)) await broker.killAndStart();
+    await Promise.race([timers.setTimeout(random.between(800, 3_500)), done]);
+    if (random.chance(0.4)) random.pick(copiers).kill();
+    if (random.chance(0.8)) await broker.killAndStart();
   }
   await done;
 }

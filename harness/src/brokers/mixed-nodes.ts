@@ -9,10 +9,10 @@ import { type Settings, writeProperties } from "./settings.ts";
 import { newDirectory } from "../temp-directories.ts";
 import { freePort } from "../ports.ts";
 import { lastLines, RunningProcess } from "../processes.ts";
-import { HopelessError, until, untilPasses, within } from "../waiting.ts";
+import { PermanentError, until, untilPasses, within } from "../waiting.ts";
 
 /** Timeout of every wait. It is long because many Java processes share the machine. */
-export const PATIENCE_MS = 180_000;
+export const WAIT_TIMEOUT_MS = 180_000;
 /** Flags of `kafka-storage format` for a cluster that Naru brokers can join. */
 const JOINABLE = ["--feature", "streams.version=0"];
 
@@ -40,7 +40,7 @@ const commonSettings: Settings = {
   "group.initial.rebalance.delay.ms": 0,
   "log.cleaner.dedupe.buffer.size": 4_194_304,
   "auto.create.topics.enable": "false",
-  "initial.broker.registration.timeout.ms": PATIENCE_MS,
+  "initial.broker.registration.timeout.ms": WAIT_TIMEOUT_MS,
 };
 
 /** A KRaft cluster in which each node can run as Apache Kafka or as Naru on the same files. */
@@ -78,7 +78,7 @@ export class MixedNodes implements AsyncDisposable {
     return (this.#kafka ??= new Kafka({
       bootstrapServers: this.bootstrap,
       logger: silentLogger,
-      defaultApiTimeoutMs: PATIENCE_MS,
+      defaultApiTimeoutMs: WAIT_TIMEOUT_MS,
     }));
   }
 
@@ -90,7 +90,7 @@ export class MixedNodes implements AsyncDisposable {
     return `127.0.0.1:${this.#ports.get(id)}`;
   }
 
-  place(id: number): { readonly host: string; readonly port: number } {
+  endpoint(id: number): { readonly host: string; readonly port: number } {
     return { host: "127.0.0.1", port: this.#ports.get(id)! };
   }
 
@@ -129,9 +129,9 @@ export class MixedNodes implements AsyncDisposable {
   async start(id: number, kind?: Kind, flags?: readonly string[]): Promise<void> {
     const child = this.launch(id, kind, flags);
     await using client = new Kafka({ bootstrapServers: this.address(id), logger: silentLogger });
-    await until(`broker ${id}`, PATIENCE_MS, async () => {
+    await until(`broker ${id}`, WAIT_TIMEOUT_MS, async () => {
       if (!child.isRunning)
-        throw new HopelessError(`broker ${id} ended.\n${lastLines(child.output)}`);
+        throw new PermanentError(`broker ${id} ended.\n${lastLines(child.output)}`);
       const { nodes } = await client.admin().describeCluster({ timeoutMs: 2_000 });
       return nodes.find(({ nodeId }) => nodeId === id);
     });
@@ -142,7 +142,7 @@ export class MixedNodes implements AsyncDisposable {
     if (!child.isRunning)
       throw new Error(`node ${id} ended by itself.\n${lastLines(child.output)}`);
     child.signal(signal);
-    await within(`the end of node ${id}`, PATIENCE_MS, child.exited);
+    await within(`the end of node ${id}`, WAIT_TIMEOUT_MS, child.exited);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -222,7 +222,7 @@ export async function untilInSync(admin: Admin): Promise<void> {
 
 /** Waits until the assertions hold. */
 export async function eventually(description: string, assertions: () => unknown): Promise<void> {
-  await untilPasses(description, PATIENCE_MS, assertions);
+  await untilPasses(description, WAIT_TIMEOUT_MS, assertions);
 }
 
 /** Returns all record values of a topic as text. */

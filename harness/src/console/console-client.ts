@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { createInterface } from "node:readline";
 import type {
-  Questions,
+  QueryTypes,
   Search,
   SearchEvent,
   ShownRecord,
@@ -13,7 +13,7 @@ export interface SearchPage extends Pick<Search, "rest"> {
   readonly records: readonly ShownRecord[];
   readonly values: readonly (string | undefined)[];
   /** Warnings and the error, one per line. */
-  readonly said: string;
+  readonly text: string;
 }
 
 /** An HTTP client that sends the same requests as the console's page. */
@@ -46,10 +46,10 @@ export class ConsoleClient {
     });
   }
 
-  async ask<Name extends keyof Questions>(
+  async ask<Name extends keyof QueryTypes>(
     name: Name,
-    input: Partial<Questions[Name][0]> = {},
-  ): Promise<Questions[Name][1]> {
+    input: Partial<QueryTypes[Name][0]> = {},
+  ): Promise<QueryTypes[Name][1]> {
     const response = await this.get(
       `/api/${name}?${new URLSearchParams(input as Record<string, string>).toString()}`,
     );
@@ -68,7 +68,7 @@ export class ConsoleClient {
     return {
       records,
       values: records.map(({ value }) => value?.text),
-      said: events.flatMap(({ warning, error }) => warning ?? error ?? []).join("\n"),
+      text: events.flatMap(({ warning, error }) => warning ?? error ?? []).join("\n"),
       rest: events.at(-1)?.rest ?? [],
     };
   }

@@ -21,14 +21,14 @@ export interface FaultyWorldOptions {
   /** Maximum time between faults. */
   readonly pauseMsMax: number;
   /** Maximum lifetime of a client process. */
-  readonly lifeMsMax: number;
+  readonly lifetimeMsMax: number;
   /** Disables faults and process kills. */
   readonly isPeaceful?: boolean;
 }
 
 /** A broker and its clients on simulated machines, with randomly injected faults. */
 export class FaultyWorld {
-  readonly chance: SimulatedRandom;
+  readonly random: SimulatedRandom;
   /** A client that is affected only by broker outages. */
   readonly kafka: Kafka;
   /** The warnings of the programs. */
@@ -45,7 +45,7 @@ export class FaultyWorld {
   constructor(options: FaultyWorldOptions) {
     this.#options = options;
     this.#sim = simulatedRuntime({ seed: options.seed });
-    this.chance = new SimulatedRandom(`faults of ${options.seed}`);
+    this.random = new SimulatedRandom(`faults of ${options.seed}`);
     this.#broker = this.#sim.node(BROKER);
     this.kafka = clientOn(this.#sim.node("observer"));
   }
@@ -79,8 +79,8 @@ export class FaultyWorld {
       this.processCount += 1;
       const machine = this.#sim.node(`client ${this.processCount}`);
       this.#clients.add(machine.name);
-      const { isPeaceful, lifeMsMax } = this.#options;
-      const lifetimeMs = isPeaceful === true ? Infinity : this.chance.integer(lifeMsMax);
+      const { isPeaceful, lifetimeMsMax } = this.#options;
+      const lifetimeMs = isPeaceful === true ? Infinity : this.random.integer(lifetimeMsMax);
       const killed = this.#sim.clock.after(lifetimeMs).then(() => false);
       isDone = await Promise.race([program(clientOn(machine, logger)), killed]);
       machine.crash();
@@ -91,18 +91,18 @@ export class FaultyWorld {
   async #injectFaults(): Promise<void> {
     const { clock, links } = this.#sim;
     while (this.#options.isPeaceful !== true) {
-      await clock.after(this.chance.integer(this.#options.pauseMsMax));
+      await clock.after(this.random.integer(this.#options.pauseMsMax));
       if (this.#isWorkDone) return;
-      const kind = this.chance.next();
+      const kind = this.random.next();
       if (kind < POWER_LOSS_SHARE) {
         this.#broker = this.#broker.crash();
         this.powerLosses += 1;
-        await clock.after(this.chance.integer(OFF_MS_MAX));
+        await clock.after(this.random.integer(OFF_MS_MAX));
         await startBrokerOn(this.#broker, settings);
       } else if (kind < POWER_LOSS_SHARE + NETWORK_PARTITION_SHARE) {
         const clients = [...this.#clients];
-        links.partition([clients[this.chance.integer(clients.length)]!], [BROKER]);
-        await clock.after(this.chance.integer(NETWORK_PARTITION_MS_MAX));
+        links.partition([clients[this.random.integer(clients.length)]!], [BROKER]);
+        await clock.after(this.random.integer(NETWORK_PARTITION_MS_MAX));
         links.heal();
       } else {
         for (const client of this.#clients) links.cut(client, BROKER);

@@ -43,7 +43,7 @@ interface SimulatedBrokerOptions {
 }
 
 /** Runs a program in a new simulation, with a broker that has a topic "t". */
-export async function besideBroker(
+export async function withSimulatedBroker(
   numPartitions: number,
   program: (sim: SimulatedRuntime, kafka: Kafka) => Promise<void>,
   { config, imitation }: SimulatedBrokerOptions = {},

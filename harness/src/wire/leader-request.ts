@@ -6,7 +6,7 @@ const RETRIES_MAX = 100;
 const RETRY_BACKOFF_MS = 50;
 
 /** Sends a request, and retries it on the leader if this broker is not the leader. */
-export async function askLeader<Response extends { readonly error: string } | undefined>(
+export async function requestFromLeader<Response extends { readonly error: string } | undefined>(
   connection: WireConnection,
   at: { readonly topic: string; readonly partition: number },
   send: (connection: WireConnection) => Promise<Response>,

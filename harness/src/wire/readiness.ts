@@ -1,5 +1,5 @@
 import { lastLines, type RunningProcess } from "../processes.ts";
-import { HopelessError, until } from "../waiting.ts";
+import { PermanentError, until } from "../waiting.ts";
 import { calls } from "./calls.ts";
 import { type Address, WireConnection } from "./connection.ts";
 
@@ -10,7 +10,7 @@ const METADATA_VERSION = 7;
 export async function untilServing(address: Address, child: RunningProcess): Promise<void> {
   try {
     await until("an answering broker", START_LIMIT_MS, async () => {
-      if (!child.isRunning) throw new HopelessError("the broker ended before it answered.");
+      if (!child.isRunning) throw new PermanentError("the broker ended before it answered.");
       using connection = await WireConnection.open(address);
       const metadata = await connection.ask(calls.metadata, METADATA_VERSION, { topics: [] });
       return metadata !== undefined && metadata.brokers.length > 0 ? true : undefined;

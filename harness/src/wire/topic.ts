@@ -8,7 +8,7 @@ import {
   type RecordToWrite,
 } from "@naru/protocol";
 import { until } from "../waiting.ts";
-import { askLeader } from "./leader-request.ts";
+import { requestFromLeader } from "./leader-request.ts";
 import { calls } from "./calls.ts";
 import type { WireConnection } from "./connection.ts";
 
@@ -103,7 +103,7 @@ export async function produce(
   options: { acks?: number; version?: number; transactionalId?: string } = {},
 ): Promise<Appended | undefined> {
   const version = options.version ?? PRODUCE_VERSION;
-  return askLeader(connection, at, async (leader) => {
+  return requestFromLeader(connection, at, async (leader) => {
     const response = await leader.ask(calls.produce, version, {
       transactionalId: options.transactionalId ?? null,
       acks: options.acks ?? -1,
@@ -130,7 +130,7 @@ export async function readAll(
 ): Promise<LogRecord[]> {
   const records: LogRecord[] = [];
   for (let next = from; ;) {
-    const read = await askLeader(connection, at, (leader) => fetchBytes(leader, at, next));
+    const read = await requestFromLeader(connection, at, (leader) => fetchBytes(leader, at, next));
     if (read.error !== "NONE") throw new Error(`${at.topic}-${at.partition}: ${read.error}`);
     const before = next;
     for (const batch of batchesIn(read.bytes)) {
@@ -191,7 +191,7 @@ export function offsetAt(
 ): Promise<number> {
   return until(`an offset of ${at.topic}-${at.partition}`, TIMEOUT_MS, async () => {
     const partitions = [{ partitionIndex: at.partition, timestamp }];
-    const found = await askLeader(connection, at, async (leader) => {
+    const found = await requestFromLeader(connection, at, async (leader) => {
       const response = await leader.response(calls.listOffsets, 5, {
         replicaId: -1,
         topics: [{ name: at.topic, partitions }],

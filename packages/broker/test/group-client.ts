@@ -70,13 +70,13 @@ export class GroupClient {
     return errorByCode(response.members[0]?.errorCode ?? response.errorCode);
   }
 
-  /** Commits an offset for partition 0 of a topic. Without `who`, commits like an admin client. */
+  /** Commits an offset for partition 0 of a topic. Without `member`, commits like an admin client. */
   async commit(
     groupId: string,
-    what: { topic: string; offset: number; topicId?: string; who?: Joined },
+    what: { topic: string; offset: number; topicId?: string; member?: Joined },
     version = 9,
   ): Promise<ErrorName> {
-    const { memberId = "", generationId = -1 } = what.who ?? {};
+    const { memberId = "", generationId = -1 } = what.member ?? {};
     const partition = { partitionIndex: 0, committedOffset: what.offset, committedMetadata: "m" };
     const named = what.topicId === undefined ? { name: what.topic } : { topicId: what.topicId };
     const topics = [{ ...named, partitions: [partition] }];

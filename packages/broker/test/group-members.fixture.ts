@@ -172,7 +172,7 @@ export class ClassicMember extends GroupMember {
       protocolName: "range",
       assignments: members.map(({ memberId }, index) => ({
         memberId,
-        assignment: assignmentOf(this.world, { place: index, count: members.length }),
+        assignment: assignmentOf(this.world, { memberIndex: index, count: members.length }),
       })),
     };
     const response = await this.#awaitRebalance(client.wire.call(syncGroupCall, request, 5));
@@ -220,11 +220,11 @@ function subscription(): Uint8Array {
 
 function assignmentOf(
   { topics }: GroupWorld,
-  { place, count }: { place: number; count: number },
+  { memberIndex, count }: { memberIndex: number; count: number },
 ): Uint8Array {
   const assignedPartitions = Array.from(topics, ([topic, { partitionCount }]) => {
     const all = Array.from({ length: partitionCount }, (_, index) => index);
-    return { topic, partitions: all.filter((index) => index % count === place) };
+    return { topic, partitions: all.filter((index) => index % count === memberIndex) };
   });
   const writer = new Writer();
   writer.int16(VERSION);

@@ -109,7 +109,7 @@ describe("classic groups in a broker", () => {
           await client.find("g");
           const joined = await joinAlone(client, "g");
           assert.equal(await client.sync("g", joined), "all of 1");
-          const what = { topic: "orders", offset: 42 + seed, who: joined };
+          const what = { topic: "orders", offset: 42 + seed, member: joined };
           assert.equal(await client.commit("g", what), "NONE");
           const disk = world.machine.disk.crash();
           world.machine.crash();

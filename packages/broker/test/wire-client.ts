@@ -11,7 +11,7 @@ import {
 import type { Connection, Network, Receiver } from "@naru/runtime";
 
 interface Waiting {
-  answered(frame: Uint8Array): void;
+  onResponse(frame: Uint8Array): void;
   failed(error: Error): void;
 }
 
@@ -54,7 +54,7 @@ export class WireClient implements Receiver {
       if (this.isClosed) reject(new Error("the connection is closed"));
       this.#waiting.push({
         failed: reject,
-        answered: (frame) => {
+        onResponse: (frame) => {
           const reader = new Reader(frame);
           reader.int32("correlation id");
           if (responseHeaderVersion(call.api, version) === 1) reader.skipTags();
@@ -79,7 +79,7 @@ export class WireClient implements Receiver {
       if (end > this.#bytes.length) return;
       const frame = this.#bytes.subarray(4, end);
       this.#bytes = this.#bytes.subarray(end);
-      this.#waiting.shift()?.answered(frame);
+      this.#waiting.shift()?.onResponse(frame);
     }
   }
 

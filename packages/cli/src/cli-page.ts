@@ -33,7 +33,7 @@ export function cliPage(): string {
     "Results go to standard output, as JSON if you pass `--json`. Progress and totals go to standard error,",
     "and only if it is a terminal.",
     "",
-    ...commands.map(({ declaration }) => `- [naru ${declaration.words}](#${anchor(declaration)})`),
+    ...commands.map(({ declaration }) => `- [naru ${declaration.name}](#${anchor(declaration)})`),
     "- [kafka-topics.sh](#kafka-topicssh)",
     ...kafkaToolPages.map(({ name }) => `- [${name}.sh](#${name}sh)`),
     "- [kafka-transactions.sh](#kafka-transactionssh)",
@@ -46,17 +46,17 @@ export function cliPage(): string {
   return `${lines.join("\n")}\n`;
 }
 
-function anchor({ words }: CommandDeclaration): string {
-  return `naru-${words.replaceAll(" ", "-")}`;
+function anchor({ name }: CommandDeclaration): string {
+  return `naru-${name.replaceAll(" ", "-")}`;
 }
 
 function commandLines({ declaration }: Command): string[] {
-  const { words, summary, details, options, examples } = declaration;
+  const { name, summary, details, options, examples } = declaration;
   const argumentTexts = declaration.arguments.map((argument) => ` ${argumentText(argument)}`);
   return [
-    `## naru ${words}`,
+    `## naru ${name}`,
     "",
-    `\`naru ${words}${argumentTexts.join("")} [options]\``,
+    `\`naru ${name}${argumentTexts.join("")} [options]\``,
     "",
     summary,
     ...(details === undefined ? [] : ["", details]),

@@ -32,7 +32,7 @@ export interface Example {
 
 export interface CommandDeclaration {
   /** The command name, such as `topic create`. */
-  readonly words: string;
+  readonly name: string;
   readonly summary: string;
   /** Additional help text, shown after the summary. */
   readonly details?: string;

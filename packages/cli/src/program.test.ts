@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cliPage } from "./cli-page.ts";
 import { commands } from "./commands.ts";
-import { parseArguments, type Parsed } from "./program.ts";
+import { parseArguments, type ParseResult } from "./program.ts";
 
-function parse(...args: string[]): { parsed: Parsed; out: string; err: string } {
+function parse(...args: string[]): { parsed: ParseResult; out: string; err: string } {
   const result = { out: "", err: "" };
   const parsed = parseArguments(args, commands, {
     out: (text) => (result.out += text),
@@ -20,10 +20,10 @@ function splitArgs(line: string): string[] {
 }
 
 for (const { declaration } of commands) {
-  test(`naru ${declaration.words}: has help, and its examples parse`, () => {
-    const help = parse(...declaration.words.split(" "), "--help");
+  test(`naru ${declaration.name}: has help, and its examples parse`, () => {
+    const help = parse(...declaration.name.split(" "), "--help");
     assert.equal(help.parsed, 0);
-    assert.match(help.out, new RegExp(`Usage: naru ${declaration.words}`));
+    assert.match(help.out, new RegExp(`Usage: naru ${declaration.name}`));
     for (const { name } of declaration.options) assert.match(help.out, new RegExp(`--${name}`));
     assert.ok(declaration.examples.length > 0);
     for (const { line } of declaration.examples) {
@@ -65,14 +65,14 @@ test("naru --help fits on one screen and lists every command", () => {
   assert.ok(lines.length <= 40, `${lines.length} lines`);
   for (const line of lines) assert.ok(line.length <= 100, line);
   for (const { declaration } of commands) {
-    assert.match(out, new RegExp(`^  ${declaration.words.split(" ")[0]} `, "m"));
+    assert.match(out, new RegExp(`^  ${declaration.name.split(" ")[0]} `, "m"));
   }
 });
 
 test("the reference page documents every command and option", () => {
   const page = cliPage();
   for (const { declaration } of commands) {
-    assert.ok(page.includes(`## naru ${declaration.words}\n`));
+    assert.ok(page.includes(`## naru ${declaration.name}\n`));
     for (const { name } of declaration.options) assert.ok(page.includes(`--${name}`));
   }
 });

@@ -14,7 +14,7 @@ export interface Invocation {
 }
 
 /** The result of parsing: a command to run, or an exit code after help or a usage error. */
-export type Parsed = Invocation | number;
+export type ParseResult = Invocation | number;
 
 export interface Outputs {
   readonly out: (text: string) => void;
@@ -30,8 +30,8 @@ export function parseArguments(
   args: readonly string[],
   commands: readonly Command[],
   outputs: Outputs,
-): Parsed {
-  let parsed: Parsed = 0;
+): ParseResult {
+  let parsed: ParseResult = 0;
   const program = new Program("naru")
     .description("Kafka for TypeScript: a broker and its tools.")
     .version(`naru ${version}`, "-V, --version", "Print the version.")
@@ -41,9 +41,7 @@ export function parseArguments(
     .addHelpText("after", HELP_FOOTER);
   const groups = new Map<string, Program>();
   // Register only the matching commands. Registering all would add 5% to broker startup.
-  const matching = commands.filter(
-    ({ declaration }) => declaration.words.split(" ")[0] === args[0],
-  );
+  const matching = commands.filter(({ declaration }) => declaration.name.split(" ")[0] === args[0]);
   for (const command of matching.length > 0 ? matching : commands) {
     const sub = subProgram(command, program, groups);
     sub.action((...callArgs: unknown[]) => {
@@ -73,7 +71,7 @@ function subProgram(
   program: Program,
   groups: Map<string, Program>,
 ): Program {
-  const [first = "", second] = declaration.words.split(" ");
+  const [first = "", second] = declaration.name.split(" ");
   const parent = second === undefined ? program : groupOf(first, program, groups);
   const sub = parent.command(second ?? first).summary(declaration.summary);
   const { details } = declaration;

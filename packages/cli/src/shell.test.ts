@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { shellOf, shellWord } from "./shell.ts";
+import { shellOf, quoteArgument } from "./shell.ts";
 
 test("Windows gets its own syntax, except in Git Bash", () => {
   assert.equal(shellOf({ platform: "darwin", env: {} }), "posix");
@@ -17,6 +17,9 @@ for (const [arg, posix, windows] of [
   [`it's "x"`, `'it'\\''s "x"'`, `"it's ""x"""`],
 ] as const) {
   test(`[${arg}] stays one argument in both syntaxes`, () => {
-    assert.deepEqual([shellWord(arg, "posix"), shellWord(arg, "windows")], [posix, windows]);
+    assert.deepEqual(
+      [quoteArgument(arg, "posix"), quoteArgument(arg, "windows")],
+      [posix, windows],
+    );
   });
 }

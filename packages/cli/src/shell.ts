@@ -13,7 +13,7 @@ export function shellOf({ platform, env }: Pick<NodeJS.Process, "platform" | "en
 export const userShell: Shell = shellOf(process);
 
 /** Quotes an argument, if it needs quoting. */
-export function shellWord(arg: string, shell: Shell = userShell): string {
+export function quoteArgument(arg: string, shell: Shell = userShell): string {
   if (shell === "posix") {
     return /^[\w./:=,@%+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", String.raw`'\''`)}'`;
   }
@@ -25,7 +25,7 @@ export function shellWord(arg: string, shell: Shell = userShell): string {
 
 /** Joins arguments into a command line. */
 export function shellLine(args: readonly string[], shell: Shell = userShell): string {
-  return args.map((arg) => shellWord(arg, shell)).join(" ");
+  return args.map((arg) => quoteArgument(arg, shell)).join(" ");
 }
 
 /** Returns the start of a pipeline that writes one word. cmd.exe would echo a space before `|`. */

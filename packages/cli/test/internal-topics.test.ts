@@ -6,7 +6,7 @@ import {
   mskServerless,
   SERVERLESS_MESSAGE_BYTES_MAX,
 } from "@naru/harness/simulation/imitated-brokers";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 import { KafkaStreams, StreamsBuilder, type StreamsOptions } from "@naru/streams";
 
@@ -38,7 +38,7 @@ for (const [cluster, imitation, segmentBytes, messageBytes] of [
   ["MSK Serverless (POLICY_VIOLATION)", mskServerless("POLICY_VIOLATION"), null, LIMIT],
 ] as const) {
   test(`streams and listeners create their topics on ${cluster}`, () =>
-    besideBroker(
+    withSimulatedBroker(
       1,
       async (_, kafka) => {
         await runStreams(kafka, { errorsDeadLetterQueueTopicName: "failed" });
@@ -61,7 +61,7 @@ for (const [cluster, imitation, segmentBytes, messageBytes] of [
 }
 
 test("a topic configuration that the application sets is never dropped", () =>
-  besideBroker(
+  withSimulatedBroker(
     1,
     async (_, kafka) => {
       const options = { topic: { "segment.bytes": "52428800" } };

@@ -8,7 +8,7 @@ import { freePort, freePorts } from "@naru/harness/ports";
 import { endAllProcesses, type RunningProcess } from "@naru/harness/processes";
 import { slow } from "@naru/harness/test-size";
 import { newDirectory, removeAllDirectories } from "@naru/harness/temp-directories";
-import { HopelessError, until } from "@naru/harness/waiting";
+import { PermanentError, until } from "@naru/harness/waiting";
 
 after(() => {
   endAllProcesses();
@@ -17,7 +17,7 @@ after(() => {
 
 async function printed(node: RunningProcess, text: string): Promise<void> {
   await until(text, 60_000, () => {
-    if (!node.isRunning) throw new HopelessError(node.output);
+    if (!node.isRunning) throw new PermanentError(node.output);
     return node.output.includes(text) || undefined;
   });
 }

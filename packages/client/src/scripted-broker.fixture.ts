@@ -91,7 +91,7 @@ export class ScriptedCluster {
   readonly scripts = new Map<number, Script>();
   readonly topics = new Map<string, ScriptedTopic>();
   /** Every request except ApiVersions, formatted as "Produce@1" with the broker id. */
-  readonly asked: string[] = [];
+  readonly requests: string[] = [];
   readonly versions = new Map<number, { min: number; max: number }>();
   /** The finalized level of each feature. */
   readonly features = new Map<string, number>();
@@ -154,7 +154,7 @@ export class ScriptedCluster {
 
   /** Returns the number of requests to this API. */
   countOf(api: ApiDefinition): number {
-    return this.asked.filter((each) => each.startsWith(`${api.name}@`)).length;
+    return this.requests.filter((each) => each.startsWith(`${api.name}@`)).length;
   }
 
   run<T>(promise: Promise<T>): Promise<T> {
@@ -196,7 +196,7 @@ export class ScriptedCluster {
       const response = { errorCode: 0, apiKeys: this.#apiKeys(), ...features };
       encodeApiVersionsResponse(writer, response, version);
     } else {
-      this.asked.push(`${api.name}@${nodeId}`);
+      this.requests.push(`${api.name}@${nodeId}`);
       const result = await this.scripts.get(api.key)?.(reader, writer, version);
       if (result === "hang-up") connection.destroy();
       if (result !== undefined) return;

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { Kafka, type Consumer } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import { startCluster } from "@naru/testing";
-import { besideBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
 
 const first = { topic: "t", partition: 0 };
@@ -50,7 +50,7 @@ for (const [kind, options] of sample(Object.entries(readers))) {
   for (const isAway of [true, false]) {
     const when = isAway ? "while it was disconnected" : "while it waits for records";
     test(`a consumer ${kind} reads all of a topic that was recreated ${when}`, async () => {
-      await besideBroker(1, async (sim, kafka) => {
+      await withSimulatedBroker(1, async (sim, kafka) => {
         const producer = kafka.producer();
         const consumer = await open(clientOn(sim.node("reader")));
         await producer.send(["a", "b"].map((value) => ({ topic: "t", value })));
@@ -71,7 +71,7 @@ for (const [kind, options] of sample(Object.entries(readers))) {
 }
 
 test("a producer refreshes its metadata before it rejects an unknown partition", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const producer = clientOn(sim.node("writer")).producer();
     await producer.send({ ...first, value: "a" });
     await kafka.admin().createPartitions([{ name: "t", totalCount: 2 }]);
@@ -86,7 +86,7 @@ test("a producer refreshes its metadata before it rejects an unknown partition",
 });
 
 test("a send to a deleted topic auto-creates it again", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const producer = clientOn(sim.node("writer")).producer();
     await producer.send({ topic: "t", value: "a" });
     await kafka.admin().deleteTopic("t");

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { topic, type Kafka, type Payload, type Serde } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
-import { besideBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
 const kinds = {
@@ -14,7 +14,7 @@ const kinds = {
 } as const;
 
 test("a paused partition does not block others, and resumes at its position", async () => {
-  await besideBroker(2, async (_, kafka) => {
+  await withSimulatedBroker(2, async (_, kafka) => {
     await write(kafka, { partitions: 2, count: 400 });
     const consumer = kafka.consumer({ ...earliest, maxPartitionFetchBytes: 1_000 });
     const read: number[][] = [[], []];
@@ -33,7 +33,7 @@ test("a paused partition does not block others, and resumes at its position", as
 });
 
 test("after a seek, records from earlier fetches are not delivered", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     await write(kafka, { partitions: 1, count: 6 });
     const consumer = kafka.consumer(earliest);
     const read: number[] = [];
@@ -53,7 +53,7 @@ test("after a seek, records from earlier fetches are not delivered", async () =>
 });
 
 test("records keep their order regardless of how long their serdes take", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const late = async <T>(value: T, ms: number): Promise<T> => {
       await sim.clock.after(ms);
       return value;
@@ -75,7 +75,7 @@ test("records keep their order regardless of how long their serdes take", async 
 });
 
 test("a batch committed by a transaction is not redelivered after a break", async () => {
-  await besideBroker(1, async (_, kafka) => {
+  await withSimulatedBroker(1, async (_, kafka) => {
     await write(kafka, { partitions: 1, count: 3 });
     const consumer = kafka.consumer({ ...earliest, groupId: "g", enableAutoCommit: false });
     const producer = kafka.producer({ transactionalId: "one" });
@@ -91,7 +91,7 @@ test("a batch committed by a transaction is not redelivered after a break", asyn
 
 test("a slow consumer buffers little more than fetchMaxBytes", async () => {
   const [partitions, recordBytes, fetchMaxBytes] = [32, 10_000, 100_000];
-  await besideBroker(partitions, async (sim, kafka) => {
+  await withSimulatedBroker(partitions, async (sim, kafka) => {
     const value = Buffer.alloc(recordBytes);
     await write(kafka, { partitions, count: 10 * partitions, value });
     const consumer = kafka.consumer({ ...earliest, fetchMaxBytes, maxPollRecords: 1 });
@@ -108,7 +108,7 @@ test("a slow consumer buffers little more than fetchMaxBytes", async () => {
 });
 
 test("an idle consumer sends at most one fetch per fetchMaxWaitMs", async () => {
-  await besideBroker(8, async (_, kafka) => {
+  await withSimulatedBroker(8, async (_, kafka) => {
     const consumer = kafka.consumer({ ...earliest, fetchMaxWaitMs: 500 });
     assert.deepEqual(await consumer.poll({ timeoutMs: 60_000 }), []);
     const fetches = consumer.metrics()["fetch-total"];
@@ -118,7 +118,7 @@ test("an idle consumer sends at most one fetch per fetchMaxWaitMs", async () => 
 
 for (const [kind, options] of Object.entries(kinds)) {
   test(`a consumer resumes after an outage and logs it once, ${kind}`, async () => {
-    await besideBroker(1, async (sim, kafka) => {
+    await withSimulatedBroker(1, async (sim, kafka) => {
       const logged: string[] = [];
       const logger = { ...silentLogger, warn: (line: string) => void logged.push(line) };
       const consumer = clientOn(sim.node("reader"), logger).consumer({ ...earliest, ...options });
@@ -155,7 +155,7 @@ for (const [kind, options] of Object.entries({
   "with the consumer protocol": { groupId: "g", groupProtocol: "consumer" as const },
 })) {
   test(`a loop with until: "end" waits for a newly subscribed topic, ${kind}`, async () => {
-    await besideBroker(1, async (_, kafka) => {
+    await withSimulatedBroker(1, async (_, kafka) => {
       const consumer = kafka.consumer({ ...earliest, ...options });
       const countUpToEnd = async (): Promise<number> => {
         let count = 0;
@@ -179,7 +179,7 @@ for (const [kind, options] of Object.entries({
 }
 
 test("awaiting close() inside the consume loop times out and logs a warning", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     await write(kafka, { partitions: 1, count: 2 });
     const logged: string[] = [];
     const logger = { ...silentLogger, warn: (line: string) => void logged.push(line) };
@@ -198,7 +198,7 @@ test("awaiting close() inside the consume loop times out and logs a warning", as
 });
 
 test('outOfRange: "nearest" resumes at the closest valid offset and skips no record', async () => {
-  await besideBroker(1, async (_, kafka) => {
+  await withSimulatedBroker(1, async (_, kafka) => {
     await write(kafka, { partitions: 1, count: 10 });
     await kafka.admin().deleteRecords([{ topic: "t", partition: 0, beforeOffset: 4 }]);
     const topicPartition = { topic: "t", partition: 0 };
@@ -216,7 +216,7 @@ test('outOfRange: "nearest" resumes at the closest valid offset and skips no rec
 });
 
 test("a long poll does not delay a partition that is assigned later", async () => {
-  await besideBroker(2, async (sim, kafka) => {
+  await withSimulatedBroker(2, async (sim, kafka) => {
     const consumer = kafka.consumer({ autoOffsetReset: "earliest", fetchMaxWaitMs: 20_000 });
     const partitions = [0, 1].map((partition) => ({ topic: "t", partition }));
     await consumer.assign(partitions.slice(0, 1));
@@ -232,7 +232,7 @@ test("a long poll does not delay a partition that is assigned later", async () =
 
 for (const [kind, options] of Object.entries(kinds)) {
   test(`a consumer ${kind} delivers nothing until onPartitionsAssigned succeeds`, async () => {
-    await besideBroker(1, async (sim, kafka) => {
+    await withSimulatedBroker(1, async (sim, kafka) => {
       await write(kafka, { partitions: 1, count: 5 });
       const events: unknown[] = [];
       const consumer = kafka.consumer({
@@ -257,7 +257,7 @@ for (const [kind, options] of Object.entries(kinds)) {
   });
 
   test(`a consumer ${kind} reads an assignment that was not awaited`, async () => {
-    await besideBroker(1, async (_, kafka) => {
+    await withSimulatedBroker(1, async (_, kafka) => {
       await write(kafka, { partitions: 1, count: 3 });
       const consumer = kafka.consumer({ ...options, autoOffsetReset: "earliest" });
 
@@ -271,7 +271,7 @@ for (const [kind, options] of Object.entries(kinds)) {
 }
 
 test("spreading consumed headers into an object fails with the correct form", async () => {
-  await besideBroker(1, async (_, kafka) => {
+  await withSimulatedBroker(1, async (_, kafka) => {
     const producer = kafka.producer();
     await producer.send({ topic: "t", value: "x", headers: { a: "1" } });
     const [record] = await kafka.consumer(earliest).poll();
@@ -282,7 +282,7 @@ test("spreading consumed headers into an object fails with the correct form", as
 });
 
 test("a missing topic is logged once, and consumed when it is created", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const logged: string[] = [];
     const logger = { ...silentLogger, warn: (line: string) => void logged.push(line) };
     const options = { ...earliest, topics: ["u"], allowAutoCreateTopics: false };
@@ -299,7 +299,7 @@ test("a missing topic is logged once, and consumed when it is created", async ()
 });
 
 test("startingPositions returns the starting offsets and the committed metadata", async () => {
-  await besideBroker(2, async (_, kafka) => {
+  await withSimulatedBroker(2, async (_, kafka) => {
     await write(kafka, { partitions: 2, count: 8 });
     const partitions = [0, 1].map((partition) => ({ topic: "t", partition }));
     const committed = { ...partitions[0]!, offset: 3, metadata: "a note" };
@@ -317,7 +317,7 @@ describe("a consumer closes within its timeout while its brokers are down", () =
   for (const [kind, options] of Object.entries(kinds)) {
     test(`${kind}, both while idle and while a handler hangs`, async () => {
       for (const work of [async () => {}, () => new Promise<void>(() => {})]) {
-        await besideBroker(1, async (sim, kafka) => {
+        await withSimulatedBroker(1, async (sim, kafka) => {
           await write(kafka, { partitions: 1, count: 1 });
           const consumer = kafka.consumer({ ...earliest, ...options });
           const read: number[] = [];

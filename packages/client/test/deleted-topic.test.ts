@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 
 test("a send to a new topic does not recreate a deleted topic that the client still follows", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using operator = clientOn(sim.node("operator"));
     const producer = kafka.producer();
     await producer.send({ topic: "t", value: "v" });

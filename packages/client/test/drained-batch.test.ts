@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 const config = { "offsets.topic.num.partitions": 1, "transaction.state.log.num.partitions": 1 };
 const topicPartition = { topic: "t", partition: 0 };
 
 for (const lazy of [true, false]) {
   test(`a batch whose records were drained keeps its offsets (lazy: ${lazy})`, () =>
-    besideBroker(
+    withSimulatedBroker(
       1,
       async (_, kafka) => {
         await kafka.producer().send(Array.from("abcdef", (value) => ({ topic: "t", value })));

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
 
 const where = { topic: "t", partition: 0, broker: `${BROKER}:9092` };
 
 test("the error for a rejected record names its topic, partition and broker", async () => {
-  await besideBroker(1, async (_, kafka) => {
+  await withSimulatedBroker(1, async (_, kafka) => {
     const record = { topic: "t", value: Buffer.alloc(1_100_000) };
     const options = { maxRequestSize: 2_000_000 };
     const expected = { code: "MESSAGE_TOO_LARGE", fatal: false, ...where };
@@ -19,7 +19,7 @@ test("the error for a rejected record names its topic, partition and broker", as
 });
 
 test("the error of a record that timed out names its topic, partition and broker", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const producer = kafka.producer();
     await producer.send({ topic: "t", value: "a" });
     sim.links.partition(["client"], [BROKER]);
@@ -29,7 +29,7 @@ test("the error of a record that timed out names its topic, partition and broker
 });
 
 test("invalid calls fail with an error that says what to do instead", async () => {
-  await besideBroker(1, async (_, kafka) => {
+  await withSimulatedBroker(1, async (_, kafka) => {
     assert.throws(() => kafka.consumer({ topics: "t" as never }), /expected a list/);
     const consumer = kafka.consumer({ topics: ["t"], autoOffsetReset: "none" });
     assert.deepEqual(consumer.subscription(), ["t"]);

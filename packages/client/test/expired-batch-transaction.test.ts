@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Consumer, Kafka } from "@naru/client";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 const config = {
   "transactional.id.expiration.ms": 2_000,
@@ -30,7 +30,7 @@ async function processAfterExpiry(kafka: Kafka, consumer: Consumer): Promise<boo
 }
 
 test("an expired transactional id is recovered for the batch of a group member", () =>
-  besideBroker(
+  withSimulatedBroker(
     1,
     async (_sim, kafka) => {
       const consumer = kafka.consumer({ ...group, topics: ["t"] });
@@ -41,7 +41,7 @@ test("an expired transactional id is recovered for the batch of a group member",
   ));
 
 test("an expired transactional id is not recovered for a manually assigned batch, even with a group id", () =>
-  besideBroker(
+  withSimulatedBroker(
     1,
     async (_sim, kafka) => {
       const consumer = kafka.consumer(group);

@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
-import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
 
 const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
 const value = Buffer.alloc(1_000);
 
 test("partitions with a backlog are consumed round-robin in a slow loop", async () => {
-  await besideBroker(2, async (sim, kafka) => {
+  await withSimulatedBroker(2, async (sim, kafka) => {
     const records = Array.from({ length: 200 }, (_, n) => ({
       topic: "t",
       partition: n % 2,
@@ -26,7 +26,7 @@ test("partitions with a backlog are consumed round-robin in a slow loop", async 
 });
 
 test("buffered records of a paused partition do not shrink the fetches of other partitions", async () => {
-  await besideBroker(2, async (sim, kafka) => {
+  await withSimulatedBroker(2, async (sim, kafka) => {
     const producer = kafka.producer({ batchSize: 0 });
     const fill = (partition: number): Promise<unknown> =>
       producer.send(Array.from({ length: 100 }, () => ({ topic: "t", partition, value })));
@@ -45,7 +45,7 @@ test("buffered records of a paused partition do not shrink the fetches of other 
 });
 
 test('a loop with until: "end" does not wait when the log ends with a transaction marker', async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     await kafka
       .producer({ transactionalId: "x" })
       .transaction((tx) => tx.send({ topic: "t", value }));
@@ -58,7 +58,7 @@ test('a loop with until: "end" does not wait when the log ends with a transactio
 });
 
 test("an asynchronous serde's error is thrown when its value is read, and other records are unaffected", async () => {
-  await besideBroker(1, async (_, kafka) => {
+  await withSimulatedBroker(1, async (_, kafka) => {
     await kafka.producer().send(["1", "{", "3"].map((text) => ({ topic: "t", value: text })));
     const json: Serde<unknown> = {
       async: true,
@@ -73,7 +73,7 @@ test("an asynchronous serde's error is thrown when its value is read, and other 
 });
 
 test("a batch is sent after its linger time even while the previous batch is unacknowledged", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const producer = kafka.producer({ batchSize: 1_500 });
     await producer.send({ topic: "t", value });
     await sim.clock.after(1_000);
@@ -90,7 +90,7 @@ test("a batch is sent after its linger time even while the previous batch is una
 });
 
 test("an abort signal immediately rejects every call that waits for an unreachable broker", async () => {
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const partitions = [{ topic: "t", partition: 0 }];
     const [producer, consumer] = [kafka.producer(), kafka.consumer({ ...earliest, groupId: "g" })];
     await producer.send({ topic: "t", value });
@@ -123,7 +123,7 @@ test("an abort signal immediately rejects every call that waits for an unreachab
 });
 
 test("discarded records are fetched again without waiting for the partition's long poll", () =>
-  besideBroker(3, async (sim, kafka) => {
+  withSimulatedBroker(3, async (sim, kafka) => {
     const send = (partition: number, length: number) =>
       kafka.producer().send(Array.from({ length }, () => ({ topic: "t", partition, value })));
     await Promise.all([send(0, 45), send(1, 40)]);

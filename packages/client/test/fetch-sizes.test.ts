@@ -3,14 +3,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ConsumerOptions, ConsumerRecord } from "@naru/client";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 
 const MIB = 1_048_576;
 const earliest = { topics: ["t"], autoOffsetReset: "earliest" } as const;
 
 test("fetches grow for a fast loop, within the configured sizes", slow, () =>
-  besideBroker(1, async (_, kafka) => {
+  withSimulatedBroker(1, async (_, kafka) => {
     const value = Buffer.alloc(MIB - 1_000);
     await kafka.producer().send(Array.from({ length: 9 }, () => ({ topic: "t", value })));
 
@@ -31,7 +31,7 @@ test("fetches grow for a fast loop, within the configured sizes", slow, () =>
 );
 
 test("fetches do not grow for a slow loop, which would delay other partitions", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const value = Buffer.alloc(MIB - 1_000);
     await kafka.producer().send(Array.from({ length: 6 }, () => ({ topic: "t", value })));
 
@@ -43,7 +43,7 @@ test("fetches do not grow for a slow loop, which would delay other partitions", 
   }));
 
 test("later fetches do not overwrite the records that the application keeps", slow, () =>
-  besideBroker(2, async (sim, kafka) => {
+  withSimulatedBroker(2, async (sim, kafka) => {
     const textOf = (partition: number, offset: number): string =>
       `${partition}:${offset}`.padEnd(offset % 2 === 0 ? 100 : 2_000, String(offset));
     // Small batches are copied out of their response, and large ones are not.

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Consumer, ConsumerOptions, Kafka, TopicPartition } from "@naru/client";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
 
 const kinds = {
@@ -20,7 +20,7 @@ const RECORDS = 1_000;
 
 for (const [kind, { options, keepsReading }] of sample(Object.entries(kinds))) {
   test(`partitions move only after onPartitionsRevoked returns, without duplicates, with ${kind}`, async () => {
-    await besideBroker(PARTITIONS, async (sim, kafka) => {
+    await withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       const read: string[] = [];
       const leaving = new Set<number>();
       let readMeanwhile = 0;
@@ -67,7 +67,7 @@ for (const [kind, { options, keepsReading }] of sample(Object.entries(kinds))) {
   });
 
   test(`a member stays in its group while one record takes longer than the session timeout, with ${kind}`, async () => {
-    await besideBroker(PARTITIONS, async (sim, kafka) => {
+    await withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       await kafka.producer().send(["a", "b"].map((value) => ({ topic: "t", partition: 0, value })));
       const events: string[] = [];
       const consumer = member(sim, "slow", {
@@ -86,7 +86,7 @@ for (const [kind, { options, keepsReading }] of sample(Object.entries(kinds))) {
   });
 
   test(`a restarted static member regains its partitions without affecting other members, with ${kind}`, async () => {
-    await besideBroker(PARTITIONS, async (sim) => {
+    await withSimulatedBroker(PARTITIONS, async (sim) => {
       const changes: string[] = [];
       const start = async (groupInstanceId: string): Promise<Consumer> => {
         const recordChange = (what: string) => (): void => {
@@ -131,7 +131,7 @@ async function write(sim: SimulatedRuntime, kafka: Kafka): Promise<void> {
 // Covers the scenario of librdkafka issues 1802 and 5111.
 for (const [kind, { options }] of Object.entries(kinds)) {
   test(`only the partitions that a member keeps stay paused across rebalances, with ${kind}`, async () => {
-    await besideBroker(PARTITIONS, async (sim, kafka) => {
+    await withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       const read: number[] = [];
       const loop = async (consumer: Consumer): Promise<void> => {
         for await (const { partition } of consumer) read.push(partition);

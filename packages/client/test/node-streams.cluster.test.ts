@@ -4,12 +4,12 @@ import { Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { test } from "node:test";
 import type { ConsumerRecord } from "@naru/client";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 const options = { groupId: "g", topics: ["t"], autoOffsetReset: "earliest" } as const;
 
 test("return() ends a pending read of an idle topic", () =>
-  besideBroker(1, async ({ clock }, kafka) => {
+  withSimulatedBroker(1, async ({ clock }, kafka) => {
     const records = kafka.consumer(options).records();
     const pending = records.next();
     await clock.after(10_000);
@@ -19,7 +19,7 @@ test("return() ends a pending read of an idle topic", () =>
   }));
 
 test("with manual commits, the records in the buffer of a failed sink are redelivered", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await kafka.producer().send(Array.from({ length: 50 }, () => ({ topic: "t", value: "v" })));
     const consumer = kafka.consumer({ ...options, enableAutoCommit: false });
     const save = async (record: ConsumerRecord<"t">) => {
@@ -39,7 +39,7 @@ test("with manual commits, the records in the buffer of a failed sink are redeli
 
 for (const kind of ["records", "batches"] as const) {
   test(`a commit of earlier ${kind} excludes later ones, and moves back only after a seek`, () =>
-    besideBroker(1, async (_sim, kafka) => {
+    withSimulatedBroker(1, async (_sim, kafka) => {
       await kafka.producer().send(Array.from({ length: 9 }, () => ({ topic: "t", value: "v" })));
       const consumer = kafka.consumer({ ...options, enableAutoCommit: false, maxPollRecords: 1 });
       const readAll = async () => {
@@ -64,7 +64,7 @@ for (const kind of ["records", "batches"] as const) {
 }
 
 test("a commit of the last delivered record includes the transaction marker after it", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const transaction = await kafka.producer({ transactionalId: "tx" }).beginTransaction();
     await transaction.send({ topic: "t", value: "v" });
     await transaction.commit();

@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic } from "@naru/client";
 import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 const unavailable = { message: "the registry returned 503", retriable: true };
 
 test("producers and consumers retry a serde that fails temporarily, and keep the order", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const written = topic("t", { value: flakySerde(failing("b", 5)) });
     await kafka.producer().send(["a", "b", "c"].map((value) => ({ topic: written, value })));
     const topics = [topic("t", { value: flakySerde(failing("b", 5)) })];
@@ -18,7 +18,7 @@ test("producers and consumers retry a serde that fails temporarily, and keep the
   }));
 
 test("a lasting serde outage fails with the serde's error, within the client's timeouts", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const down = topic("t", { value: flakySerde(() => true) });
     await assert.rejects(
       kafka.producer({ maxBlockMs: 5_000 }).send({ topic: down, value: "a" }),

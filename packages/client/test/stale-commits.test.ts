@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  besideBroker,
+  withSimulatedBroker,
   BROKER,
   clientOn,
   startBrokerOn,
@@ -14,7 +14,7 @@ const topicPartition = { topic: "t", partition: 0 };
 
 for (const cached of ["its old id", "its deletion"]) {
   test(`offsets of an unread, recreated topic are committed although the client has cached ${cached}`, () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const admin = clientOn(sim.node("operator")).admin();
       await using consumer = kafka.consumer({ groupId: "g" });
       await consumer.partitionsFor("t");

@@ -19,11 +19,11 @@ const copiers = [
 
 /** Writes numbers in transactions under faults, and checks that each appears exactly once. */
 export async function writeUnderFaults(seed: number, level: 1 | 2): Promise<FaultyWorld> {
-  const world = new FaultyWorld({ seed, level, pauseMsMax: 250, lifeMsMax: 5_000 });
+  const world = new FaultyWorld({ seed, level, pauseMsMax: 250, lifetimeMsMax: 5_000 });
   const { kafka } = world;
   await world.run({
     prepare: () => kafka.admin().createTopic({ name: "numbers", numPartitions: PARTITIONS }),
-    work: () => world.repeat((client) => write(client, world.chance)),
+    work: () => world.repeat((client) => write(client, world.random)),
     check: () => checkNumbers(kafka, "numbers"),
   });
   return world;
@@ -31,7 +31,7 @@ export async function writeUnderFaults(seed: number, level: 1 | 2): Promise<Faul
 
 /** Copies numbers with a group of two members, using one transaction per consumed batch. */
 export async function copyUnderFaults(seed: number, level: 1 | 2): Promise<FaultyWorld> {
-  const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifeMsMax: 40_000 });
+  const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifetimeMsMax: 40_000 });
   const { kafka } = world;
   await world.run({
     prepare: async () => {

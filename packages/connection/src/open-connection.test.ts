@@ -126,20 +126,20 @@ describe("a connection with SASL", () => {
     const { sim, listener, open } = await world();
     const connection = await open(alice);
     await sim.run(connection.request(metadataCall, { topics: [] }));
-    assert.deepEqual(listener.asked, ["ApiVersions", ...aliceLogsIn, "Metadata"]);
+    assert.deepEqual(listener.requests, ["ApiVersions", ...aliceLogsIn, "Metadata"]);
   });
 
   test("re-authenticates before its session expires, and holds other requests meanwhile", async () => {
     const { sim, listener, open } = await world();
-    listener.judge = () => ({ sessionLifetimeMs: 10_000 });
+    listener.authenticate = () => ({ sessionLifetimeMs: 10_000 });
     const connection = await open(alice);
     const send = (): Promise<unknown> => connection.request(metadataCall, { topics: [] });
     await sim.run(sim.clock.after(8_400));
     await sim.run(send());
-    listener.asked.length = 0;
+    listener.requests.length = 0;
     await sim.run(sim.clock.after(1_200));
     await sim.run(Promise.all([send(), send(), send()]));
-    assert.deepEqual(listener.asked, [...aliceLogsIn, "Metadata", "Metadata", "Metadata"]);
+    assert.deepEqual(listener.requests, [...aliceLogsIn, "Metadata", "Metadata", "Metadata"]);
   });
 
   test("fails permanently if its credentials are rejected, and does not expose the password", async () => {
@@ -148,9 +148,9 @@ describe("a connection with SASL", () => {
       errorCode: codeOf("SASL_AUTHENTICATION_FAILED"),
       errorMessage: "Invalid username or password",
     };
-    listener.judge = () => ({ sessionLifetimeMs: 10_000 });
+    listener.authenticate = () => ({ sessionLifetimeMs: 10_000 });
     const connection = await open(alice);
-    listener.judge = () => refusal;
+    listener.authenticate = () => refusal;
     const expected = {
       code: "SASL_AUTHENTICATION_FAILED",
       retriable: false,
@@ -185,7 +185,7 @@ test("invalid credentials are rejected before the SASL handshake", async () => {
     const refused = { code: "SASL_AUTHENTICATION_FAILED", message };
     await assert.rejects(open(sasl as SaslOptions), refused);
   }
-  assert.deepEqual(new Set(listener.asked), new Set(["ApiVersions"]));
+  assert.deepEqual(new Set(listener.requests), new Set(["ApiVersions"]));
 });
 
 describe("OAUTHBEARER authentication", () => {
@@ -196,12 +196,12 @@ describe("OAUTHBEARER authentication", () => {
   test("sends the token and its extensions", async () => {
     const { listener, open } = await world();
     await open(login);
-    assert.deepEqual(listener.asked.slice(2), [first]);
+    assert.deepEqual(listener.requests.slice(2), [first]);
   });
 
   test("reports the broker's reason for rejecting a token", async () => {
     const { listener, open } = await world();
-    listener.judge = (message) =>
+    listener.authenticate = (message) =>
       message.length > 1
         ? { authBytes: Buffer.from('{"status":"invalid_token"}') }
         : { errorCode: codeOf("SASL_AUTHENTICATION_FAILED"), errorMessage: "invalid_token" };
@@ -209,7 +209,7 @@ describe("OAUTHBEARER authentication", () => {
       code: "SASL_AUTHENTICATION_FAILED",
       message: /invalid_token/,
     });
-    assert.deepEqual(listener.asked.slice(2), [first, String.raw`SaslAuthenticate "\u0001"`]);
+    assert.deepEqual(listener.requests.slice(2), [first, String.raw`SaslAuthenticate "\u0001"`]);
   });
 
   test("is retriable if the token provider fails", async () => {
@@ -234,7 +234,7 @@ describe("OAUTHBEARER authentication", () => {
     let value = "first";
     const sasl = { mechanism: "OAUTHBEARER", token: async () => ({ value }) } as const;
     await open(sasl);
-    listener.judge = () => ({ errorCode: codeOf("SASL_AUTHENTICATION_FAILED") });
+    listener.authenticate = () => ({ errorCode: codeOf("SASL_AUTHENTICATION_FAILED") });
     await assert.rejects(open(sasl), { retriable: true, message: /no longer accepted/ });
     value = "second";
     await assert.rejects(open(sasl), { retriable: false });
@@ -248,7 +248,7 @@ describe("OAUTHBEARER authentication", () => {
       ["UNKNOWN_SERVER_ERROR", null, true],
       ["SASL_AUTHENTICATION_FAILED", "[7d0a]: Access denied", false],
     ] as const) {
-      listener.judge = () => ({ errorCode: codeOf(error), errorMessage });
+      listener.authenticate = () => ({ errorCode: codeOf(error), errorMessage });
       await assert.rejects(
         open({ mechanism: "OAUTHBEARER", token: async () => ({ value: "a" }) }),
         { retriable },

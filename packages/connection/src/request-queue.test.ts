@@ -9,7 +9,7 @@ import { ScriptedListener } from "./scripted-listener.fixture.ts";
 async function open(overrides: Partial<ConnectionOptions>) {
   const sim = simulatedRuntime({ seed: 7 });
   const listener = await ScriptedListener.start(sim);
-  listener.judge = () => ({ sessionLifetimeMs: 60_000 });
+  listener.authenticate = () => ({ sessionLifetimeMs: 60_000 });
   const options = { runtime: sim, clientId: "c", connectTimeoutMs: 1_000, requestTimeoutMs: 9_000 };
   const connection = await sim.run(
     openConnection({ host: "broker", port: 9092 }, { ...options, ...overrides }),
@@ -43,7 +43,7 @@ test("a custom mechanism re-authenticates renewLoginBeforeMs before expiry, bypa
       converse: async (exchange, { host }) => void (await exchange(Buffer.from(host))),
     },
   });
-  const logins = (): number => listener.asked.filter((each) => each.endsWith('"broker"')).length;
+  const logins = (): number => listener.requests.filter((each) => each.endsWith('"broker"')).length;
   await sim.run(sim.clock.after(19_000).then(ask));
   assert.equal(logins(), 1);
   await sim.run(sim.clock.after(2_000).then(ask));

@@ -27,7 +27,7 @@ const served = [apis.ApiVersions, apis.Metadata, apis.SaslHandshake, apis.SaslAu
 /** A listener that supports ApiVersions, SASL and Metadata. */
 export class ScriptedListener {
   /** The API name of each request in order, with the payload for SaslAuthenticate. */
-  readonly asked: string[] = [];
+  readonly requests: string[] = [];
   /** Closes the connection on a Metadata request, as Kafka does for an unauthenticated client. */
   needsLogin = false;
   /** Sent in Metadata responses. The connection is then muted for this long (KIP-219). */
@@ -38,7 +38,7 @@ export class ScriptedListener {
   apiVersionsMax = Infinity;
   mechanisms = ["PLAIN", "OAUTHBEARER"];
   /** Returns the fields of a SaslAuthenticate response. An empty object means success. */
-  judge: (message: string) => Partial<SaslAuthenticateResponseDraft> = () => ({});
+  authenticate: (message: string) => Partial<SaslAuthenticateResponseDraft> = () => ({});
 
   readonly #sim: SimulatedRuntime;
 
@@ -97,13 +97,13 @@ export class ScriptedListener {
           minVersion: api.minVersion,
           maxVersion: api.maxStableVersion,
         }));
-        this.asked.push("ApiVersions");
+        this.requests.push("ApiVersions");
         if (version > 0 && this.versionsRefusal !== undefined) writer.raw(this.versionsRefusal);
         else encodeApiVersionsResponse(writer, { errorCode: 0, apiKeys }, version);
         break;
       }
       case apis.SaslHandshake.key: {
-        this.asked.push("SaslHandshake");
+        this.requests.push("SaslHandshake");
         const errorCode = codeOf(this.mechanisms.length > 0 ? "NONE" : "ILLEGAL_SASL_STATE");
         encodeSaslHandshakeResponse(writer, { errorCode, mechanisms: this.mechanisms }, version);
         break;
@@ -111,14 +111,14 @@ export class ScriptedListener {
       case apis.SaslAuthenticate.key: {
         const { authBytes } = decodeSaslAuthenticateRequest(reader, version);
         const message = Buffer.from(authBytes).toString();
-        this.asked.push(`SaslAuthenticate ${JSON.stringify(message)}`);
+        this.requests.push(`SaslAuthenticate ${JSON.stringify(message)}`);
         const accepted = { errorCode: 0, errorMessage: null, authBytes: new Uint8Array() };
-        const response = { ...accepted, ...this.judge(message) };
+        const response = { ...accepted, ...this.authenticate(message) };
         encodeSaslAuthenticateResponse(writer, response, version);
         break;
       }
       default:
-        this.asked.push("Metadata");
+        this.requests.push("Metadata");
         encodeMetadataResponse(
           writer,
           { throttleTimeMs: this.throttleTimeMs, brokers: [], controllerId: -1, topics: [] },

@@ -24,7 +24,10 @@ export function queryParam(name: string): string {
 }
 
 /** Returns a query parameter if it is one of `choices`, and otherwise the first choice. */
-export function chosen<Choice extends string>(name: string, choices: readonly Choice[]): Choice {
+export function choiceParam<Choice extends string>(
+  name: string,
+  choices: readonly Choice[],
+): Choice {
   return choices.find((choice) => choice === queryParam(name)) ?? choices[0]!;
 }
 

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useState } from "preact/hooks";
-import type { Changes, Questions, Search, SearchEvent, Session } from "../src/api.ts";
+import type { Changes, QueryTypes, Search, SearchEvent, Session } from "../src/api.ts";
 import { t } from "./language/language.ts";
 
 const SESSION_KEY = "naru-session";
@@ -30,7 +30,7 @@ async function request(
   );
 }
 
-type Queries = Questions & { session: [object, Session] };
+type Queries = QueryTypes & { session: [object, Session] };
 
 export async function runQuery<Name extends keyof Queries>(
   name: Name,

@@ -1,7 +1,7 @@
 import type { Monitor } from "@naru/monitor";
 import { Hono, type Context } from "hono";
 import { bodyLimit } from "hono/body-limit";
-import type { Changes, Questions, SearchEvent, Session } from "./api.ts";
+import type { Changes, QueryTypes, SearchEvent, Session } from "./api.ts";
 import type { HandlerContext } from "./handler-context.ts";
 import { errorResponse } from "./error-response.ts";
 import { brokerMetrics, brokers, configs } from "./handlers/brokers.ts";
@@ -37,7 +37,7 @@ type Table<Api extends Record<keyof Api, [unknown, unknown]>> = {
 
 const READ_TOPIC = "READ on topic $topic";
 
-const queries: Table<Questions> = {
+const queries: Table<QueryTypes> = {
   overview: [overview],
   topics: [topics],
   topic: [topic],

@@ -10,7 +10,7 @@ import type {
 } from "@naru/monitor/words";
 
 /** The `GET /api/NAME?...` routes, each as a pair of request and response types. */
-export interface Questions {
+export interface QueryTypes {
   overview: [object, Overview];
   topics: [
     { search: string; sort: string; limit: number; internal: string },
@@ -235,7 +235,7 @@ export interface SearchEvent {
 }
 
 /** A decoded key, value or header value, which may be truncated. */
-export interface Shown {
+export interface DisplayValue {
   readonly format: Exclude<Format, "auto" | "registry"> | "avro" | "protobuf" | "kafka";
   readonly text: string;
   readonly bytes: number;
@@ -248,8 +248,8 @@ export interface ShownRecord {
   readonly partition: number;
   readonly offset: number;
   readonly timestampMs: number;
-  readonly key: Shown | null;
-  readonly value: Shown | null;
+  readonly key: DisplayValue | null;
+  readonly value: DisplayValue | null;
   readonly headerCount: number;
   /** The state of the record's transaction, if it hides the record from `read_committed`. */
   readonly transaction: "aborted" | "open" | null;
@@ -257,7 +257,7 @@ export interface ShownRecord {
 
 export interface RecordDetail extends ShownRecord {
   /** The first 1,000 headers. */
-  readonly headers: readonly { readonly name: string; readonly value: Shown | null }[];
+  readonly headers: readonly { readonly name: string; readonly value: DisplayValue | null }[];
   readonly deadLetter: {
     readonly topic: string;
     readonly partition: number | undefined;

@@ -67,7 +67,7 @@ export class Input {
     throw httpError(400, `The confirmation does not match the ${field} name '${name}'.`);
   }
 
-  place(): { topic: string; partition: number; offset: number } {
+  recordLocation(): { topic: string; partition: number; offset: number } {
     return {
       topic: this.text("topic"),
       partition: this.integer("partition"),

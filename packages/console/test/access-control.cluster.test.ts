@@ -167,7 +167,7 @@ test(
         groupId,
       );
     assert.deepEqual((await page.search({ topic: "orders" })).values, ["x"]);
-    assert.match((await page.search({ topic: "prices" })).said, /requires READ on topic prices/);
+    assert.match((await page.search({ topic: "prices" })).text, /requires READ on topic prices/);
     assert.match(
       await (await page.post("produce", { topic: "orders" })).text(),
       /requires WRITE on topic orders/,

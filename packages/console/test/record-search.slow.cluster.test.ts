@@ -266,9 +266,9 @@ test(
     assert.deepEqual([headers.length, headerCount], [1_000, 1_000_000]);
     await fill("bomb", [{ value }], "gzip");
     await kafka.producer().send({ topic: "bomb", partition: 0, value: "after" });
-    const { values, said } = await page.search({ topic: "bomb" });
+    const { values, text } = await page.search({ topic: "bomb" });
     assert.deepEqual(values, ["after"]);
-    assert.match(said, /^Partition 0: record batch at offset 0 .*67108864/);
+    assert.match(text, /^Partition 0: record batch at offset 0 .*67108864/);
   },
 );
 

@@ -3,7 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka, type Admin } from "@naru/client";
 import { mskServerless } from "@naru/harness/simulation/imitated-brokers";
-import { BROKER, besideBroker, startBrokerOn } from "@naru/harness/simulation/simulated-broker";
+import {
+  BROKER,
+  withSimulatedBroker,
+  startBrokerOn,
+} from "@naru/harness/simulation/simulated-broker";
 import { simulatedRuntime, type SimulatedRuntime } from "@naru/runtime/simulated";
 import type { OwnBrokers } from "../src/cluster/lab-cluster.ts";
 import { LabTopics } from "../src/cluster/lab-topics.ts";
@@ -35,7 +39,7 @@ async function offsetsOf(admin: Admin, topic: string, spec: "earliest" | "latest
 }
 
 test("the lab deletes its topics, groups and group configurations, and keeps all others", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const [admin, lab] = [kafka.admin(), labOn(sim)];
     const [topic, gone] = [await lab.create(settings, [1]), await lab.create(settings)];
     const name = await lab.createGroup(settings);
@@ -85,7 +89,7 @@ test("without a broker, the lab stops promptly and names the topics that it coul
 });
 
 test("the lab closes the producer of its markers", (t) =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     const lab = labOn(sim);
     const producers = t.mock.method(Kafka.prototype, "producer").mock;
     await lab.mark(await lab.create(settings), settings, new AbortController().signal);
@@ -93,7 +97,7 @@ test("the lab closes the producer of its markers", (t) =>
   }));
 
 test("the exit of the lab's own broker is reported instead of the failure that it caused", () =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     const checkAlive = (): void => {
       throw new Error("The broker exited.");
     };
@@ -117,7 +121,7 @@ const guarded: [name: string, commits: number[][], acknowledged: number, starts:
 
 for (const [name, commits, acknowledged, starts] of guarded) {
   test(`the disk guard ${name}`, () =>
-    besideBroker(3, async (_sim, kafka) => {
+    withSimulatedBroker(3, async (_sim, kafka) => {
       const admin = kafka.admin();
       const value = "x".repeat(100);
       await kafka
@@ -151,7 +155,7 @@ for (const [name, commits, acknowledged, starts] of guarded) {
 }
 
 test("on MSK Serverless, the lab accepts a fixed topic setting only with the cluster's value", () =>
-  besideBroker(
+  withSimulatedBroker(
     1,
     async (sim, kafka) => {
       const lab = labOn(sim);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { sample, slow } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
@@ -24,7 +24,7 @@ function fill(kafka: Kafka) {
 }
 
 test("batches stay large although the memory cannot hold one of every partition", slow, () =>
-  besideBroker(PARTITIONS, async (sim, kafka) => {
+  withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
     await fill(kafka);
     let [count, callCount] = [0, 0];
     await using listeners = new KafkaListeners(kafka);
@@ -42,7 +42,7 @@ test("batches stay large although the memory cannot hold one of every partition"
 
 for (const condition of sample(["are paused", "fail slowly", "hang"])) {
   test(`the other partitions finish while some ${condition}`, () =>
-    besideBroker(PARTITIONS, async (sim, kafka) => {
+    withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       await fill(kafka);
       const stuckCount = condition === "hang" ? 1 : 22;
       const counts = Array.from({ length: PARTITIONS }, () => 0);

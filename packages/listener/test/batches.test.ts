@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, Reject, type ListenerRecord } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 const consumer = { autoOffsetReset: "earliest" } as const;
 
@@ -14,7 +14,7 @@ async function sendNumbers(kafka: Kafka, count: number): Promise<void> {
 }
 
 test("a batch handler gets the messages of one partition, at most maxPollRecords", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const all = deferred<void>();
     const seen: string[] = [];
@@ -37,7 +37,7 @@ test("a batch handler gets the messages of one partition, at most maxPollRecords
   }));
 
 test("messages marked with batch.fail are retried individually and block later messages", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const all = deferred<void>();
     const seen: string[] = [];
@@ -64,7 +64,7 @@ test("messages marked with batch.fail are retried individually and block later m
   }));
 
 test("after a batch handler throws, messages are retried individually and only the bad one is skipped", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const all = deferred<void>();
     const seen: string[] = [];
@@ -90,7 +90,7 @@ test("after a batch handler throws, messages are retried individually and only t
   }));
 
 test("the next member does not repeat the processed records of a batch", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const seen: string[] = [];
     /** Runs a listener until it receives `last` as a batch of one. */
     const listen = async (last: string, isReady: boolean): Promise<void> => {
@@ -115,7 +115,7 @@ test("the next member does not repeat the processed records of a batch", () =>
   }));
 
 test("with fetchMinBytes a small batch waits for half a second, as in Kafka", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const calledMs = deferred<number>();
     const options = { groupId: "g", batch: true, consumer: { fetchMinBytes: 100_000 } } as const;
@@ -140,7 +140,7 @@ const modifications: Record<string, <Item>(items: Item[]) => Item[]> = {
 for (const [verb, modify] of Object.entries(modifications)) {
   for (const array of ["messages", "records"]) {
     test(`batch.fail loses no record if the handler ${verb} its ${array}`, () =>
-      besideBroker(1, async (sim, kafka) => {
+      withSimulatedBroker(1, async (sim, kafka) => {
         const listeners = new KafkaListeners(kafka);
         const saved = new Set<string>();
         listeners.listen("t", { groupId: "g", batch: true, consumer }, (messages, batch) => {
@@ -166,7 +166,7 @@ for (const [verb, modify] of Object.entries(modifications)) {
 }
 
 test("a handler may drain its messages after batch.fail", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const calls: string[] = [];
     listeners.listen("t", { groupId: "g", batch: true, consumer }, (messages, batch) => {

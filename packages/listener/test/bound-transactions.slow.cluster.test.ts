@@ -4,7 +4,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { test } from "node:test";
 import { serdes, topic, type Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, type TransactionTemplate } from "@naru/listener";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { withQueue } from "./share-cluster.ts";
 
 const consumer = { autoOffsetReset: "earliest", isolationLevel: "read_committed" } as const;
@@ -20,7 +20,7 @@ async function committed(kafka: Kafka): Promise<string[]> {
 
 for (const kind of ["record", "typed record", "batch"]) {
   test(`a template that is bound to a ${kind} ignores the async context`, () =>
-    besideBroker(1, async (_sim, kafka) => {
+    withSimulatedBroker(1, async (_sim, kafka) => {
       const template = new KafkaTemplate(kafka, { defaultTopic: "out" });
       const listeners = new KafkaListeners(kafka);
       const queue = AsyncLocalStorage.snapshot();
@@ -43,7 +43,7 @@ for (const kind of ["record", "typed record", "batch"]) {
 }
 
 test("a bound send does not join the transaction of its async context", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const outside = AsyncLocalStorage.snapshot();
 

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka, ProducerOptions } from "@naru/client";
 import { liveBytes } from "@naru/harness/live-memory";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 
@@ -19,8 +19,8 @@ export function assertWithinLimit(beforeBytes: number): void {
 }
 
 /** The simulated disk counts as live memory, and offset commits would grow a journal by 4 MiB. */
-export function withBroker(program: Parameters<typeof besideBroker>[1]): Promise<void> {
-  return besideBroker(PARTITIONS, program, { config: { "naru.journal.bytes": 0 } });
+export function withBroker(program: Parameters<typeof withSimulatedBroker>[1]): Promise<void> {
+  return withSimulatedBroker(PARTITIONS, program, { config: { "naru.journal.bytes": 0 } });
 }
 
 /** Writes 32 MB. */

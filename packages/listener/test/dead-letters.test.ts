@@ -6,7 +6,7 @@ import { deferred, silentLogger } from "@naru/runtime";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { noise } from "@naru/harness/simulation/arbitrary-failures";
 import {
-  besideBroker,
+  withSimulatedBroker,
   BROKER,
   clientOn,
   startBrokerOn,
@@ -71,7 +71,7 @@ async function waiting(kafka: Kafka): Promise<string[]> {
 }
 
 test("redrive sends dead letters to the first retry topic and marks them as handled", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 5);
     const letters = deadLetters(kafka, DLT);
@@ -93,7 +93,7 @@ test("redrive sends dead letters to the first retry topic and marks them as hand
   }));
 
 test("a filter selects dead letters by key or error, and the others stay pending", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 6);
     await send(kafka, [dead("odd", "6", "java.io.IOException")]);
@@ -109,7 +109,7 @@ test("a filter selects dead letters by key or error, and the others stay pending
   }));
 
 test("one of two concurrent redrives fails with IN_USE, and no record is sent twice", slow, () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka, 3);
     await sendDead(kafka, 2_000);
     const letters = deadLetters(kafka, DLT);
@@ -125,7 +125,7 @@ test(
   "when another member joins concurrently, the redrive continues after that member leaves",
   slow,
   () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       await makeChain(kafka, 3);
       await sendDead(kafka, 2_000);
       // The application's consumer defaults must not affect the redrive.
@@ -161,7 +161,7 @@ test(
 );
 
 test("a discard during a redrive fails with IN_USE, and the redrive completes", slow, () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka, 3);
     await sendDead(kafka, 5_000);
     const letters = deadLetters(kafka, DLT);
@@ -179,7 +179,7 @@ test("a discard during a redrive fails with IN_USE, and the redrive completes", 
 for (const others of [{}, { where: ({ record }: DeadLetter) => record.offset !== 5 }]) {
   const pendingCount = "where" in others ? 1 : 0;
   test(`a discard that races with another process's redrive leaves ${pendingCount} pending`, () =>
-    besideBroker(1, async (_sim, kafka) => {
+    withSimulatedBroker(1, async (_sim, kafka) => {
       await makeChain(kafka);
       await sendDead(kafka, 10);
       const letters = deadLetters(kafka, DLT);
@@ -191,7 +191,7 @@ for (const others of [{}, { where: ({ record }: DeadLetter) => record.offset !==
 }
 
 test("an interrupted redrive repeats at most its last 500 records and loses none", slow, () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 2_000);
     const letters = deadLetters(kafka, DLT);
@@ -212,7 +212,7 @@ test("an interrupted redrive repeats at most its last 500 records and loses none
 );
 
 test("an aborted redrive leaves the remaining dead letters pending", slow, () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 2_000);
     const letters = deadLetters(kafka, DLT);
@@ -234,7 +234,7 @@ test(
   "a selection too scattered for offset metadata is rejected before anything is sent",
   slow,
   () =>
-    besideBroker(1, async (_sim, kafka) => {
+    withSimulatedBroker(1, async (_sim, kafka) => {
       await makeChain(kafka);
       await sendDead(kafka, 30_000);
       const scattered = { where: ({ record }: DeadLetter) => record.offset % 3 === 0 };
@@ -245,7 +245,7 @@ test(
 );
 
 test("dead letters go to their own group's active retry topic, not to an obsolete one", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const admin = kafka.admin();
     await admin.createTopics([{ name: "t-retry-500" }, { name: "t-mail-retry-100" }]);
@@ -267,7 +267,7 @@ test("dead letters go to their own group's active retry topic, not to an obsolet
   }));
 
 test("redrive requires a destination when no retry topic can be inferred", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await kafka.admin().createTopic({ name: DLT, numPartitions: 1 });
     await sendDead(kafka, 2);
     const letters = deadLetters(kafka, DLT);
@@ -282,7 +282,7 @@ test("redrive requires a destination when no retry topic can be inferred", () =>
 
 // Tools that convert records to text corrupt each of these cases.
 test("redrive preserves null and empty keys, tombstones and null headers byte for byte", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const bytes = Buffer.from([0xff, 0x00, 0xfe]);
     const headers = [
@@ -312,7 +312,7 @@ test("redrive preserves null and empty keys, tombstones and null headers byte fo
   }));
 
 test("a dead letter that cannot be sent is named in the error and can be discarded", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const configs = { "max.message.bytes": "1000" };
     await kafka.admin().createTopic({ name: "small", configs });
@@ -333,7 +333,7 @@ test("a dead letter that cannot be sent is named in the error and can be discard
   }));
 
 test("iteration fails instead of hanging when the topic is deleted", slow, () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     await sendDead(kafka, 30_000);
     const read = async (): Promise<void> => {
@@ -350,7 +350,7 @@ test("iteration fails instead of hanging when the topic is deleted", slow, () =>
 
 // By default, a share group of Kafka 4.4 dead-letters only the location of a record.
 test("a dead letter that holds only the original's topic, partition and offset cannot be redriven", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const location = { topic: "t", partition: "3", offset: "7" };
     const headers = Object.fromEntries(
@@ -363,7 +363,7 @@ test("a dead letter that holds only the original's topic, partition and offset c
   }));
 
 test("a record of an aborted transaction does not count as a dead letter", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka);
     const producer = kafka.producer({ transactionalId: "x" });
     await producer.transaction((tx) => tx.send(dead("a", "committed")));
@@ -395,7 +395,7 @@ test("redriven dead letters stay handled after offsets.retention.minutes", slow,
 });
 
 test("a redrive commits offsets for all partitions, so that the group's lag shows later dead letters", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await makeChain(kafka, 3);
     await send(kafka, [{ ...dead("a", "1"), partition: 1 }]);
     await deadLetters(kafka, DLT).redrive();
@@ -414,7 +414,7 @@ test(
   "a listener retries a redriven record, and dead-letters it again if it still fails",
   slow,
   () =>
-    besideBroker(1, async (_sim, kafka) => {
+    withSimulatedBroker(1, async (_sim, kafka) => {
       await using listeners = new KafkaListeners(kafka);
       const attempts: string[] = [];
       const retryableTopic = { attempts: 3, backoff: { delay: 1_000, multiplier: 2 } };

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { importCompiled } from "@naru/harness/compile-decorators";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import type * as Consumers from "./decorated/email-consumers.ts";
 
 const source = new URL("decorated/email-consumers.ts", import.meta.url);
@@ -21,7 +21,7 @@ async function seenBy(
   records: readonly (readonly [topic: string, value: string])[],
 ): Promise<string[]> {
   const seen: string[] = [];
-  await besideBroker(1, async (_sim, kafka) => {
+  await withSimulatedBroker(1, async (_sim, kafka) => {
     for (const name of ["email.send", "audit"]) await kafka.admin().createTopic({ name });
     const all = deferred<void>();
     const listeners = new KafkaListeners(kafka);
@@ -59,7 +59,7 @@ for (const [kind, { AuditedConsumer, EmailConsumer, wrong }] of Object.entries(k
 
   for (const [fault, misuse] of Object.entries(wrong)) {
     test(`${kind} decorators reject misuse: ${fault}`, () =>
-      besideBroker(1, async (_sim, kafka) => {
+      withSimulatedBroker(1, async (_sim, kafka) => {
         const listeners = new KafkaListeners(kafka);
         assert.throws(
           () => misuse(listeners),

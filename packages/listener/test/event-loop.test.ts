@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Kafka } from "@naru/client";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger, type Clock, type Runtime } from "@naru/runtime";
 
@@ -83,7 +83,7 @@ const loops: Record<string, (application: BusyApplication) => Promise<unknown>> 
 };
 
 function withBacklog(program: (application: BusyApplication) => Promise<void>) {
-  return besideBroker(1, async (sim, kafka) => {
+  return withSimulatedBroker(1, async (sim, kafka) => {
     await kafka.producer().send(Array.from({ length: COUNT }, () => record));
     await program(new BusyApplication(sim.node("application")));
   });

@@ -6,7 +6,7 @@ import type { ConsumerKeyOptions } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { simulatedRuntime, type SimulatedNode } from "@naru/runtime/simulated";
 import {
-  besideBroker,
+  withSimulatedBroker,
   BROKER,
   clientOn,
   startBrokerOn,
@@ -14,7 +14,7 @@ import {
 import { slow } from "@naru/harness/test-size";
 
 test("a listener skips deleted records and resumes at the first remaining one", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const { seen, listeners, logged } = listening(sim.node("one"), "latest");
     await listeners.start();
     const template = new KafkaTemplate(kafka);
@@ -68,7 +68,7 @@ test("a corrupt batch stops only its own partition, until it can be read", async
 });
 
 test("a deleted topic does not block the commits of another topic", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await kafka.admin().createTopic({ name: "u", numPartitions: 1 });
     const { seen, listeners } = listening(sim.node("one"), "earliest", ["t", "u"]);
     await listeners.start();
@@ -85,7 +85,7 @@ test("a deleted topic does not block the commits of another topic", () =>
   }));
 
 test("a listener fenced by another static member stops and logs an error", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const options = { groupInstanceId: "the only one" };
     const first = listening(sim.node("first"), "earliest", ["t"], options);
     await first.listeners.start();
@@ -119,7 +119,7 @@ function listening(
 }
 
 test("a slow partition whose buffer is full does not block other partitions", slow, () =>
-  besideBroker(2, async (sim, kafka) => {
+  withSimulatedBroker(2, async (sim, kafka) => {
     const producer = kafka.producer();
     const value = "x".repeat(1_000);
     for (const partition of [0, 1]) {

@@ -4,7 +4,7 @@ import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred, describeThrown } from "@naru/runtime";
 import fc from "fast-check";
 import { SOURCE_LIMIT, thrownValues, values } from "@naru/harness/simulation/arbitrary-failures";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { bySize, sample } from "@naru/harness/test-size";
 
 const modes = { plain: {}, batch: { batch: true }, transactional: { transactional: true } };
@@ -14,7 +14,7 @@ for (const [mode, options] of sample(Object.entries(modes))) {
   test(`${mode}: any accepted record becomes a dead letter, whatever its handler throws`, () =>
     fc.assert(
       fc.asyncProperty(records, (cases) =>
-        besideBroker(1, async (_sim, kafka) => {
+        withSimulatedBroker(1, async (_sim, kafka) => {
           const configs = { "max.message.bytes": String(SOURCE_LIMIT) };
           await kafka.admin().createTopic({ name: "big", configs });
           await using listeners = new KafkaListeners(kafka);
@@ -50,7 +50,7 @@ for (const [mode, options] of sample(Object.entries(modes))) {
 }
 
 test("a caller gets the name and message of whatever the handler throws", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const distinct = new Set(fc.sample(thrownValues, { seed: 32, numRuns: 100 }));
     const all = Array.from(distinct, (makeThrown) => makeThrown());
     await using listeners = new KafkaListeners(kafka);
@@ -73,7 +73,7 @@ const orders = fc.shuffledSubarray(batchValues, { minLength: batchValues.length 
 test("a failed record becomes a dead letter, however the handler reorders its batch", () =>
   fc.assert(
     fc.asyncProperty(orders, fc.constantFrom(...batchValues), (order, failing) =>
-      besideBroker(1, async (_sim, kafka) => {
+      withSimulatedBroker(1, async (_sim, kafka) => {
         await kafka.admin().createTopic({ name: "letters", numPartitions: 1 });
         const producer = kafka.producer();
         await Promise.all(batchValues.map((value) => producer.send({ topic: "letters", value })));

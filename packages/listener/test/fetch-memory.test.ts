@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Consumer, Kafka } from "@naru/client";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 import { KafkaListeners } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
@@ -38,7 +38,7 @@ async function catchUp(
 }
 
 test("a backlog is downloaded once while the handlers are busy", slow, () =>
-  besideBroker(PARTITIONS, async (sim, kafka) => {
+  withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
     const { started, downloadRatio } = await catchUp(kafka, { concurrency: 4, handlerMs: 300 });
     await sim.clock.after(50_000);
 
@@ -48,7 +48,7 @@ test("a backlog is downloaded once while the handlers are busy", slow, () =>
 );
 
 test("no handler is idle while a partition waits for memory", () =>
-  besideBroker(PARTITIONS, async (sim, kafka) => {
+  withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
     const { started } = await catchUp(kafka, { concurrency: PARTITIONS, handlerMs: 5_000 });
     await sim.clock.after(2_000);
 
@@ -59,7 +59,7 @@ test(
   "a caught-up partition does not wait for memory, and others wait for at most a minute",
   slow,
   () =>
-    besideBroker(PARTITIONS + 1, async (sim, kafka) => {
+    withSimulatedBroker(PARTITIONS + 1, async (sim, kafka) => {
       const { started } = await catchUp(kafka, { handlerMs: 500 });
       await sim.clock.after(20_000);
       await kafka.producer().send({ topic: "t", partition: QUIET, value: "urgent" });
@@ -73,7 +73,7 @@ test(
 );
 
 test("a larger fetchMaxBytes raises a listener's budget", () =>
-  besideBroker(PARTITIONS, async (sim, kafka) => {
+  withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
     const options = { concurrency: PARTITIONS, handlerMs: 100, fetchMaxBytes: 10_000_000 };
     const { started, downloadRatio } = await catchUp(kafka, options);
     await sim.clock.after(3_000);
@@ -83,7 +83,7 @@ test("a larger fetchMaxBytes raises a listener's budget", () =>
   }));
 
 test("live partitions do not wait behind the backlogs", slow, () =>
-  besideBroker(PARTITIONS + 3, async (sim, kafka) => {
+  withSimulatedBroker(PARTITIONS + 3, async (sim, kafka) => {
     const { started } = await catchUp(kafka, { concurrency: 4, handlerMs: 600 });
     const value = "x".repeat(40_000);
     const records = [0, 0, 0, 1, 1, 1, 2, 2, 2].map((at) => ({
@@ -109,7 +109,7 @@ test(
     const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
     const ratios: number[] = [];
     const run = (maxBufferedBytes: number) =>
-      besideBroker(PARTITIONS, async (sim) => {
+      withSimulatedBroker(PARTITIONS, async (sim) => {
         const options = { concurrency: PARTITIONS, handlerMs: 100, maxBufferedBytes };
         const { downloadRatio } = await catchUp(clientOn(sim.node("app"), logger), options);
         await sim.clock.after(10_000);
@@ -128,7 +128,7 @@ test(
   "a partition with few pending records at startup does not wait behind the backlogs",
   slow,
   () =>
-    besideBroker(PARTITIONS + 1, async (sim, kafka) => {
+    withSimulatedBroker(PARTITIONS + 1, async (sim, kafka) => {
       await kafka.producer().send({ topic: "t", partition: QUIET, value: "x".repeat(70_000) });
       const { started } = await catchUp(kafka, { concurrency: 4, handlerMs: 400 });
 

@@ -3,7 +3,7 @@ import { describe, test } from "node:test";
 import { inspect } from "node:util";
 import { serdes, topic, type Kafka, type RecordOf } from "@naru/client";
 import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners, KafkaTemplate, readDeadLetter, Reject } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 
@@ -56,7 +56,7 @@ for (const [name, read] of Object.entries(readers)) {
 
   describe(`a record from ${name}`, () => {
     test("can be destructured, spread, compared and printed like a plain object", () =>
-      besideBroker(1, async (_, kafka) => {
+      withSimulatedBroker(1, async (_, kafka) => {
         const record = await received(kafka, "1", "2");
         const { key, ...rest } = record;
         assert.deepEqual([key, rest.topic, rest.value, String(rest.raw.value)], [1, "in", 2, "2"]);
@@ -70,7 +70,7 @@ for (const [name, read] of Object.entries(readers)) {
 
     for (const key of ["1", "{invalid"]) {
       test(`is forwarded with its headers and the key ${key}`, () =>
-        besideBroker(1, async (_, kafka) => {
+        withSimulatedBroker(1, async (_, kafka) => {
           const record = await received(kafka, key, "2");
           await new KafkaTemplate(kafka).send({ ...record, topic: { ...numbers, name: "typed" } });
           await kafka.producer().send({ ...(record as object), topic: "named", value: "2" });
@@ -84,7 +84,7 @@ for (const [name, read] of Object.entries(readers)) {
     // A listener does not call its handler for such a record.
     if (isListener) return;
     test("with an invalid value is forwarded as bytes, and never as a tombstone", () =>
-      besideBroker(1, async (_, kafka) => {
+      withSimulatedBroker(1, async (_, kafka) => {
         const record = await received(kafka, "1", "{invalid");
         assert.throws(() => record.value, SyntaxError);
         const out = topic("out", { key: numbers.key });
@@ -96,7 +96,7 @@ for (const [name, read] of Object.entries(readers)) {
 }
 
 test("a key that is removed from a copy stays removed", () =>
-  besideBroker(1, async (_, kafka) => {
+  withSimulatedBroker(1, async (_, kafka) => {
     await kafka.producer().send({ topic: numbers, key: 1, value: 2 });
     const { key: _key, ...rest } = await first(consumerOf(kafka).records());
     await kafka.producer().send({ ...rest, topic: "out", value: "v" });
@@ -104,7 +104,7 @@ test("a key that is removed from a copy stays removed", () =>
   }));
 
 test("sending a spread copy of a lazy record warns that the key and headers are omitted", (t) =>
-  besideBroker(1, async (_, kafka) => {
+  withSimulatedBroker(1, async (_, kafka) => {
     // oxlint-disable-next-line no-restricted-globals -- observes a process warning
     const { mock } = t.mock.method(process, "emitWarning", () => {});
     await kafka.producer().send({ topic: numbers, key: 1, value: 2 });
@@ -114,7 +114,7 @@ test("sending a spread copy of a lazy record warns that the key and headers are 
   }));
 
 test("readDeadLetter returns binary values and poison pills", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const weights = topic("weights", { key: serdes.string, value: serdes.double });
     const letters: unknown[] = [];
     await using listeners = new KafkaListeners(kafka);
@@ -138,7 +138,7 @@ test("readDeadLetter returns binary values and poison pills", () =>
   }));
 
 test("readDeadLetter rejects with a retriable error when a serde fails temporarily", () =>
-  besideBroker(1, async (_, kafka) => {
+  withSimulatedBroker(1, async (_, kafka) => {
     await kafka.producer().send({ topic: "t-dlt", value: "b" });
     const flaky = topic("t", { value: flakySerde(failing("b", 1)) });
     await assert.rejects(readDeadLetter(flaky, await firstOf(kafka, "t-dlt")), { retriable: true });

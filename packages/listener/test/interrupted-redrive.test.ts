@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { deadLetters } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 
 const DLT = "t-dlt";
@@ -54,7 +54,7 @@ async function redriveSome(sim: SimulatedRuntime, seed: number): Promise<number>
 
 for (const seed of [1, 2]) {
   test(`a redrive that is killed and restarted loses no dead letter, seed ${seed}`, slow, () =>
-    besideBroker(3, async (sim, kafka) => {
+    withSimulatedBroker(3, async (sim, kafka) => {
       await kafka.admin().createTopic({ name: DLT, numPartitions: 3 });
       await kafka.producer().send(letters);
       const kills = await redriveSome(sim, seed);

@@ -92,7 +92,7 @@ class ListenersUnderFaults {
     this.#plan = plan;
     this.#planted = planted;
     const { isPeaceful } = plan;
-    const often = { pauseMsMax: 4_000, lifeMsMax: 60_000 };
+    const often = { pauseMsMax: 4_000, lifetimeMsMax: 60_000 };
     this.#world = new FaultyWorld({ seed, level: 2, ...often, isPeaceful });
     this.#log = new HandlerLog(this.#world.kafka.runtime.clock);
   }
@@ -147,9 +147,9 @@ class ListenersUnderFaults {
   async #write(): Promise<void> {
     const { autoOffsetReset, inTransactions } = this.#plan;
     if (autoOffsetReset === "latest") await this.#begun();
-    const { kafka, chance } = this.#world;
+    const { kafka, random } = this.#world;
     const topic = { topic: TOPIC, partitionCount: PARTITIONS, recordCount: this.#recordCount };
-    await writeNumbers(kafka, { ...topic, inTransactions, chance });
+    await writeNumbers(kafka, { ...topic, inTransactions, random });
   }
 
   /** Waits until the group has committed all partitions, since `latest` skips earlier records. */
@@ -179,21 +179,21 @@ class ListenersUnderFaults {
   /** Runs one process from start to close. Returns true when all records are finished. */
   async #live(kafka: Kafka): Promise<boolean> {
     const { clock } = kafka.runtime;
-    const { chance, processCount } = this.#world;
+    const { random, processCount } = this.#world;
     const process = `process ${processCount}`;
     const listeners = this.#listen(kafka, process);
     await listeners.start();
     this.#hasStarted.resolve();
-    const leavesMs = clock.monotonicMs() + chance.integer(30_000);
+    const leavesMs = clock.monotonicMs() + random.integer(30_000);
     while (!this.#isOver && clock.monotonicMs() < leavesMs) await clock.after(200);
     if (this.#planted.staysOpen !== true) {
       // Under faults, the timeout may be too short for the running handlers.
-      const timeoutMs = this.#plan.isPeaceful ? 60_000 : chance.integer(20_000);
+      const timeoutMs = this.#plan.isPeaceful ? 60_000 : random.integer(20_000);
       await this.#close(listeners, kafka, timeoutMs);
     }
     this.#log.close(process);
     // Stay alive for a while, to detect handler calls after close.
-    await clock.after(chance.integer(2_000));
+    await clock.after(random.integer(2_000));
     return this.#isOver;
   }
 

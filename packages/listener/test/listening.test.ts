@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("a listener is called with each record, in the order of its partition", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const messages: string[] = [];
@@ -25,7 +25,7 @@ test("a listener is called with each record, in the order of its partition", () 
   }));
 
 test("a failing record is retried in place and blocks only its own partition", () =>
-  besideBroker(2, async (sim, kafka) => {
+  withSimulatedBroker(2, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const seen: string[] = [];
@@ -47,7 +47,7 @@ test("a failing record is retried in place and blocks only its own partition", (
   }));
 
 test("no lag remains when a transaction marker arrives after its records were processed", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const done = deferred<void>();
     listeners.listen("t", { groupId: "g" }, () => done.resolve());

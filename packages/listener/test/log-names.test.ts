@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
 import { KafkaListeners, type ListenerOptions } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
@@ -15,7 +15,7 @@ const kinds: ListenerOptions[] = [
 
 for (const options of sample(kinds)) {
   test(`a listener with ${Object.keys(options)[0]} is named in the messages about failures, hangs and outages`, () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const lines: string[] = [];
       const log = (line: string) => void lines.push(line);
       await new KafkaListeners(

@@ -4,7 +4,7 @@ import { serdes, topic } from "@naru/client";
 import { deadLetters, KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred, silentLogger } from "@naru/runtime";
 import { noise } from "@naru/harness/simulation/arbitrary-failures";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 
 function fail(): never {
@@ -12,7 +12,7 @@ function fail(): never {
 }
 
 test("a listener that joins a busy retry group starts within 20 s, and loses no retry", slow, () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const options = { groupId: "g", retryableTopic: { attempts: 2, backoff: { delay: 100 } } };
     await using first = new KafkaListeners(kafka);
     // The slow retries delay each rebalance of the retry group.
@@ -36,7 +36,7 @@ test("a listener that joins a busy retry group starts within 20 s, and loses no 
 );
 
 test("a retry topic's new partition is read from its beginning", slow, () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const seen: string[] = [];
     listeners.listen("t", { groupId: "g", retryableTopic: {} }, (message) => seen.push(message));
@@ -52,7 +52,7 @@ test("a retry topic's new partition is read from its beginning", slow, () =>
 
 for (const isRolling of [false, true]) {
   test(`the retry topic of an earlier backoff is drained${isRolling ? " in a rolling deployment" : ""}`, () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const numbers = topic("t", { value: serdes.json<number>() });
       const old = new KafkaListeners(kafka);
       old.listen(numbers, { groupId: "g", retryableTopic: { backoff: { delay: 60_000 } } }, fail);
@@ -86,7 +86,7 @@ for (const isRolling of [false, true]) {
 }
 
 test("retry and dead-letter topics get the given configs, and a size limit above the source topic's", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const retryableTopic = {
       retryTopicConfigs: { "retention.ms": "1000" },
@@ -110,7 +110,7 @@ test("retry and dead-letter topics get the given configs, and a size limit above
 
 for (const transactional of [false, true]) {
   test(`an oversized dead letter waits until max.message.bytes is raised: transactional ${transactional}`, () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const lines: string[] = [];
       const log = (line: string): void => void lines.push(line);
       await using listeners = new KafkaListeners(
@@ -142,14 +142,14 @@ for (const transactional of [false, true]) {
 }
 
 test("a dead letter that fits only compressed can be redriven", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const producer = kafka.producer({ compressionType: "gzip", maxRequestSize: 5_000_000 });
     await producer.send({ topic: "t-dlt", value: "x".repeat(2_000_000) });
     assert.equal((await deadLetters(kafka, "t-dlt").redrive({ to: "t" })).count, 1);
   }));
 
 test("a reply that is too large reaches the caller as an error", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     for (const transactional of [false, true]) {
       const name = `requests-${transactional}`;
@@ -165,7 +165,7 @@ test("a reply that is too large reaches the caller as an error", () =>
 
 // In Spring, headers could grow with each attempt until the record was too large.
 test("retry headers stay within max.message.bytes over 150 attempts", slow, () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const configs = { "max.message.bytes": "1500" };
     const retryableTopic = { attempts: 150, backoff: { delay: 7 }, retryTopicConfigs: configs };

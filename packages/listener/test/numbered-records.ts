@@ -16,21 +16,21 @@ export interface NumbersToWrite {
    * If true, transaction markers and aborted records are interleaved with the committed records.
    */
   readonly inTransactions: boolean;
-  readonly chance: SimulatedRandom;
+  readonly random: SimulatedRandom;
 }
 
 /** Produces numbers over time, most with a key. A failure can produce duplicates. */
 export async function writeNumbers(kafka: Kafka, numbers: NumbersToWrite): Promise<void> {
-  const { recordCount, inTransactions, chance } = numbers;
+  const { recordCount, inTransactions, random } = numbers;
   const producer = kafka.producer();
   for (let next = 0; next < recordCount;) {
-    const count = inTransactions ? 1 + chance.integer(IN_TRANSACTION_MAX) : 1;
+    const count = inTransactions ? 1 + random.integer(IN_TRANSACTION_MAX) : 1;
     const end = Math.min(next + count, recordCount);
     const records = Array.from({ length: end - next }, (_, at) => recordOf(numbers, next + at));
-    if (inTransactions) await writeTransaction(kafka, records, chance);
+    if (inTransactions) await writeTransaction(kafka, records, random);
     else await producer.send(records);
     next = end;
-    await kafka.runtime.clock.after(chance.integer(PAUSE_MS_MAX) * count);
+    await kafka.runtime.clock.after(random.integer(PAUSE_MS_MAX) * count);
   }
 }
 

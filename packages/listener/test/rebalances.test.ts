@@ -5,7 +5,7 @@ import { test } from "node:test";
 import type { ConsumerKeyOptions, Kafka } from "@naru/client";
 import { KafkaListeners, type Handler, type ListenerOptions } from "@naru/listener";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
 
 const kinds: Record<string, ConsumerKeyOptions> = {
@@ -29,7 +29,7 @@ for (const [kind, consumer] of sample(Object.entries(kinds))) {
   };
 
   test(`each record is processed once while members join and leave, with ${kind}`, () =>
-    besideBroker(PARTITIONS, async (sim, kafka) => {
+    withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       const done: string[] = [];
       const work: Handler = async (message) => {
         await sim.clock.after(30);
@@ -58,7 +58,7 @@ for (const [kind, consumer] of sample(Object.entries(kinds))) {
     }));
 
   test(`a rebalance waits for records in progress, with ${kind}`, () =>
-    besideBroker(PARTITIONS, async (sim, kafka) => {
+    withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       const events: string[] = [];
       const slow: Handler = async (message) => {
         events.push(`first begins ${message}`);
@@ -79,7 +79,7 @@ for (const [kind, consumer] of sample(Object.entries(kinds))) {
     }));
 
   test(`a hanging handler delays a rebalance by at most maxPollIntervalMs, with ${kind}`, () =>
-    besideBroker(PARTITIONS, async (sim, kafka) => {
+    withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       const events: string[] = [];
       const hang: Handler = async (message, { signal }) => {
         await new Promise((resolve) => {
@@ -113,7 +113,7 @@ for (const [kind, consumer] of sample(Object.entries(kinds))) {
     }));
 
   test(`a record that is being retried in place is retried by the next member, with ${kind}`, () =>
-    besideBroker(PARTITIONS, async (sim, kafka) => {
+    withSimulatedBroker(PARTITIONS, async (sim, kafka) => {
       const failed = new Set<string>();
       const first = join(sim, "first", (message) => {
         failed.add(message);

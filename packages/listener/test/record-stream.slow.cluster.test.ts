@@ -3,7 +3,7 @@ import { Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { test } from "node:test";
 import { serdes, topic, type Kafka, type Topic } from "@naru/client";
-import { besideBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { RecordStream, type OpenRecord, type RecordStreamOptions } from "@naru/listener";
 import { silentLogger } from "@naru/runtime";
 import type { SimulatedRuntime } from "@naru/runtime/simulated";
@@ -26,7 +26,7 @@ const offsetsOf = (all: readonly OpenRecord[]) => all.map(({ record }) => record
 
 /** Runs a program with a partition of 150 records. */
 function withRecords(program: (scene: Scene) => Promise<void>): Promise<void> {
-  return besideBroker(1, async (sim, other) => {
+  return withSimulatedBroker(1, async (sim, other) => {
     await other.producer().send(range(0, 150).map((at) => ({ topic: "t", value: String(at) })));
 
     const warnings: string[] = [];

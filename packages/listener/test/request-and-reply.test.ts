@@ -4,7 +4,7 @@ import { serdes, type Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, type Handler, type Listener } from "@naru/listener";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import {
-  besideBroker,
+  withSimulatedBroker,
   BROKER,
   clientOn,
   startBrokerOn,
@@ -20,7 +20,7 @@ async function startResponder(kafka: Kafka, handler: Handler): Promise<Listener>
 }
 
 test("a request resolves to the handler's result, as a string or deserialized by a serde", () =>
-  besideBroker(3, async (_sim, kafka) => {
+  withSimulatedBroker(3, async (_sim, kafka) => {
     const replies: Record<string, unknown> = { text: "a", data: { total: 12 }, nothing: undefined };
     await startResponder(kafka, async (message) => replies[message]);
     const template = new KafkaTemplate(kafka);
@@ -34,7 +34,7 @@ test("a request resolves to the handler's result, as a string or deserialized by
   }));
 
 test("concurrent requests from two processes each receive their own reply", slow, () =>
-  besideBroker(4, async (sim, kafka) => {
+  withSimulatedBroker(4, async (sim, kafka) => {
     await startResponder(kafka, async (message) => `${message} answered`);
     const send = async (name: string): Promise<void> => {
       const template = new KafkaTemplate(clientOn(sim.node(name)));
@@ -52,7 +52,7 @@ test("concurrent requests from two processes each receive their own reply", slow
 );
 
 test("a handler's error is rethrown at the caller with its name, and the request is not retried", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const seen: string[] = [];
     const listener = await startResponder(kafka, async (message) => {
       seen.push(message);
@@ -71,7 +71,7 @@ test("a handler's error is rethrown at the caller with its name, and the request
   }));
 
 test("a request times out, and a late reply is ignored", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const beganMs = sim.clock.monotonicMs();
     await assert.rejects(template.sendAndReceive("t", null, "nobody listens"), {
@@ -89,7 +89,7 @@ test("a request times out, and a late reply is ignored", () =>
   }));
 
 test("the first reply wins, and duplicates and unrelated records are ignored", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     await startResponder(kafka, async (message, { headers }) => {
       await template.send("t.reply", "replies to nothing");
@@ -101,7 +101,7 @@ test("the first reply wins, and duplicates and unrelated records are ignored", (
   }));
 
 test("a request rejects when its signal aborts or the client closes", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const patience = new AbortController();
     const { signal } = patience;
@@ -118,7 +118,7 @@ test("a request rejects when its signal aborts or the client closes", () =>
   }));
 
 test("another listener replies when the first one crashes", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const dying = sim.node("dying");
     const consumer = { sessionTimeoutMs: 6_000, heartbeatIntervalMs: 1_000 };
     const options = { groupId: "g", reply: true, consumer };
@@ -138,7 +138,7 @@ test("another listener replies when the first one crashes", () =>
   }));
 
 test("replies are received from partitions added to the reply topic", slow, () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await startResponder(kafka, async (message) => message);
     const template = new KafkaTemplate(kafka);
     await template.sendAndReceive("t", "k", "first");
@@ -167,7 +167,7 @@ test("failing to create the reply topic gives an error that names the fix", asyn
 });
 
 test("lossyJson applies to every send of a template, and to the replies of a listener", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const received: string[] = [];
     const handler: Handler = (message) => {
       received.push(message);

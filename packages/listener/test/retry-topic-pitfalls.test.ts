@@ -6,10 +6,10 @@ import { serdes, topic } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { noise } from "@naru/harness/simulation/arbitrary-failures";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("two groups on one topic share its retry topics, and each retries only its own failures", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const seen: string[] = [];
@@ -39,7 +39,7 @@ test("two groups on one topic share its retry topics, and each retries only its 
   }));
 
 test("every partition of the chain has a committed offset before the first record is processed", () =>
-  besideBroker(3, async (_sim, kafka) => {
+  withSimulatedBroker(3, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const seen = deferred<number[]>();
@@ -68,7 +68,7 @@ test("every partition of the chain has a committed offset before the first recor
   }));
 
 test("a backoff header cannot delay a record beyond its retry topic's delay", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const tried = deferred<number>();
     listeners.listen("t", { groupId: "g", retryableTopic: {} }, () =>
@@ -84,7 +84,7 @@ test("a backoff header cannot delay a record beyond its retry topic's delay", ()
   }));
 
 test("a failing dltHandler is retried with backoff and does not block other dead letters", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const calls: [letter: string, atMs: number, failure: string | undefined][] = [];
@@ -118,7 +118,7 @@ test("a failing dltHandler is retried with backoff and does not block other dead
   }));
 
 test("an oversized dead letter drops the stack trace, then the error message", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const configs = { "max.message.bytes": "3000" };
@@ -154,7 +154,7 @@ test("an oversized dead letter drops the stack trace, then the error message", (
   }));
 
 test("if topics are missing and autoCreateTopics is false, start prints the commands to create them", () =>
-  besideBroker(2, async (_sim, kafka) => {
+  withSimulatedBroker(2, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     listeners.listen("t", { groupId: "g", retryableTopic: { autoCreateTopics: false } }, () => {});
     await assert.rejects(listeners.start(), {
@@ -167,7 +167,7 @@ test("if topics are missing and autoCreateTopics is false, start prints the comm
   }));
 
 test("a record that cannot be deserialized is dead-lettered immediately with its original bytes", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const orders = topic("t", { value: serdes.json<{ readonly id: number }>() });
     const dead = deferred<readonly [string, string | undefined]>();
@@ -187,7 +187,7 @@ test("a record that cannot be deserialized is dead-lettered immediately with its
   }));
 
 test("a dltHandler that starts later receives earlier dead letters", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const [died, handled] = [deferred<void>(), deferred<string>()];
@@ -211,7 +211,7 @@ test("a dltHandler that starts later receives earlier dead letters", () =>
   }));
 
 test("start waits until another application in the retry group has committed its offsets", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     await kafka.admin().createTopic({ name: "t-retry", numPartitions: 1 });
     const assigned = deferred<void>();

@@ -3,10 +3,10 @@ import { test } from "node:test";
 import { serdes, topic } from "@naru/client";
 import { KafkaListeners, KafkaTemplate, Reject } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("a record that keeps failing passes through each retry topic and is dead-lettered", () =>
-  besideBroker(3, async (sim, kafka) => {
+  withSimulatedBroker(3, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const attempts: [atMs: number, topic: string, attempt: number, failure: string | undefined][] =
@@ -68,7 +68,7 @@ test("a record that keeps failing passes through each retry topic and is dead-le
   }));
 
 test("a rejected record is dead-lettered immediately and does not block later records", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const seen: string[] = [];
@@ -91,7 +91,7 @@ test("a rejected record is dead-lettered immediately and does not block later re
   }));
 
 test("each topic of a listener has its own chain, and retries use the source topic's serdes", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const orders = topic("orders", { value: serdes.json<{ readonly id: number }>() });
     const payments = topic("payments", { value: serdes.json<{ readonly id: number }>() });
@@ -118,7 +118,7 @@ test("each topic of a listener has its own chain, and retries use the source top
   }));
 
 test("a pending retry survives a stop and restart of the listener", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const [waits, done] = [deferred<void>(), deferred<number>()];

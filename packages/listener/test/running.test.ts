@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("a handler that times out is aborted, and its record is retried", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const seen: string[] = [];
     const done = deferred<void>();
@@ -35,7 +35,7 @@ test("a handler that times out is aborted, and its record is retried", () =>
   }));
 
 test("the stuck event is emitted for a record that keeps failing and for one that hangs", () =>
-  besideBroker(2, async (sim, kafka) => {
+  withSimulatedBroker(2, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const stuck = new Map<string, number[]>();
     const twice = deferred<void>();
@@ -62,7 +62,7 @@ test("the stuck event is emitted for a record that keeps failing and for one tha
   }));
 
 test("the idle event is emitted repeatedly, and a record resets the idle time", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const idle: number[] = [];
     const listener = listeners.listen("t", { groupId: "g", idleAfterMs: 10_000 }, () => {});
@@ -77,7 +77,7 @@ test("the idle event is emitted repeatedly, and a record resets the idle time", 
   }));
 
 test("autoStartup: false skips a listener, and missingTopicsFatal makes its manual start fail", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const options = { groupId: "g", autoStartup: false, missingTopicsFatal: true };
     const listener = listeners.listen(["t", "nowhere"], options, () => {});
@@ -95,7 +95,7 @@ test("autoStartup: false skips a listener, and missingTopicsFatal makes its manu
 
 for (const batch of [false, true]) {
   test(`a handler that fails after its listener was closed forwards nothing, batch: ${batch}`, () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const begun = deferred<void>();
       const late = deferred<void>();

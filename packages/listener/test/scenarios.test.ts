@@ -1,7 +1,7 @@
 // Runs the scenarios in virtual time. The conformance suite "listener" runs them on Apache Kafka.
 import { test } from "node:test";
 import type { ConsumerKeyOptions } from "@naru/client";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { sample } from "@naru/harness/test-size";
 import { ledgerScenarios } from "./ledger-scenarios.ts";
 import { listenerScenarios } from "./scenarios.ts";
@@ -19,7 +19,7 @@ const scenarios = [...listenerScenarios, ...transactionScenarios, ...ledgerScena
 for (const [kind, consumer] of Object.entries(memberships)) {
   for (const { name, run } of sample(scenarios, 4)) {
     test(`${name}, with ${kind}`, () =>
-      besideBroker(1, async (sim) => {
+      withSimulatedBroker(1, async (sim) => {
         let processes = 0;
         const connect = (): ReturnType<typeof clientOn> => {
           processes += 1;

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { topic, type Serde } from "@naru/client";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 
 const policies = [
@@ -12,7 +12,7 @@ const policies = [
 
 for (const policy of policies) {
   test(`a serde outage uses up no attempts: ${JSON.stringify(policy)}`, () =>
-    besideBroker(3, async (sim, kafka) => {
+    withSimulatedBroker(3, async (sim, kafka) => {
       let isDown = true;
       const value: Serde<string> = {
         serialize: (text) => text,

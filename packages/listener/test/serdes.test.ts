@@ -4,10 +4,10 @@ import { topic, type Serde } from "@naru/client";
 import { KafkaListeners } from "@naru/listener";
 import { deferred } from "@naru/runtime";
 import { failing, flakySerde } from "@naru/harness/simulation/flaky-serde";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("asynchronous key and value serdes run once, before the handler is called", () =>
-  besideBroker(1, async (_, kafka) => {
+  withSimulatedBroker(1, async (_, kafka) => {
     const decoded: string[] = [];
     const serde: Serde<number> = {
       async: true,
@@ -36,7 +36,7 @@ const modes = {
 
 for (const [mode, options] of Object.entries(modes)) {
   test(`a serde that fails temporarily is retried ${mode}`, () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       await using listeners = new KafkaListeners(kafka);
       const seen: unknown[] = [];
       const flaky = topic("t", { value: flakySerde(failing("b", 2)) });

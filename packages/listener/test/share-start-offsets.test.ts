@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Kafka } from "@naru/client";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { ProtocolError } from "@naru/protocol";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { awaitStartOffsets, setStartOffsets } from "../src/share/start-offsets.ts";
@@ -14,7 +14,7 @@ async function startsOf(kafka: Kafka): Promise<string[]> {
 }
 
 test("a share group starts before an open transaction, and its progress is never reset", () =>
-  besideBroker(2, async (sim, kafka) => {
+  withSimulatedBroker(2, async (sim, kafka) => {
     const record = { topic: "t", partition: 1, value: "" };
     await kafka.producer().send([record, record, record]);
     await (await kafka.producer({ transactionalId: "open" }).beginTransaction()).send(record);

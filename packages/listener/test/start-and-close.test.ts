@@ -5,14 +5,14 @@ import { describe, test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { slow } from "@naru/harness/test-size";
 
 const earliest = { groupId: "g", consumer: { autoOffsetReset: "earliest" } } as const;
 
 describe("start", () => {
   test("records sent after start() are delivered, even to a new group that starts at the log end", () =>
-    besideBroker(3, async (_, kafka) => {
+    withSimulatedBroker(3, async (_, kafka) => {
       const template = new KafkaTemplate(kafka);
       await template.send("t", "before");
       const seen: string[] = [];
@@ -30,7 +30,7 @@ describe("start", () => {
     }));
 
   test("a new group's first record is redelivered if the process crashes while handling it", () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const machine = sim.node("first");
       const first = new KafkaListeners(clientOn(machine));
       const isRunning = deferred<void>();
@@ -51,7 +51,7 @@ describe("start", () => {
     }));
 
   test("resolves for a member without partitions, which later takes over", () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const first = new KafkaListeners(clientOn(sim.node("first")));
       first.listen("t", earliest, () => {});
       await first.start();
@@ -66,7 +66,7 @@ describe("start", () => {
     }));
 
   test("waits until all existing records are processed if the listener has no group", () =>
-    besideBroker(3, async (sim, kafka) => {
+    withSimulatedBroker(3, async (sim, kafka) => {
       const template = new KafkaTemplate(kafka);
       const send = (count: number): Promise<unknown> =>
         Promise.all(Array.from({ length: count }, (_, key) => template.send("t", `${key}`, "x")));
@@ -88,7 +88,7 @@ describe("start", () => {
     }));
 
   test("rejects on a non-retriable error", () =>
-    besideBroker(1, async (_, kafka) => {
+    withSimulatedBroker(1, async (_, kafka) => {
       const listeners = new KafkaListeners(kafka);
       listeners.listen("not a topic", { groupId: "g" }, () => {});
       await assert.rejects(listeners.start(), /not a topic: the broker returned INVALID_TOPIC/);
@@ -105,7 +105,7 @@ describe("start", () => {
 
 describe("close", () => {
   test("waits for records in progress and commits them", () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isRunning = deferred<void>();
       listeners.listen("t", earliest, async () => {
@@ -121,7 +121,7 @@ describe("close", () => {
     }));
 
   test("a partition assigned during close is not processed", () =>
-    besideBroker(2, async (sim, kafka) => {
+    withSimulatedBroker(2, async (sim, kafka) => {
       const begun: string[] = [];
       const join = async (machine: string): Promise<KafkaListeners> => {
         const listeners = new KafkaListeners(clientOn(sim.node(machine)));
@@ -146,7 +146,7 @@ describe("close", () => {
     }));
 
   test("returns within its timeout when a handler hangs, and commits the processed records", () =>
-    besideBroker(2, async (sim, kafka) => {
+    withSimulatedBroker(2, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isRunning = deferred<void>();
       let reason: unknown;
@@ -170,7 +170,7 @@ describe("close", () => {
     }));
 
   test("returns within its timeout when a handler awaits close()", () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const isClosed = deferred<void>();
       listeners.listen("t", earliest, async () => {
@@ -185,7 +185,7 @@ describe("close", () => {
     }));
 
   test("a stopped listener resumes from its last offset when restarted", () =>
-    besideBroker(1, async (_, kafka) => {
+    withSimulatedBroker(1, async (_, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const template = new KafkaTemplate(kafka);
       const seen: string[] = [];
@@ -207,7 +207,7 @@ describe("close", () => {
     }));
 
   test("closing the Kafka client closes its listeners and commits the processed records", () =>
-    besideBroker(1, async (sim, kafka) => {
+    withSimulatedBroker(1, async (sim, kafka) => {
       const own = clientOn(sim.node("own"));
       const listeners = new KafkaListeners(own);
       const seen = deferred<void>();
@@ -222,7 +222,7 @@ describe("close", () => {
 });
 
 test("pausing a partition does not block other partitions or cause a rebalance", slow, () =>
-  besideBroker(2, async (sim, kafka) => {
+  withSimulatedBroker(2, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const seen: string[] = [];
@@ -252,7 +252,7 @@ async function committed(kafka: Kafka): Promise<number[]> {
 }
 
 test("a listener that is closed while it creates retry topics does not start afterwards", () =>
-  besideBroker(1, async (_, kafka) => {
+  withSimulatedBroker(1, async (_, kafka) => {
     const listeners = new KafkaListeners(kafka);
     listeners.listen("t", { groupId: "g", retryableTopic: { attempts: 2 } }, () => {});
     const refused = assert.rejects(listeners.start(), /closed before it had started/);

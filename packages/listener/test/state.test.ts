@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners, Reject } from "@naru/listener";
 
 test("state() reflects a start, a rejected record, a resume and a stop", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await kafka.admin().createTopic({ name: "orders", numPartitions: 2 });
     const [first, second] = [
       { topic: "orders", partition: 0 },
@@ -43,7 +43,7 @@ test("state() reflects a start, a rejected record, a resume and a stop", () =>
   }));
 
 test("a failed start is reported until a restart succeeds", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     await using listeners = new KafkaListeners(kafka);
     const listener = listeners.listen("late", { groupId: "g", missingTopicsFatal: true }, () => {});
     await assert.rejects(listener.start());
@@ -55,7 +55,7 @@ test("a failed start is reported until a restart succeeds", () =>
   }));
 
 test("a listener that is fenced while it runs is reported as failed", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     await using old = new KafkaListeners(kafka);
     await using replacement = new KafkaListeners(kafka);
     for (const listeners of [old, replacement])
@@ -68,7 +68,7 @@ test("a listener that is fenced while it runs is reported as failed", () =>
   }));
 
 test("state() lists a partition as stuck after stuckAfterMs, unless it is paused", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     let isFixed = false;
     const listener = new KafkaListeners(kafka).listen("t", { stuckAfterMs: 2_000 }, () => {
       if (!isFixed) throw new Error("the database is down");

@@ -20,7 +20,7 @@ import {
   TracerProvider,
   type ReadableSpan,
 } from "@opentelemetry/sdk-trace";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 const spans = new InMemorySpanExporter();
 const measured = new InMemoryMetricExporter(AggregationTemporality.CUMULATIVE);
@@ -36,7 +36,7 @@ before(() => {
 });
 
 test("one trace follows a record through the retry topics to the dltHandler", async () => {
-  await besideBroker(1, async (_sim, kafka) => {
+  await withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const isDead = deferred<void>();
@@ -121,7 +121,7 @@ test("metric names and attributes follow the OpenTelemetry messaging conventions
 test("a batch's span counts only the records that the handler receives", async () => {
   const sizes: number[] = [];
   const consumer = { autoOffsetReset: "earliest" } as const;
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     await Promise.all(["a", "b", "c", "d", "e"].map((value) => template.send("parts", "k", value)));
     // The first listener completes only "c", so the second receives two parts of one batch.

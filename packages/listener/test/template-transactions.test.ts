@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
 
 async function committed(kafka: Kafka): Promise<string[]> {
   // As in Kafka, a commit is acknowledged before its markers are written.
@@ -20,7 +20,7 @@ async function committed(kafka: Kafka): Promise<string[]> {
 }
 
 test("the sends of a transaction are committed atomically", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const result = await template.executeInTransaction(async (...args) => {
       assert.deepEqual(args, []);
@@ -37,7 +37,7 @@ test("the sends of a transaction are committed atomically", () =>
   }));
 
 test("at most ten transactions are open at a time", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     let [open, most] = [0, 0];
     const numbers = Array.from({ length: 25 }, (_, index) => index);
@@ -58,7 +58,7 @@ test("at most ten transactions are open at a time", () =>
   }));
 
 test("a nested transaction joins the outer one, and its failure aborts both", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const outer = template.executeInTransaction(async () => {
       await template.send("t", "outer");
@@ -73,7 +73,7 @@ test("a nested transaction joins the outer one, and its failure aborts both", ()
   }));
 
 test("a request inside a transaction is sent immediately and receives its reply", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka);
     const listeners = new KafkaListeners(kafka);
     const replied = deferred<string>();
@@ -88,7 +88,7 @@ test("a request inside a transaction is sent immediately and receives its reply"
   }));
 
 test("the default topic and the transactional id prefix come from Spring's settings", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const spring = { "template.default-topic": "t", "template.transactionIdPrefix": "shop-" };
     const bootstrapServers = `${BROKER}:9092`;
     const template = new KafkaTemplate(new Kafka({ runtime: sim, bootstrapServers, spring }));
@@ -100,7 +100,7 @@ test("the default topic and the transactional id prefix come from Spring's setti
   }));
 
 test("a template's transactions use the producer's transactionTimeoutMs", () =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     await using kafka = new Kafka({
       bootstrapServers: `${BROKER}:9092`,
       runtime: sim.node("app"),
@@ -116,7 +116,7 @@ test("a template's transactions use the producer's transactionTimeoutMs", () =>
   }));
 
 test("a complete record can be sent with a timeout", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     sim.links.crash(BROKER);
     const sent = new KafkaTemplate(kafka).send({ topic: "t", value: "v" }, { timeoutMs: 500 });
 
@@ -124,7 +124,7 @@ test("a complete record can be sent with a timeout", () =>
   }));
 
 test("a bound-only template rejects unbound sends, and ignores the async context", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const template = new KafkaTemplate(kafka, { boundSendsOnly: true, defaultTopic: "t" });
     const rejectsUnbound = async (): Promise<void> => {
       const calls = [
@@ -149,7 +149,7 @@ test("a bound-only template rejects unbound sends, and ignores the async context
   }));
 
 test("a bound-only template's waiting calls time out only if no transaction ends", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const template = new KafkaTemplate(kafka, { boundSendsOnly: true });
     const run = (length: number, work: () => Promise<void>): Promise<unknown> =>
       Promise.all(Array.from({ length }, () => template.inTransaction(work)));

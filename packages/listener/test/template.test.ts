@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { emailsInVirtualTime, requestAndReply, sendAndListen } from "./usage/type-checks.ts";
 
 test("every overload of send reaches listeners, as a string or deserialized by the topic's serde", () =>
-  besideBroker(3, async (_sim, kafka) => {
+  withSimulatedBroker(3, async (_sim, kafka) => {
     const seen = await sendAndListen(kafka, "t");
     const event = '{"orderId":"100","kind":"created"}';
     const expected = [
@@ -27,6 +27,6 @@ test("the email listener retries a failing record and passes it to its dltHandle
 });
 
 test("a request resolves to its reply", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     assert.deepEqual(await requestAndReply(kafka), ['{"total":12}', "12"]);
   }));

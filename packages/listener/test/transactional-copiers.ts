@@ -24,7 +24,7 @@ interface Copying {
  */
 export async function copyByListeners(seed: number, how: Copying): Promise<FaultyWorld> {
   const { level } = how;
-  const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifeMsMax: 10_000 });
+  const world = new FaultyWorld({ seed, level, pauseMsMax: 1_000, lifetimeMsMax: 10_000 });
   const { kafka } = world;
   await world.run({
     prepare: async () => {
@@ -52,7 +52,7 @@ function recordOf(
 async function copy(kafka: Kafka, world: FaultyWorld, how: Copying): Promise<boolean> {
   const listeners = new KafkaListeners(kafka);
   const template = new KafkaTemplate(kafka);
-  const { chance } = world;
+  const { random } = world;
   const options = {
     groupId: GROUP,
     transactional: how.transactional ?? true,
@@ -67,10 +67,10 @@ async function copy(kafka: Kafka, world: FaultyWorld, how: Copying): Promise<boo
   } as const;
   const send = async (message: string): Promise<void> => {
     // The handler exceeds its timeout, and sends after its transaction has ended.
-    if (chance.next() < 0.01) await kafka.runtime.clock.after(1_000 + chance.integer(1_000));
+    if (random.next() < 0.01) await kafka.runtime.clock.after(1_000 + random.integer(1_000));
     const sent = template.send(recordOf("copies", Number(message)));
-    if (chance.next() < 0.1) throw new Error("on purpose");
-    if (chance.next() < 0.5) await sent;
+    if (random.next() < 0.1) throw new Error("on purpose");
+    if (random.next() < 0.5) await sent;
   };
   if (how.batch) {
     listeners.listen("numbers", { ...options, batch: true }, async (messages) => {

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Kafka } from "@naru/client";
 import { KafkaListeners, KafkaTemplate } from "@naru/listener";
 import { deferred } from "@naru/runtime";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 const options = {
   groupId: "g",
@@ -24,7 +24,7 @@ async function committed(kafka: Kafka, topic: string): Promise<string[]> {
 }
 
 test("a handler's sends are committed with its offset, whether or not they are awaited", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const all = deferred<void>();
@@ -46,7 +46,7 @@ test("a handler's sends are committed with its offset, whether or not they are a
   }));
 
 test("a send after the handler has returned fails the attempt and aborts all its sends", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const all = deferred<void>();
@@ -71,7 +71,7 @@ test("a send after the handler has returned fails the attempt and aborts all its
   }));
 
 test("concurrent sends from outside a handler are not part of its transaction", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const [begun, outside, all] = [deferred<void>(), deferred<void>(), deferred<void>()];
@@ -97,7 +97,7 @@ test("concurrent sends from outside a handler are not part of its transaction", 
   }));
 
 test("a batch commits in one transaction, except for the records marked as failed", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const listeners = new KafkaListeners(kafka);
     const template = new KafkaTemplate(kafka);
     const all = deferred<void>();
@@ -123,7 +123,7 @@ test("a batch commits in one transaction, except for the records marked as faile
 for (const batch of [false, true]) {
   const how = batch ? "in batches" : "one by one";
   test(`failed records are forwarded to retry topics transactionally, ${how}`, () =>
-    besideBroker(1, async (_sim, kafka) => {
+    withSimulatedBroker(1, async (_sim, kafka) => {
       const listeners = new KafkaListeners(kafka);
       const template = new KafkaTemplate(kafka);
       const dead = deferred<string>();

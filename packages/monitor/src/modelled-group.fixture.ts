@@ -62,7 +62,7 @@ export class ModelledGroup {
       this.topic.logs.push(new PartitionState(this.topic, view));
       return { end: 0, done: 0, offset: 0, metadata: "" };
     });
-    this.group.isAnswered = true;
+    this.group.hasFetchedOffsets = true;
     this.group.hasCommitted = true;
     this.group.followedSinceMs = isFollowed ? START_MS : undefined;
     this.#join(0);

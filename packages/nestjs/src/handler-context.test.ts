@@ -24,7 +24,7 @@ import {
   throwError,
   type Observable,
 } from "rxjs";
-import { HandlerContext, type Called, type HandlerOptions } from "./handler-context.ts";
+import { HandlerContext, type AnyMethod, type HandlerOptions } from "./handler-context.ts";
 
 /** Calls a handler that throws, with a global exception filter installed. */
 async function filtered(
@@ -136,7 +136,7 @@ async function handlerWith(
   t: TestContext,
   decorators: unknown[],
   body: () => unknown,
-): Promise<{ call: Called; warnings: string[]; warned: Promise<string> }> {
+): Promise<{ call: AnyMethod; warnings: string[]; warned: Promise<string> }> {
   class Orders {
     save(): unknown {
       return body();

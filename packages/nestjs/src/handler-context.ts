@@ -14,7 +14,7 @@ import { watchSuppressedErrors, type InterceptorsConsumer } from "./suppressed-e
 import { needsParsedMessage, unparsedProblem, type Parameter } from "./unparsed-messages.ts";
 import { restoreMetadata } from "./wrapped-methods.ts";
 
-export type Called = (...args: unknown[]) => unknown;
+export type AnyMethod = (...args: unknown[]) => unknown;
 
 /** Nest's metadata key for parameter decorators such as `@Payload()` and `@Ctx()`. */
 const NEST_PARAMETERS = "__routeArguments__";
@@ -61,7 +61,7 @@ interface Creator extends ContextCreators {
 }
 
 interface ErrorProxy {
-  createProxy(target: Called, filters: Pick<Filters, "next">, type: string): Called;
+  createProxy(target: AnyMethod, filters: Pick<Filters, "next">, type: string): AnyMethod;
 }
 
 interface Filters {
@@ -106,7 +106,7 @@ export class HandlerContext {
   }
 
   /** Returns a function that the listener calls with the message and the record. */
-  wrap({ instance, method, contextId, providerId }: HandlerMethod): Called {
+  wrap({ instance, method, contextId, providerId }: HandlerMethod): AnyMethod {
     restoreMetadata(instance, method);
 
     const { constructor } = instance;
@@ -119,7 +119,7 @@ export class HandlerContext {
       : this.#reportingUnparsed(this.#creator, { name, remedy: SET_JSON });
     return creator.create(
       instance,
-      (instance as Record<string, Called>)[method]!,
+      (instance as Record<string, AnyMethod>)[method]!,
       method,
       PARAMETERS,
       parameters,

@@ -9,7 +9,7 @@ import {
   type ModuleRef,
 } from "@nestjs/core";
 import { listenerDeclarations } from "./decorated-methods.ts";
-import { HandlerContext, type Called, type HandlerOptions } from "./handler-context.ts";
+import { HandlerContext, type AnyMethod, type HandlerOptions } from "./handler-context.ts";
 import { watchScopedFactories } from "./scoped-factories.ts";
 import { isStatic, ScopedGlobals, type Provider } from "./scoped-globals.ts";
 
@@ -113,8 +113,8 @@ function prototypeOf({ isFactory, isAlias, token, metatype }: Provider): unknown
 function perRecord(
   provider: Provider,
   { moduleRef, globals }: { moduleRef: ModuleRef; globals: ScopedGlobals },
-  wrap: (target: Omit<Parameters<HandlerContext["wrap"]>[0], "method">) => Called,
-): Called {
+  wrap: (target: Omit<Parameters<HandlerContext["wrap"]>[0], "method">) => AnyMethod,
+): AnyMethod {
   return async (message, record) => {
     const request = record as Record<string, unknown>;
     const contextId: ContextId = ContextIdFactory.getByRequest(request);

@@ -2,7 +2,7 @@
 // oxlint-disable typescript/no-extraneous-class -- a Nest module has only metadata
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListener, KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
 import { Scope, UseGuards, type Provider, type Type } from "@nestjs/common";
@@ -45,7 +45,7 @@ async function run(providers: Provider[], lazy: Provider[] = [], extras = {}): P
   const lines: string[] = [];
   const log = (line: string) => void lines.push(line);
 
-  await besideBroker(1, async (sim) => {
+  await withSimulatedBroker(1, async (sim) => {
     const logger = {
       ...silentLogger,
       info: (line: string) => log(`INFO ${line}`),

@@ -6,7 +6,7 @@ import { deferred, silentLogger, type Clock } from "@naru/runtime";
 import type { DynamicModule, INestApplicationContext, Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { importCompiled } from "@naru/harness/compile-decorators";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 /** The application's `Diary`, redeclared because its source requires legacy decorators. */
 interface Diary {
@@ -30,7 +30,7 @@ const { Diary, emailModule } = (await importCompiled(
 function withApplication(
   program: (app: INestApplicationContext, kafka: Kafka, clock: Clock) => Promise<void>,
 ): Promise<void> {
-  return besideBroker(1, async (sim, kafka) => {
+  return withSimulatedBroker(1, async (sim, kafka) => {
     for (const name of ["email.send", "email.sent"]) await kafka.admin().createTopic({ name });
     const app = await NestFactory.createApplicationContext(
       emailModule({

@@ -1,7 +1,7 @@
 // Goal: a global enhancer that fails a record is named, and `inheritAppConfig: false` skips it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListener, KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
 import { Catch, Injectable, Scope, UseGuards } from "@nestjs/common";
@@ -41,7 +41,7 @@ async function run(enhancer: Provider, setup: Setup = {}): Promise<Outcome> {
     void (line.includes("inheritAppConfig: false") ? outcome.hints : outcome.logs).push(line);
   const logger = { ...silentLogger, level: "warn", warn: log, error: log } as const;
 
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     await kafka.admin().createTopic({ name: "orders" });
     const runtime = sim.node("app");
     const options = { bootstrapServers: `${BROKER}:9092`, runtime, logger, inheritAppConfig };

@@ -1,7 +1,7 @@
 // oxlint-disable typescript/no-extraneous-class -- a Nest module has only metadata
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import {
   DltHandler,
   KafkaListener,
@@ -52,7 +52,7 @@ async function run(plan: Plan, values: (string | null)[] = ['{"id":1}', '{"id":2
   const payload = { "3:0": { index: 0, data: field, pipes: [] } };
   if (field !== undefined) Reflect.defineMetadata("__routeArguments__", payload, Orders, "save");
 
-  await besideBroker(1, async (sim, kafka) => {
+  await withSimulatedBroker(1, async (sim, kafka) => {
     const log = (line: string) => void result.lines.push(line);
     const logger = { ...silentLogger, warn: log, error: log };
     const client = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app"), logger };

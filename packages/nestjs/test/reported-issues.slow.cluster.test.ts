@@ -7,7 +7,7 @@ import { silentLogger } from "@naru/runtime";
 import type { DynamicModule, INestApplicationContext, Type } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { importCompiled } from "@naru/harness/compile-decorators";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 interface Diary {
   readonly lines: readonly string[];
@@ -28,7 +28,7 @@ const { Diary, complaintsModule } = (await importCompiled(
 function withModule(
   program: (module: DynamicModule, kafka: Kafka) => Promise<void>,
 ): Promise<void> {
-  return besideBroker(1, async (sim, kafka) => {
+  return withSimulatedBroker(1, async (sim, kafka) => {
     for (const name of ["customer-deleted", "life", "bytes"]) {
       await kafka.admin().createTopic({ name });
     }

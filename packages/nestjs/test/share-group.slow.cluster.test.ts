@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { KafkaOptions } from "@naru/client";
 import { importCompiled } from "@naru/harness/compile-decorators";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import type { ListenerRecord } from "@naru/nestjs";
 import { deferred, silentLogger } from "@naru/runtime";
 import type { DynamicModule } from "@nestjs/common";
@@ -19,7 +19,7 @@ const { shareModule } = (await importCompiled(
 };
 
 test("a provider reads from a share group, and shutdown waits to accept the record in progress", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const called = deferred<ListenerRecord>();
     const options = {
       bootstrapServers: `${BROKER}:9092`,

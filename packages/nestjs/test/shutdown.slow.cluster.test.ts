@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners, KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
 import { NestFactory } from "@nestjs/core";
@@ -12,7 +12,7 @@ for (const [extras, waitMs] of [
   [{ clientCloseTimeoutMs: 2_000 }, 2_000],
 ] as const) {
   test(`shutdown waits ${waitMs} ms for a send with ${JSON.stringify(extras)}`, () =>
-    besideBroker(1, async (sim) => {
+    withSimulatedBroker(1, async (sim) => {
       const options = { bootstrapServers: `${BROKER}:1`, runtime: sim.node("app") };
       const module = KafkaModule.forRoot({ ...options, closeTimeoutMs: 1_000, ...extras });
       const app = await NestFactory.createApplicationContext(module, quiet);
@@ -27,7 +27,7 @@ for (const [extras, waitMs] of [
 }
 
 test("the warning about a slow handler does not assume that it awaits close()", () =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     const lines: string[] = [];
     const logger = { ...silentLogger, warn: (line: string) => void lines.push(line) };
     const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app"), logger };
@@ -45,7 +45,7 @@ test("the warning about a slow handler does not assume that it awaits close()", 
   }));
 
 test("a global module that is imported earlier can send during shutdown", () =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     const offsets: number[] = [];
     class Audit {
       async onApplicationShutdown(): Promise<void> {

@@ -1,7 +1,7 @@
 // oxlint-disable typescript/no-extraneous-class -- a Nest module has only metadata
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListener, KafkaListeners, KafkaModule } from "@naru/nestjs";
 import { silentLogger } from "@naru/runtime";
 import { Scope, type DynamicModule, type Provider } from "@nestjs/common";
@@ -21,7 +21,7 @@ function create(module: DynamicModule, providers: Provider[] = [Orders]) {
 }
 
 test("with autoStartup: false, listeners start only on request", () =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     const options = { bootstrapServers, runtime: sim.node("app") };
 
     for (const module of [
@@ -43,7 +43,7 @@ test("with autoStartup: false, listeners start only on request", () =>
   }));
 
 test("a repeated bootstrap hook registers the listeners once", () =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     const app = await create(KafkaModule.forRoot({ bootstrapServers, runtime: sim.node("app") }));
 
     await (app as unknown as { callBootstrapHook(): Promise<void> }).callBootstrapHook();
@@ -60,7 +60,7 @@ for (const [name, providers, expected] of [
   ["is not suspected without such a factory", [{ provide: "orders", useValue: 1 }], /^$/],
 ] as const) {
   test(`the listener of a scoped factory with a string token ${name}`, () =>
-    besideBroker(1, async (sim) => {
+    withSimulatedBroker(1, async (sim) => {
       const lines: string[] = [];
       const warn = (line: string) => void lines.push(line);
       const logger = { ...silentLogger, warn, info: (line: string) => warn(`INFO ${line}`) };
@@ -75,7 +75,7 @@ for (const [name, providers, expected] of [
 }
 
 test("25 listeners open 76 sockets to one broker", (t) =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     const runtime = sim.node("app");
     const connect = t.mock.method(runtime.network, "connect");
     const app = await create(KafkaModule.forRoot({ bootstrapServers, runtime }), []);

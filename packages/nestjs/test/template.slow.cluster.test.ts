@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { BROKER, besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { BROKER, withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaModule, KafkaTemplate } from "@naru/nestjs";
 import type { DynamicModule } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
@@ -16,7 +16,7 @@ async function sendNaN(module: DynamicModule): Promise<void> {
 }
 
 test("the module's template sends NaN only with lossyJson", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app") };
     await assert.rejects(sendNaN(KafkaModule.forRoot(options)), /lossyJson: true/);
     await sendNaN(KafkaModule.forRoot({ ...options, lossyJson: true }));
@@ -29,7 +29,7 @@ test("the module's template sends NaN only with lossyJson", () =>
   }));
 
 test("the error for an object key suggests String(key) before a serde", () =>
-  besideBroker(1, async (_sim, kafka) => {
+  withSimulatedBroker(1, async (_sim, kafka) => {
     const id = { toString: () => "507f" };
 
     await assert.rejects(
@@ -39,7 +39,7 @@ test("the error for an object key suggests String(key) before a serde", () =>
   }));
 
 test("the module passes boundSendsOnly to its template", () =>
-  besideBroker(1, async (sim) => {
+  withSimulatedBroker(1, async (sim) => {
     const options = { bootstrapServers: `${BROKER}:9092`, runtime: sim.node("app") };
     const module = KafkaModule.forRoot({ ...options, boundSendsOnly: true });
 

@@ -46,7 +46,7 @@ export function parseKafkaJson(text: string): KafkaMessage {
 }
 
 /**
- * Returns one sentence per difference between `ours` and Kafka's definitions, which are given as
+ * Returns one sentence per difference between `naruMessages` and Kafka's definitions, which are given as
  * text by file name. Documentation is not compared.
  */
 export function compareMessages(

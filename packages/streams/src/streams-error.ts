@@ -61,7 +61,7 @@ export function invalid(message: string): never {
 }
 
 /** Throws NOT_YET for an unsupported feature of Java's Kafka Streams. */
-export function notYet(feature: string, instead: string): never {
+export function throwUnsupported(feature: string, instead: string): never {
   throw new StreamsError("NOT_YET", `${feature}: not yet supported. ${instead}`);
 }
 

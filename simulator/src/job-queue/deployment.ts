@@ -35,7 +35,7 @@ export class Deployment {
       const partition = random.integer(this.partitionCounts.get(topic)!);
       const send = () => this.#producer.send({ topic, partition, value: entry.id });
       // Retries once, because a broker with stale metadata may not know a new partition yet.
-      entry.place = positionOf(
+      entry.location = positionOf(
         await send().catch(() => this.application.clock.after(RETRY_MS).then(send)),
       );
       return entry;

@@ -12,7 +12,7 @@ export interface Entry {
   /** How many more times the job crashes its process. */
   crashCount: number;
   /** `topic-partition@offset`, once the broker has acknowledged the job. */
-  place?: string;
+  location?: string;
   isFinished?: true;
   /** The number of interruptions before the job was sent. */
   readonly sentAfter: number;
@@ -59,11 +59,12 @@ export class Ledger {
   /** The acknowledged jobs that are neither handled, dead-lettered nor reported. */
   get unaccounted(): Entry[] {
     return [...this.entries.values()].filter(
-      ({ place, isFinished }) => place !== undefined && !isFinished && !this.#abandoned.has(place),
+      ({ location, isFinished }) =>
+        location !== undefined && !isFinished && !this.#abandoned.has(location),
     );
   }
 
-  givenUp(location: string): void {
+  abandon(location: string): void {
     if (!this.#abandoned.has(location)) this.#abandoned.set(location, this.interruptionCount);
   }
 
@@ -71,7 +72,7 @@ export class Ledger {
     const [, partition, ranges] = /count\.limit in (\S+), offsets ([\d, -]+)/.exec(line) ?? [];
     for (const range of ranges?.split(", ") ?? []) {
       const [first = 0, last = first] = range.split("-").map(Number);
-      for (let offset = first; offset <= last; offset += 1) this.givenUp(`${partition}@${offset}`);
+      for (let offset = first; offset <= last; offset += 1) this.abandon(`${partition}@${offset}`);
     }
   }
 
@@ -93,9 +94,10 @@ export class Ledger {
 
   /** Runs the final checks at the end of the simulation. */
   close(): void {
-    for (const { id, place } of this.unaccounted) this.findings.add(`lost job: ${id}, ${place}`);
+    for (const { id, location } of this.unaccounted)
+      this.findings.add(`lost job: ${id}, ${location}`);
     for (const entry of this.entries.values()) {
-      const abandonedAt = this.#abandoned.get(entry.place ?? "");
+      const abandonedAt = this.#abandoned.get(entry.location ?? "");
       if (abandonedAt !== undefined) this.checkDeliveries(entry, DELIVERY_COUNT_LIMIT, abandonedAt);
     }
     for (const backlog of this.backlogs) {

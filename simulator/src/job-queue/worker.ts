@@ -87,7 +87,7 @@ class WorkerProcess {
     this.listener = new KafkaListeners(kafka)
       .listen([...topics], options, (id, record) => this.#handle(id, record))
       .on("dead", ({ record, topic }) => {
-        if (topic === undefined && this.isAlive) ledger.givenUp(positionOf(record));
+        if (topic === undefined && this.isAlive) ledger.abandon(positionOf(record));
       });
   }
 

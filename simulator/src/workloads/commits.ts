@@ -18,10 +18,10 @@ export class Commits implements Workload {
   }
 
   async run(): Promise<void> {
-    const { cluster, calm } = this.#stage;
+    const { cluster, faultsEnded } = this.#stage;
     const { clock, random } = cluster.sim;
     await using kafka = cluster.kafka("copier", patient);
-    while (!calm.aborted) {
+    while (!faultsEnded.aborted) {
       const groupId = `mark-${this.#acknowledged.length}`;
       await kafka
         .admin()

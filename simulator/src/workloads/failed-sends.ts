@@ -31,9 +31,9 @@ export class FailedSends implements Workload {
   }
 
   async run(): Promise<void> {
-    const { cluster, calm } = this.#stage;
+    const { cluster, faultsEnded } = this.#stage;
     await using kafka = cluster.kafka("writer");
-    while (!calm.aborted) await this.#runProducer(kafka);
+    while (!faultsEnded.aborted) await this.#runProducer(kafka);
   }
 
   async check(kafka: Kafka): Promise<Findings> {

@@ -7,7 +7,14 @@ import {
   type ShareHistory,
 } from "../share-checkers.ts";
 import { tappedNetwork } from "../share-tap.ts";
-import { CLIENTS, PATIENCE_MS, patient, readAll, type Stage, type Workload } from "./workload.ts";
+import {
+  CLIENTS,
+  RECOVERY_TIMEOUT_MS,
+  patient,
+  readAll,
+  type Stage,
+  type Workload,
+} from "./workload.ts";
 
 const TOPIC = "jobs";
 const GROUP = "job-workers";
@@ -57,11 +64,14 @@ export class Jobs implements Workload {
   }
 
   async #produce(): Promise<void> {
-    const { cluster, calm, over } = this.#stage;
+    const { cluster, faultsEnded, over } = this.#stage;
     const { clock, random } = cluster.sim;
     await using kafka = cluster.kafka("writer", patient);
-    const producer = kafka.producer({ deliveryTimeoutMs: PATIENCE_MS, maxBlockMs: PATIENCE_MS });
-    while (!calm.aborted) {
+    const producer = kafka.producer({
+      deliveryTimeoutMs: RECOVERY_TIMEOUT_MS,
+      maxBlockMs: RECOVERY_TIMEOUT_MS,
+    });
+    while (!faultsEnded.aborted) {
       const partition = random.integer(PARTITION_COUNT);
       const jobs = Array.from({ length: 1 + random.integer(5) }, () => ({
         topic: TOPIC,
@@ -77,7 +87,7 @@ export class Jobs implements Workload {
   }
 
   async #work(machine: string): Promise<void> {
-    const { calm, cluster } = this.#stage;
+    const { faultsEnded, cluster } = this.#stage;
     const { clock, random } = cluster.sim;
     while (!this.#isFinished) {
       const kafka = this.#tappedClient(machine);
@@ -90,7 +100,9 @@ export class Jobs implements Workload {
         maxLockRenewalMs: random.integer(2) * LOCK_MS,
         fetchMaxWaitMs: 2_000,
       });
-      const leaveMs = calm.aborted ? Infinity : clock.monotonicMs() + random.integer(120_000);
+      const leaveMs = faultsEnded.aborted
+        ? Infinity
+        : clock.monotonicMs() + random.integer(120_000);
       while (!this.#isFinished && clock.monotonicMs() < leaveMs) {
         const records = await consumer.poll({ timeoutMs: 3_000 });
         await clock.after(random.integer(1_000));
@@ -106,10 +118,10 @@ export class Jobs implements Workload {
   }
 
   async #handle(consumer: ShareConsumer, record: ShareRecord): Promise<void> {
-    const { calm, cluster } = this.#stage;
+    const { faultsEnded, cluster } = this.#stage;
     const { clock, random } = cluster.sim;
     const choice = random.integer(30);
-    if (choice === 0 && !calm.aborted) await clock.after(LOCK_MS + 2_000);
+    if (choice === 0 && !faultsEnded.aborted) await clock.after(LOCK_MS + 2_000);
     if (String(record.value) === "poison" || choice > 25) return consumer.release(record);
     return choice > 23 ? consumer.reject(record) : consumer.accept(record);
   }

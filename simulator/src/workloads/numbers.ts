@@ -1,14 +1,14 @@
 import type { Kafka } from "@naru/client";
 import { deferred } from "@naru/runtime";
 import {
-  disorder,
+  orderViolations,
   duplicates,
   fallingWatermarks,
   groupSkips,
   inconsistentOffsets,
   lostWrites,
   nonmonotonicPolls,
-  takenBack,
+  lostReads,
   type Findings,
   type Read,
   type Sent,
@@ -18,7 +18,7 @@ import { ElectableReplicas } from "../electable-replicas.ts";
 import {
   follow,
   PARTITIONS,
-  PATIENCE_MS,
+  RECOVERY_TIMEOUT_MS,
   patient,
   readAll,
   type Stage,
@@ -61,7 +61,7 @@ export class Numbers implements Workload {
       this.#polled.push(read);
       this.#replicas.promised(read);
     });
-    const watching = this.#replicas.watch(this.#stage.calm);
+    const watching = this.#replicas.watch(this.#stage.faultsEnded);
     return Promise.all([
       this.#write(),
       following,
@@ -79,9 +79,9 @@ export class Numbers implements Workload {
     return [
       ...lostWrites(this.#sent, log),
       ...duplicates(log),
-      ...disorder(this.#sent, log),
+      ...orderViolations(this.#sent, log),
       ...inconsistentOffsets([...reads, ...log]),
-      ...takenBack(reads, log),
+      ...lostReads(reads, log),
       ...groupSkips(this.#processed, log),
     ];
   }
@@ -100,15 +100,18 @@ export class Numbers implements Workload {
   }
 
   async #write(): Promise<void> {
-    const { cluster, calm, report } = this.#stage;
+    const { cluster, faultsEnded, report } = this.#stage;
     const { clock, random } = cluster.sim;
     await using kafka = cluster.kafka("writer", patient);
-    const producer = kafka.producer({ deliveryTimeoutMs: PATIENCE_MS, maxBlockMs: PATIENCE_MS });
+    const producer = kafka.producer({
+      deliveryTimeoutMs: RECOVERY_TIMEOUT_MS,
+      maxBlockMs: RECOVERY_TIMEOUT_MS,
+    });
     const sends: Promise<void>[] = [];
     // The last record is sent after the faults end, and lets the consumers finish.
     for (let number = 0; !this.#isWritten; number += 1) {
       if (random.integer(3) === 0) await clock.after(random.integer(3_000));
-      this.#isWritten = calm.aborted;
+      this.#isWritten = faultsEnded.aborted;
       const record = { partition: random.integer(PARTITIONS.length), value: `n${number}` };
       this.#sent.push({ ...record, producer: "writer", offset: undefined });
       const sending = producer.send({ topic: TOPIC, ...record }).then(
@@ -128,14 +131,14 @@ export class Numbers implements Workload {
   }
 
   async #pollEndOffsets(): Promise<void> {
-    const { cluster, calm } = this.#stage;
+    const { cluster, faultsEnded } = this.#stage;
     await using kafka = cluster.kafka("reader", patient);
     const queries = PARTITIONS.map((partition) => ({
       topic: TOPIC,
       partition,
       spec: "latest" as const,
     }));
-    while (!calm.aborted) {
+    while (!faultsEnded.aborted) {
       for (const { partition, offset, leaderEpoch = -1 } of await kafka
         .admin()
         .listOffsets(queries)) {
@@ -147,7 +150,7 @@ export class Numbers implements Workload {
 
   /** Consumes in a group whose members keep joining and leaving. */
   async #work(): Promise<void> {
-    const { cluster, calm, over } = this.#stage;
+    const { cluster, faultsEnded, over } = this.#stage;
     const { clock, random } = cluster.sim;
     const done = new Set<string>();
     while (!this.#isComplete(done.size)) {
@@ -163,7 +166,7 @@ export class Numbers implements Workload {
       const stop = (): void => consumer.stop();
       // After the faults, one member stays, because each rebalance extends the sessions of dead
       // members.
-      if (calm.aborted) over.addEventListener("abort", stop);
+      if (faultsEnded.aborted) over.addEventListener("abort", stop);
       else clock.schedule(random.integer(60_000), stop);
       for await (const { partition, offset, value } of consumer) {
         this.#processed.push({ partition, offset, value: String(value) });
@@ -187,8 +190,8 @@ export class Numbers implements Workload {
     // producer.
     const producer = kafka.producer({
       transactionalId: "copier",
-      transactionTimeoutMs: PATIENCE_MS,
-      maxBlockMs: PATIENCE_MS,
+      transactionTimeoutMs: RECOVERY_TIMEOUT_MS,
+      maxBlockMs: RECOVERY_TIMEOUT_MS,
     });
     over.addEventListener("abort", () => consumer.stop());
     let copied = 0;

@@ -1,7 +1,7 @@
 import { batchesIn, RecordCursor } from "@naru/protocol";
 import type { Findings } from "../checkers.ts";
 import { BROKERS } from "../simulated-cluster.ts";
-import { PATIENCE_MS, patient, type Stage, type Workload } from "./workload.ts";
+import { RECOVERY_TIMEOUT_MS, patient, type Stage, type Workload } from "./workload.ts";
 
 const TOPIC = "prices";
 const KEYS = 8;
@@ -30,11 +30,14 @@ export class Prices implements Workload {
   }
 
   async run(): Promise<void> {
-    const { cluster, calm } = this.#stage;
+    const { cluster, faultsEnded } = this.#stage;
     const { clock, random } = cluster.sim;
     await using kafka = cluster.kafka("writer", patient);
-    const producer = kafka.producer({ deliveryTimeoutMs: PATIENCE_MS, maxBlockMs: PATIENCE_MS });
-    for (let number = 0; !calm.aborted; number += 1) {
+    const producer = kafka.producer({
+      deliveryTimeoutMs: RECOVERY_TIMEOUT_MS,
+      maxBlockMs: RECOVERY_TIMEOUT_MS,
+    });
+    for (let number = 0; !faultsEnded.aborted; number += 1) {
       // Old keys are not written again, so that no later value hides a missed tombstone.
       const key = `k${Math.floor(number / 4) + random.integer(KEYS)}`;
       const value = random.integer(3) === 0 ? null : `${key}=${number}`;

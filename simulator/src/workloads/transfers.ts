@@ -3,7 +3,7 @@ import {
   brokenTransactions,
   duplicates,
   inconsistentOffsets,
-  takenBack,
+  lostReads,
   type Findings,
   type Read,
   type Transacted,
@@ -11,7 +11,7 @@ import {
 import {
   follow,
   PARTITIONS,
-  PATIENCE_MS,
+  RECOVERY_TIMEOUT_MS,
   patient,
   readAll,
   type Stage,
@@ -51,18 +51,18 @@ export class Transfers implements Workload {
       ...this.#findings,
       ...brokenTransactions(this.#transactions, log),
       ...duplicates(log),
-      ...takenBack(this.#polled, log),
+      ...lostReads(this.#polled, log),
       ...inconsistentOffsets([...this.#polled, ...log]),
     ];
   }
 
   async #write(): Promise<void> {
-    const { cluster, calm } = this.#stage;
+    const { cluster, faultsEnded } = this.#stage;
     const { clock, random } = cluster.sim;
-    while (!calm.aborted) {
+    while (!faultsEnded.aborted) {
       const producer = this.#producer();
       while (await this.#transact(producer, PLANS[random.integer(PLANS.length)]!)) {
-        if (calm.aborted) break;
+        if (faultsEnded.aborted) break;
         await clock.after(random.integer(8_000));
       }
       await producer.close({ timeoutMs: 0 });
@@ -104,6 +104,6 @@ export class Transfers implements Workload {
   }
 
   #producer(): Producer {
-    return this.#kafka.producer({ transactionalId: TOPIC, maxBlockMs: PATIENCE_MS });
+    return this.#kafka.producer({ transactionalId: TOPIC, maxBlockMs: RECOVERY_TIMEOUT_MS });
   }
 }

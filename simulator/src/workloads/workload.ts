@@ -4,8 +4,8 @@ import type { SimulatedCluster } from "../simulated-cluster.ts";
 
 export const PARTITIONS = [0, 1, 2];
 /** A client timeout that is longer than any recoverable outage. */
-export const PATIENCE_MS = 600_000;
-export const patient = { defaultApiTimeoutMs: PATIENCE_MS, requestTimeoutMs: 5_000 };
+export const RECOVERY_TIMEOUT_MS = 600_000;
+export const patient = { defaultApiTimeoutMs: RECOVERY_TIMEOUT_MS, requestTimeoutMs: 5_000 };
 /** The machines of the clients. */
 export const CLIENTS = ["writer", "reader", "copier"];
 
@@ -13,7 +13,7 @@ export const CLIENTS = ["writer", "reader", "copier"];
 export interface Stage {
   readonly cluster: SimulatedCluster;
   /** Aborts when the faults end. */
-  readonly calm: AbortSignal;
+  readonly faultsEnded: AbortSignal;
   /** Aborts at the deadline after the faults, when unfinished work counts as missing. */
   readonly over: AbortSignal;
   /** Matches the names of the faults to inject. Undefined allows all. */
@@ -52,7 +52,7 @@ export async function readAll(kafka: Kafka, topic: string): Promise<Read[]> {
 
 /** Consumes the committed records of a topic continuously, until the faults end. */
 export async function follow(
-  { cluster, calm }: Stage,
+  { cluster, faultsEnded }: Stage,
   topic: string,
   take: (read: Read) => void,
 ): Promise<void> {
@@ -64,7 +64,7 @@ export async function follow(
     clientRack: "b1",
     fetchMaxWaitMs: 3_000,
   });
-  calm.addEventListener("abort", () => consumer.stop());
+  faultsEnded.addEventListener("abort", () => consumer.stop());
   for await (const { partition, offset, value } of consumer)
     take({ partition, offset, value: String(value) });
 }

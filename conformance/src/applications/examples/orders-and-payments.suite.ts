@@ -47,7 +47,7 @@ export const ordersAndPayments: Suite = {
       await using broker = await startBroker(context, "second");
       const program = new RunningProcess(process.execPath, argsFor(broker, 1));
       const kills = brokerKills[context.target.name];
-      await killBroker(broker, program, { kills, dice: new SeededRandom(seed) });
+      await killBroker(broker, program, { kills, random: new SeededRandom(seed) });
       note(`${RESULT.exec(program.stdout)![0]} The broker was killed ${broker.kills} times.`);
     });
   },
@@ -70,7 +70,7 @@ function startBroker(
 async function killBroker(
   broker: RestartableBroker,
   program: RunningProcess,
-  { kills, dice }: { kills: number; dice: SeededRandom },
+  { kills, random }: { kills: number; random: SeededRandom },
 ): Promise<void> {
   // Wait for topic creation. A CreateTopics request that is retried after a kill would fail because
   // the topics exist, and the example would exit.
@@ -82,7 +82,7 @@ async function killBroker(
   // An interrupted redrive may republish some orders twice.
   const isRedriven = (): boolean => program.stdout.includes("were given up");
   for (let kill = 0; kill < kills && program.isRunning && !isRedriven(); kill += 1) {
-    await Promise.race([timers.setTimeout(dice.between(100, 1_800)), program.exited]);
+    await Promise.race([timers.setTimeout(random.between(100, 1_800)), program.exited]);
     await broker.killAndStart();
   }
   const exit = await program.exited;

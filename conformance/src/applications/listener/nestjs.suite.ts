@@ -86,7 +86,7 @@ export const nestjs: Suite = {
         });
         if (type === "module") continue;
         await check(`${title} runs in Jest`, async () => {
-          await output(process.execPath, jestCommonJs.words("email.test.js"), { cwd: directory });
+          await output(process.execPath, jestCommonJs.args("email.test.js"), { cwd: directory });
         });
       }
     }
@@ -114,7 +114,7 @@ async function runGuideTest(installed: string): Promise<void> {
   );
 
   await compile(cwd, "commonjs", "email.consumer.ts");
-  await output(process.execPath, jestCommonJs.words("guide.test.js"), { cwd });
+  await output(process.execPath, jestCommonJs.args("guide.test.js"), { cwd });
 }
 
 async function runReadiness(): Promise<void> {

@@ -101,13 +101,13 @@ export class SharedEmails implements AsyncDisposable {
   async send(): Promise<void> {
     const template = new KafkaTemplate(this.kafka);
     await Promise.all(emails.map((email) => template.send("email.send", email, email)));
-    await this.#done({ tries: ATTEMPTS, deaths: 1 });
+    await this.#done({ attempts: ATTEMPTS, deaths: 1 });
   }
 
   /** Redrives the dead letters, which must be retried whichever application dead-lettered them. */
   async redrive(): Promise<void> {
     await deadLetters(this.kafka, "email.send.dlt").redrive();
-    await this.#done({ tries: 2 * ATTEMPTS - 1, deaths: 2 });
+    await this.#done({ attempts: 2 * ATTEMPTS - 1, deaths: 2 });
   }
 
   /** Returns the applications that retried an email after it failed in another application. */
@@ -135,21 +135,24 @@ export class SharedEmails implements AsyncDisposable {
 
   /** Waits until all emails are processed, and checks the number of attempts for each. */
   async #done(deadLetterCounts: {
-    readonly tries: number;
+    readonly attempts: number;
     readonly deaths: number;
   }): Promise<void> {
     const expected = new Map(
       emails.map((email) => {
         const failures = failuresOf(email);
         const isDead = failures === ATTEMPTS;
-        return [email, isDead ? { ...deadLetterCounts } : { tries: failures + 1, deaths: 0 }];
+        return [email, isDead ? { ...deadLetterCounts } : { attempts: failures + 1, deaths: 0 }];
       }),
     );
-    const total = [...expected.values()].reduce((sum, each) => sum + each.tries + each.deaths, 0);
+    const total = [...expected.values()].reduce(
+      (sum, each) => sum + each.attempts + each.deaths,
+      0,
+    );
     await until("every email is done", LIMIT_MS, () => this.#events.length >= total || undefined);
-    const seen = new Map(emails.map((email) => [email, { tries: 0, deaths: 0 }]));
+    const seen = new Map(emails.map((email) => [email, { attempts: 0, deaths: 0 }]));
     for (const { event, email } of this.#events)
-      seen.get(email)![event === "dead" ? "deaths" : "tries"] += 1;
+      seen.get(email)![event === "dead" ? "deaths" : "attempts"] += 1;
     assert.deepEqual(seen, expected);
   }
 }

@@ -9,21 +9,21 @@ const WAIT_MS = 90_000;
 export class Visitor {
   readonly page: Page;
   /** Script errors, Content Security Policy and accessibility violations, and external requests. */
-  readonly faults: string[] = [];
+  readonly problems: string[] = [];
   readonly #url: string;
 
   private constructor(page: Page, url: string) {
     this.page = page;
     this.#url = url;
     page.setDefaultTimeout(WAIT_MS);
-    page.on("pageerror", (error) => this.faults.push(String(error.stack)));
+    page.on("pageerror", (error) => this.problems.push(String(error.stack)));
     page.on(
       "console",
-      (line) => /Content Security|Trusted/.test(line.text()) && this.faults.push(line.text()),
+      (line) => /Content Security|Trusted/.test(line.text()) && this.problems.push(line.text()),
     );
     page.on(
       "request",
-      (request) => request.url().startsWith(url) || this.faults.push(request.url()),
+      (request) => request.url().startsWith(url) || this.problems.push(request.url()),
     );
   }
 
@@ -65,7 +65,7 @@ export class Visitor {
     await this.page.keyboard.press("Enter");
   }
 
-  sees(text: string | RegExp): Promise<void> {
+  waitForText(text: string | RegExp): Promise<void> {
     return this.page.getByText(text).filter({ visible: true }).first().waitFor();
   }
 
@@ -88,7 +88,7 @@ export class Visitor {
       const violations = await page.evaluate<axe.Result[]>(
         'axe.run({ resultTypes: ["violations"], preload: false }).then((all) => all.violations)',
       );
-      this.faults.push(
+      this.problems.push(
         ...violations.map(
           ({ id, nodes }) =>
             `${name}, ${colorScheme}: ${id}: ${nodes[0]!.html} ${nodes[0]!.failureSummary}`,

@@ -6,7 +6,7 @@ const HOUR_MS = 3_600_000;
 const SCREEN = { width: 1360, height: 900 };
 
 /** Creates 25 groups that need attention. Two of them will soon lose records to retention. */
-export async function createTroubledGroups(kafka: Kafka): Promise<void> {
+export async function createUnhealthyGroups(kafka: Kafka): Promise<void> {
   const admin = kafka.admin();
   const timestamp = kafka.runtime.clock.nowMs() - 2 * HOUR_MS;
   await using producer = kafka.producer();

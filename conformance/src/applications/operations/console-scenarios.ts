@@ -16,7 +16,7 @@ export const visits: Readonly<
     kafka,
   ) {
     await visitor.open("");
-    await visitor.sees("naru topic create greetings");
+    await visitor.waitForText("naru topic create greetings");
     await visitor.audit("first-steps");
     await visitor.press("button", "Create a topic");
     await visitor.find("textbox", "Name").fill("draft");
@@ -32,13 +32,13 @@ export const visits: Readonly<
     await visitor.press("button", "Save");
     await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
     await visitor.search("5400000");
-    await visitor.sees("1 h 30 min");
+    await visitor.waitForText("1 h 30 min");
     await visitor.audit("configuration");
     await visitor.press("button", "Delete the topic");
     assert.ok(await visitor.find("button", "Delete permanently").isDisabled());
     await visitor.find("textbox", "Type the topic's name").fill("draft");
     await visitor.press("button", "Delete permanently");
-    await visitor.sees("There are no topics yet.");
+    await visitor.waitForText("There are no topics yet.");
     assert.deepEqual(
       (await kafka.admin().listTopics()).map(({ name }) => name),
       ["_schemas"],
@@ -53,16 +53,16 @@ export const visits: Readonly<
     await writeVisits(kafka, isLong ? 1_000_000 : 50_000);
     await visitor.open("topics/visits");
     await visitor.press("button", "Show more");
-    await visitor.sees("Shown: 100");
+    await visitor.waitForText("Shown: 100");
     await visitor.search("seoul");
-    await visitor.sees(/^Shown: 1$/);
+    await visitor.waitForText(/^Shown: 1$/);
     await visitor.audit("records");
     await visitor.choose("Search by", "Expression");
     await visitor.search('record.valeu.city == "Seoul"');
-    await visitor.sees("Column 8: unknown field 'valeu'");
+    await visitor.waitForText("Column 8: unknown field 'valeu'");
     await visitor.search('record.value.city == "Seoul"');
     await visitor.page.reload();
-    await visitor.sees('{"id":777,');
+    await visitor.waitForText('{"id":777,');
   },
 
   async "a record is produced, resent and seen live; a dead letter shows its failure history"(
@@ -71,7 +71,7 @@ export const visits: Readonly<
   ) {
     await kafka.admin().createTopic({ name: "mail.dlt" });
     await visitor.open("topics/mail.dlt?from=live");
-    await visitor.sees("Listening");
+    await visitor.waitForText("Listening");
     await visitor.press("button", "Produce a record");
     await visitor.find("textbox", "Value").fill('{"id":9007199254740993}');
     await visitor
@@ -84,17 +84,17 @@ export const visits: Readonly<
       "Error: mailbox is full",
       "naru dlt redrive mail.dlt --at 0:0",
     ])
-      await visitor.sees(text);
+      await visitor.waitForText(text);
     await visitor.audit("record");
     await visitor.press("button", "Produce again");
     await visitor.press("button", "Produce");
-    await visitor.sees("--at 0:1");
+    await visitor.waitForText("--at 0:1");
     await visitor.page.keyboard.press("Escape");
     await visitor.find("link", "Partition 0, offset 1").waitFor();
     await visitor.press("button", "Stop");
-    await visitor.sees("Stopped. Shown: 2");
+    await visitor.waitForText("Stopped. Shown: 2");
     await visitor.choose("From", "Oldest");
-    await visitor.sees(/^Shown: 2$/);
+    await visitor.waitForText(/^Shown: 2$/);
   },
 
   async "lag grows and shrinks; offsets are reset after a preview, once the group is empty"(
@@ -105,19 +105,19 @@ export const visits: Readonly<
     await stage.create();
     await stage.commit(0);
     await visitor.open("groups/billing");
-    await visitor.sees("from 0 to 0, maximum 0");
+    await visitor.waitForText("from 0 to 0, maximum 0");
     await stage.write(1_200);
-    await visitor.sees("from 0 to 1,200, maximum 1,200");
+    await visitor.waitForText("from 0 to 1,200, maximum 1,200");
     await stage.commit(900);
-    await visitor.sees("from 0 to 300, maximum 1,200");
+    await visitor.waitForText("from 0 to 300, maximum 1,200");
     await visitor.page.getByText("Show as table").first().press("Enter");
     await visitor.audit("group");
     const member = await stage.join();
     await visitor.press("button", "Reset offsets");
-    await visitor.sees("Stop its consumers first.");
+    await visitor.waitForText("Stop its consumers first.");
     await member.close();
     await visitor.press("button", "Preview");
-    await visitor.sees("Records to reprocess: 900.");
+    await visitor.waitForText("Records to reprocess: 900.");
     await visitor.audit("reset");
     const committed = async (): Promise<number> =>
       (await stage.admin.listConsumerGroupOffsets("billing"))[0]!.offset;
@@ -125,7 +125,7 @@ export const visits: Readonly<
     await visitor.press("button", "Commit these offsets");
     await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
     assert.equal(await committed(), 0);
-    await visitor.sees(/rebalances: [1-9]/);
+    await visitor.waitForText(/rebalances: [1-9]/);
   },
 
   async "markup in the name of a topic or a group, and in a record, is shown as text"(
@@ -144,19 +144,19 @@ export const visits: Readonly<
       "groups",
     ]) {
       await visitor.open(view);
-      await visitor.sees(MARKUP);
+      await visitor.waitForText(MARKUP);
       assert.equal(await visitor.page.locator("main img").count(), 0);
     }
     await visitor.audit("groups");
     await visitor.press("link", `../${MARKUP}?#%`);
-    await visitor.sees(`visits-${partition}`);
+    await visitor.waitForText(`visits-${partition}`);
   },
 
   async "a broker shows its configuration with the source of each value"(visitor) {
     await visitor.open("brokers");
     await visitor.press("link", "Broker 1");
     await visitor.search("group.initial");
-    await visitor.sees("Static broker config");
+    await visitor.waitForText("Static broker config");
     await visitor.audit("broker");
   },
 };
@@ -168,14 +168,14 @@ export async function resetShareGroup(visitor: Visitor, kafka: Kafka): Promise<v
   await using member = queue.explicitConsumer();
   await member.accept(await take(member, 7));
   await visitor.open("groups");
-  await visitor.sees("Share group");
+  await visitor.waitForText("Share group");
   await visitor.open("groups/workers");
-  await visitor.sees("workers-0");
+  await visitor.waitForText("workers-0");
   await visitor.audit("share-group");
   await member.close();
   await visitor.press("button", "Reset offsets");
   await visitor.press("button", "Preview");
-  await visitor.sees("Records to reprocess: 7.");
+  await visitor.waitForText("Records to reprocess: 7.");
   await visitor.audit("share-reset");
   await visitor.press("button", "Commit these offsets");
   await visitor.page.getByRole("dialog").waitFor({ state: "detached" });
@@ -198,7 +198,7 @@ export async function emptyTopicAndDeleteGroup(visitor: Visitor, kafka: Kafka): 
   await visitor.open("topics/invoices");
   await visitor.press("button", "Empty the topic");
   await confirm("topic", "invoices");
-  await visitor.sees("No records were found.");
+  await visitor.waitForText("No records were found.");
 
   await visitor.open("groups/retired");
   await visitor.press("button", "Delete the group");
@@ -216,10 +216,10 @@ export async function findTopicAmongMany(
 ): Promise<void> {
   await createManyTopics(kafka, { count });
   await visitor.open("topics?search=topic-");
-  await visitor.sees(`100 of ${count.toLocaleString("en")}`);
+  await visitor.waitForText(`100 of ${count.toLocaleString("en")}`);
   await visitor.search(`c-${count - 1}`);
   await visitor.page.getByRole("row").nth(2).waitFor({ state: "detached" });
   await visitor.audit("topics");
   await visitor.press("link", `topic-${count - 1}`);
-  await visitor.sees("No records were found.");
+  await visitor.waitForText("No records were found.");
 }

@@ -24,27 +24,27 @@ export async function compareSchemas(visitor: Visitor, kafka: Kafka, url: string
   await visitor.open("");
   await visitor.press("link", "Schemas");
   await visitor.press("link", "invoices-value");
-  await visitor.sees("<b>none</b>");
+  await visitor.waitForText("<b>none</b>");
   assert.match(await visitor.page.locator("del").innerText(), /"int"/);
   await visitor.audit("schema");
   await visitor.choose("Version", "1");
   await visitor.page.locator("del").waitFor({ state: "detached" });
   await visitor.open("topics/invoices");
-  await visitor.sees('{"id":7,"note":"<b>none</b>"}');
+  await visitor.waitForText('{"id":7,"note":"<b>none</b>"}');
 }
 
 /** Produces to the Avro topic of `compareSchemas`, first with a misspelled field. */
 export async function produceWithSchema(visitor: Visitor): Promise<void> {
   await visitor.press("button", "Produce a record");
-  await visitor.sees("latest schema of invoices-value");
+  await visitor.waitForText("latest schema of invoices-value");
   await visitor.find("textbox", "Value").fill('{"id":8,"ntoe":"paid"}');
   await visitor.press("button", "Produce");
-  await visitor.sees("the schema has no field ntoe");
+  await visitor.waitForText("the schema has no field ntoe");
   await visitor.audit("produce-schema");
 
   await visitor.find("textbox", "Value").fill('{"id":8}');
   await visitor.press("button", "Produce");
   // Only serialization with the schema adds the default.
-  await visitor.sees('"note": "<b>none</b>"');
+  await visitor.waitForText('"note": "<b>none</b>"');
   await visitor.page.keyboard.press("Escape");
 }

@@ -11,7 +11,7 @@ import { command } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import { Visitor } from "./console-browser.ts";
-import { createTroubledGroups, scanOverview } from "./console-overview.ts";
+import { createUnhealthyGroups, scanOverview } from "./console-overview.ts";
 import {
   emptyTopicAndDeleteGroup,
   findTopicAmongMany,
@@ -57,10 +57,10 @@ export const consoleSuite: Suite = {
     await check("a user logs in with the token", async () => {
       await visitor.open("");
       await logIn(visitor, "wrong");
-      await visitor.sees("Invalid credentials.");
+      await visitor.waitForText("Invalid credentials.");
       await visitor.audit("login");
       await logIn(visitor, TOKEN);
-      await visitor.sees("Connected");
+      await visitor.waitForText("Connected");
     });
     for (const [name, visit] of Object.entries(visits))
       await check(name, () => visit(visitor, kafka, { isLong }));
@@ -84,18 +84,18 @@ export const consoleSuite: Suite = {
     await check("without its broker the console shows the last data with its age", async () => {
       await visitor.open("");
       await broker.stop();
-      for (const text of [/This data is .* old/, "billing"]) await visitor.sees(text);
+      for (const text of [/This data is .* old/, "billing"]) await visitor.waitForText(text);
       await visitor.audit("outage");
     });
     const restart = { settings, directory: broker.directory, port: broker.port };
     await using restarted = await target.start(restart);
-    await check("the console reconnects to its broker", () => visitor.sees(/^Connected/));
+    await check("the console reconnects to its broker", () => visitor.waitForText(/^Connected/));
     await check("the search finds one topic among many", () =>
       findTopicAmongMany(visitor, kafka, isLong ? 10_000 : 120),
     );
     await restarted.kill();
     await check("there are no axe-core findings, script errors or external requests", () =>
-      assert.deepEqual(visitor.faults, []),
+      assert.deepEqual(visitor.problems, []),
     );
     if (target.name === "naru")
       await check(
@@ -106,14 +106,14 @@ export const consoleSuite: Suite = {
 };
 
 async function readOverview(visitor: Visitor, kafka: Kafka): Promise<void> {
-  await createTroubledGroups(kafka);
+  await createUnhealthyGroups(kafka);
   await scanOverview(visitor, /retention will start deleting/);
 }
 
 async function readKorean(korean: Visitor): Promise<void> {
   await korean.open("");
   await logIn(korean, TOKEN);
-  await korean.sees("확인이 필요합니다");
+  await korean.waitForText("확인이 필요합니다");
   await scanOverview(korean, /커밋됩니다|대기 중입니다|멈춰 있습니다/);
   await korean.page.close();
 }

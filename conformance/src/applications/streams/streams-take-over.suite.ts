@@ -15,7 +15,7 @@ import {
 import { hasCaughtUp, wholeShop } from "@naru/harness/kafka-streams/shop";
 import { apacheKafka } from "@naru/harness/prerequisites";
 import { output, RunningProcess } from "@naru/harness/processes";
-import { HopelessError, until } from "@naru/harness/waiting";
+import { PermanentError, until } from "@naru/harness/waiting";
 import type { Suite } from "../../runner/suite.ts";
 
 const inputs = ["lines", "clicks", "orders", "payments"];
@@ -128,7 +128,7 @@ async function runJava(args: readonly string[], admin: Admin): Promise<void> {
 
 async function caughtUp(admin: Admin, java?: RunningProcess): Promise<void> {
   await until("all input is committed", LIMIT_MS, async () => {
-    if (java?.isRunning === false) throw new HopelessError(java.output);
+    if (java?.isRunning === false) throw new PermanentError(java.output);
     return (await hasCaughtUp(admin, "shop", (inputs.length + 1) * PARTITIONS)) || undefined;
   });
 }

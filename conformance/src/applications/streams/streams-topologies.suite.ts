@@ -77,7 +77,7 @@ export const streamsTopologies: Suite = {
       compare(isLong ? 450 : 24, (seed) => {
         const trial = withFailures(seed);
         const naruOutcome = ourOutcome(trial);
-        const run = { seed, trial, ours: naruOutcome, none: naruOutcome };
+        const run = { seed, trial, naruOutcome, none: naruOutcome };
         return [inDriver(run), ...(seed % 3 === 0 ? inInstance(run, directory) : [])];
       }),
     );
@@ -92,7 +92,7 @@ interface Comparison extends Pick<Run, "seed" | "trial"> {
 interface Run {
   readonly seed: number;
   readonly trial: Trial;
-  readonly ours: Outcome;
+  readonly naruOutcome: Outcome;
   /** Naru's outcome without optimization. A separate run compares it with Java's. */
   readonly none: Outcome;
 }
@@ -103,7 +103,7 @@ function inDriver(run: Run): Comparison {
     if (!first.startsWith("different")) return first;
 
     const second = withCachedLookups(() =>
-      verdictWithForeignKeys({ ...run, ours: ourOutcome(run.trial) }, java),
+      verdictWithForeignKeys({ ...run, naruOutcome: ourOutcome(run.trial) }, java),
     );
     return second.startsWith("equal")
       ? "equal, but Java's table join reads a cached update"
@@ -116,9 +116,12 @@ function inDriver(run: Run): Comparison {
  * Compares a running instance with Java's driver, which runs all sub-topologies as one task and
  * commits after each record. Skips the trials whose results depend on that, or differ by design.
  */
-function inInstance({ seed, trial: originalTrial, ours }: Run, directory: string): Comparison[] {
+function inInstance(
+  { seed, trial: originalTrial, naruOutcome }: Run,
+  directory: string,
+): Comparison[] {
   const { steps } = originalTrial;
-  const repartitions = /-repartition|-topic/.test(ours.description);
+  const repartitions = /-repartition|-topic/.test(naruOutcome.description);
   const dependsOnTasks = steps.some(
     ({ operator }, index) => operator === "process" || branchesMeet(steps, index),
   );
@@ -179,21 +182,23 @@ function runsOf(seed: number, plain: Trial, { isLong }: { isLong: boolean }): Ru
   const none = ourOutcome(plain);
   const runs = ["none", "all", ...parts].map((optimization, index) => {
     const trial = { ...plain, optimization };
-    return { seed, trial, none, ours: index === 0 ? none : ourOutcome(trial) };
+    return { seed, trial, none, naruOutcome: index === 0 ? none : ourOutcome(trial) };
   });
   // The short form skips optimizations that do not change Naru's outcome. If one changes Java's
   // outcome, the "all" run detects it.
-  return runs.filter(({ ours }, index) => isLong || index < 2 || !isDeepStrictEqual(ours, none));
+  return runs.filter(
+    ({ naruOutcome }, index) => isLong || index < 2 || !isDeepStrictEqual(naruOutcome, none),
+  );
 }
 
 /** If Naru has recovered a stale deletion, the run must match Java's without that recovery. */
 function verdictWithForeignKeys(run: Run, java: Outcome | { error: string }): string {
   if (!joinsOnForeignKey(run.trial)) return verdictOn(run, java);
   const naruOutcome = outcomeWithoutResubscribing(run.trial);
-  const remark = isDeepStrictEqual(naruOutcome, run.ours)
+  const remark = isDeepStrictEqual(naruOutcome, run.naruOutcome)
     ? "with a foreign-key join"
     : "but Java's foreign-key join drops a stale deletion";
-  return `${verdictOn({ ...run, ours: naruOutcome }, java)}, ${remark}`;
+  return `${verdictOn({ ...run, naruOutcome }, java)}, ${remark}`;
 }
 
 /**
@@ -201,22 +206,22 @@ function verdictWithForeignKeys(run: Run, java: Outcome | { error: string }): st
  * bug in its merging of repartition topics.
  */
 function verdictOn(
-  { trial: { steps }, ours, none }: Run,
+  { trial: { steps }, naruOutcome, none }: Run,
   java: Outcome | { error: string },
 ): string {
-  if (losesTopicBelow(KEY_CHANGES, steps, { none, merged: ours }))
+  if (losesTopicBelow(KEY_CHANGES, steps, { none, merged: naruOutcome }))
     return "different: a new key misses its repartition topic here";
   if ("error" in java) {
     return java.error.includes("Found a null keyChangingChild")
       ? "Java's build throws: Found a null keyChangingChild node"
       : `different: ${java.error.slice(0, 200)}`;
   }
-  if (isDeepStrictEqual(comparable(ours), comparable(java))) {
+  if (isDeepStrictEqual(comparable(naruOutcome), comparable(java))) {
     // Java's dropped-records count includes rows that a store drops as past retention.
     const expiresRows = steps.some(
       ({ windows }) => windows !== undefined && !("sizeMs" in windows),
     );
-    return expiresRows || ours.dropped === java.dropped
+    return expiresRows || naruOutcome.dropped === java.dropped
       ? "equal"
       : "different dropped-records-total";
   }
@@ -225,8 +230,12 @@ function verdictOn(
   if (losesTopicBelow(PROCESS_VALUES, steps, { none, merged: java }))
     return "Java merges across processValues";
   const joinsGlobalTable = steps.some(({ kind }) => kind === "globalTable");
-  const isMerged = ours.description !== none.description;
-  if (joinsGlobalTable && isMerged && isDeepStrictEqual(withoutQuotes(ours), withoutQuotes(java)))
+  const isMerged = naruOutcome.description !== none.description;
+  if (
+    joinsGlobalTable &&
+    isMerged &&
+    isDeepStrictEqual(withoutQuotes(naruOutcome), withoutQuotes(java))
+  )
     return "equal, but Java writes the input of a global join with the serde of its results";
   return "different";
 }

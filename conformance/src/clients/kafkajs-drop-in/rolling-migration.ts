@@ -56,7 +56,7 @@ export async function rollingMigration(
       const [list] = await admin.fetchOffsets({ groupId, topics: [topic] });
       return list!.partitions.every(({ offset }) => Number(offset) === rounds) || undefined;
     });
-    assert.deepEqual(group.faults, []);
+    assert.deepEqual(group.problems, []);
     assert.deepEqual(new Set(group.next), new Set([rounds]));
     return { records: rounds * PARTITIONS, calls: group.callCount };
   } finally {
@@ -87,7 +87,7 @@ class Group {
   readonly config: ours.KafkaConfig;
   /** The first unprocessed offset of each partition. */
   readonly next = Array.from({ length: PARTITIONS }, () => 0);
-  readonly faults: string[] = [];
+  readonly problems: string[] = [];
   callCount = 0;
 
   constructor(bootstrap: string) {
@@ -114,7 +114,7 @@ class Group {
     });
     if (Kafka === ours.Kafka)
       consumer.on(consumer.events.CRASH, ({ payload }) =>
-        this.faults.push(`a crash: ${payload.error.message}`),
+        this.problems.push(`a crash: ${payload.error.message}`),
       );
     await consumer.connect();
     await consumer.subscribe({ topic, fromBeginning: true });
@@ -133,7 +133,7 @@ class Group {
   #check(memberLabel: string, partition: number, offset: string): void {
     const next = this.next[partition]!;
     if (Number(offset) > next)
-      this.faults.push(
+      this.problems.push(
         `partition ${partition}: ${memberLabel} is at ${offset}, and ${next} was not handled.`,
       );
   }

@@ -7,7 +7,7 @@ import type {
   GroupAssignment,
   GroupToAssign,
 } from "../../../../packages/client/src/consumer/group/assignors/partition-assignor.ts";
-import { askKafka } from "../../consumer-groups/java-group-rules.ts";
+import { evaluateInKafka } from "../../consumer-groups/java-group-rules.ts";
 import { clientAssignorsFile } from "../../runner/java-programs.ts";
 import type { Suite } from "../../runner/suite.ts";
 import { RandomClientGroup } from "./random-groups.ts";
@@ -57,7 +57,7 @@ async function compareAssignments(name: string, seed: number): Promise<void> {
       randomGroup.advance(assignment);
     }
   }
-  const expected = (await askKafka(requests, clientAssignorsFile)) as PartitionsByMember[];
+  const expected = (await evaluateInKafka(requests, clientAssignorsFile)) as PartitionsByMember[];
   let invalidCount = 0;
   for (const [index, assignment] of expected.entries()) {
     if (assignsUnsubscribedTopic(groups[index]!, assignment)) invalidCount += 1;

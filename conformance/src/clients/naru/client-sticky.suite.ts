@@ -9,8 +9,8 @@ import {
   NEVER,
   RECORD_COUNT,
   sendWithJava,
-  sendWithOurs,
-  type Sending,
+  sendWithNaru,
+  type SendPlan,
   type SentBatch,
 } from "./partition-distribution.ts";
 import type { Suite } from "../../runner/suite.ts";
@@ -19,7 +19,7 @@ const PARTITION_COUNT = 3;
 /** Relative tolerance for the records per partition and the batch count, which are both random. */
 const TOLERANCE = 0.1;
 
-const sendings: Readonly<Record<string, Sending>> = {
+const sendings: Readonly<Record<string, SendPlan>> = {
   "sticky, without keys": { partitioner: "sticky", flushEvery: NEVER, keyEvery: NEVER },
   "sticky, with some keys": { partitioner: "sticky", flushEvery: 5, keyEvery: 3 },
   "uniformSticky, batches fill up": {
@@ -56,7 +56,7 @@ export const clientSticky: Suite = {
         const topics = names.map((topic) => ({ name: topic, numPartitions: PARTITION_COUNT }));
         await kafka.admin().createTopics(topics);
         await sendWithJava(server, names[0], sending);
-        await sendWithOurs(kafka, names[1], sending);
+        await sendWithNaru(kafka, names[1], sending);
         using connection = await WireConnection.open({ host, port: Number(port) });
         const expected = await batchesOf(connection, names[0], PARTITION_COUNT);
         const actual = await batchesOf(connection, names[1], PARTITION_COUNT);

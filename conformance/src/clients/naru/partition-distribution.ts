@@ -7,7 +7,7 @@ import type { WireConnection } from "@naru/harness/wire/connection";
 import { fetchBytes } from "@naru/harness/wire/topic";
 
 /** Partitioner, flush and key settings for sending numbered records of equal size. */
-export interface Sending {
+export interface SendPlan {
   readonly partitioner: "sticky" | "uniformSticky";
   /** Number of records between flushes. With `NEVER`, batches are sent only when full. */
   readonly flushEvery: number;
@@ -28,7 +28,11 @@ const javaClasses = {
 };
 
 /** Sends the records with the Java client's partitioners, which were removed after 3.9. */
-export async function sendWithJava(server: string, topic: string, sending: Sending): Promise<void> {
+export async function sendWithJava(
+  server: string,
+  topic: string,
+  sending: SendPlan,
+): Promise<void> {
   const { partitioner, flushEvery, keyEvery } = sending;
   const numbers = [BATCH_SIZE, RECORD_COUNT, flushEvery, keyEvery].map(String);
   const main = [program, server, topic, javaClasses[partitioner], ...numbers];
@@ -36,7 +40,7 @@ export async function sendWithJava(server: string, topic: string, sending: Sendi
 }
 
 /** Sends the same records as `sendWithJava`, with Naru's client. */
-export async function sendWithOurs(kafka: Kafka, topic: string, sending: Sending): Promise<void> {
+export async function sendWithNaru(kafka: Kafka, topic: string, sending: SendPlan): Promise<void> {
   const { partitioner, flushEvery, keyEvery } = sending;
   const settings = { partitionerClass: partitioner, batchSize: BATCH_SIZE, lingerMs: 60_000 };
   await using producer = kafka.producer(settings);

@@ -1,10 +1,10 @@
 import type { ToolName } from "@naru/harness/apache-kafka/tools";
-import { questions as transactionQuestions } from "../parity/transactions.ts";
+import { transactionArgLines } from "../parity/transactions.ts";
 import type { CommandOptions } from "./compare-output.ts";
 import { sortLines, withDurationInHours, withoutIds, withoutNumbers } from "./normalize-output.ts";
 import { withoutNewerApis } from "../../newer-kafka/newer-apis.ts";
 
-export type Question = readonly [tool: ToolName, words: string, options?: CommandOptions];
+export type CommandCase = readonly [tool: ToolName, argLine: string, options?: CommandOptions];
 
 const lines = { input: "one\ntwo\nthree\n" };
 const ids = { plain: withoutIds };
@@ -14,7 +14,7 @@ const status = {
 };
 const part = { isSubset: true, isKafkaToolOnly: true } as const;
 
-export const topicQuestions: readonly Question[] = [
+export const topicCommands: readonly CommandCase[] = [
   ["kafka-topics", "--create --topic %-first --partitions 3 --config retention.ms=90000"],
   ["kafka-topics", "--create --topic %-second --replica-assignment 1"],
   ["kafka-topics", "--create --topic %-under_score"],
@@ -44,7 +44,7 @@ export const topicQuestions: readonly Question[] = [
   ["kafka-topics", "--delete --if-exists --topic %-nowhere"],
 ];
 
-export const recordQuestions: readonly Question[] = [
+export const recordCommands: readonly CommandCase[] = [
   ["kafka-console-producer", "--topic %-second --sync", lines],
   ["kafka-console-consumer", "--topic %-second --group %-reader --from-beginning --max-messages 3"],
   [
@@ -52,7 +52,7 @@ export const recordQuestions: readonly Question[] = [
     "--topic %-second --group %-new-reader --command-property group.protocol=consumer --from-beginning --max-messages 3",
     { isKafkaToolOnly: true },
   ],
-  ...["classic", "consumer"].map((protocol): Question => [
+  ...["classic", "consumer"].map((protocol): CommandCase => [
     "kafka-verifiable-consumer",
     `--topic %-second --group-id %-verified-${protocol} --group-protocol ${protocol} --reset-policy earliest --max-messages 3`,
     { isKafkaToolOnly: true, endsProcess: true },
@@ -73,7 +73,7 @@ export const recordQuestions: readonly Question[] = [
     "latest-tiered",
     "3",
     "99999999999999",
-  ].map((time): Question => ["kafka-get-offsets", `--topic k-simple.orders --time ${time}`]),
+  ].map((time): CommandCase => ["kafka-get-offsets", `--topic k-simple.orders --time ${time}`]),
   ["kafka-get-offsets", "--topic %-first --time soon"],
   ["kafka-get-offsets", "--partitions 1 --topic k-simple.orders"],
   ["kafka-get-offsets", "--exclude-internal-topics --topic-partitions k-simple.orders"],
@@ -82,7 +82,7 @@ export const recordQuestions: readonly Question[] = [
 const firstTopic = "--entity-type topics --entity-name %-first";
 const group = "--entity-type groups --entity-name %-new-live";
 
-export const configQuestions: readonly Question[] = [
+export const configCommands: readonly CommandCase[] = [
   `--alter ${firstTopic} --add-config retention.ms=1000000,cleanup.policy=[compact,delete]`,
   `--describe ${firstTopic}`,
   `--describe ${firstTopic} --all`,
@@ -118,15 +118,13 @@ export const configQuestions: readonly Question[] = [
   argLine.includes("--all") ? part : { plain: sortLines },
 ]);
 
-export const transactionQuestionsOfBoth: readonly Question[] = transactionQuestions.map(
-  (argLine) => [
-    "kafka-transactions",
-    argLine,
-    { plain: (text) => sortLines(withDurationInHours(text)), isKafkaToolOnly: true },
-  ],
-);
+export const transactionCommands: readonly CommandCase[] = transactionArgLines.map((argLine) => [
+  "kafka-transactions",
+  argLine,
+  { plain: (text) => sortLines(withDurationInHours(text)), isKafkaToolOnly: true },
+]);
 
-export const clusterQuestions: readonly Question[] = [
+export const clusterCommands: readonly CommandCase[] = [
   ["kafka-features", "describe", { plain: commonFeatures }],
   ["kafka-features", "version-mapping --release-version 4.0"],
   ["kafka-features", "feature-dependencies --feature transaction.version=2"],
@@ -157,7 +155,7 @@ export const clusterQuestions: readonly Question[] = [
   ["kafka-cluster", "unregister --id 7"],
 ];
 
-export const listedGroups: readonly Question[] = [
+export const listedGroups: readonly CommandCase[] = [
   "--list",
   "--list --group-type classic",
   "--list --group-type consumer",
@@ -174,7 +172,7 @@ function withoutDirectory(text: string): string {
 }
 
 /** These run after the transaction commands, because their transaction count depends on timing. */
-export const performanceQuestions: readonly Question[] = [
+export const performanceCommands: readonly CommandCase[] = [
   ["kafka-topics", "--create --topic %-perf"],
   [
     "kafka-producer-perf-test",
@@ -190,7 +188,7 @@ export const performanceQuestions: readonly Question[] = [
 ];
 
 /** Commands that terminate open transactions. A separate suite runs them with Naru's tool. */
-export const endingQuestions: readonly Question[] = [
+export const abortCommands: readonly CommandCase[] = [
   "abort --topic hung --partition 0 --start-offset 1",
   "find-hanging --topic hung",
   "forceTerminateTransaction --transactionalId open",

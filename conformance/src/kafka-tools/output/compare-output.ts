@@ -49,8 +49,8 @@ export class OutputComparison implements Disposable {
     const [expected, javaResult] = await Promise.all(
       [this.#kafka, this.#naru].map((both) =>
         options.endsProcess === true
-          ? both.theirsAlone(tool, kafkaArgs)
-          : both.theirs(tool, kafkaArgs, input),
+          ? both.runKafkaInNewJvm(tool, kafkaArgs)
+          : both.runKafka(tool, kafkaArgs, input),
       ),
     );
     const fromKafka = normalizeResult(expected!, options);
@@ -61,8 +61,8 @@ export class OutputComparison implements Disposable {
     if (options.isKafkaToolOnly === true || !existsSync(script)) return;
     const naruArgs = args.map((arg) => arg.replaceAll("%", "n"));
     const [againstKafka, againstNaru] = await Promise.all([
-      this.#kafka.ours(tool, naruArgs, input),
-      this.#naru.ours(tool, naruArgs, input),
+      this.#kafka.runNaru(tool, naruArgs, input),
+      this.#naru.runNaru(tool, naruArgs, input),
     ]);
     assert.deepEqual(
       normalizeResult(againstKafka, options),

@@ -111,7 +111,7 @@ const all = Object.keys(groups)
   .join(" ");
 
 /** Arguments for kafka-consumer-groups that list and describe groups. */
-export const groupQuestions: readonly string[] = [
+export const groupCommands: readonly string[] = [
   "--list",
   "--list --state",
   "--list --type",
@@ -147,7 +147,7 @@ const simple = "--reset-offsets --group %-simple";
 const orders = "--topic %-simple.orders";
 
 /** Ordered offset reset commands. The effect of `--execute` is visible to later commands. */
-export const resetQuestions: readonly string[] = [
+export const resetCommands: readonly string[] = [
   `${simple} ${orders} --to-earliest`,
   `${simple} --all-topics --to-latest --dry-run`,
   `${simple} ${orders}:1,2 --shift-by -1 --execute`,
@@ -183,7 +183,7 @@ export const resetQuestions: readonly string[] = [
   "--describe --group %-new-empty",
 ];
 
-export const deleteQuestions: readonly string[] = [
+export const deleteCommands: readonly string[] = [
   "--delete-offsets --group %-classic-empty --topic %-classic-empty.orders",
   "--delete-offsets --group %-new-empty --topic %-new-empty.orders:0,1",
   "--delete-offsets --group %-classic-live --topic %-classic-live.orders",

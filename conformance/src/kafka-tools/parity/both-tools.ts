@@ -8,7 +8,7 @@ import { type Finished, run } from "@naru/harness/processes";
 const LIMIT_MS = 30_000;
 
 /** The standard input of a command, and how its result is compared. */
-export interface Question {
+export interface CommandCase {
   readonly input?: string;
   /** The expected exit code. If omitted, the two exit codes only have to be equal. */
   readonly code?: number;
@@ -27,17 +27,17 @@ export class BothTools implements Disposable {
     this.#server = ["--bootstrap-server", broker.bootstrap];
   }
 
-  ours(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
+  runNaru(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
     const script = path.join(repository, "bin", `${tool}.sh`);
     return run(script, this.#withBootstrapServer(tool, args), { limitMs: LIMIT_MS, input });
   }
 
-  theirs(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
+  runKafka(tool: ToolName, args: readonly string[], input = ""): Promise<Finished> {
     return this.#tools.run(tool, this.#withBootstrapServer(tool, args), input);
   }
 
-  /** Like `theirs`, but in a separate JVM, for a tool that exits the process. */
-  theirsAlone(tool: ToolName, args: readonly string[]): Promise<Finished> {
+  /** Like `runKafka`, but in a separate JVM, for a tool that exits the process. */
+  runKafkaInNewJvm(tool: ToolName, args: readonly string[]): Promise<Finished> {
     return this.#tools.runAlone(tool, this.#withBootstrapServer(tool, args));
   }
 
@@ -50,11 +50,11 @@ export class BothTools implements Disposable {
   async same(
     tool: ToolName,
     args: readonly string[],
-    { input, code, plain = (stdout) => stdout }: Question = {},
+    { input, code, plain = (stdout) => stdout }: CommandCase = {},
   ): Promise<void> {
     const [expected, actual] = await Promise.all([
-      this.theirs(tool, args, input),
-      this.ours(tool, args, input),
+      this.runKafka(tool, args, input),
+      this.runNaru(tool, args, input),
     ]);
     assert.deepEqual(
       { code: actual.code, stdout: plain(actual.stdout) },

@@ -74,9 +74,9 @@ const invalidArgs: readonly string[] = [
 export async function compareConsoleConsumers(both: BothTools, check: Check): Promise<void> {
   await check("six records are written for the following checks", async () => {
     const topic = "--create --topic read --partitions 1".split(" ");
-    assert.equal((await both.theirs("kafka-topics", topic)).code, 0);
+    assert.equal((await both.runKafka("kafka-topics", topic)).code, 0);
     const args = `--topic read ${INPUT_ARGS}`.split(" ");
-    const { code, stderr } = await both.theirs("kafka-console-producer", args, INPUT);
+    const { code, stderr } = await both.runKafka("kafka-console-producer", args, INPUT);
     assert.equal(code, 0, stderr);
   });
   for (const argLine of readings) {
@@ -103,8 +103,8 @@ async function compareGroups(both: BothTools, check: Check): Promise<void> {
   ]) {
     await check(`${TOOL} --group ${argLine}`, async () => {
       const [expected, actual] = await Promise.all([
-        both.theirs(TOOL, groupArgs("theirs", argLine)),
-        both.ours(TOOL, groupArgs("ours", argLine)),
+        both.runKafka(TOOL, groupArgs("theirs", argLine)),
+        both.runNaru(TOOL, groupArgs("ours", argLine)),
       ]);
       assert.deepEqual(
         [actual.code, actual.stdout],
@@ -116,7 +116,7 @@ async function compareGroups(both: BothTools, check: Check): Promise<void> {
   await check("both groups are at the same offset, and empty", async () => {
     const offsets = async (group: string): Promise<string> => {
       const args = `--describe --group ${group} --offsets`.split(" ");
-      const { stdout } = await both.theirs("kafka-consumer-groups", args);
+      const { stdout } = await both.runKafka("kafka-consumer-groups", args);
       return stdout.replaceAll(/^(GROUP|ours|theirs) */gm, "");
     };
     assert.equal(await offsets("ours"), await offsets("theirs"));

@@ -13,7 +13,7 @@ const HEADERS = "--reader-property parse.headers=true";
 const LENIENT = "--reader-property ignore.error=true --reader-property null.marker=NULL";
 
 /** Pairs of producer arguments and standard input. */
-const writings: readonly (readonly [words: string, input: string])[] = [
+const writings: readonly (readonly [argLine: string, input: string])[] = [
   ["", "one\r\ntwo\rthree\n\nlast"],
   ["", ""],
   ["", "나루 \u{1f6f6}\n"],
@@ -65,11 +65,11 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
   for (const [index, [argLine, input]] of writings.entries()) {
     await check(`${TOOL} ${argLine}: ${JSON.stringify(input)}`, async () => {
       const argsFor = (topic: string): string[] => `--topic ${topic} ${argLine}`.trim().split(" ");
-      const topics = { theirs: `theirs-${index}`, ours: `ours-${index}` };
+      const topics = { kafka: `theirs-${index}`, naru: `ours-${index}` };
       for (const topic of Object.values(topics)) await createTopic(connection, topic);
       const [expected, actual] = await Promise.all([
-        both.theirs(TOOL, argsFor(topics.theirs), input),
-        both.ours(TOOL, argsFor(topics.ours), input),
+        both.runKafka(TOOL, argsFor(topics.kafka), input),
+        both.runNaru(TOOL, argsFor(topics.naru), input),
       ]);
       assert.deepEqual(
         [actual.code, actual.stdout],
@@ -78,8 +78,8 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
       );
       // With acks=0, a tool may exit before its records are appended.
       await until("the same records", APPENDED_MS, async () => {
-        const written = await dumpTopic(connection, topics.ours);
-        assert.deepEqual(written, await dumpTopic(connection, topics.theirs));
+        const written = await dumpTopic(connection, topics.naru);
+        assert.deepEqual(written, await dumpTopic(connection, topics.kafka));
         return true;
       });
     });
@@ -91,7 +91,7 @@ export async function compareConsoleProducers(both: BothTools, check: Check): Pr
   }
   await check(`${TOOL} reports keyless records on a compacted topic as Kafka does`, async () => {
     const create = "--create --topic compacted --config cleanup.policy=compact".split(" ");
-    assert.equal((await both.ours("kafka-topics", create)).code, 0);
+    assert.equal((await both.runNaru("kafka-topics", create)).code, 0);
     await both.same(TOOL, ["--topic", "compacted"], { input: "a\nb\n" });
     await both.same(TOOL, ["--topic", "compacted", "--sync"], { input: "a\nb\n" });
   });

@@ -6,7 +6,7 @@ import type { BothTools } from "./both-tools.ts";
 const TOOL = "kafka-transactions";
 
 /** Read-only commands that succeed. */
-export const questions: readonly string[] = [
+export const transactionArgLines: readonly string[] = [
   "list",
   "list --transactional-id-pattern o.*",
   "list --transactional-id-pattern nobody",
@@ -45,7 +45,7 @@ const invalidArgs: readonly string[] = [
 
 /** Compares bin/kafka-transactions.sh with Kafka's tool, on a hanging and an open transaction. */
 export async function compareTransactions(both: BothTools, check: Check): Promise<void> {
-  for (const argLine of questions) {
+  for (const argLine of transactionArgLines) {
     await check(`${TOOL} ${argLine}`, () =>
       both.same(TOOL, argLine.split(" "), { code: 0, plain: withDurationInHours }),
     );
@@ -59,19 +59,19 @@ export async function compareTransactions(both: BothTools, check: Check): Promis
     both.same(TOOL, ["describe", "--transactional-id", "open"], { plain: withoutDuration }),
   );
   await check(`${TOOL} abort ends the hanging transaction`, async () => {
-    const aborted = await both.ours(
+    const aborted = await both.runNaru(
       TOOL,
       "abort --topic hung --partition 0 --start-offset 1".split(" "),
     );
     assert.deepEqual([aborted.code, aborted.stdout], [0, ""], aborted.stderr);
-    const found = await both.theirs(TOOL, "find-hanging --topic hung".split(" "));
+    const found = await both.runKafka(TOOL, "find-hanging --topic hung".split(" "));
     assert.equal(found.stdout.trimEnd().split("\n").length, 1, found.stdout);
   });
   await check(`${TOOL} forceTerminateTransaction ends an open transaction`, async () => {
     const args = "forceTerminateTransaction --transactionalId open".split(" ");
-    const ended = await both.ours(TOOL, args);
+    const ended = await both.runNaru(TOOL, args);
     assert.deepEqual([ended.code, ended.stdout], [0, ""], ended.stderr);
-    const { stdout } = await both.theirs(TOOL, "describe --transactional-id open".split(" "));
+    const { stdout } = await both.runKafka(TOOL, "describe --transactional-id open".split(" "));
     assert.match(stdout, /\tEmpty *\t/);
     await both.same(TOOL, ["list"]);
   });

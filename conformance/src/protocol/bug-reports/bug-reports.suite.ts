@@ -47,15 +47,15 @@ export const bugReports: Suite = {
 async function acrossRestart(
   { target, check }: SuiteContext,
   broker: RunningBroker,
-  shutdown: RestartReproduction["ending"],
+  shutdown: RestartReproduction["shutdown"],
 ): Promise<RunningBroker> {
   const reproductions = restartReproductions.filter(
-    (reproduction) => reproduction.ending === shutdown,
+    (reproduction) => reproduction.shutdown === shutdown,
   );
   for (const reproduction of reproductions) await onStage(broker, reproduction.before);
   await broker[shutdown]();
   const { directory, port } = broker;
-  for (const reproduction of reproductions) reproduction.meanwhile?.(directory);
+  for (const reproduction of reproductions) reproduction.whileStopped?.(directory);
   const restarted = await target.start({ directory, port, settings: restartSettings });
   for (const reproduction of reproductions)
     await check(nameOf(reproduction), () => onStage(restarted, reproduction.after));

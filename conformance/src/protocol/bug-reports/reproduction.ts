@@ -19,12 +19,12 @@ export interface Reproduction extends ReportedBug {
   readonly run: (stage: Stage) => Promise<void>;
 }
 
-/** A bug reproduction that needs a restart. Those with the same `ending` share one restart. */
+/** A bug reproduction that needs a restart. Those with the same `shutdown` share one restart. */
 export interface RestartReproduction extends ReportedBug {
-  readonly ending: "stop" | "kill";
+  readonly shutdown: "stop" | "kill";
   readonly before: (stage: Stage) => Promise<void>;
   /** Modifies the data directory while the broker is stopped. */
-  readonly meanwhile?: (directory: string) => void;
+  readonly whileStopped?: (directory: string) => void;
   readonly after: (stage: Stage) => Promise<void>;
 }
 

@@ -15,12 +15,12 @@ export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "indexes that a kill left full of zeros are built again",
     report: "bitnami/bitnami-docker-kafka#34",
-    ending: "kill",
+    shutdown: "kill",
     async before({ connection }) {
       const at = await newPartition(connection, "zeroed", { "index.interval.bytes": "1" });
       for (const timeMs of [10, 20, 30, 40]) await append(connection, at, batchAt([timeMs]));
     },
-    meanwhile(directory) {
+    whileStopped(directory) {
       for (const extension of ["index", "timeindex"]) {
         const file = path.join(directory, "zeroed-0", `${"0".repeat(20)}.${extension}`);
         fs.writeFileSync(file, new Uint8Array(24_000));
@@ -38,7 +38,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "a broker starts after a topic with dots in its name was deleted just before a kill",
     report: "apache/kafka#3043",
-    ending: "kill",
+    shutdown: "kill",
     async before({ connection }) {
       for (const topic of ["a.b-1.c", "a.b-1.c-delete"]) {
         await append(connection, await newPartition(connection, topic), batchAt([1]));
@@ -53,7 +53,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "a deleted group and its offsets stay deleted after a kill",
     report: "redpanda-data/redpanda#4900",
-    ending: "kill",
+    shutdown: "kill",
     async before({ connection }) {
       const at = await newPartition(connection, "read-by-two");
       for (const groupId of ["gone", "stays"])
@@ -73,7 +73,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "a group whose record is larger than offsets.load.buffer.size is loaded",
     report: "apache/kafka#5500",
-    ending: "kill",
+    shutdown: "kill",
     async before({ connection }) {
       const member = await join(connection, { groupId: "bulky" });
       assert.equal((await sync(connection, member, new Uint8Array(900_000))).error, "NONE");
@@ -88,11 +88,11 @@ export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "a partition whose partition.metadata is missing is served after the start",
     report: "apache/kafka#16165",
-    ending: "stop",
+    shutdown: "stop",
     async before({ connection }) {
       await newPartition(connection, "without-id");
     },
-    meanwhile(directory) {
+    whileStopped(directory) {
       fs.rmSync(path.join(directory, "without-id-0", "partition.metadata"));
     },
     async after({ connection }) {
@@ -103,13 +103,13 @@ export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "a partition whose segment files were removed resumes at its log start offset",
     report: "apache/kafka#6652",
-    ending: "stop",
+    shutdown: "stop",
     async before({ connection }) {
       const at = await newPartition(connection, "emptied");
       await append(connection, at, batchAt([1, 2, 3, 4, 5]));
       await deleteRecords(connection, at, 3);
     },
-    meanwhile(directory) {
+    whileStopped(directory) {
       for (const file of fs.globSync(path.join(directory, "emptied-0", "0*"))) fs.rmSync(file);
     },
     async after({ connection }) {
@@ -120,7 +120,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "a partition whose records have all expired starts and ends at its next offset",
     report: "streamnative/kop#1737",
-    ending: "stop",
+    shutdown: "stop",
     async before({ connection }) {
       const at = await newPartition(connection, "expired", { "retention.ms": "60000" });
       await append(connection, at, batchAt([1, 2, 3]));
@@ -134,7 +134,7 @@ export const restartReproductions: readonly RestartReproduction[] = [
   {
     behaviour: "a setting of the cleaner that was changed at run time has effect after a restart",
     report: "apache/kafka#17232",
-    ending: "stop",
+    shutdown: "stop",
     async before({ connection }) {
       await setConfig(connection, everyBroker, { name: "log.cleaner.backoff.ms", value: "150" });
     },

@@ -8,7 +8,7 @@ import type { Difference } from "./difference.ts";
  *   kafka     Kafka's behaviour is incidental, and no client can depend on it
  *   open      Naru should match Kafka, and the fix must remove the entry
  */
-export interface Accepted {
+export interface AcceptedDifference {
   readonly kind: "decision" | "kafka" | "open";
   readonly api: RegExp;
   readonly path: RegExp;
@@ -33,7 +33,7 @@ const REFUSED = new RegExp(
   ].join("|")})$`,
 );
 
-export const accepted: readonly Accepted[] = [
+export const accepted: readonly AcceptedDifference[] = [
   {
     kind: "decision",
     api: /^Share(Fetch|Acknowledge)$/,
@@ -262,10 +262,10 @@ export const accepted: readonly Accepted[] = [
 ];
 
 /** The rules that have matched at least one difference in this process. */
-export const met = new Set<Accepted>();
+export const met = new Set<AcceptedDifference>();
 
 /** Returns the rule that accepts a difference, or undefined if the difference is a failure. */
-export function acceptedBy(difference: Difference): Accepted | undefined {
+export function acceptedBy(difference: Difference): AcceptedDifference | undefined {
   const rule = accepted.find(
     ({ api, path, naru, kafka, at }) =>
       api.test(difference.api) &&

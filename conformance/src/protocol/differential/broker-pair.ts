@@ -34,7 +34,7 @@ export class BrokerPair implements AsyncDisposable {
   readonly naru: BrokerSide;
   readonly kafka: BrokerSide;
   readonly differences: Difference[] = [];
-  asked = 0;
+  requestCount = 0;
   /** The current position in the sequence, for reporting differences. */
   #at = "";
   #step = "";
@@ -84,7 +84,7 @@ export class BrokerPair implements AsyncDisposable {
     version: number,
     draft: DraftFor<Draft>,
   ): Promise<[Response | undefined, Response | undefined]> {
-    this.asked += 1;
+    this.requestCount += 1;
     const draftFor = (side: BrokerSide): Draft =>
       typeof draft === "function" ? (draft as (side: BrokerSide) => Draft)(side) : draft;
     const [naruResponse, kafkaResponse] = await Promise.all([

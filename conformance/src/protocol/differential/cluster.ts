@@ -25,30 +25,30 @@ export const cluster: Scenario = {
     const unusualNames = ["", ".", "..", "a b", "x".repeat(250), "ü", `${scope.topic}-none`];
     for (let step = 0; step < STEPS; step += 1) {
       const kind = random.next();
-      if (kind < 0.5) await metadata(pair, random, { names, strange: unusualNames });
-      else if (kind < 0.75)
-        await describeTopicPartitions(pair, random, { names, strange: unusualNames });
+      if (kind < 0.5) await metadata(pair, random, { names, unusualNames });
+      else if (kind < 0.75) await describeTopicPartitions(pair, random, { names, unusualNames });
       else if (kind < 0.85) await describeCluster(pair, random);
       else if (kind < 0.9) await listConfigResources(pair, random);
       else if (kind < 0.95) await describeLogDirs(pair, random, names);
-      else await describeProducersOf(pair, random, { names, strange: unusualNames });
+      else await describeProducersOf(pair, random, { names, unusualNames });
     }
   },
 };
 
 interface Topics {
   readonly names: readonly string[];
-  readonly strange: readonly string[];
+  readonly unusualNames: readonly string[];
 }
 
 async function metadata(
   pair: BrokerPair,
   random: SeededRandom,
-  { names, strange }: Topics,
+  { names, unusualNames }: Topics,
 ): Promise<void> {
   const version = random.between(0, 13);
   // Old versions always auto-create a missing topic, which Kafka does asynchronously.
-  const others = version < FIRST_METADATA_WITH_AUTO_CREATION ? strange.slice(0, -1) : strange;
+  const others =
+    version < FIRST_METADATA_WITH_AUTO_CREATION ? unusualNames.slice(0, -1) : unusualNames;
   const requested = [
     ...random.some(names, random.below(3)),
     ...random.some(others, random.below(3)),
@@ -77,11 +77,11 @@ async function metadata(
 async function describeTopicPartitions(
   pair: BrokerPair,
   random: SeededRandom,
-  { names, strange }: Topics,
+  { names, unusualNames }: Topics,
 ): Promise<void> {
   const requested = [
     ...random.some(names, random.between(1, 3)),
-    ...random.some(strange, random.below(2)),
+    ...random.some(unusualNames, random.below(2)),
   ];
   if (random.chance(0.1)) requested.push(requested[0]!);
   const cursor = random.chance(0.3)
@@ -125,10 +125,10 @@ async function describeLogDirs(
 async function describeProducersOf(
   pair: BrokerPair,
   random: SeededRandom,
-  { names, strange }: Topics,
+  { names, unusualNames }: Topics,
 ): Promise<void> {
   const topics = random
-    .some([...names, ...strange], 2)
+    .some([...names, ...unusualNames], 2)
     .map((name) => ({ name, partitionIndexes: random.some([0, 1, 5, -1], 2) }));
   await pair.ask(adminCalls.describeProducers, 0, { topics });
 }

@@ -57,7 +57,7 @@ async function compareResponses({ check, isLong, note }: SuiteContext): Promise<
       assertAccepted(pair.differences.slice(before));
     });
   }
-  note(`${pair.asked} requests to each`);
+  note(`${pair.requestCount} requests to each`);
 }
 
 /** Each restrictive migration policy needs its own brokers, which unrelated checks then reuse. */

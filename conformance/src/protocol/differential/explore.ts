@@ -45,7 +45,7 @@ async function main(): Promise<void> {
     }
     console.log(`${scenario.name}: ${Math.round(performance.now() - startMs)} ms`);
   }
-  console.log(`${pair.asked} requests`);
+  console.log(`${pair.requestCount} requests`);
   report(pair.differences, values);
 }
 

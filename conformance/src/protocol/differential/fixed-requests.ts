@@ -2,29 +2,29 @@ import assert from "node:assert/strict";
 import { calls } from "@naru/harness/wire/calls";
 import { WireConnection } from "@naru/harness/wire/connection";
 import type { SuiteContext } from "../../runner/suite.ts";
-import { askQuotas } from "../scenarios/client-quotas.ts";
-import { askCluster } from "../scenarios/cluster.ts";
+import { probeQuotas } from "../scenarios/client-quotas.ts";
+import { probeCluster } from "../scenarios/cluster.ts";
 import { knownDifferences } from "../scenarios/known-differences.ts";
-import { askLoggers } from "../scenarios/loggers.ts";
-import { askPlacement } from "../scenarios/placement.ts";
-import { askProduce } from "../scenarios/produce.ts";
-import { askReading } from "../scenarios/read.ts";
-import { askCredentials } from "../scenarios/scram-credentials.ts";
-import { askSecurity } from "../scenarios/security.ts";
+import { probeLoggers } from "../scenarios/loggers.ts";
+import { probePlacement } from "../scenarios/placement.ts";
+import { probeProduce } from "../scenarios/produce.ts";
+import { probeReads } from "../scenarios/read.ts";
+import { probeCredentials } from "../scenarios/scram-credentials.ts";
+import { probeSecurity } from "../scenarios/security.ts";
 import { type Responses, Scenario } from "../scenarios/scenario.ts";
 import { newerApis } from "../../newer-kafka/newer-apis.ts";
 import type { BrokerPair } from "./broker-pair.ts";
 import type { BrokerSide } from "./broker-side.ts";
 
 const scenarios = {
-  produce: askProduce,
-  reading: askReading,
-  cluster: askCluster,
-  security: askSecurity,
-  quotas: askQuotas,
-  credentials: askCredentials,
-  placement: askPlacement,
-  loggers: askLoggers,
+  produce: probeProduce,
+  reading: probeReads,
+  cluster: probeCluster,
+  security: probeSecurity,
+  quotas: probeQuotas,
+  credentials: probeCredentials,
+  placement: probePlacement,
+  loggers: probeLoggers,
 } as const;
 
 /**
@@ -37,7 +37,7 @@ export async function compareFixedRequests(
 ): Promise<void> {
   await check("each supported API has the same versions as in Kafka", async () => {
     const [actual, expected] = await Promise.all([versionsOf(naru), versionsOf(kafka)]);
-    assertSame({ ours: actual, theirs: expected });
+    assertSame({ actual, expected });
   });
 
   for (const [name, probe] of Object.entries(scenarios)) {
@@ -47,15 +47,15 @@ export async function compareFixedRequests(
         responsesOf(kafka, probe),
       ]);
       assert.deepEqual(new Set(actual.keys()), new Set(expected.keys()));
-      assertSame({ ours: actual, theirs: expected });
+      assertSame({ actual, expected });
     });
   }
 }
 
-function assertSame({ ours, theirs }: { ours: Responses; theirs: Responses }): void {
-  const found = [...ours.keys()]
-    .filter((key) => !knownDifferences.has(key) && ours.get(key) !== theirs.get(key))
-    .map((key) => `${key}\n  Kafka: ${theirs.get(key)}\n  Naru:  ${ours.get(key)}`);
+function assertSame({ actual, expected }: { actual: Responses; expected: Responses }): void {
+  const found = [...actual.keys()]
+    .filter((key) => !knownDifferences.has(key) && actual.get(key) !== expected.get(key))
+    .map((key) => `${key}\n  Kafka: ${expected.get(key)}\n  Naru:  ${actual.get(key)}`);
   assert.equal(found.length, 0, `${found.length} differences\n${found.join("\n")}`);
 }
 

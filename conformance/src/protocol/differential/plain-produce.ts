@@ -34,7 +34,7 @@ export const plainProduce: Scenario = {
     const diverged = new Set<string>();
     for (let step = 0; step < STEPS; step += 1) {
       const inSync = names.filter((name) => !diverged.has(name));
-      if (inSync.length > 0) await produceOnce(pair, { dice: random, names: inSync, diverged });
+      if (inSync.length > 0) await produceOnce(pair, { random, names: inSync, diverged });
     }
     for (const name of names) {
       if (!diverged.has(name)) await compareBatches(pair, { topic: name, partition: 0 });
@@ -46,21 +46,21 @@ interface PartitionBatch {
   readonly topic: string;
   readonly partition: number;
   readonly records: Uint8Array | null;
-  readonly what: string;
+  readonly description: string;
 }
 
 interface Run {
-  readonly dice: SeededRandom;
+  readonly random: SeededRandom;
   readonly names: readonly string[];
   /** Topics whose logs have diverged because only one broker accepted a batch. They are skipped. */
   readonly diverged: Set<string>;
 }
 
-async function produceOnce(pair: BrokerPair, { dice, names, diverged }: Run): Promise<void> {
-  const version = dice.between(3, 13);
-  const pieces = piecesFor(dice, names);
-  pair.step(pieces.map(({ topic, what }) => `${topic} ${what}`).join(", "));
-  const acks = dice.chance(0.05) ? dice.pick([2, -2, 100]) : dice.pick([-1, 1]);
+async function produceOnce(pair: BrokerPair, { random, names, diverged }: Run): Promise<void> {
+  const version = random.between(3, 13);
+  const pieces = piecesFor(random, names);
+  pair.step(pieces.map(({ topic, description }) => `${topic} ${description}`).join(", "));
+  const acks = random.chance(0.05) ? random.pick([2, -2, 100]) : random.pick([-1, 1]);
   const [naruResponse, kafkaResponse] = await pair.ask(
     calls.produce,
     version,
@@ -94,7 +94,7 @@ async function produceOnce(pair: BrokerPair, { dice, names, diverged }: Run): Pr
 function piecesFor(random: SeededRandom, names: readonly string[]): PartitionBatch[] {
   if (random.chance(0.8)) return [pieceFor(random, random.pick(names))];
   const pieces = random.some(names, 2).map((topic) => pieceFor(random, topic));
-  const alone = pieces.find(({ what }) => /field at (8|16) |codec/.test(what));
+  const alone = pieces.find(({ description }) => /field at (8|16) |codec/.test(description));
   if (alone !== undefined) return [alone];
   return pieces[0]!.topic === pieces[1]?.topic ? [pieces[0]!] : pieces;
 }
@@ -108,35 +108,39 @@ function pieceFor(random: SeededRandom, name: string): PartitionBatch {
 /**
  * Returns valid or corrupted records. They are never null, because Kafka 4.3.1 would not respond.
  */
-function recordsFor(random: SeededRandom): { records: Uint8Array; what: string } {
-  if (random.chance(0.03)) return { records: new Uint8Array(random.pick([0, 5])), what: "nothing" };
+function recordsFor(random: SeededRandom): { records: Uint8Array; description: string } {
+  if (random.chance(0.03))
+    return { records: new Uint8Array(random.pick([0, 5])), description: "nothing" };
   const plan = planFor(random);
   const records = build(plan);
   const { compression, timestampType } = plan.options;
   const name = `${compression} ${timestampType} at ${plan.records[0]!.timestamp}`;
   const kind = random.next();
-  if (kind < 0.35) return { records, what: name };
+  if (kind < 0.35) return { records, description: name };
   if (kind < 0.75) {
     const bad = corrupt(random, records);
     const hasValidCrc = random.chance(0.7);
     if (hasValidCrc) withCrc(bad.records);
-    return { ...bad, what: `${name}: ${bad.what}${hasValidCrc ? ", CRC right" : ""}` };
+    return {
+      ...bad,
+      description: `${name}: ${bad.description}${hasValidCrc ? ", CRC right" : ""}`,
+    };
   }
   if (kind < 0.82) {
     const bytes = random.below(records.length);
-    return { records: records.slice(0, bytes), what: `${name}: cut to ${bytes}` };
+    return { records: records.slice(0, bytes), description: `${name}: cut to ${bytes}` };
   }
   if (kind < 0.9)
-    return { records: concatBytes(records, build(planFor(random))), what: `${name} twice` };
+    return { records: concatBytes(records, build(planFor(random))), description: `${name} twice` };
   if (kind < 0.94) {
     const bytes = random.below(records.length);
     return {
       records: concatBytes(records, records.slice(0, bytes)),
-      what: `${name} and ${bytes} bytes`,
+      description: `${name} and ${bytes} bytes`,
     };
   }
   const codec = random.pick([5, 6, 7]);
-  return { records: withCrc(withCodec(records, codec)), what: `${name} as codec ${codec}` };
+  return { records: withCrc(withCodec(records, codec)), description: `${name} as codec ${codec}` };
 }
 
 function planFor(random: SeededRandom): BatchPlan {
@@ -183,7 +187,10 @@ const fields = [
 ] as const;
 const ATTRIBUTES_AT = 21;
 
-function corrupt(random: SeededRandom, bytes: Uint8Array): { records: Uint8Array; what: string } {
+function corrupt(
+  random: SeededRandom,
+  bytes: Uint8Array,
+): { records: Uint8Array; description: string } {
   const records = bytes.slice();
   if (random.chance(0.4) && !isCompressed(records)) {
     // Corrupt one byte of the records, such as a length, a delta or a key.
@@ -191,12 +198,12 @@ function corrupt(random: SeededRandom, bytes: Uint8Array): { records: Uint8Array
     const value = random.pick([0, 1, 2, 0x7f, 0x80, 0xff, (records[at]! + 2) % 256]);
     const description = `byte ${at} ${records[at]} is ${value}`;
     records[at] = value;
-    return { records, what: description };
+    return { records, description };
   }
   const field = random.pick(fields);
   const value = random.pick<number>(field.values);
   put(records, { at: field.at, bytes: field.bytes, value });
-  return { records, what: `field at ${field.at} is ${value}` };
+  return { records, description: `field at ${field.at} is ${value}` };
 }
 
 function isCompressed(bytes: Uint8Array): boolean {

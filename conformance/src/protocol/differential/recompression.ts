@@ -40,7 +40,7 @@ export const recompression: Scenario = {
       const topic = `${scope.topic}-${index}`;
       const settingTexts = Object.entries(configs).map(([key, value]) => `${key}=${value}`);
       await createCommonTopic(pair, { name: topic, configs: { "retention.ms": "-1", ...configs } });
-      await produceSome(pair, { dice: random, topic, producer, words: settingTexts.join(" ") });
+      await produceSome(pair, { random, topic, producer, label: settingTexts.join(" ") });
       await endTransaction(pair, { topic, producer });
       await compareBatches(pair, { topic, partition: 0 }, { decompresses: true });
     }
@@ -48,20 +48,23 @@ export const recompression: Scenario = {
 };
 
 interface Run {
-  readonly dice: SeededRandom;
+  readonly random: SeededRandom;
   readonly topic: string;
   /** Index into each side's `producers`. */
   readonly producer: number;
-  readonly words: string;
+  readonly label: string;
 }
 
-async function produceSome(pair: BrokerPair, { dice, topic, producer, words }: Run): Promise<void> {
+async function produceSome(
+  pair: BrokerPair,
+  { random, topic, producer, label }: Run,
+): Promise<void> {
   let nextSequence = 0;
   let last: SentBatch | undefined;
   for (let step = 0; step < STEPS / topicConfigs.length; step += 1) {
-    const isRepeated = last?.hasProducer === true && dice.chance(0.2);
-    const sent = isRepeated ? last! : planFor(dice, nextSequence);
-    pair.step(`${words} gets ${sent.options.compression}`);
+    const isRepeated = last?.hasProducer === true && random.chance(0.2);
+    const sent = isRepeated ? last! : planFor(random, nextSequence);
+    pair.step(`${label} gets ${sent.options.compression}`);
     const [naruResponse] = await pair.ask(calls.produce, PRODUCE_VERSION, (side: BrokerSide) => ({
       transactionalId: null,
       acks: -1,

@@ -33,13 +33,13 @@ export class RestartRun {
 
   private constructor(
     pair: BrokerPair,
-    options: { dice: SeededRandom; directories: Directories; topic: string },
+    options: { random: SeededRandom; directories: Directories; topic: string },
   ) {
     this.#pair = pair;
-    this.#random = options.dice;
+    this.#random = options.random;
     this.#directories = options.directories;
     this.#topic = options.topic;
-    this.#sequence = new ProducerSequence(pair, options.dice, { topic: options.topic });
+    this.#sequence = new ProducerSequence(pair, options.random, { topic: options.topic });
   }
 
   static async begin(
@@ -49,7 +49,7 @@ export class RestartRun {
   ): Promise<RestartRun> {
     const pair = await BrokerPair.start({ directories });
     const run = new RestartRun(pair, {
-      dice: new SeededRandom(seed),
+      random: new SeededRandom(seed),
       directories,
       topic: `restart-${seed}`,
     });

@@ -80,7 +80,7 @@ const quotaFilters: readonly (readonly [string, readonly ReturnType<typeof match
 ];
 
 /** Sets, removes and describes client quotas with valid and invalid requests. */
-export async function askQuotas(scenario: Scenario): Promise<void> {
+export async function probeQuotas(scenario: Scenario): Promise<void> {
   const alter = async (
     label: string,
     version: number,

@@ -8,7 +8,7 @@ const BROKER = 4;
 const TIMEOUT_MS = 10_000;
 
 /** Sends valid and invalid requests for topics, configurations, metadata and producer ids. */
-export async function askCluster(scenario: Scenario): Promise<void> {
+export async function probeCluster(scenario: Scenario): Promise<void> {
   await probeTopicCreation(scenario);
   await probeConfigChanges(scenario);
   await probeConfigs(scenario);

@@ -42,7 +42,7 @@ const changes: readonly (readonly [string, string, readonly Change[]])[] = [
 ];
 
 /** Changes and describes the level of `root`, the logger that both brokers have. */
-export async function askLoggers(scenario: Scenario): Promise<void> {
+export async function probeLoggers(scenario: Scenario): Promise<void> {
   const describe = async (label: string, resourceName: string): Promise<void> =>
     scenario.ask(`DescribeConfigs of loggers: ${label}`, async (connection) => {
       const resource = { resourceType: BROKER_LOGGER, resourceName };

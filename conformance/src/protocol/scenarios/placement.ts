@@ -3,7 +3,7 @@ import { createTopic, nameOf } from "@naru/harness/wire/topic";
 import type { Scenario } from "./scenario.ts";
 
 /** Sends leader election, reassignment and log directory requests to a single-broker cluster. */
-export async function askPlacement(scenario: Scenario): Promise<void> {
+export async function probePlacement(scenario: Scenario): Promise<void> {
   await createTopic(scenario.connection, "placed", { partitions: 2 });
   await probeElections(scenario);
   await probeReassignments(scenario);

@@ -84,7 +84,7 @@ function flipBit(batch: Buffer, at: number): Buffer {
 }
 
 /** Produces invalid batches and out-of-order sequence numbers. */
-export async function askProduce(scenario: Scenario): Promise<void> {
+export async function probeProduce(scenario: Scenario): Promise<void> {
   await createTopic(scenario.connection, at.topic, { partitions: wrongBatches.length });
   const codeOnly = async (
     connection: WireConnection,
@@ -97,17 +97,17 @@ export async function askProduce(scenario: Scenario): Promise<void> {
   };
   // Use one partition per case, so a batch that only one broker accepts shifts no other offsets.
   for (const [partition, [name, batch]] of wrongBatches.entries()) {
-    await scenario.askApart(`produce: ${name}`, (connection) =>
+    await scenario.askOnNewConnection(`produce: ${name}`, (connection) =>
       codeOnly(connection, partition, batch),
     );
   }
   for (const acks of [0, 2, -2]) {
-    await scenario.askApart(
+    await scenario.askOnNewConnection(
       `produce: acks ${acks} to a partition that is not there`,
       (connection) => produce(connection, { topic: at.topic, partition: 99 }, good(), { acks }),
     );
   }
-  await scenario.askApart("produce: acks 0, a wrong CRC", (connection) =>
+  await scenario.askOnNewConnection("produce: acks 0, a wrong CRC", (connection) =>
     produce(connection, at, flipBit(good(), CRC_AT), { acks: 0 }),
   );
   await scenario.ask("produce: an unknown topic", (connection) =>
@@ -115,7 +115,7 @@ export async function askProduce(scenario: Scenario): Promise<void> {
   );
   await scenario.ask("produce: a good batch", (connection) => produce(connection, at, good()));
   for (const version of [3, 4, 5, 6, 7, 8, 9, 10, 11, 12]) {
-    await scenario.askApart(`produce: zstd in version ${version}`, async (connection) => {
+    await scenario.askOnNewConnection(`produce: zstd in version ${version}`, async (connection) => {
       const zstd = batchOf([textRecord("k", "v")], { compression: "zstd" });
       const appended = await produce(connection, at, zstd, { version });
       return appended?.error;

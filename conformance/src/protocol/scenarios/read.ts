@@ -9,7 +9,7 @@ const topic = "read";
 const UNKNOWN_UUID = "AAAAAAAAAAAAAAAAAAAAFQ";
 
 /** Sends valid and invalid ListOffsets and Fetch requests. */
-export async function askReading(scenario: Scenario): Promise<void> {
+export async function probeReads(scenario: Scenario): Promise<void> {
   const { connection } = scenario;
   await createTopic(connection, topic, { partitions: 2 });
   for (let i = 0; i < 4; i += 1) {
@@ -29,7 +29,7 @@ async function probeOffsets(scenario: Scenario): Promise<void> {
   const times = [-1, -2, -3, -4, -5, -6, -7, 0, 1000, 1103, 1250, 1302, 1303, 9_999_999_999_999];
   for (const version of [1, 4, 6, 7, 8, 9, 11]) {
     for (const timestamp of times) {
-      await scenario.askApart(`ListOffsets ${version}: time ${timestamp}`, (connection) =>
+      await scenario.askOnNewConnection(`ListOffsets ${version}: time ${timestamp}`, (connection) =>
         connection.ask(calls.listOffsets, version, {
           replicaId: -1,
           topics: [{ name: topic, partitions: [{ partitionIndex: 0, timestamp }] }],
@@ -173,7 +173,10 @@ async function probeFetch(scenario: Scenario): Promise<void> {
     const topics = [
       { topicId, partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 100 }] },
     ];
-    await scenario.askApart(`Fetch: topic id ${topicId}`, fetch(16, draftOf(0, { topics })));
+    await scenario.askOnNewConnection(
+      `Fetch: topic id ${topicId}`,
+      fetch(16, draftOf(0, { topics })),
+    );
   }
 }
 

@@ -32,7 +32,7 @@ export class Scenario {
   }
 
   /** Like `ask`, but on a separate connection, for requests that may make the broker close it. */
-  async askApart(
+  async askOnNewConnection(
     label: string,
     response: (connection: WireConnection) => Promise<unknown>,
   ): Promise<void> {

@@ -61,7 +61,7 @@ const credentialChanges: readonly (readonly [
 ];
 
 /** Sets, deletes and describes SCRAM credentials with valid and invalid requests. */
-export async function askCredentials(scenario: Scenario): Promise<void> {
+export async function probeCredentials(scenario: Scenario): Promise<void> {
   const describe = async (label: string, users: string[] | null): Promise<void> =>
     scenario.ask(`DescribeUserScramCredentials: ${label}`, async (connection) => {
       const draft = { users: users?.map((name) => ({ name })) ?? null };

@@ -2,7 +2,7 @@ import { adminCalls as admin } from "@naru/harness/wire/admin-calls";
 import type { Scenario } from "./scenario.ts";
 
 /** Sends ACL and delegation token requests to a broker that has authentication disabled. */
-export async function askSecurity(scenario: Scenario): Promise<void> {
+export async function probeSecurity(scenario: Scenario): Promise<void> {
   await probeAcls(scenario);
   await probeTokens(scenario);
 }

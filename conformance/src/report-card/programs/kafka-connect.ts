@@ -5,10 +5,10 @@ import { javaArgs, kafkaVersion } from "@naru/harness/apache-kafka/installation"
 import { writeProperties } from "@naru/harness/brokers/settings";
 import { freePort } from "@naru/harness/ports";
 import { RunningProcess } from "@naru/harness/processes";
-import { broughtJars } from "../brought.ts";
-import { lines, type Program, type Scene } from "./program.ts";
+import { downloadedJars } from "../cached-download.ts";
+import { lines, type Program, type ProgramContext } from "./program.ts";
 
-const jars = broughtJars("connect");
+const jars = downloadedJars("connect");
 const CONNECT = "org.apache.kafka.connect";
 
 export const kafkaConnect: Program = {
@@ -51,7 +51,7 @@ export const kafkaConnect: Program = {
   },
 };
 
-function workerProperties({ brokers }: Scene, url: string): string {
+function workerProperties({ brokers }: ProgramContext, url: string): string {
   const storage = ["config", "offset", "status"].flatMap((name): [string, string | number][] => [
     [`${name}.storage.topic`, `connect-${name}`],
     [`${name}.storage.replication.factor`, -1],

@@ -2,7 +2,7 @@ import { Kafka, type ConsumerRecord, type NewTopic } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import type { Need } from "@naru/harness/prerequisites";
 import { lastLines, type RunningProcess } from "@naru/harness/processes";
-import { HopelessError, until } from "@naru/harness/waiting";
+import { PermanentError, until } from "@naru/harness/waiting";
 import type { Suite } from "../../runner/suite.ts";
 import type { ArrangedBrokers } from "../arranged-brokers.ts";
 import { runChecks } from "../own-checks.ts";
@@ -14,7 +14,7 @@ export interface Program {
   /** The application's name and version, and the behaviour under test. */
   readonly name: string;
   readonly needs: readonly Need[];
-  run(context: Scene): Promise<void>;
+  run(context: ProgramContext): Promise<void>;
 }
 
 /** Wraps a conformance suite as a `Program`. The suite starts its own brokers. */
@@ -30,7 +30,7 @@ export function programOf(name: string, suite: Suite): Program {
 }
 
 /** The brokers for an application, and a Naru client that writes its input and reads its output. */
-export class Scene implements AsyncDisposable {
+export class ProgramContext implements AsyncDisposable {
   readonly brokers: ArrangedBrokers;
   readonly kafka: Kafka;
   #program: RunningProcess | undefined;
@@ -57,7 +57,7 @@ export class Scene implements AsyncDisposable {
   ): Promise<T> {
     try {
       return await until(description, TIMEOUT_MS, () => {
-        if (this.#program?.isRunning !== true) throw new HopelessError("the program has ended.");
+        if (this.#program?.isRunning !== true) throw new PermanentError("the program has ended.");
         return probe();
       });
     } catch (cause) {

@@ -7,12 +7,19 @@ import {
   QUICK_START,
 } from "@naru/harness/kafka-streams/java-programs";
 import { RunningProcess } from "@naru/harness/processes";
-import { brought, broughtJars, build, cardDirectory, makePython, pythonIn } from "../brought.ts";
-import { lines, type Program, type Scene } from "./program.ts";
+import {
+  cachedDownload,
+  downloadedJars,
+  build,
+  cardDirectory,
+  makePython,
+  pythonIn,
+} from "../cached-download.ts";
+import { lines, type Program, type ProgramContext } from "./program.ts";
 
-const flinkJars = broughtJars("flink");
+const flinkJars = downloadedJars("flink");
 const QUIX_VERSION = "3.28.1";
-const quix = brought(`quixstreams-${QUIX_VERSION}`, "python3", async (directory) => {
+const quix = cachedDownload(`quixstreams-${QUIX_VERSION}`, "python3", async (directory) => {
   await makePython(directory, [`quixstreams==${QUIX_VERSION}`]);
 });
 
@@ -100,7 +107,10 @@ interface Counter {
 /**
  * Kills the counter and restarts it with no local state, so that it restores from the changelog.
  */
-async function countTwice(context: Scene, { topics, start, countIn }: Counter): Promise<void> {
+async function countTwice(
+  context: ProgramContext,
+  { topics, start, countIn }: Counter,
+): Promise<void> {
   const [input, output] = topics;
   await context.createTopics(...topics.map((name) => ({ name, numPartitions: 3 })));
   const records = Array.from({ length: ROUNDS }, () =>

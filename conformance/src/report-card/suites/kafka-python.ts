@@ -2,11 +2,11 @@ import * as fs from "node:fs";
 import * as path from "node:path";
 import { kafkaVersion } from "@naru/harness/apache-kafka/installation";
 import { run } from "@naru/harness/processes";
-import { brought, build, cardDirectory, makePython, pythonIn } from "../brought.ts";
+import { cachedDownload, build, cardDirectory, makePython, pythonIn } from "../cached-download.ts";
 import { type ForeignSuite, type Outcome, TEST_LIMIT_MS } from "../foreign-suite.ts";
 
 const version = "3.0.13";
-const sources = brought(`kafka-python-${version}`, "python3", async (directory) => {
+const sources = cachedDownload(`kafka-python-${version}`, "python3", async (directory) => {
   const codecs = ["crc32c", "lz4", "python-snappy", "xxhash", "zstandard"];
   const python = await makePython(directory, [
     "pytest",

@@ -6,7 +6,7 @@ import { ArrangedBrokers } from "../arranged-brokers.ts";
 import type { ForeignSuite } from "../foreign-suite.ts";
 import { runCase } from "../own-checks.ts";
 import { kafkaConnect } from "../programs/kafka-connect.ts";
-import { programOf, Scene } from "../programs/program.ts";
+import { programOf, ProgramContext } from "../programs/program.ts";
 import { flink, kafkaStreams, quixStreams } from "../programs/stream-processors.ts";
 
 const all = [
@@ -39,7 +39,7 @@ export const programs: ForeignSuite = {
     run: (name) =>
       runCase(name, async () => {
         await using brokers = await ArrangedBrokers.start(kind, programs.arrangement);
-        await using context = new Scene(brokers);
+        await using context = new ProgramContext(brokers);
         await all.find((each) => each.name === name)!.run(context);
       }),
   }),

@@ -1,13 +1,13 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
 import { output, run } from "@naru/harness/processes";
-import { brought, build, cardDirectory } from "../brought.ts";
+import { cachedDownload, build, cardDirectory } from "../cached-download.ts";
 import { type ForeignSuite, TEST_LIMIT_MS } from "../foreign-suite.ts";
 
 const version = "0.6.0";
 const files = ["client", "consumer", "producer"];
 
-const programs = brought(`rskafka-${version}`, "cargo", async (cwd) => {
+const programs = cachedDownload(`rskafka-${version}`, "cargo", async (cwd) => {
   fs.cpSync(path.join(cardDirectory, "rskafka"), cwd, { recursive: true });
   fs.writeFileSync(path.join(cwd, "empty.rs"), "");
   const { packages } = JSON.parse(

@@ -8,7 +8,7 @@ import { command } from "@naru/harness/prerequisites";
 import { RunningProcess } from "@naru/harness/processes";
 import { until } from "@naru/harness/waiting";
 import type { ArrangedBrokers } from "../arranged-brokers.ts";
-import { brought, build } from "../brought.ts";
+import { cachedDownload, build } from "../cached-download.ts";
 import type { ForeignSuite } from "../foreign-suite.ts";
 import { GoTests } from "../go-tests.ts";
 
@@ -20,7 +20,7 @@ const tests = new GoTests({
   tags: "functional",
   reachesBroker: /^\/\/go:build functional/,
 });
-const toxiproxy = brought("toxiproxy-2.12.0", "go", async (directory) => {
+const toxiproxy = cachedDownload("toxiproxy-2.12.0", "go", async (directory) => {
   const program = "github.com/Shopify/toxiproxy/v2/cmd/server@v2.12.0";
   await build("go", ["install", program], { cwd: directory, env: { GOBIN: directory } });
 });

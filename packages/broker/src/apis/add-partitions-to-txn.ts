@@ -20,7 +20,7 @@ import {
 import { isProducerAhead } from "../coordinator/transaction/is-ahead.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import { isInternalTopic } from "../metadata/internal-topics.ts";
-import { may, type Caller } from "../security/access.ts";
+import { isAuthorized, type Caller } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
@@ -83,7 +83,7 @@ async function handleBrokers(
   { transactions }: AddPartitionsToTxnRequest,
   caller: Caller,
 ): Promise<AddPartitionsToTxnResponseDraft> {
-  if (!may(caller, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME)) {
+  if (!isAuthorized(caller, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME)) {
     return { throttleTimeMs: 0, errorCode: codeOf("CLUSTER_AUTHORIZATION_FAILED") };
   }
   const results = transactions.map(async (transaction) => {
@@ -128,7 +128,7 @@ async function addOrVerify(
   mapError: (error: ErrorName) => ErrorName = (error) => error,
 ): Promise<TopicResult[]> {
   const { transactionalId, verifyOnly, client } = addCall;
-  if (client !== undefined && !may(client, "WRITE", "TRANSACTIONAL_ID", transactionalId)) {
+  if (client !== undefined && !isAuthorized(client, "WRITE", "TRANSACTIONAL_ID", transactionalId)) {
     return resultsOf(addCall.topics, () => "TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
   }
   const topics = verifyOnly ? withoutRepetition(addCall.topics) : addCall.topics;
@@ -174,7 +174,10 @@ function refusalOf(
   { topic, partition }: TopicPartition,
 ): ErrorName | undefined {
   // Only coordinators write to internal topics. Clients add group offsets with AddOffsetsToTxn.
-  if (client !== undefined && (isInternalTopic(topic) || !may(client, "WRITE", "TOPIC", topic))) {
+  if (
+    client !== undefined &&
+    (isInternalTopic(topic) || !isAuthorized(client, "WRITE", "TOPIC", topic))
+  ) {
     return "TOPIC_AUTHORIZATION_FAILED";
   }
   const exists = broker.image().topics.byName(topic)?.partitions.has(partition) === true;

@@ -2,8 +2,8 @@ import { codeOf, type ApiError } from "@naru/protocol";
 import { advise } from "@naru/runtime";
 
 import {
-  wrongBrokerName,
-  wrongCordons,
+  brokerNameError,
+  cordonsError,
   type BrokerConfigScope,
 } from "../config/alter-broker-configs.ts";
 import type { AlterResult, ConfigUpdate } from "../config/alter-configs.ts";
@@ -97,14 +97,14 @@ function refuseBroker<Resource extends AlteredResource>(
   alter: AlterBroker<Resource>,
 ): ApiError | undefined {
   const { resourceName } = resource;
-  const wrongName = wrongBrokerName(resourceName, broker.nodeId, "alter");
+  const wrongName = brokerNameError(resourceName, broker.nodeId, "alter");
   if (wrongName !== undefined) return wrongName;
   const scope = resourceName === "" ? "clusterDefault" : "broker";
   const result = alter(broker.configLayers(), scope, resource);
   if (result.error !== undefined) return result;
   for (const note of result.notes) advise(broker, "NARU_CONFIGURATION", note);
   return (
-    wrongCordons(broker.configLayers(), result.updates) ??
+    cordonsError(broker.configLayers(), result.updates) ??
     storeRefusal(broker, resource, result.updates)
   );
 }

@@ -42,11 +42,11 @@ export interface TestBroker extends ClusterBroker {
   readonly clock: Clock;
   metadata: MetadataImage;
   settings: Map<string, string>;
-  readonly asked: string[];
+  readonly calls: string[];
 }
 
 /**
- * Creates the only broker of a cluster, with id 1. Its controller records requests in `asked` and
+ * Creates the only broker of a cluster, with id 1. Its controller records requests in `calls` and
  * replies from `responses`.
  */
 export function testBroker(responses: ScriptedResponses = {}): TestBroker {
@@ -67,7 +67,7 @@ export function testBroker(responses: ScriptedResponses = {}): TestBroker {
     controller,
     metadata: withBroker(emptyImage, { id: 1 }),
     settings: new Map(),
-    asked: calls,
+    calls,
     image: () => broker.metadata,
     advertisedImage: () => broker.metadata,
     kraftVersion: () => 1,

@@ -1,4 +1,4 @@
-import { may, type Access, type Caller } from "../security/access.ts";
+import { isAuthorized, type Access, type Caller } from "../security/access.ts";
 import { aclOperations, CLUSTER_NAME, type AclOperation } from "../security/acl-codes.ts";
 
 const onTopics: readonly AclOperation[] = [
@@ -49,6 +49,6 @@ export function authorizedOperations(
 
 /** Returns the authorized cluster operations, or 0 if the client lacks DESCRIBE on the cluster. */
 export function clusterOperations(caller: Caller): number {
-  if (!may(caller, "DESCRIBE", "CLUSTER", CLUSTER_NAME)) return 0;
+  if (!isAuthorized(caller, "DESCRIBE", "CLUSTER", CLUSTER_NAME)) return 0;
   return authorizedOperations(caller.access, "CLUSTER", CLUSTER_NAME);
 }

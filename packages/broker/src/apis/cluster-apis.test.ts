@@ -73,7 +73,7 @@ test("delete.topic.enable=false rejects DeleteTopics with an error that the requ
   assert.deepEqual(codes, [42, 42, 73, 73]);
   assert.equal(byId.responses[0]?.topicId, topicId("a"));
   assert.equal(byId.responses[0]?.errorMessage, "Topic deletion is disabled.");
-  assert.deepEqual(broker.asked, []);
+  assert.deepEqual(broker.calls, []);
 });
 
 async function listResources(version: number, resourceTypes: number[]) {

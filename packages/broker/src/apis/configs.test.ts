@@ -128,11 +128,11 @@ async function incremental(version: number, ...changes: Change[]) {
   const request = { resources, validateOnly: false };
   const api = incrementalAlterConfigsApi(broker);
   const response = await call(api, incrementalAlterConfigsCall, { version, request });
-  return { responses: response.responses, asked: broker.asked };
+  return { responses: response.responses, calls: broker.calls };
 }
 
 test("the broker validates its own configs, forwards the rest, and returns results in request order", async () => {
-  const { responses, asked } = await incremental(
+  const { responses, calls } = await incremental(
     1,
     [BROKER, "1", "num.partitions", SET, "5"],
     [TOPIC, "orders", "retention.ms", DELETE, null],
@@ -157,13 +157,13 @@ test("the broker validates its own configs, forwards the rest, and returns resul
     responses[2]!.errorMessage ?? "",
     /Unexpected broker id, expected 1, but received 9/,
   );
-  assert.equal(asked.length, 1);
-  assert.match(asked[0]!, /orders/);
-  assert.doesNotMatch(asked[0]!, /num\.partitions/);
+  assert.equal(calls.length, 1);
+  assert.match(calls[0]!, /orders/);
+  assert.doesNotMatch(calls[0]!, /num\.partitions/);
 });
 
 test("both occurrences of a duplicate resource are rejected", async () => {
-  const { responses, asked } = await incremental(
+  const { responses, calls } = await incremental(
     0,
     [TOPIC, "orders", "retention.ms", SET, "5"],
     [TOPIC, "orders", "segment.ms", SET, "5"],
@@ -172,7 +172,7 @@ test("both occurrences of a duplicate resource are rejected", async () => {
     responses.map(({ errorCode, errorMessage }) => [errorCode, errorMessage]),
     [1, 2].map(() => [42, "Each resource must appear at most once."]),
   );
-  assert.deepEqual(asked, [], "no resource is forwarded");
+  assert.deepEqual(calls, [], "no resource is forwarded");
 });
 
 test("APPEND is rejected for a config that is not a list", async () => {
@@ -199,7 +199,7 @@ for (const version of [0, 1, 2]) {
       response.responses.map(({ errorCode }) => errorCode),
       [0, 42],
     );
-    assert.match(broker.asked[0]!, /"validateOnly":true/);
+    assert.match(broker.calls[0]!, /"validateOnly":true/);
   });
 }
 

@@ -12,7 +12,7 @@ import {
   describeConsumerGroup,
   undescribedConsumerGroup,
 } from "../coordinator/group/consumer/describe-consumer-group.ts";
-import { may, type Caller } from "../security/access.ts";
+import { isAuthorized, type Caller } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
@@ -62,7 +62,7 @@ async function describeOne(
   groupId: string,
   caller: Caller,
 ): Promise<DescribedGroup> {
-  if (!may(caller, "DESCRIBE", "GROUP", groupId)) {
+  if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId)) {
     return undescribedConsumerGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
   }
   if (groupId === "") return undescribedConsumerGroup(groupId, "INVALID_GROUP_ID");
@@ -76,7 +76,8 @@ async function describeOne(
     ...assignment.topicPartitions,
     ...targetAssignment.topicPartitions,
   ]);
-  if (topics.every(({ topicName }) => may(caller, "DESCRIBE", "TOPIC", topicName))) return response;
+  if (topics.every(({ topicName }) => isAuthorized(caller, "DESCRIBE", "TOPIC", topicName)))
+    return response;
   const errorMessage =
     "The group has described topic(s) that the client is not authorized to describe.";
   return { ...failed("TOPIC_AUTHORIZATION_FAILED"), errorMessage };

@@ -16,7 +16,7 @@ import {
   failedHeartbeat,
 } from "../coordinator/group/requests/consumer-group-heartbeat.ts";
 import type { DeferredResponse } from "../network/deferred-response.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { isConsumerProtocolServed } from "./consumer-protocol.ts";
@@ -55,7 +55,7 @@ function handleHeartbeat(
 ): Response | DeferredResponse<Response> {
   if (!isConsumerProtocolServed(broker)) return withError("UNSUPPORTED_VERSION");
   const { apiVersion, clientId, clientHost, access } = caller;
-  const isRefused = (topic: string): boolean => !may(caller, "DESCRIBE", "TOPIC", topic);
+  const isRefused = (topic: string): boolean => !isAuthorized(caller, "DESCRIBE", "TOPIC", topic);
   if (request.subscribedTopicNames?.some(isRefused) === true)
     return withError("TOPIC_AUTHORIZATION_FAILED");
   const mayDescribe = (topic: string): boolean => access.allows("DESCRIBE", "TOPIC", topic);

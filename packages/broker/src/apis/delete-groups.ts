@@ -11,7 +11,7 @@ import {
 import { deleteGroup } from "../coordinator/group/requests/delete-group.ts";
 import { deleteShareGroup } from "../coordinator/group/share/share-offsets.ts";
 import type { OperationOutcome } from "../coordinator/group/share/operation-effect.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { runGroupRequest } from "./group-request.ts";
@@ -50,7 +50,7 @@ async function deleteOne(
   groupId: string,
   caller: RequestContext,
 ): Promise<ApiError> {
-  if (!may(caller, "DELETE", "GROUP", groupId)) {
+  if (!isAuthorized(caller, "DELETE", "GROUP", groupId)) {
     return { error: "GROUP_AUTHORIZATION_FAILED", message: null };
   }
   const outcome = await runGroupRequest<OperationOutcome>(broker, groupId, {

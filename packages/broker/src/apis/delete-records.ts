@@ -5,11 +5,11 @@ import {
   decodeDeleteRecordsRequest,
   encodeDeleteRecordsResponse,
   type DeleteRecordsRequest,
-  type DeleteRecordsRequestDeleteRecordsPartition as AskedPartition,
+  type DeleteRecordsRequestDeleteRecordsPartition as RequestedPartition,
   type DeleteRecordsResponseDeleteRecordsPartitionResultDraft as PartitionResponse,
   type DeleteRecordsResponseDraft,
 } from "@naru/protocol/messages/delete-records";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { findLeader, isInternalTopic } from "./find-leader.ts";
@@ -53,10 +53,10 @@ export function deleteRecordsApi(
 async function deleteFrom(
   broker: Broker,
   topic: string,
-  requested: AskedPartition,
+  requested: RequestedPartition,
   { caller, deadlineMs }: { readonly caller: RequestContext; readonly deadlineMs: number },
 ): Promise<PartitionResponse> {
-  if (!may(caller, "DELETE", "TOPIC", topic))
+  if (!isAuthorized(caller, "DELETE", "TOPIC", topic))
     return partitionError(requested, "TOPIC_AUTHORIZATION_FAILED");
   if (isInternalTopic(topic)) return partitionError(requested, "INVALID_TOPIC_EXCEPTION");
   const found = findLeader(broker, { name: topic }, requested.partitionIndex);
@@ -84,7 +84,7 @@ async function deleteFrom(
 async function awaitFollowers(
   broker: Broker,
   partition: Partition,
-  requested: AskedPartition,
+  requested: RequestedPartition,
   deadlineMs: number,
 ): Promise<PartitionResponse> {
   const { partitionIndex, offset } = requested;
@@ -106,7 +106,7 @@ function lowWatermarkOf(broker: Broker, { replicas, inSync, log }: Partition): n
   return Math.min(log.logStartOffset, ...alive.map((id) => inSync.startOffsetOf(id)));
 }
 
-function partitionError(requested: AskedPartition, error: ErrorName): PartitionResponse {
+function partitionError(requested: RequestedPartition, error: ErrorName): PartitionResponse {
   return {
     partitionIndex: requested.partitionIndex,
     lowWatermark: -1,

@@ -13,7 +13,7 @@ import {
 } from "@naru/protocol/messages/describe-configs";
 
 import { invalidTopicName } from "../controller/topic-names.ts";
-import { wrongBrokerName } from "../config/alter-broker-configs.ts";
+import { brokerNameError } from "../config/alter-broker-configs.ts";
 import {
   describeBrokerConfigs,
   describeClientMetrics,
@@ -129,7 +129,7 @@ function configsOf(
   if (resourceType === BROKER_LOGGER) return describeLoggers(broker, resourceName);
   if (resourceType === CLIENT_METRICS) return clientMetrics(broker, resourceName);
   if (resourceType !== BROKER) return { error: "INVALID_REQUEST", message: MALFORMED_REQUEST };
-  const wrongName = wrongBrokerName(resourceName, broker.nodeId, "describe");
+  const wrongName = brokerNameError(resourceName, broker.nodeId, "describe");
   if (wrongName !== undefined) return wrongName;
   const layers = broker.configLayers();
   return resourceName === "" ? describeClusterDefaults(layers) : describeBrokerConfigs(layers);

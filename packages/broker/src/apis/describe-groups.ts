@@ -11,8 +11,8 @@ import {
   type DescribeGroupsResponseDescribedGroupDraft as DescribedGroup,
   type DescribeGroupsResponseDraft,
 } from "@naru/protocol/messages/describe-groups";
-import { describeGroup, undescribed } from "../coordinator/group/requests/describe-groups.ts";
-import { may } from "../security/access.ts";
+import { describeGroup, errorDescription } from "../coordinator/group/requests/describe-groups.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
@@ -46,7 +46,7 @@ export function describeGroupsApi(
     },
     encode: encodeDescribeGroupsResponse,
     failed: ({ groups }, error) => ({
-      groups: groups.map((groupId) => undescribed(groupId, error)),
+      groups: groups.map((groupId) => errorDescription(groupId, error)),
     }),
   };
 }
@@ -56,8 +56,9 @@ async function describeOne(
   groupId: string,
   context: RequestContext,
 ): Promise<DescribedGroup> {
-  const failed = (error: ErrorName): DescribedGroup => undescribed(groupId, error);
-  if (!may(context, "DESCRIBE", "GROUP", groupId)) return failed("GROUP_AUTHORIZATION_FAILED");
+  const failed = (error: ErrorName): DescribedGroup => errorDescription(groupId, error);
+  if (!isAuthorized(context, "DESCRIBE", "GROUP", groupId))
+    return failed("GROUP_AUTHORIZATION_FAILED");
   const { apiVersion } = context;
   const response = await sendGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeGroup(state, groupId, apiVersion)),

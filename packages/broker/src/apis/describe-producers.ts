@@ -8,7 +8,7 @@ import {
   type DescribeProducersResponsePartitionResponseDraft as PartitionResponse,
 } from "@naru/protocol/messages/describe-producers";
 import { invalidTopicName } from "../controller/topic-names.ts";
-import { authorizationErrors, may, type Caller } from "../security/access.ts";
+import { authorizationErrors, isAuthorized, type Caller } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { findLeader } from "./find-leader.ts";
@@ -52,7 +52,7 @@ function describeTopic(
     const failure = { error: "INVALID_TOPIC_EXCEPTION", message: invalid } as const;
     return partitionIndexes.map((index) => partitionError(index, failure));
   }
-  if (!may(caller, "READ", "TOPIC", topic)) {
+  if (!isAuthorized(caller, "READ", "TOPIC", topic)) {
     return partitionIndexes.map((index) => partitionError(index, authorizationErrors.TOPIC));
   }
   if (broker.image().topics.byName(topic) === undefined) {

@@ -10,7 +10,7 @@ import {
 
 import { invalidTopicName } from "../controller/topic-names.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { OPERATIONS_OMITTED, authorizedOperations } from "./authorized-operations.ts";
@@ -61,7 +61,7 @@ function handleDescribeTopicPartitions(
   // Unauthorized topics are omitted when listing all topics. If named, they come last with an
   // error.
   const refused = (request.topics.length === 0 ? [] : names)
-    .filter((name) => !may(context, "DESCRIBE", "TOPIC", name))
+    .filter((name) => !isAuthorized(context, "DESCRIBE", "TOPIC", name))
     .map(refusedTopic);
   const response = (nextCursor: Cursor | null): DescribeTopicPartitionsResponseDraft => ({
     throttleTimeMs: 0,

@@ -9,9 +9,9 @@ import {
 } from "@naru/protocol/messages/describe-transactions";
 import {
   describeTransaction,
-  undescribed,
+  errorDescription,
 } from "../coordinator/transaction/describe-transaction.ts";
-import { may, type Caller } from "../security/access.ts";
+import { isAuthorized, type Caller } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { sendTransactionRequest } from "./transaction-request.ts";
@@ -40,7 +40,7 @@ export function describeTransactionsApi(
     encode: encodeDescribeTransactionsResponse,
     failed: ({ transactionalIds }, error) => ({
       throttleTimeMs: 0,
-      transactionStates: transactionalIds.map((id) => undescribed(id, error)),
+      transactionStates: transactionalIds.map((id) => errorDescription(id, error)),
     }),
   };
 }
@@ -50,8 +50,8 @@ async function describeOne(
   transactionalId: string,
   caller: Caller,
 ): Promise<Described> {
-  const failed = (error: ErrorName): Described => undescribed(transactionalId, error);
-  if (!may(caller, "DESCRIBE", "TRANSACTIONAL_ID", transactionalId)) {
+  const failed = (error: ErrorName): Described => errorDescription(transactionalId, error);
+  if (!isAuthorized(caller, "DESCRIBE", "TRANSACTIONAL_ID", transactionalId)) {
     return failed("TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
   }
   if (transactionalId === "") return failed("INVALID_REQUEST");

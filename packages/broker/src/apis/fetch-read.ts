@@ -5,7 +5,7 @@ import type {
 } from "@naru/protocol/messages/fetch";
 import type { ReadResult } from "../log/log.ts";
 import type { Partition } from "../partition/partition.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import type { FetchedPartition, ReadPartition } from "./fetched-partition.ts";
 import { FIRST_VERSION_WITH_TOPIC_IDS } from "./fetch-plan.ts";
@@ -182,7 +182,7 @@ export class FetchRead {
   #isUnauthorized(requested: FetchedPartition): boolean {
     return this.#follower === undefined
       ? isTopicUnauthorized(this.#broker, this.#context, "READ", this.#topicOf(requested))
-      : !may(this.#context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
+      : !isAuthorized(this.#context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
   }
 
   #topicOf({ topic, topicId }: FetchedPartition): RequestedTopic {

@@ -12,7 +12,7 @@ import {
   offsetsOf,
   onlyOf,
   requestOf,
-  type Asked,
+  type RequestedPartition,
 } from "./fetch.fixture.ts";
 import { recordRig, type RecordRig } from "./record.fixture.ts";
 
@@ -66,9 +66,9 @@ describe("read_committed", () => {
     const origin = "coordinator";
     const large = batch({ producerId: 1, sequence: 0, isTransactional: true, valueBytes: 300 });
     await rig.append("orders", large, { origin });
-    assert.equal(waiting.answeredAtMs(), undefined);
+    assert.equal(waiting.respondedAtMs(), undefined);
     await rig.append("orders", marker("ABORT", { producerId: 1 }), { origin });
-    assert.ok(waiting.answeredAtMs() !== undefined, "the marker alone is smaller than minBytes");
+    assert.ok(waiting.respondedAtMs() !== undefined, "the marker alone is smaller than minBytes");
     const response = onlyOf(await waiting.response);
     assert.equal(response.abortedTransactions!.length, 1);
   });
@@ -80,9 +80,9 @@ describe("a delayed Fetch", () => {
     const startedMs = rig.clock.monotonicMs();
     const waiting = new Client(rig).start(requestOf([{}], { maxWaitMs: 500 }));
     await rig.clock.advance(499);
-    assert.equal(waiting.answeredAtMs(), undefined);
+    assert.equal(waiting.respondedAtMs(), undefined);
     await rig.clock.advance(2);
-    assert.equal(waiting.answeredAtMs(), startedMs + 500);
+    assert.equal(waiting.respondedAtMs(), startedMs + 500);
     assert.deepEqual(offsetsOf(onlyOf(await waiting.response)), []);
   });
 
@@ -107,7 +107,7 @@ describe("a delayed Fetch", () => {
     const waiting = new Client(rig).start(requestOf([{}], { maxWaitMs: 60_000 }));
     assert.equal(rig.partition("orders").highWatermark, 0);
     await rig.clock.advance(100);
-    assert.ok(waiting.answeredAtMs() !== undefined);
+    assert.ok(waiting.respondedAtMs() !== undefined);
     assert.deepEqual(offsetsOf(onlyOf(await waiting.response)), [0]);
   });
 
@@ -118,7 +118,7 @@ describe("a delayed Fetch", () => {
     const requested = [{}, { partition: 1 }];
     const waiting = new Client(rig).start(requestOf(requested, { maxWaitMs: 60_000, minBytes }));
     await rig.append("orders", bytes);
-    assert.equal(waiting.answeredAtMs(), undefined);
+    assert.equal(waiting.respondedAtMs(), undefined);
     await rig.append("orders", bytes, { partition: 1 });
     const { responses } = await waiting.response;
     assert.equal(responses.flatMap(({ partitions }) => partitions.flatMap(offsetsOf)).length, 2);
@@ -132,7 +132,7 @@ describe("a delayed Fetch", () => {
       requestOf([{}], { maxWaitMs: 60_000, minBytes: 5_000, maxBytes: 50 }),
     );
     await rig.clock.advance(1);
-    assert.ok(waiting.answeredAtMs() !== undefined);
+    assert.ok(waiting.respondedAtMs() !== undefined);
   });
 
   test("completes immediately when the broker stops leading the partition", async () => {
@@ -158,7 +158,7 @@ describe("a delayed Fetch", () => {
     const requested = [{}, { partition: 9 }];
     const waiting = new Client(rig).start(requestOf(requested, { maxWaitMs: 60_000 }));
     await rig.clock.settle();
-    assert.ok(waiting.answeredAtMs() !== undefined);
+    assert.ok(waiting.respondedAtMs() !== undefined);
   });
 });
 
@@ -174,7 +174,7 @@ describe("a fetch session (KIP-227)", () => {
     assert.equal(first.responses.flatMap(({ partitions }) => partitions).length, 3);
     const next = (
       epoch: number,
-      requested: readonly Asked[],
+      requested: readonly RequestedPartition[],
       more: Partial<FetchRequestDraft> = {},
     ) => client.fetch(requestOf(requested, { sessionId, sessionEpoch: epoch, ...more }), NEWEST);
 

@@ -19,7 +19,7 @@ import { watchedContext, type RecordRig } from "./record.fixture.ts";
 export const NEWEST_WITH_NAMES = 12;
 export const NEWEST = 18;
 
-export interface Asked {
+export interface RequestedPartition {
   readonly topic?: string;
   readonly partition?: number;
   readonly offset?: number;
@@ -29,7 +29,7 @@ export interface Asked {
 }
 
 export function requestOf(
-  requested: readonly Asked[],
+  requested: readonly RequestedPartition[],
   more: Partial<FetchRequestDraft> = {},
 ): FetchRequestDraft {
   return {
@@ -66,14 +66,14 @@ export class Client {
   }
 
   /**
-   * Sends a request without advancing the clock. `answeredAtMs` returns the time of the response.
+   * Sends a request without advancing the clock. `respondedAtMs` returns the time of the response.
    */
   start(
     draft: FetchRequestDraft,
     version = NEWEST_WITH_NAMES,
   ): {
     response: Promise<FetchResponse>;
-    answeredAtMs: () => number | undefined;
+    respondedAtMs: () => number | undefined;
     closed: () => void;
     sent: () => void;
   } {
@@ -92,14 +92,17 @@ export class Client {
       return decodeFetchResponse(new Reader(bytes.toBytes()), version);
     })();
     response.catch(() => {});
-    return { response, answeredAtMs: () => atMs, closed, sent };
+    return { response, respondedAtMs: () => atMs, closed, sent };
   }
 
   fetch(draft: FetchRequestDraft, version?: number): Promise<FetchResponse> {
     return this.#rig.clock.run(this.start(draft, version).response);
   }
 
-  async one(requested: Asked, more?: Partial<FetchRequestDraft>): Promise<PartitionResponse> {
+  async one(
+    requested: RequestedPartition,
+    more?: Partial<FetchRequestDraft>,
+  ): Promise<PartitionResponse> {
     return onlyOf(await this.fetch(requestOf([requested], more)));
   }
 }

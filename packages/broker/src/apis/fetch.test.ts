@@ -11,7 +11,7 @@ import {
   offsetsOf,
   onlyOf,
   requestOf,
-  type Asked,
+  type RequestedPartition,
 } from "./fetch.fixture.ts";
 import { LEADER_EPOCH, recordRig } from "./record.fixture.ts";
 
@@ -101,7 +101,10 @@ describe("Fetch rejects", () => {
   test("unknown partitions, and partitions that another broker leads", async () => {
     const rig = await recordRig({ orders: 1 });
     const client = new Client(rig);
-    const errorOf = async (requested: Asked, version = NEWEST_WITH_NAMES): Promise<string> =>
+    const errorOf = async (
+      requested: RequestedPartition,
+      version = NEWEST_WITH_NAMES,
+    ): Promise<string> =>
       errorByCode(onlyOf(await client.fetch(requestOf([requested]), version)).errorCode);
     assert.equal(await errorOf({ topic: "nowhere" }), "UNKNOWN_TOPIC_OR_PARTITION");
     assert.equal(await errorOf({ partition: 4 }), "UNKNOWN_TOPIC_OR_PARTITION");
@@ -168,7 +171,7 @@ describe("a reader whose log diverges (KIP-320)", () => {
     rig.partition("orders").applyMetadata(image({ leaderEpoch: 7, partitionEpoch: 9 }), 1);
     await rig.append("orders", batch());
     const client = new Client(rig);
-    const cases: [Asked, { epoch: number; endOffset: number } | undefined][] = [
+    const cases: [RequestedPartition, { epoch: number; endOffset: number } | undefined][] = [
       [{ offset: 2, lastFetchedEpoch: LEADER_EPOCH }, undefined],
       [{ offset: 3, lastFetchedEpoch: 7 }, undefined],
       // The reader has records of epoch 3 that are not in this log.

@@ -12,7 +12,7 @@ import {
   type FindCoordinatorResponseCoordinatorDraft as Coordinator,
   type FindCoordinatorResponseDraft,
 } from "@naru/protocol/messages/find-coordinator";
-import { authorizationErrors, may } from "../security/access.ts";
+import { authorizationErrors, isAuthorized } from "../security/access.ts";
 import { CLUSTER_NAME, type AclOperation } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
@@ -140,7 +140,8 @@ function response(
 ): FindCoordinatorResponseDraft {
   const view = new ClusterView(broker.advertisedImage(), call.context.listenerName);
   return inVersion(call.request, call.context, (key) => {
-    if (may(call.context, ...permissionFor(kind, key))) return coordinatorOf(view, kind, key);
+    if (isAuthorized(call.context, ...permissionFor(kind, key)))
+      return coordinatorOf(view, kind, key);
     const { error, message } = authorizationErrors[kind.resourceType];
     return coordinatorError(
       key,

@@ -1,7 +1,7 @@
 import type { ErrorName } from "@naru/protocol";
 import type { TopicImage } from "../metadata/topics-image.ts";
 import type { Partition } from "../partition/partition.ts";
-import { fullAccess, may, type Caller } from "../security/access.ts";
+import { fullAccess, isAuthorized, type Caller } from "../security/access.ts";
 import type { AclOperation } from "../security/acl-codes.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
@@ -9,23 +9,23 @@ type Broker = Pick<ApiBroker, "replicas" | "image">;
 
 export { isInternalTopic } from "../metadata/internal-topics.ts";
 
-export type Found =
+export type LeaderLookup =
   | { readonly partition: Partition }
   | { readonly partition: undefined; readonly error: ErrorName };
 
 /** A topic in a request, identified by name or, in newer versions, by id. */
 export type RequestedTopic = { readonly name: string } | { readonly topicId: string };
 
-const notLeader: Found = { partition: undefined, error: "NOT_LEADER_OR_FOLLOWER" };
+const notLeader: LeaderLookup = { partition: undefined, error: "NOT_LEADER_OR_FOLLOWER" };
 
 /** Returns the local replica of a partition if it is the leader, otherwise the error to report. */
-export function findLeader(broker: Broker, topic: RequestedTopic, index: number): Found {
+export function findLeader(broker: Broker, topic: RequestedTopic, index: number): LeaderLookup {
   const found = findReadable(broker, topic, index);
   return found.partition?.isLeader === false ? notLeader : found;
 }
 
 /** Like `findLeader`, but also accepts an in-sync follower, which consumers can read (KIP-392). */
-export function findReadable(broker: Broker, topic: RequestedTopic, index: number): Found {
+export function findReadable(broker: Broker, topic: RequestedTopic, index: number): LeaderLookup {
   const { replicas } = broker;
   const partition =
     "name" in topic ? replicas.byName(topic.name, index) : replicas.byId(topic.topicId, index);
@@ -52,7 +52,7 @@ export function isTopicUnauthorized(
 ): boolean {
   if (caller.access === fullAccess) return false;
   const name = "name" in topic ? topic.name : nameOfId(broker, topic.topicId);
-  return name !== undefined && !may(caller, operation, "TOPIC", name);
+  return name !== undefined && !isAuthorized(caller, operation, "TOPIC", name);
 }
 
 /**

@@ -199,7 +199,7 @@ for (const { call: codec, api, request, response, errorIn } of forwarded) {
       const broker = testBroker({ [name]: () => response });
       const received = await call(api(broker), codec, requestDraft);
       assert.equal(errorIn(received as never), 0);
-      assert.equal(broker.asked.length, 1);
+      assert.equal(broker.calls.length, 1);
     });
 
     test(`${name} version ${version} returns UNKNOWN_SERVER_ERROR when forwarding fails`, async () => {

@@ -110,7 +110,7 @@ class Rig extends GroupRig {
         const error = each.partition === this.failingPartition ? "NOT_COORDINATOR" : "NONE";
         return { ...each, error, message: null } as const;
       });
-      this.ask((context) => completeOperation(context, operation, results), {
+      this.submit((context) => completeOperation(context, operation, results), {
         failed: () => {},
         done: () => {},
       });

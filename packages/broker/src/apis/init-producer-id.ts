@@ -17,7 +17,7 @@ import {
   noIdentity,
   type ProducerIdentity,
 } from "../coordinator/transaction/transaction-metadata.ts";
-import { may, type Caller } from "../security/access.ts";
+import { isAuthorized, type Caller } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
@@ -63,12 +63,12 @@ function refusalOf(
   caller: Caller,
 ): ErrorName | undefined {
   if (transactionalId !== null) {
-    const isAllowed = may(caller, "WRITE", "TRANSACTIONAL_ID", transactionalId);
+    const isAllowed = isAuthorized(caller, "WRITE", "TRANSACTIONAL_ID", transactionalId);
     return isAllowed ? undefined : "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
   }
   const isAllowed =
     caller.access.allowsWritingSomeTopic() ||
-    may(caller, "IDEMPOTENT_WRITE", "CLUSTER", CLUSTER_NAME);
+    isAuthorized(caller, "IDEMPOTENT_WRITE", "CLUSTER", CLUSTER_NAME);
   return isAllowed ? undefined : "CLUSTER_AUTHORIZATION_FAILED";
 }
 

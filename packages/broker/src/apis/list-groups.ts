@@ -11,7 +11,7 @@ import {
   type ListGroupsResponseListedGroupDraft as ListedGroup,
 } from "@naru/protocol/messages/list-groups";
 import { listGroups } from "../coordinator/group/requests/list-groups.ts";
-import { listedByAll } from "../coordinator/runtime/shards.ts";
+import { listFromAllShards } from "../coordinator/runtime/shards.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
@@ -51,7 +51,7 @@ export function listGroupsApi(
 }
 
 function mergeShards(shards: readonly (ListedGroup[] | ErrorName)[]): ListGroupsResponseDraft {
-  const groups = listedByAll(shards);
+  const groups = listFromAllShards(shards);
   return typeof groups === "string" ? errorResponse(groups) : { errorCode: 0, groups };
 }
 

@@ -13,15 +13,15 @@ import {
   decodeListOffsetsRequest,
   encodeListOffsetsResponse,
   type ListOffsetsRequest,
-  type ListOffsetsRequestListOffsetsPartition as AskedPartition,
+  type ListOffsetsRequestListOffsetsPartition as RequestedPartition,
   type ListOffsetsResponseDraft,
   type ListOffsetsResponseListOffsetsPartitionResponseDraft as PartitionResponse,
 } from "@naru/protocol/messages/list-offsets";
 import type { Partition } from "../partition/partition.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
-import { checkLeaderEpoch, findLeader, type Found } from "./find-leader.ts";
+import { checkLeaderEpoch, findLeader, type LeaderLookup } from "./find-leader.ts";
 import type { ApiBroker } from "./api-broker.ts";
 
 type Broker = Pick<ApiBroker, "logger" | "replicas" | "image">;
@@ -75,7 +75,7 @@ async function respondToAll(
   const duplicates = duplicatePartitions(request);
   const topics = [];
   for (const { name, partitions } of request.topics) {
-    if (!may(context, "DESCRIBE", "TOPIC", name)) {
+    if (!isAuthorized(context, "DESCRIBE", "TOPIC", name)) {
       const refused = partitions.map((requested) =>
         partitionError(requested, "TOPIC_AUTHORIZATION_FAILED"),
       );
@@ -91,7 +91,7 @@ async function respondToAll(
           : await respondToOne(broker, {
               request,
               name,
-              asked: requested,
+              requested,
               version: context.apiVersion,
             }),
       );
@@ -104,21 +104,21 @@ async function respondToAll(
 interface OffsetQuery {
   readonly request: ListOffsetsRequest;
   readonly name: string;
-  readonly asked: AskedPartition;
+  readonly requested: RequestedPartition;
   readonly version: number;
 }
 
 async function respondToOne(broker: Broker, query: OffsetQuery): Promise<PartitionResponse> {
-  const { request, name, asked, version } = query;
-  const isKnown = asked.timestamp >= EARLIEST_PENDING_UPLOAD;
-  if (!isKnown || version < (SINCE.get(asked.timestamp) ?? 0)) {
-    return partitionError(asked, "UNSUPPORTED_VERSION");
+  const { request, name, requested, version } = query;
+  const isKnown = requested.timestamp >= EARLIEST_PENDING_UPLOAD;
+  if (!isKnown || version < (SINCE.get(requested.timestamp) ?? 0)) {
+    return partitionError(requested, "UNSUPPORTED_VERSION");
   }
   const found = findReplica(broker, query);
-  if (found.partition === undefined) return partitionError(asked, found.error);
+  if (found.partition === undefined) return partitionError(requested, found.error);
   const { partition } = found;
-  const epochError = checkLeaderEpoch(partition, asked.currentLeaderEpoch);
-  if (epochError !== "NONE") return partitionError(asked, epochError);
+  const epochError = checkLeaderEpoch(partition, requested.currentLeaderEpoch);
+  if (epochError !== "NONE") return partitionError(requested, epochError);
   // As in Kafka, only consumers are limited to the high watermark. Followers, debugging tools and
   // clients that leave the replica id at 0 can see the whole log.
   const end =
@@ -129,22 +129,29 @@ async function respondToOne(broker: Broker, query: OffsetQuery): Promise<Partiti
       : partition.log.logEndOffset;
   const endError = endErrorOf(partition, query);
   try {
-    const { timestamp, offset, leaderEpoch } = await findOffset(partition, asked.timestamp, end);
-    if (endError !== "NONE" && dependsOnEnd(asked, offset)) return partitionError(asked, endError);
-    const response = { partitionIndex: asked.partitionIndex, errorCode: 0, timestamp, offset };
+    const { timestamp, offset, leaderEpoch } = await findOffset(
+      partition,
+      requested.timestamp,
+      end,
+    );
+    if (endError !== "NONE" && dependsOnEnd(requested, offset))
+      return partitionError(requested, endError);
+    const response = { partitionIndex: requested.partitionIndex, errorCode: 0, timestamp, offset };
     return version >= LEADER_EPOCH_SINCE_VERSION ? { ...response, leaderEpoch } : response;
   } catch (error) {
     // An unreadable batch fails only its own partition.
-    broker.logger.warn(`ListOffsets of ${name}-${asked.partitionIndex} failed: ${String(error)}`);
-    return partitionError(asked, partition.errorOf(error));
+    broker.logger.warn(
+      `ListOffsets of ${name}-${requested.partitionIndex} failed: ${String(error)}`,
+    );
+    return partitionError(requested, partition.errorOf(error));
   }
 }
 
 /** As in Kafka, the debugging replica id may query any replica. Brokers use it to compare logs. */
-function findReplica(broker: Broker, { request, name, asked }: OffsetQuery): Found {
-  const partition = broker.replicas.byName(name, asked.partitionIndex);
+function findReplica(broker: Broker, { request, name, requested }: OffsetQuery): LeaderLookup {
+  const partition = broker.replicas.byName(name, requested.partitionIndex);
   if (partition !== undefined && request.replicaId === DEBUGGING_REPLICA_ID) return { partition };
-  return findLeader(broker, { name }, asked.partitionIndex);
+  return findLeader(broker, { name }, requested.partitionIndex);
 }
 
 /**
@@ -162,7 +169,7 @@ function endErrorOf(
     : "LEADER_NOT_AVAILABLE";
 }
 
-function dependsOnEnd({ timestamp }: AskedPartition, foundOffset: number): boolean {
+function dependsOnEnd({ timestamp }: RequestedPartition, foundOffset: number): boolean {
   return timestamp === LATEST || foundOffset < 0;
 }
 
@@ -209,7 +216,7 @@ async function findOffset(
   }
 }
 
-function partitionError(requested: AskedPartition, error: ErrorName): PartitionResponse {
+function partitionError(requested: RequestedPartition, error: ErrorName): PartitionResponse {
   return { partitionIndex: requested.partitionIndex, errorCode: codeOf(error), ...NOTHING };
 }
 

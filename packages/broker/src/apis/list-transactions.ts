@@ -10,7 +10,7 @@ import {
   type ListTransactionsResponseTransactionStateDraft as ListedTransaction,
 } from "@naru/protocol/messages/list-transactions";
 import { compilePattern } from "../coordinator/name-pattern.ts";
-import { listedByAll } from "../coordinator/runtime/shards.ts";
+import { listFromAllShards } from "../coordinator/runtime/shards.ts";
 import {
   listTransactions,
   type TransactionFilter,
@@ -69,7 +69,7 @@ function handleListTransactions(
 function mergeShards(
   shards: readonly (ListedTransaction[] | ErrorName)[],
 ): ListTransactionsResponseDraft {
-  const listed = listedByAll(shards);
+  const listed = listFromAllShards(shards);
   if (typeof listed === "string") return errorResponse(listed);
   return { throttleTimeMs: 0, errorCode: 0, unknownStateFilters: [], transactionStates: listed };
 }

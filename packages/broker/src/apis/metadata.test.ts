@@ -105,7 +105,7 @@ for (const name of ["", ".", "..", "a/b", "a b", "ü", "x".repeat(250)]) {
     const broker = brokerWithTopics();
     const response = await send(broker, 9, { topics: named(name), allowAutoTopicCreation: true });
     assert.equal(response.topics[0]?.errorCode, 17);
-    assert.deepEqual(broker.asked, []);
+    assert.deepEqual(broker.calls, []);
   });
 }
 
@@ -124,13 +124,13 @@ test("an unknown topic is reported as unknown, and repeated requests create it o
     const response = await call(api, metadataCall, { version: 12, request });
     assert.equal(response.topics[0]?.errorCode, 3);
   }
-  assert.equal(broker.asked.length, 1);
-  assert.match(broker.asked[0]!, /"name":"new","numPartitions":3,"replicationFactor":-1/);
+  assert.equal(broker.calls.length, 1);
+  assert.match(broker.calls[0]!, /"name":"new","numPartitions":3,"replicationFactor":-1/);
 
   created({ topics: [{ errorCode: 0, errorMessage: null }] });
   for (let turns = 0; turns < 5; turns += 1) await Promise.resolve();
   await call(api, metadataCall, { version: 12, request });
-  assert.equal(broker.asked.length, 2, "creation is retried if the topic is still missing");
+  assert.equal(broker.calls.length, 2, "creation is retried if the topic is still missing");
 });
 
 test("the offsets and transaction state topics are auto-created with their own settings", async () => {
@@ -138,7 +138,7 @@ test("the offsets and transaction state topics are auto-created with their own s
   broker.settings.set("offsets.topic.num.partitions", "7");
   const topics = [...named("__consumer_offsets"), ...named("__transaction_state")];
   await send(broker, 12, { topics, allowAutoTopicCreation: true });
-  const [offsets = "", transactions = ""] = broker.asked;
+  const [offsets = "", transactions = ""] = broker.calls;
   assert.match(
     offsets,
     /"__consumer_offsets","numPartitions":7,.*"cleanup.policy","value":"compact"/,
@@ -153,7 +153,7 @@ test("auto-creation is skipped if the client or the config disables it, and for 
   broker.settings.set("auto.create.topics.enable", "false");
   const response = await send(broker, 12, { topics: named("new"), allowAutoTopicCreation: true });
   assert.equal(response.topics[0]?.errorCode, 3);
-  assert.deepEqual(broker.asked, []);
+  assert.deepEqual(broker.calls, []);
 });
 
 test("a fenced broker is omitted, and its replicas are offline", async () => {

@@ -22,7 +22,7 @@ import {
 import { invalidTopicName } from "../controller/topic-names.ts";
 import type { PartitionImage } from "../metadata/partition-image.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
-import { may, mayOnClusterOrTopic } from "../security/access.ts";
+import { isAuthorized, mayOnClusterOrTopic } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import {
@@ -162,7 +162,7 @@ class TopicResponses {
 
   #byId(id: string): TopicResponse {
     const topic = this.#view.image.topics.byId(id);
-    if (topic !== undefined && may(this.#context, "DESCRIBE", "TOPIC", topic.name)) {
+    if (topic !== undefined && isAuthorized(this.#context, "DESCRIBE", "TOPIC", topic.name)) {
       return this.#describeKnownTopic(topic);
     }
     return {
@@ -175,7 +175,7 @@ class TopicResponses {
   }
 
   #byName(name: string): TopicResponse {
-    if (!may(this.#context, "DESCRIBE", "TOPIC", name)) return unauthorizedTopic(name);
+    if (!isAuthorized(this.#context, "DESCRIBE", "TOPIC", name)) return unauthorizedTopic(name);
     const topic = this.#view.image.topics.byName(name);
     if (topic !== undefined) return this.#describeKnownTopic(topic);
     if (this.#creation !== undefined && !mayOnClusterOrTopic(this.#context, "CREATE", name)) {

@@ -18,7 +18,7 @@ import { commitOffsets, failedCommit } from "../coordinator/group/offsets/commit
 import type { TopicImage } from "../metadata/topics-image.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
 import { isMemberAhead } from "../coordinator/group/member-ahead.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { AuditedOffsets } from "./audited-offsets.ts";
@@ -89,7 +89,7 @@ function find(broker: Broker, topic: TopicToCommit, caller: RequestContext): Res
   const image = isById ? topics.byId(topic.topicId) : topics.byName(topic.name);
   const name = isById ? image?.name : topic.name;
   if (name === undefined) return { topic, image, error: "UNKNOWN_TOPIC_ID" };
-  return may(caller, "READ", "TOPIC", name)
+  return isAuthorized(caller, "READ", "TOPIC", name)
     ? { topic, image, error: "UNKNOWN_TOPIC_OR_PARTITION" }
     : { topic, image: undefined, error: "TOPIC_AUTHORIZATION_FAILED" };
 }

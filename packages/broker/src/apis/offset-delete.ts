@@ -7,7 +7,7 @@ import {
   type OffsetDeleteResponseDraft,
 } from "@naru/protocol/messages/offset-delete";
 import { deleteOffsets, failedOffsetDelete } from "../coordinator/group/offsets/delete-offsets.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler, onGroup } from "../security/needs.ts";
 import type { Api } from "./api.ts";
 import { sendGroupRequest } from "./group-request.ts";
@@ -30,7 +30,7 @@ export function offsetDeleteApi(
       const exists = (name: string, partition: number): boolean =>
         topics.byName(name)?.partitions.has(partition) === true;
       const allowed = new Set(
-        request.topics.filter(({ name }) => may(caller, "READ", "TOPIC", name)),
+        request.topics.filter(({ name }) => isAuthorized(caller, "READ", "TOPIC", name)),
       );
       const known = [...allowed].map(({ name, partitions }) => ({
         name,

@@ -11,14 +11,14 @@ import {
   decodeOffsetFetchRequest,
   encodeOffsetFetchResponse,
   type OffsetFetchRequest,
-  type OffsetFetchRequestOffsetFetchRequestGroup as AskedGroup,
+  type OffsetFetchRequestOffsetFetchRequestGroup as RequestedGroup,
   type OffsetFetchResponseDraft,
   type OffsetFetchResponseOffsetFetchResponseGroupDraft as GroupResponse,
   type OffsetFetchResponseOffsetFetchResponseTopicsDraft as TopicResponse,
 } from "@naru/protocol/messages/offset-fetch";
 import { isMemberAhead } from "../coordinator/group/member-ahead.ts";
 import { fetchError, fetchOffsets, noOffset } from "../coordinator/group/offsets/fetch-offsets.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api, RequestContext } from "./api.ts";
 import { sendGroupRequest } from "./group-request.ts";
@@ -94,12 +94,12 @@ function single(
 
 async function fetchGroup(
   broker: Broker,
-  requestedGroup: AskedGroup,
+  requestedGroup: RequestedGroup,
   options: { readonly caller: RequestContext; readonly requireStable: boolean },
 ): Promise<GroupResponse> {
   const { groupId } = requestedGroup;
   const { caller, requireStable } = options;
-  if (!may(caller, "DESCRIBE", "GROUP", groupId))
+  if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId))
     return failedGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
   const isById = caller.apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const { topics: images } = broker.image();
@@ -109,7 +109,7 @@ async function fetchGroup(
   const requested =
     requestedGroup.topics?.flatMap((topic) => {
       const name = nameOf(topic);
-      if (name !== undefined && may(caller, "DESCRIBE", "TOPIC", name)) {
+      if (name !== undefined && isAuthorized(caller, "DESCRIBE", "TOPIC", name)) {
         return [{ name, partitionIndexes: topic.partitionIndexes }];
       }
       failed.push(

@@ -6,11 +6,11 @@ import {
   decodeOffsetForLeaderEpochRequest,
   encodeOffsetForLeaderEpochResponse,
   type OffsetForLeaderEpochRequest,
-  type OffsetForLeaderEpochRequestOffsetForLeaderPartition as AskedPartition,
+  type OffsetForLeaderEpochRequestOffsetForLeaderPartition as RequestedPartition,
   type OffsetForLeaderEpochResponseDraft,
   type OffsetForLeaderEpochResponseEpochEndOffsetDraft as PartitionResponse,
 } from "@naru/protocol/messages/offset-for-leader-epoch";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { Api } from "./api.ts";
@@ -39,7 +39,7 @@ export function offsetForLeaderEpochApi(
         topic,
         partitions:
           context.access.allows("CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME) ||
-          may(context, "DESCRIBE", "TOPIC", topic)
+          isAuthorized(context, "DESCRIBE", "TOPIC", topic)
             ? partitions.map((requested) => respondToOne(broker, topic, requested))
             : partitions.map((requested) =>
                 partitionError(requested, "TOPIC_AUTHORIZATION_FAILED"),
@@ -50,7 +50,11 @@ export function offsetForLeaderEpochApi(
   };
 }
 
-function respondToOne(broker: Broker, topic: string, requested: AskedPartition): PartitionResponse {
+function respondToOne(
+  broker: Broker,
+  topic: string,
+  requested: RequestedPartition,
+): PartitionResponse {
   const found = findLeader(broker, { name: topic }, requested.partition);
   if (found.partition === undefined) return partitionError(requested, found.error);
   const { partition } = found;
@@ -65,7 +69,7 @@ function respondToOne(broker: Broker, topic: string, requested: AskedPartition):
   };
 }
 
-function partitionError(requested: AskedPartition, error: ErrorName): PartitionResponse {
+function partitionError(requested: RequestedPartition, error: ErrorName): PartitionResponse {
   return {
     errorCode: codeOf(error),
     partition: requested.partition,

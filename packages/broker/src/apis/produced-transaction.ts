@@ -1,6 +1,6 @@
 import { BATCH_HEADER_BYTES, RecordBatch, type ApiError, type ErrorName } from "@naru/protocol";
 import type { ProduceRequest } from "@naru/protocol/messages/produce";
-import { may, type Caller } from "../security/access.ts";
+import { isAuthorized, type Caller } from "../security/access.ts";
 import type { TransactionSupportedOperation } from "./add-written-partitions.ts";
 
 const MAGIC_AT = 16;
@@ -46,7 +46,9 @@ export function transactionOf(
 }
 
 function mayUse({ transactionalId }: ProduceRequest, caller: Caller): boolean {
-  return transactionalId !== null && may(caller, "WRITE", "TRANSACTIONAL_ID", transactionalId);
+  return (
+    transactionalId !== null && isAuthorized(caller, "WRITE", "TRANSACTIONAL_ID", transactionalId)
+  );
 }
 
 /** As in Kafka, a batch without a producer id is non-transactional, even if its flag is set. */

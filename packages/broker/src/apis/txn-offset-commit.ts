@@ -19,7 +19,7 @@ import {
 import type { BatchTransaction } from "../coordinator/runtime/coordinator-log.ts";
 import { OFFSETS_TOPIC } from "../metadata/internal-topics.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { inHandler, onGroup, onTransactionalId } from "../security/needs.ts";
 import {
   addWrittenPartitions,
@@ -67,7 +67,9 @@ function handleTxnOffsetCommit(
   const isById = apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const request = isById ? withTopicNames(broker, received) : received;
   const resolvedTopics = request.topics.filter(({ name }) => !isById || name !== "");
-  const allowed = new Set(resolvedTopics.filter(({ name }) => may(caller, "READ", "TOPIC", name)));
+  const allowed = new Set(
+    resolvedTopics.filter(({ name }) => isAuthorized(caller, "READ", "TOPIC", name)),
+  );
   const known = { ...request, topics: knownTopics(broker, [...allowed]) };
   const refused = failedTxnOffsetCommit(
     { ...request, topics: resolvedTopics.filter((topic) => !allowed.has(topic)) },

@@ -6,14 +6,14 @@ import {
   decodeWriteTxnMarkersRequest,
   encodeWriteTxnMarkersResponse,
   type WriteTxnMarkersRequest,
-  type WriteTxnMarkersRequestWritableTxnMarker as AskedMarker,
+  type WriteTxnMarkersRequestWritableTxnMarker as RequestedMarker,
   type WriteTxnMarkersResponseDraft,
 } from "@naru/protocol/messages/write-txn-markers";
 import type { EndMarker } from "../coordinator/runtime/coordinator-log.ts";
 import type { TopicPartition } from "../coordinator/transaction/partition-set.ts";
 import type { MarkerWriter } from "../coordinator/transaction/transaction-coordinator.ts";
 import { DeferredResponse } from "../network/deferred-response.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import { CLUSTER_NAME } from "../security/acl-codes.ts";
 import { inHandler } from "../security/needs.ts";
 import type { EventualResponse, Api, RequestContext } from "./api.ts";
@@ -36,7 +36,7 @@ export function writeTxnMarkersApi(
     handle: (request, context) => {
       const isAllowed =
         context.access.allows("ALTER", "CLUSTER", CLUSTER_NAME) ||
-        may(context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
+        isAuthorized(context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
       if (!isAllowed) return failedMarkers(request, "CLUSTER_AUTHORIZATION_FAILED");
       const hasInvalidProducer = request.markers.some(
         (marker) => marker.producerId < 0 || marker.producerEpoch < 0,
@@ -55,7 +55,7 @@ function failedMarkers(
   error: ErrorName,
 ): WriteTxnMarkersResponseDraft {
   const call = new MarkersCall(request);
-  for (const { marker, partitions } of call.asked) {
+  for (const { marker, partitions } of call.requested) {
     for (const partition of partitions) call.setResult(marker.producerId, partition, error);
   }
   return call.response();
@@ -65,12 +65,12 @@ type ErrorCodes = Map<string, Map<number, number>>;
 
 /** A WriteTxnMarkers request in progress. As in Kafka, a repeated producer id gets one result. */
 class MarkersCall {
-  readonly asked: readonly { marker: EndMarker; partitions: readonly TopicPartition[] }[];
+  readonly requested: readonly { marker: EndMarker; partitions: readonly TopicPartition[] }[];
   readonly #codes = new Map<number, ErrorCodes>();
   #open = 1;
 
   constructor({ markers }: WriteTxnMarkersRequest) {
-    this.asked = markers.map((marker) => ({
+    this.requested = markers.map((marker) => ({
       marker: endMarkerOf(marker),
       partitions: marker.topics.flatMap(({ name: topic, partitionIndexes }) =>
         partitionIndexes.map((partition) => ({ topic, partition })),
@@ -88,10 +88,10 @@ class MarkersCall {
       if (this.#open === 0) deferredResponse.resolve(this.response());
     };
     // Insert placeholders first, so that the response keeps the order of the request.
-    for (const { marker, partitions } of this.asked) {
+    for (const { marker, partitions } of this.requested) {
       for (const each of partitions) this.setResult(marker.producerId, each, "NONE");
     }
-    for (const { marker, partitions } of this.asked) {
+    for (const { marker, partitions } of this.requested) {
       for (const partition of partitions) {
         this.#open += 1;
         writer.write(marker, partition, (error) => {
@@ -139,7 +139,7 @@ function auditAbort(
   caller.guard.changed(caller, [{ what: "transaction", name, before: "open", after: "aborted" }]);
 }
 
-function endMarkerOf(requestedMarker: AskedMarker): EndMarker {
+function endMarkerOf(requestedMarker: RequestedMarker): EndMarker {
   return {
     producerId: requestedMarker.producerId,
     producerEpoch: requestedMarker.producerEpoch,

@@ -29,7 +29,7 @@ const clusterWideListenerKeys: readonly string[] = [
  * Returns an error if the resource name is neither this broker's id nor empty (all brokers). Kafka
  * uses different messages for alter and describe requests.
  */
-export function wrongBrokerName(
+export function brokerNameError(
   name: string,
   nodeId: number,
   request: "alter" | "describe",
@@ -44,7 +44,7 @@ export function wrongBrokerName(
 }
 
 /** Returns an error if an update to `cordoned.log.dirs` names a directory this broker lacks. */
-export function wrongCordons(
+export function cordonsError(
   layers: BrokerConfigLayers,
   updates: readonly ConfigUpdate[],
 ): ApiError | undefined {

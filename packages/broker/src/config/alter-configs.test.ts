@@ -3,7 +3,7 @@ import { describe, test } from "node:test";
 import {
   alterBrokerConfigs,
   replaceBrokerConfigs,
-  wrongBrokerName,
+  brokerNameError,
   type BrokerConfigScope,
 } from "./alter-broker-configs.ts";
 import { changeList, type AlterResult, type ConfigChange } from "./alter-configs.ts";
@@ -186,10 +186,10 @@ describe("altering a broker", () => {
   });
 
   test("requires the resource name to be this broker's id or empty", () => {
-    assert.equal(wrongBrokerName("1", 1, "alter"), undefined);
-    assert.equal(wrongBrokerName("", 1, "alter"), undefined);
+    assert.equal(brokerNameError("1", 1, "alter"), undefined);
+    assert.equal(brokerNameError("", 1, "alter"), undefined);
     const message = (name: string, request: "alter" | "describe"): string | null | undefined =>
-      wrongBrokerName(name, 1, request)?.message;
+      brokerNameError(name, 1, request)?.message;
     assert.equal(message("2", "alter"), "Unexpected broker id, expected 1, but received 2");
     assert.equal(message("a", "describe"), "Broker id must be an integer, but it is: a");
   });

@@ -54,7 +54,7 @@ export function alterPartition(
       partitions: partitions.map((requested) =>
         topic === undefined
           ? partitionError(requested, "UNKNOWN_TOPIC_ID")
-          : alterOne(view, request.brokerId, { topic, wanted: requested, records }),
+          : alterOne(view, request.brokerId, { topic, requested, records }),
       ),
     };
   });
@@ -67,31 +67,31 @@ function alterOne(
   leaderId: number,
   at: {
     readonly topic: TopicImage;
-    readonly wanted: PartitionRequest;
+    readonly requested: PartitionRequest;
     readonly records: MetadataRecordDraft[];
   },
 ): PartitionResponse {
-  const { topic, wanted, records } = at;
-  const partition = topic.partitions.get(wanted.partitionIndex);
-  if (partition === undefined) return partitionError(wanted, "UNKNOWN_TOPIC_OR_PARTITION");
-  const isr = wantedIsr(wanted);
-  const error = errorOf(view, leaderId, { partition, wanted, isr });
-  if (error !== undefined) return partitionError(wanted, error);
-  const leaderRecoveryState = recoveryStateOf(wanted.leaderRecoveryState ?? 0);
+  const { topic, requested, records } = at;
+  const partition = topic.partitions.get(requested.partitionIndex);
+  if (partition === undefined) return partitionError(requested, "UNKNOWN_TOPIC_OR_PARTITION");
+  const isr = wantedIsr(requested);
+  const error = errorOf(view, leaderId, { partition, requested, isr });
+  if (error !== undefined) return partitionError(requested, error);
+  const leaderRecoveryState = recoveryStateOf(requested.leaderRecoveryState ?? 0);
   const change = partitionChange(
     partition,
     { isr: isr.map((replica) => replica.brokerId), leaderRecoveryState },
     electionRules(view, { topic, partition }),
   );
   if (change !== undefined) {
-    const at = { topicId: topic.id, partitionId: wanted.partitionIndex };
+    const at = { topicId: topic.id, partitionId: requested.partitionIndex };
     records.push(partitionChangeRecord(at, change));
   }
   // The new ISR has completed a reassignment that removes the leader.
   const leader = change?.leader ?? leaderId;
-  if (leader !== leaderId) return partitionError(wanted, "NEW_LEADER_ELECTED");
+  if (leader !== leaderId) return partitionError(requested, "NEW_LEADER_ELECTED");
   return {
-    partitionIndex: wanted.partitionIndex,
+    partitionIndex: requested.partitionIndex,
     errorCode: codeOf("NONE"),
     leaderId: partition.leader,
     leaderEpoch: partition.leaderEpoch,
@@ -119,18 +119,19 @@ function errorOf(
   leaderId: number,
   at: {
     readonly partition: PartitionImage;
-    readonly wanted: PartitionRequest;
+    readonly requested: PartitionRequest;
     readonly isr: readonly WantedReplica[];
   },
 ): ErrorName | undefined {
-  const { partition, wanted } = at;
+  const { partition, requested } = at;
   const isAhead =
-    wanted.leaderEpoch > partition.leaderEpoch || wanted.partitionEpoch > partition.partitionEpoch;
+    requested.leaderEpoch > partition.leaderEpoch ||
+    requested.partitionEpoch > partition.partitionEpoch;
   // The leader has seen metadata from a newer controller.
   if (isAhead) return "NOT_CONTROLLER";
-  if (wanted.leaderEpoch < partition.leaderEpoch) return "FENCED_LEADER_EPOCH";
+  if (requested.leaderEpoch < partition.leaderEpoch) return "FENCED_LEADER_EPOCH";
   if (leaderId !== partition.leader) return "INVALID_REQUEST";
-  if (wanted.partitionEpoch < partition.partitionEpoch) return "INVALID_UPDATE_VERSION";
+  if (requested.partitionEpoch < partition.partitionEpoch) return "INVALID_UPDATE_VERSION";
   return isrError(view, at);
 }
 
@@ -138,17 +139,17 @@ function isrError(
   { image }: ControllerView,
   {
     partition,
-    wanted,
+    requested,
     isr,
   }: {
     readonly partition: PartitionImage;
-    readonly wanted: PartitionRequest;
+    readonly requested: PartitionRequest;
     readonly isr: readonly WantedReplica[];
   },
 ): ErrorName | undefined {
   const ids = isr.map((replica) => replica.brokerId);
   const isSubset = ids.every((id) => partition.replicas.includes(id));
-  const isRecovering = recoveryStateOf(wanted.leaderRecoveryState ?? 0) === "RECOVERING";
+  const isRecovering = recoveryStateOf(requested.leaderRecoveryState ?? 0) === "RECOVERING";
   if (!isSubset || new Set(ids).size !== ids.length) return "INVALID_REQUEST";
   if (!ids.includes(partition.leader)) return "INVALID_REQUEST";
   if (isRecovering && (ids.length > 1 || partition.leaderRecoveryState === "RECOVERED")) {

@@ -12,7 +12,7 @@ import type {
 import { isInternalTopic } from "../metadata/internal-topics.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import type { TopicImage } from "../metadata/topics-image.ts";
-import { may } from "../security/access.ts";
+import { isAuthorized } from "../security/access.ts";
 import type { ControllerStep, ControllerView } from "./controller-step.ts";
 import { RECORDS_PER_REQUEST_MAX } from "./controller-step.ts";
 import type { Assignment } from "./new-partitions.ts";
@@ -42,7 +42,7 @@ export function createPartitions(
   }
   for (const requested of request.topics) {
     if (repeated.has(requested.name)) continue;
-    if (!may(view.caller, "ALTER", "TOPIC", requested.name)) {
+    if (!isAuthorized(view.caller, "ALTER", "TOPIC", requested.name)) {
       result(requested.name, { error: "TOPIC_AUTHORIZATION_FAILED", message: null });
       continue;
     }

@@ -4,7 +4,7 @@ import type { Logger, Random, Runtime, Timer } from "@naru/runtime";
 import { isDiskError, scheduleExpiry } from "@naru/runtime";
 import { ELIGIBLE_LEADER_REPLICAS } from "../metadata/feature-levels.ts";
 import type { MetadataDelta } from "../metadata/metadata-delta.ts";
-import { deltaFromNothing } from "../metadata/metadata-delta.ts";
+import { deltaFromEmpty } from "../metadata/metadata-delta.ts";
 import type { MetadataImage } from "../metadata/metadata-image.ts";
 import type { MetadataRecordDraft } from "../metadata/metadata-record.ts";
 import { draftRecord } from "../metadata/metadata-record.ts";
@@ -108,7 +108,7 @@ export class EmbeddedController implements ControllerChannel {
   }
 
   subscribe(listener: (delta: MetadataDelta) => void): () => void {
-    listener(deltaFromNothing(this.image));
+    listener(deltaFromEmpty(this.image));
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }

@@ -78,7 +78,7 @@ function reassignOne(
   }
   const target =
     requested.replicas === null
-      ? targetOfCancel(view, { topic, partition, wanted: requested })
+      ? targetOfCancel(view, { topic, partition, requested })
       : targetOfReassignment(view, partition, { ...requested, replicas: requested.replicas });
   if ("error" in target) return target;
   const rules = electionRules(view, { topic, partition });
@@ -115,11 +115,11 @@ function targetOfCancel(
   {
     topic,
     partition,
-    wanted,
+    requested,
   }: {
     readonly topic: TopicImage;
     readonly partition: PartitionImage;
-    readonly wanted: RequestedReassignment;
+    readonly requested: RequestedReassignment;
   },
 ): PartitionTarget | ApiError {
   if (!isReassigning(partition)) return { error: "NO_REASSIGNMENT_IN_PROGRESS", message: null };
@@ -128,7 +128,7 @@ function targetOfCancel(
   const mayLose = electionRules(view, { topic, partition }).uncleanElection;
   if (isr.length === 0 && !mayLose) {
     const message =
-      `Unable to revert partition assignment for ${wanted.topic}:${wanted.partitionId} because ` +
+      `Unable to revert partition assignment for ${requested.topic}:${requested.partitionId} because ` +
       "it would require an unclean leader election.";
     return { error: "INVALID_REPLICA_ASSIGNMENT", message };
   }

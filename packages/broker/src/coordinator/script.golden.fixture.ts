@@ -15,7 +15,7 @@ export type Options = Readonly<Record<string, string>>;
 /** Parses a command line of the form `name word key=value word`. */
 export function commandIn(line: string): {
   readonly name: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   readonly options: Options;
 } {
   const [name = "", ...rest] = line.split(" ");
@@ -25,7 +25,7 @@ export function commandIn(line: string): {
     return [arg.slice(0, at), arg.slice(at + 1)] as const;
   });
   const args = rest.filter((arg) => !isOption(arg));
-  return { name, words: args, options: Object.fromEntries(pairs) };
+  return { name, args, options: Object.fromEntries(pairs) };
 }
 
 /** Defines one test for each script in a directory. */

@@ -13,17 +13,17 @@ function overlap(a: Uint8Array, b: Uint8Array): boolean {
 
 test("borrowed buffers are large enough and never overlap", () => {
   const sizes = fc.constantFrom(1, 16_384, 16_385, 200_000, MB, MB + 1, 5 * MB);
-  const steps = fc.array(fc.record({ take: sizes, give: fc.nat(20) }), { minLength: 60 });
+  const steps = fc.array(fc.record({ take: sizes, release: fc.nat(20) }), { minLength: 60 });
   fc.assert(
     fc.property(steps, fc.constantFrom(0, 8 * MB), (all, freeBytesMax) => {
       const pool = new BufferPool({ freeBytesMax });
       const out: Uint8Array[] = [];
-      for (const { take, give } of all) {
+      for (const { take, release } of all) {
         const buffer = pool.take(take);
         assert.ok(buffer.length >= take);
         assert.ok(!out.some((other) => overlap(buffer, other)));
         out.push(buffer);
-        for (const back of out.splice(give, 1)) pool.give(back);
+        for (const back of out.splice(release, 1)) pool.release(back);
       }
     }),
     { numRuns: 30 },
@@ -33,11 +33,11 @@ test("borrowed buffers are large enough and never overlap", () => {
 test("a released large buffer is split into small ones, which are merged again when released", () => {
   const pool = new BufferPool({ freeBytesMax: MB });
   const large = pool.take(MB);
-  pool.give(large);
+  pool.release(large);
   const small = Array.from({ length: 64 }, () => pool.take(16_384));
   assert.ok(small.every(({ buffer }) => buffer === large.buffer));
   for (const odd of [1, 0]) {
-    for (const buffer of small.filter((_, at) => at % 2 === odd)) pool.give(buffer);
+    for (const buffer of small.filter((_, at) => at % 2 === odd)) pool.release(buffer);
   }
   assert.equal(pool.take(MB).buffer, large.buffer);
 });
@@ -45,6 +45,6 @@ test("a released large buffer is split into small ones, which are merged again w
 test("a fully released block is dropped if it would exceed freeBytesMax", () => {
   const pool = new BufferPool({ freeBytesMax: 0 });
   const small = pool.take(16_384);
-  pool.give(small);
+  pool.release(small);
   assert.notEqual(pool.take(16_384).buffer, small.buffer);
 });

@@ -40,10 +40,10 @@ export class BufferPool {
   }
 
   /** Returns a buffer from `take` to the pool. */
-  give(buffer: Uint8Array): void {
+  release(buffer: Uint8Array): void {
     const size = buffer.length;
     const half = this.#halves.get(buffer);
-    if (half !== undefined && this.#remove(half.other)) return this.give(half.whole);
+    if (half !== undefined && this.#remove(half.other)) return this.release(half.whole);
     const hasCapacity = size <= LARGEST_POOLED_BYTES && this.#freeBytes + size <= this.freeBytesMax;
     if (half !== undefined || hasCapacity) this.#add(buffer);
   }

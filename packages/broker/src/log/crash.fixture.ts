@@ -29,7 +29,7 @@ export class Model {
   floor = 0;
   epoch = 0;
 
-  wrote(bytes: Buffer): void {
+  recordAppend(bytes: Buffer): void {
     for (const each of batchesIn(bytes)) {
       const copies = this.written.get(each.baseOffset) ?? [];
       copies.push(Buffer.from(each.batchBytes));
@@ -150,7 +150,7 @@ async function put(
   const noted = RecordBatch.at(copy);
   noted.baseOffset = result.firstOffset;
   noted.partitionLeaderEpoch = model.epoch;
-  model.wrote(copy);
+  model.recordAppend(copy);
   await rig.turn();
   rig.log.updateHighWatermark(rig.log.writtenEndOffset);
 }

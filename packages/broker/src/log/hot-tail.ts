@@ -36,7 +36,7 @@ export class HotTail {
   add(chunk: TailChunk): void {
     this.#chunks.add(chunk);
     this.#count(chunk.buffer.length);
-    this.makeRoom();
+    this.evictOverBudget();
   }
 
   /** Drops a chunk that its log no longer reads from. */
@@ -52,14 +52,14 @@ export class HotTail {
 
   release(chunk: TailChunk): void {
     chunk.users -= 1;
-    if (chunk.users === 0) this.pool.give(chunk.buffer);
+    if (chunk.users === 0) this.pool.release(chunk.buffer);
   }
 
   /**
    * Evicts chunks until the tail is within its budget. Called after adding a chunk and after a
    * write.
    */
-  makeRoom(): void {
+  evictOverBudget(): void {
     if (this.#bytes <= this.#budgetBytes) return;
     for (const chunk of this.#chunks) {
       if (this.#bytes <= this.#budgetBytes) return;

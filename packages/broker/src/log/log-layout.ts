@@ -74,11 +74,11 @@ export class LogLayout {
     const { all } = this.#core.segments;
     let isCompacted: boolean | undefined;
     return all.slice(0, -1).flatMap((segment, index) => {
-      const { endOffset: startOffset, isWhole } = segment.readEndOffset();
+      const { endOffset: startOffset, isIntact } = segment.readEndOffset();
       const endOffset = all[index + 1]!.baseOffset;
       const gap = { segmentOffset: segment.baseOffset, startOffset, endOffset };
       if (endOffset <= this.#core.logStartOffset) return [];
-      if (!isWhole) return gap;
+      if (!isIntact) return gap;
       if (startOffset >= endOffset) return [];
       const { timestamp, offset } = segment.largest;
       // The indexes refer to a record that is not in the file.

@@ -20,7 +20,7 @@ import type { ProducerSnapshots } from "./producer-snapshots.ts";
 import type { ProducerState } from "./producer-state.ts";
 import type { RecoveryReport } from "./recovery-report.ts";
 import { replaySegment, verifySegment } from "./segment-recovery.ts";
-import type { Replayed } from "./segment-recovery.ts";
+import type { ReplayedState } from "./segment-recovery.ts";
 import { Segment } from "./segment.ts";
 import type { SegmentContext, SegmentFiles } from "./segment.ts";
 
@@ -159,7 +159,7 @@ class LogLoader {
     // A clean shutdown leaves only complete batches. If the last one is partial, verify the
     // segment.
     const last = this.#found.at(-1)?.segment;
-    const isIntact = last === undefined || !cleanShutdown || last.readEndOffset().isWhole;
+    const isIntact = last === undefined || !cleanShutdown || last.readEndOffset().isIntact;
     return isIntact ? verifyFrom : this.#found.length - 1;
   }
 
@@ -185,7 +185,7 @@ class LogLoader {
   }
 
   /** Verifies segments from index `from` up to the first corruption. Returns the log end offset. */
-  async #verify(from: number, trustedEnd: number, state: Replayed): Promise<number> {
+  async #verify(from: number, trustedEnd: number, state: ReplayedState): Promise<number> {
     // After a clean stop everything was durable.
     const recoveryPoint = this.#options.cleanShutdown
       ? Number.POSITIVE_INFINITY

@@ -82,9 +82,9 @@ function checkSkippedSegments(
     if (segment === next) return;
 
     // A closed segment that was already cut off at startup is a reported gap, which readers skip.
-    const { endOffset, isWhole } = segment.readEndOffset();
+    const { endOffset, isIntact } = segment.readEndOffset();
     const hasLostEnd =
-      !isWhole && (segment === segments.active || isShorterThan(segment.file, segment.sizeBytes));
+      !isIntact && (segment === segments.active || isShorterThan(segment.file, segment.sizeBytes));
     if (endOffset <= Math.max(offset, segment.baseOffset) && !hasLostEnd) continue;
 
     const { path } = segment;
@@ -114,11 +114,11 @@ function readSegment(
     const read = file.readLarge?.(target, batch.position) ?? file.readCold(target, batch.position);
     if (typeof read === "number") return finish(read);
     return read.then(finish, (error: unknown) => {
-      pool.give(buffer);
+      pool.release(buffer);
       throw error;
     });
   } catch (error) {
-    pool.give(buffer);
+    pool.release(buffer);
     throw error;
   }
 }
@@ -174,7 +174,7 @@ function fileResult(
     release() {
       if (isReleased) return;
       isReleased = true;
-      pool.give(buffer);
+      pool.release(buffer);
     },
   };
 }

@@ -75,7 +75,7 @@ export class LogTail {
       left -= takenBytes;
     }
     this.#countStaged(-bytes);
-    this.#hot.makeRoom();
+    this.#hot.evictOverBudget();
   }
 
   /** Fills `target` with the last written bytes. Returns false if some of them were evicted. */

@@ -41,7 +41,7 @@ test("records recovered after a kill are durable once the log is open", async ()
   }
   const again = await openLog(disk);
   assert.equal(again.log.syncedEndOffset, 20);
-  model.wrote(await again.readAll());
+  model.recordAppend(await again.readAll());
   model.sawSynced(await again.readAll());
   for (let outcome = 0; outcome < 10; outcome += 1) {
     await checkAfterCrash(disk.crash(new SimulatedRandom(`${outcome}`)), model);
@@ -78,7 +78,7 @@ async function fillSegments(disk: SimulatedDisk, model: Model): Promise<LogRig> 
   await rig.log.sync();
   rig.log.updateHighWatermark(30);
   assert.ok(rig.log.segmentCount > 6);
-  model.wrote(await rig.readAll());
+  model.recordAppend(await rig.readAll());
   model.sawSynced(await rig.readAll());
   return rig;
 }

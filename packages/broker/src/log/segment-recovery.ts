@@ -30,7 +30,7 @@ const CUT_BATCH_BYTES_MAX = 104_857_600;
 const LENGTH_POSITION = 8;
 
 /** The state that is rebuilt from the batches of a log. */
-export interface Replayed {
+export interface ReplayedState {
   readonly producers: ProducerState;
   readonly epochs: LeaderEpochCache;
   readonly pool: BufferPool;
@@ -54,7 +54,7 @@ export interface VerifiedSegment {
 /** Rebuilds producer state and epochs from a segment, without verifying it. */
 export async function replaySegment(
   segment: Segment,
-  state: Replayed,
+  state: ReplayedState,
   fromOffset: number,
 ): Promise<void> {
   const from = segment.locate(fromOffset)?.position ?? segment.sizeBytes;
@@ -75,7 +75,7 @@ export async function replaySegment(
  */
 export async function verifySegment(
   segment: Segment,
-  state: Replayed,
+  state: ReplayedState,
   limits: SegmentLimits,
   workers?: Workers,
 ): Promise<VerifiedSegment> {
@@ -134,7 +134,7 @@ async function takeFromThread(workers: Workers, path: string, take: BatchVisitor
 /** Applies one batch. Returns a transaction index entry if the batch aborts a transaction. */
 function replayBatch(
   batch: RecordBatch,
-  { producers, epochs }: Replayed,
+  { producers, epochs }: ReplayedState,
 ): Parameters<Segment["transactionIndex"]["append"]>[0] | undefined {
   epochs.confirm(batch.partitionLeaderEpoch, batch.baseOffset);
   // The producer snapshot may include this batch already.

@@ -92,7 +92,7 @@ describe("scanBatches", () => {
 
   test("returns its buffer to the pool, even if a read fails", async () => {
     const buffer = pool.take(CHUNK_BYTES);
-    pool.give(buffer);
+    pool.release(buffer);
     const file = { readCold: () => Promise.reject(new Error("EIO")) };
     await assert.rejects(scanBatches({ file }, { from: 0, to: 1, pool }, () => false));
     assert.ok(pool.take(CHUNK_BYTES) === buffer);

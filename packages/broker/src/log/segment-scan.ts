@@ -60,14 +60,14 @@ export async function scanBatches(
         // The batch is larger than the buffer.
         const needed = Math.min(batchLengthBytes(buffer, 0), BATCH_BYTES_MAX, to - at);
         if (at + batchLengthBytes(buffer, 0) > to) return { position: at, found: "truncated" };
-        pool.give(buffer);
+        pool.release(buffer);
         buffer = pool.take(needed);
       }
       at += end.position;
     }
     return { position: to, found: "end" };
   } finally {
-    pool.give(buffer);
+    pool.release(buffer);
   }
 }
 

@@ -255,10 +255,10 @@ export class Segment {
   }
 
   /**
-   * Reads the end offset of a cleanly closed segment. `isWhole` is false if the file does not end
+   * Reads the end offset of a cleanly closed segment. `isIntact` is false if the file does not end
    * with a complete batch, in which case the loader must verify it.
    */
-  readEndOffset(): { endOffset: number; isWhole: boolean } {
+  readEndOffset(): { endOffset: number; isIntact: boolean } {
     let endOffset = this.baseOffset;
     let end = 0;
     // If the file ends inside the last indexed batch, scan again from the start of the file.
@@ -270,7 +270,7 @@ export class Segment {
       });
       if (end > 0) break;
     }
-    return { endOffset, isWhole: end === this.sizeBytes };
+    return { endOffset, isIntact: end === this.sizeBytes };
   }
 
   /** Returns the batch that contains `offset`, or else the next batch in this segment, if any. */

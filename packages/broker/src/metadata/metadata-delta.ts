@@ -128,7 +128,7 @@ export class MetadataChanges implements TouchedMetadata {
 }
 
 /** Returns a whole image as a delta from the empty image, for a new subscriber. */
-export function deltaFromNothing(image: MetadataImage): MetadataDelta {
+export function deltaFromEmpty(image: MetadataImage): MetadataDelta {
   return {
     previous: emptyImage,
     image,

@@ -144,7 +144,7 @@ export class FrameAssembler {
   }
 
   #keep(rest: Uint8Array): void {
-    const capacity = this.#memory.hasRoom
+    const capacity = this.#memory.hasCapacity
       ? capacityFor(rest.length, announcedBytes(rest, 0, rest.length))
       : rest.length;
     this.#buffer = this.#memory.take(capacity);
@@ -166,7 +166,7 @@ export class FrameAssembler {
   #grow(): void {
     if (this.#end < this.#buffer.length) return;
     // No need to grow while reading is paused for a waiting frame or by the memory limit.
-    if (this.#hasWaitingFrame || !this.#memory.hasRoom) return;
+    if (this.#hasWaitingFrame || !this.#memory.hasCapacity) return;
 
     const announced = announcedBytes(this.#buffer, this.#start, this.#end);
     const capacity = capacityFor(this.bufferedBytes, announced);

@@ -191,7 +191,7 @@ export class RequestDispatch {
     if (isFromNode || authenticator?.isAuthenticated === false) return 0;
 
     const nowMs = this.#options.clock.monotonicMs();
-    return guard.quotas.worked(request, nowMs - sinceMs, nowMs);
+    return guard.quotas.recordBusyTime(request, nowMs - sinceMs, nowMs);
   }
 
   #respond(call: Call, response: unknown): void {

@@ -38,7 +38,7 @@ export class RequestMemory {
   }
 
   /** Whether usage is within the limit, so that buffers may be allocated ahead of need. */
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.limitBytes < 0 || this.#pool.takenBytes <= this.limitBytes;
   }
 
@@ -60,7 +60,7 @@ export class RequestMemory {
    * called once it may.
    */
   mayReceive(owner: MemoryOwner): boolean {
-    if (this.hasRoom) return true;
+    if (this.hasCapacity) return true;
     this.#exemptOwner ??= owner;
     if (this.#exemptOwner === owner) return true;
     this.#waiting.add(owner);
@@ -77,9 +77,9 @@ export class RequestMemory {
   wakeWaiting(): void {
     if (this.#waiting.size === 0) return;
     for (const owner of this.#waiting) {
-      if (!this.hasRoom && this.#exemptOwner !== undefined) return;
+      if (!this.hasCapacity && this.#exemptOwner !== undefined) return;
       this.#waiting.delete(owner);
-      if (!this.hasRoom) this.#exemptOwner = owner;
+      if (!this.hasCapacity) this.#exemptOwner = owner;
       owner.memoryFreed();
     }
   }

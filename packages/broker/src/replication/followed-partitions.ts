@@ -2,7 +2,7 @@ import type { FetchedFrom } from "@naru/connection";
 import type { Partition, PartitionWaiter } from "../partition/partition.ts";
 
 /** A fetcher's state for one partition. */
-export interface Followed extends PartitionWaiter {
+export interface FollowedPartition extends PartitionWaiter {
   readonly partition: Partition;
   retryAtMs: number;
   backoffMs: number;
@@ -27,8 +27,8 @@ export interface Followed extends PartitionWaiter {
  * because the throttle may change its fetch size.
  */
 export class FollowedPartitions {
-  readonly #all = new Map<string, Followed>();
-  readonly #active = new Set<Followed>();
+  readonly #all = new Map<string, FollowedPartition>();
+  readonly #active = new Set<FollowedPartition>();
   /** The partitions that were removed since the last request. */
   readonly #removed = new Map<string, FetchedFrom>();
 
@@ -40,20 +40,20 @@ export class FollowedPartitions {
     return this.#active.size < this.#all.size;
   }
 
-  get all(): Iterable<Followed> {
+  get all(): Iterable<FollowedPartition> {
     return this.#all.values();
   }
 
-  get active(): Iterable<Followed> {
+  get active(): Iterable<FollowedPartition> {
     return this.#active;
   }
 
-  get(topicId: string, index: number): Followed | undefined {
+  get(topicId: string, index: number): FollowedPartition | undefined {
     return this.#all.get(keyOf(topicId, index));
   }
 
   add(partition: Partition): void {
-    const followed: Followed = {
+    const followed: FollowedPartition = {
       partition,
       retryAtMs: 0,
       backoffMs: 0,
@@ -68,7 +68,7 @@ export class FollowedPartitions {
     partition.addWaiter(followed);
   }
 
-  remove(followed: Followed): void {
+  remove(followed: FollowedPartition): void {
     const { partition } = followed;
     const key = keyOf(partition.topicId, partition.index);
     followed.isRemoved = true;
@@ -78,13 +78,13 @@ export class FollowedPartitions {
     this.#removed.set(key, fetchEntryOf(partition, 0));
   }
 
-  activate(followed: Followed): void {
+  activate(followed: FollowedPartition): void {
     this.#active.add(followed);
   }
 
   /** Returns the changes to the session for a request of the idle and the `ready` partitions. */
   takeChanges(
-    ready: readonly Followed[],
+    ready: readonly FollowedPartition[],
     maxBytesOf: (partition: Partition) => number,
   ): { put: FetchedFrom[]; removed: FetchedFrom[] } {
     const put = ready.map(({ partition }) => fetchEntryOf(partition, maxBytesOf(partition)));

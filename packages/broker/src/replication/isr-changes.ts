@@ -1,5 +1,5 @@
 import { codeOf, errorByCode } from "@naru/protocol";
-import type { AlterPartitionResponsePartitionData as Answer } from "@naru/protocol/messages/alter-partition";
+import type { AlterPartitionResponsePartitionData as PartitionResult } from "@naru/protocol/messages/alter-partition";
 import { messageOf, scheduleExpiry, type Clock, type Logger, type Timer } from "@naru/runtime";
 import { controllerCalls } from "../controller/controller-calls.ts";
 import type { ControllerChannel } from "../controller/controller-channel.ts";
@@ -151,7 +151,7 @@ export class IsrChanges {
     }
   }
 
-  #onResponse(proposal: Proposal, result: Answer): void {
+  #onResponse(proposal: Proposal, result: PartitionResult): void {
     if (!isPending(proposal)) return;
     const error = errorByCode(result.errorCode);
     if (error === "NONE") proposal.partition.isrChanged(result);

@@ -8,12 +8,12 @@ import type { BrokerConnection } from "@naru/connection";
 import { apis, batchesIn, errorByCode, type ErrorName } from "@naru/protocol";
 import {
   fetchCall,
-  type FetchResponsePartitionData as PartitionAnswer,
+  type FetchResponsePartitionData as PartitionResult,
 } from "@naru/protocol/messages/fetch";
 import { messageOf, type Logger, type Runtime, type Timer } from "@naru/runtime";
 import { listOffsetsCall } from "@naru/protocol/messages/list-offsets";
 import type { LeaderOffsets, Partition } from "../partition/partition.ts";
-import { FollowedPartitions, type Followed } from "./followed-partitions.ts";
+import { FollowedPartitions, type FollowedPartition } from "./followed-partitions.ts";
 import { afterFetch, afterOutOfRange } from "./follower-rules.ts";
 import type { FollowerTruncation } from "./follower-truncation.ts";
 import { EARLIEST, LATEST } from "./log-ends.ts";
@@ -82,7 +82,7 @@ export class ReplicaFetcher {
     return this.#followed.size;
   }
 
-  get progress(): Iterable<Readonly<Pick<Followed, "lag" | "problem">>> {
+  get progress(): Iterable<Readonly<Pick<FollowedPartition, "lag" | "problem">>> {
     return this.#followed.all;
   }
 
@@ -182,7 +182,7 @@ export class ReplicaFetcher {
   }
 
   /** Returns the active partitions that are neither backing off nor throttled. */
-  #ready(): Followed[] {
+  #ready(): FollowedPartition[] {
     const nowMs = this.#options.runtime.clock.monotonicMs();
     for (const followed of this.#followed.active) {
       const isHeld =
@@ -211,7 +211,7 @@ export class ReplicaFetcher {
     this.#wake = () => {};
   }
 
-  async #fetch(connection: BrokerConnection, ready: readonly Followed[]): Promise<void> {
+  async #fetch(connection: BrokerConnection, ready: readonly FollowedPartition[]): Promise<void> {
     const config = this.#options.config();
     const maxWaitMs = this.#waitMs(ready);
     if (maxWaitMs > 0) this.#longPoll = {};
@@ -281,7 +281,7 @@ export class ReplicaFetcher {
   }
 
   /** Returns `maxWaitMs`: 0 if a partition is new, and never beyond a partition's next retry. */
-  #waitMs(ready: readonly Followed[]): number {
+  #waitMs(ready: readonly FollowedPartition[]): number {
     if (ready.some(({ isNew }) => isNew)) return 0;
     const { runtime, config } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
@@ -293,8 +293,8 @@ export class ReplicaFetcher {
   }
 
   async #handlePartition(
-    followed: Followed,
-    result: PartitionAnswer,
+    followed: FollowedPartition,
+    result: PartitionResult,
     connection: BrokerConnection,
   ): Promise<void> {
     this.#followed.activate(followed);
@@ -310,7 +310,7 @@ export class ReplicaFetcher {
     else this.#backOff(followed, refusalText(this.#options.leaderId, error));
   }
 
-  async #handleRecords(followed: Followed, result: PartitionAnswer): Promise<void> {
+  async #handleRecords(followed: FollowedPartition, result: PartitionResult): Promise<void> {
     const { partition } = followed;
     const { highWatermark, logStartOffset } = result;
     const received = result.records ?? NOTHING;
@@ -331,7 +331,7 @@ export class ReplicaFetcher {
     }
   }
 
-  async #truncate(followed: Followed, offset: number): Promise<void> {
+  async #truncate(followed: FollowedPartition, offset: number): Promise<void> {
     const { partition } = followed;
     const { log } = partition;
     const { logEndOffset, latestEpoch } = log;
@@ -344,7 +344,7 @@ export class ReplicaFetcher {
       this.#backOff(followed, this.#disagreement(followed, "a diverging epoch"));
   }
 
-  #disagreement(followed: Followed, response: string): string | undefined {
+  #disagreement(followed: FollowedPartition, response: string): string | undefined {
     const { runtime, leaderId, address } = this.#options;
     const nowMs = runtime.clock.monotonicMs();
     followed.waitingSinceMs ??= nowMs;
@@ -376,7 +376,7 @@ export class ReplicaFetcher {
     return error === "NONE" ? undefined : appendFailureText(partition, error);
   }
 
-  async #findStart(followed: Followed, connection: BrokerConnection): Promise<void> {
+  async #findStart(followed: FollowedPartition, connection: BrokerConnection): Promise<void> {
     const { partition } = followed;
     const ends = [];
     for (const timestamp of [LATEST, EARLIEST]) {
@@ -409,7 +409,7 @@ export class ReplicaFetcher {
   }
 
   /** Delays the next fetch of one partition, and logs a new problem. Other partitions continue. */
-  #backOff(followed: Followed, problem: string | undefined): void {
+  #backOff(followed: FollowedPartition, problem: string | undefined): void {
     const { runtime, logger, config } = this.#options;
     const { topic, index } = followed.partition;
     if (problem !== undefined && problem !== followed.problem) {

@@ -34,7 +34,7 @@ export interface Caller {
 }
 
 /** Returns whether the caller is authorized for an operation, and reports a denial. */
-export function may(
+export function isAuthorized(
   caller: Caller,
   operation: AclOperation,
   resourceType: ResourceType,
@@ -54,7 +54,7 @@ export function mayOnClusterOrTopic(
 ): boolean {
   return (
     caller.access.allows(operation, "CLUSTER", CLUSTER_NAME) ||
-    may(caller, operation, "TOPIC", topic)
+    isAuthorized(caller, operation, "TOPIC", topic)
   );
 }
 
@@ -83,5 +83,5 @@ export function configRefusal(
   );
   const type = resourceKind ?? "CLUSTER";
   const name = resourceKind === undefined ? CLUSTER_NAME : resource.resourceName;
-  return may(caller, operation, type, name) ? undefined : authorizationErrors[type];
+  return isAuthorized(caller, operation, type, name) ? undefined : authorizationErrors[type];
 }

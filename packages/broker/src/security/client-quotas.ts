@@ -92,7 +92,7 @@ export class ClientQuotas {
   }
 
   /** Records event-loop time and returns the throttle time, which is capped at one sample. */
-  worked(client: QuotaClient, busyMs: number, nowMs: number): number {
+  recordBusyTime(client: QuotaClient, busyMs: number, nowMs: number): number {
     // 10 ms per second is one percent.
     return Math.min(charge(this.#time.of(client), busyMs / 10, nowMs), this.window.sampleMs);
   }

@@ -1,5 +1,5 @@
 import type { ApiError } from "@naru/protocol";
-import { authorizationErrors, fullAccess, may, type Caller } from "./access.ts";
+import { authorizationErrors, fullAccess, isAuthorized, type Caller } from "./access.ts";
 import { CLUSTER_NAME, type AclOperation } from "./acl-codes.ts";
 
 type CheckedType = keyof typeof authorizationErrors;
@@ -52,7 +52,8 @@ export function unmetNeed<Request>(
 ): ApiError | undefined {
   if (caller.access === fullAccess) return undefined;
   for (const { operation, resourceType, nameIn } of needs) {
-    if (nameIn === undefined || may(caller, operation, resourceType, nameIn(request))) continue;
+    if (nameIn === undefined || isAuthorized(caller, operation, resourceType, nameIn(request)))
+      continue;
     return authorizationErrors[resourceType];
   }
   return undefined;

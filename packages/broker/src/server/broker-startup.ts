@@ -41,7 +41,7 @@ import { publishedController } from "./published-controller.ts";
 import { closeReplication } from "./replication.ts";
 import { RunningBroker, type BrokerComponents, type BrokerEnvironment } from "./running-broker.ts";
 import { createFirstUsers } from "./security/first-users.ts";
-import { intercepted, type TestHooks } from "./test-hooks.ts";
+import { withTestHooks, type TestHooks } from "./test-hooks.ts";
 import { createStartupTopics } from "./startup-topics.ts";
 
 interface BrokerStartupOptions extends BrokerEnvironment {
@@ -286,7 +286,7 @@ export class BrokerStartup {
       runtime,
       logger,
       listeners: settings.listeners.listeners.map(listenerAddressOf),
-      table: requestTable(testHooks ? intercepted(apis, services, testHooks) : apis),
+      table: requestTable(testHooks ? withTestHooks(apis, services, testHooks) : apis),
       limits: this.#networkLimits(services),
       security,
       observer: metrics?.requests,

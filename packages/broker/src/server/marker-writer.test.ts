@@ -19,7 +19,7 @@ const marker: EndMarker = {
 class Rig {
   readonly records: RecordRig;
   readonly #markers: PartitionMarkers;
-  readonly told: number[] = [];
+  readonly notified: number[] = [];
   groupError: ErrorName = "NONE";
 
   private constructor(records: RecordRig) {
@@ -29,7 +29,7 @@ class Rig {
       clock: records.clock,
       groups: {
         endTransaction: (partition, _marker, done) => {
-          this.told.push(partition);
+          this.notified.push(partition);
           done(this.groupError);
         },
       },
@@ -87,7 +87,7 @@ test("a marker is rejected for an unknown partition, below the minimum ISR, and 
 test("the group coordinator writes the markers of its own partitions", async () => {
   const rig = await Rig.open();
   assert.equal(await rig.write({}, "__consumer_offsets"), "NONE");
-  assert.deepEqual(rig.told, [0]);
+  assert.deepEqual(rig.notified, [0]);
   for (const error of ["NOT_COORDINATOR", "COORDINATOR_LOAD_IN_PROGRESS"] as const) {
     rig.groupError = error;
     assert.equal(await rig.write({}, "__consumer_offsets"), "NOT_LEADER_OR_FOLLOWER");

@@ -9,7 +9,7 @@ const BLOCK = 10;
 
 /** A controller stub that allocates blocks of ten ids, and can delay its responses. */
 class Blocks {
-  asked: { brokerId: number; brokerEpoch: number }[] = [];
+  calls: { brokerId: number; brokerEpoch: number }[] = [];
   error: ErrorName = "NONE";
   isGone = false;
   readonly #waiting: (() => void)[] = [];
@@ -17,8 +17,8 @@ class Blocks {
 
   allocateProducerIds(request: { brokerId: number; brokerEpoch: number }) {
     if (this.isGone) throw new Error("there is no controller");
-    this.asked.push(request);
-    const producerIdStart = 1_000 + (this.asked.length - 1) * BLOCK;
+    this.calls.push(request);
+    const producerIdStart = 1_000 + (this.calls.length - 1) * BLOCK;
     const errorCode = codeOf(this.error);
     const response = { throttleTimeMs: 0, errorCode, producerIdStart, producerIdLen: BLOCK };
     if (!this.isHeld) return Promise.resolve(response);
@@ -27,7 +27,7 @@ class Blocks {
     });
   }
 
-  letGo(): void {
+  release(): void {
     this.isHeld = false;
     for (const resolve of this.#waiting.splice(0)) resolve();
   }
@@ -55,24 +55,24 @@ describe("producer ids", () => {
     const blocks = new Blocks();
     const ids = idsOf(blocks);
     assert.deepEqual(await take(ids, 3), [1_000, 1_001, 1_002]);
-    assert.deepEqual(blocks.asked, [{ brokerId: 1, brokerEpoch: 7 }]);
+    assert.deepEqual(blocks.calls, [{ brokerId: 1, brokerEpoch: 7 }]);
   });
 
   test("the next block is prefetched before the current one is exhausted", async () => {
     const blocks = new Blocks();
     const ids = idsOf(blocks);
     await take(ids, 8);
-    assert.equal(blocks.asked.length, 1);
+    assert.equal(blocks.calls.length, 1);
     blocks.isHeld = true;
     // The next block is requested at the ninth of ten ids, so the tenth does not wait.
     assert.deepEqual(await take(ids, 2), [1_008, 1_009]);
-    assert.equal(blocks.asked.length, 2);
-    blocks.letGo();
+    assert.equal(blocks.calls.length, 2);
+    blocks.release();
     assert.deepEqual(
       await take(ids, 12),
       Array.from({ length: 12 }, (_, index) => 1_010 + index),
     );
-    assert.equal(blocks.asked.length, 3);
+    assert.equal(blocks.calls.length, 3);
   });
 
   test("concurrent callers that wait for a block get distinct ids", async () => {
@@ -80,7 +80,7 @@ describe("producer ids", () => {
     blocks.isHeld = true;
     const ids = idsOf(blocks);
     const waiting = Promise.all(Array.from({ length: 25 }, () => ids.next()));
-    blocks.letGo();
+    blocks.release();
     const allocated = await waiting;
     assert.equal(new Set(allocated).size, 25);
     assert.ok(allocated.every((id) => typeof id === "number"));

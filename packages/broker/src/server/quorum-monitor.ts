@@ -93,7 +93,7 @@ export class QuorumMonitor {
 
       if (quorum.leaderId !== this.#latest?.quorum.leaderId) this.#leaderSinceMs = sentMs;
       this.#latest = { quorum, sentMs };
-      await this.#address.learn(quorum.nodes.map(({ listeners }) => listeners));
+      await this.#address.updateVoters(quorum.nodes.map(({ listeners }) => listeners));
     } catch {
       // The next connection goes to the next controller. The broker logs an outage itself.
       connection?.close();

@@ -89,7 +89,7 @@ export class InterceptedRequest {
 }
 
 /** Returns the APIs with their requests routed through `hooks`, except those of followers. */
-export function intercepted(
+export function withTestHooks(
   apis: readonly AnyApi[],
   broker: ApiBroker,
   hooks: TestHooks,

@@ -47,7 +47,7 @@ export function transactionCoordinatorOf(
     createTopic: () => void creation.create(),
     exists: ({ topic, partition }) =>
       publisher.image.topics.byName(topic)?.partitions.has(partition) === true,
-    askElsewhere: (partition, written) =>
+    forwardToCoordinator: (partition, written) =>
       addPartitionsRemotely({ others, image: publisher.image }, partition, written),
     config: () => {
       const now = config();

@@ -50,7 +50,7 @@ export function isFinal(state: DeliveryState): boolean {
 }
 
 /** Creates a run of records that have never been delivered. */
-export function undelivered(firstOffset: number, lastOffset: number): RecordRun {
+export function undeliveredRun(firstOffset: number, lastOffset: number): RecordRun {
   return {
     firstOffset,
     lastOffset,
@@ -129,7 +129,7 @@ export class RecordWindow {
 
   #extendTo(lastOffset: number): void {
     if (lastOffset < this.#endOffset) return;
-    this.#runs.push(undelivered(this.#endOffset, lastOffset));
+    this.#runs.push(undeliveredRun(this.#endOffset, lastOffset));
     this.#endOffset = lastOffset + 1;
   }
 }

@@ -38,7 +38,7 @@ import {
   isFinal,
   RecordWindow,
   sizeOf,
-  undelivered,
+  undeliveredRun,
   type ArchivingRange,
   type DeadLetterCause,
   type DeliveryState,
@@ -284,7 +284,7 @@ export class SharePartitionState {
   /** Returns the available runs, followed by the rest of the log if the window is not full. */
   #available(): RecordRun[] {
     const available = this.#window.runs.filter(({ state }) => state === "available");
-    if (this.#freeCount() > 0) available.push(undelivered(this.#window.endOffset, Infinity));
+    if (this.#freeCount() > 0) available.push(undeliveredRun(this.#window.endOffset, Infinity));
     return available;
   }
 

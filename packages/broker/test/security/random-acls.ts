@@ -11,8 +11,8 @@ import { Authorizer } from "../../src/security/authorizer.ts";
  * scan.
  */
 export interface Step {
-  readonly words: readonly unknown[];
-  readonly ours: string;
+  readonly fields: readonly unknown[];
+  readonly actual: string;
   readonly filtered?: string;
 }
 
@@ -32,14 +32,14 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
   });
   const acls = new Map<string, Acl>();
   let image = AclsImage.none;
-  yield { words: ["begin", allowsWithoutAcl], ours: "" };
+  yield { fields: ["begin", allowsWithoutAcl], actual: "" };
   for (let turn = 0; turn < 50; turn += 1) {
     const acl = randomAcl(random);
     if (acls.size > 0 && random.chance(0.3)) {
       const id = random.pick([...acls.keys()]);
       acls.delete(id);
       image = image.without(id);
-      yield { words: ["remove", id], ours: "" };
+      yield { fields: ["remove", id], actual: "" };
     } else if (![...acls.values()].some((other) => isDeepStrictEqual(other, acl))) {
       const id = String(turn);
       acls.set(id, acl);
@@ -49,7 +49,7 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
         version: 0,
         record: { ...acl, id, unknownTaggedFields: [] },
       });
-      yield { words: ["add", id, ...Object.values(namedAcl(acl))], ours: "" };
+      yield { fields: ["add", id, ...Object.values(namedAcl(acl))], actual: "" };
     }
     authorizer.follow(image);
     for (let index = 0; index < 20; index += 1) {
@@ -68,12 +68,15 @@ export function* aclSteps(random: SeededRandom): Generator<Step> {
         resourceName,
       });
       yield {
-        words: ["ask", principal, host, operation, resourceType, resourceName],
-        ours: verdict(access.allows(operation, resourceType, resourceName)),
+        fields: ["ask", principal, host, operation, resourceType, resourceName],
+        actual: verdict(access.allows(operation, resourceType, resourceName)),
         filtered: verdict(principal === "User:root" || (found ?? allowsWithoutAcl)),
       };
       if (index < 2)
-        yield { words: ["any", principal, host], ours: verdict(access.allowsWritingSomeTopic()) };
+        yield {
+          fields: ["any", principal, host],
+          actual: verdict(access.allowsWritingSomeTopic()),
+        };
     }
   }
 }

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import { cidrProblem, isCidr, javaAddress } from "@naru/broker/tools";
 import type { AclBinding } from "@naru/client";
-import { shellWord } from "../shell.ts";
+import { quoteArgument } from "../shell.ts";
 import {
   CLUSTER_NAME,
   kafkaName,
@@ -78,7 +78,7 @@ export function argumentsOf(acl: AclBinding): string {
     ...(acl.resourceType === "cluster" ? [flag] : [flag, patternText(acl)]),
     ...(acl.host === "*" ? [] : ["--host", acl.host]),
   ]
-    .map((arg) => shellWord(arg))
+    .map((arg) => quoteArgument(arg))
     .join(" ");
 }
 

@@ -46,7 +46,7 @@ const aclFlags = [
 ] as const;
 
 export const allowDeclaration = {
-  words: "acl allow",
+  name: "acl allow",
   summary: "Add ACLs that allow an operation.",
   details:
     "As in kafka-acls.sh, --produce allows WRITE, CREATE and DESCRIBE, and --consume allows READ and DESCRIBE.",
@@ -66,7 +66,7 @@ export const allowDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const denyDeclaration = {
-  words: "acl deny",
+  name: "acl deny",
   summary: "Add ACLs that deny an operation.",
   details:
     "Deny ACLs take precedence over allow ACLs. --produce denies only WRITE on the topic, " +
@@ -82,7 +82,7 @@ export const denyDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const removeDeclaration = {
-  words: "acl remove",
+  name: "acl remove",
   summary: "Remove the ACLs that 'acl allow' adds for the same options.",
   arguments: [user],
   options: [
@@ -98,7 +98,7 @@ export const removeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const checkDeclaration = {
-  words: "acl check",
+  name: "acl check",
   summary: "Check whether a user is authorized for an operation.",
   details: "Exits with code 0 if the operation is allowed and 1 if it is denied.",
   arguments: [user],
@@ -112,7 +112,7 @@ export const checkDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const listDeclaration = {
-  words: "acl list",
+  name: "acl list",
   summary: "List ACLs, optionally filtered by user or resource.",
   arguments: [{ ...user, isOptional: true }],
   options: [json, ...aclFlags],

@@ -4,7 +4,7 @@ import { throttleOption } from "../reassignment/throttle-option.ts";
 const id = { name: "id", doc: "Node ID of the broker." } as const;
 
 export const listDeclaration = {
-  words: "broker list",
+  name: "broker list",
   summary: "List brokers with their rack, state, size, and leader and replica counts.",
   details:
     "For combined nodes, VOTER is the state of the node's controller: leader, follower, lagging " +
@@ -15,7 +15,7 @@ export const listDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const safeToStopDeclaration = {
-  words: "broker safe-to-stop",
+  name: "broker safe-to-stop",
   summary: "Check that the cluster stays available without a node.",
   details:
     "Exits with 0 if a majority of the voters and min.insync.replicas of each of the node's " +
@@ -33,7 +33,7 @@ export const safeToStopDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const drainDeclaration = {
-  words: "broker drain",
+  name: "broker drain",
   summary: "Move all replicas off a broker, starting with leaders.",
   details:
     "The broker can be offline. Reassignments continue after Ctrl-C. Run the command again " +
@@ -44,7 +44,7 @@ export const drainDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const rebalanceDeclaration = {
-  words: "broker rebalance",
+  name: "broker rebalance",
   summary: "Spread replicas and leaders evenly over the running brokers.",
   details:
     "Balances racks first, then each topic, then the totals. Reassignments continue after " +
@@ -65,7 +65,7 @@ export const rebalanceDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const removeDeclaration = {
-  words: "broker remove",
+  name: "broker remove",
   summary: "Unregister a broker from the cluster.",
   details:
     "Also removes a combined node from the voters. Fails if the node is running or still has " +

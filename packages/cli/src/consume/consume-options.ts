@@ -1,7 +1,7 @@
 import { clusterOptions, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
 export const consumeDeclaration = {
-  words: "consume",
+  name: "consume",
   summary: "Consume records from a topic.",
   details:
     "Prints each value unchanged on its own line until interrupted or until an exit " +

@@ -1,7 +1,7 @@
 import type { CommandDeclaration, OptionsOf } from "../command.ts";
 
 export const demoDeclaration = {
-  words: "demo",
+  name: "demo",
   summary: "Run a one-minute tour of Naru on a small shop.",
   details:
     "Shows partitioners, consumer lag, concurrency, retry topics and transactions. Starts an " +

@@ -26,7 +26,7 @@ const dryRun = {
 } as const;
 
 export const listDeclaration = {
-  words: "dlt list",
+  name: "dlt list",
   summary: "List dead-letter topics with the count, age and errors of pending records.",
   details:
     "A record is pending until it is redriven or discarded. If many thousands are pending, " +
@@ -44,7 +44,7 @@ export const listDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const showDeclaration = {
-  words: "dlt show",
+  name: "dlt show",
   summary: "Show pending dead letters with their origin, error and value.",
   arguments: [topic],
   options: [
@@ -68,7 +68,7 @@ export const showDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const redriveDeclaration = {
-  words: "dlt redrive",
+  name: "dlt redrive",
   summary: "Republish dead letters so that they are retried.",
   details:
     "Records go to the first retry topic of their chain, as if they had just failed for " +
@@ -103,7 +103,7 @@ export const redriveDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const discardDeclaration = {
-  words: "dlt discard",
+  name: "dlt discard",
   summary: "Mark dead letters as handled without retrying them.",
   details:
     "The records remain in the topic until its retention expires, but the dlt commands skip them.",

@@ -13,7 +13,7 @@ const dryRun = {
 } as const;
 
 export const describeDeclaration = {
-  words: "feature describe",
+  name: "feature describe",
   summary: "Show the finalized and supported levels of each feature.",
   arguments: [],
   options: [json, ...clusterOptions],
@@ -21,7 +21,7 @@ export const describeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const upgradeDeclaration = {
-  words: "feature upgrade",
+  name: "feature upgrade",
   summary: "Upgrade feature levels atomically.",
   details:
     "After an upgrade, Kafka releases that do not support the new level cannot open the " +
@@ -41,7 +41,7 @@ export const upgradeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const downgradeDeclaration = {
-  words: "feature downgrade",
+  name: "feature downgrade",
   summary: "Downgrade feature levels atomically. Level 0 disables a feature.",
   arguments: [levels],
   options: [

@@ -1,7 +1,7 @@
 import type { CommandDeclaration, OptionsOf } from "../command.ts";
 
 export const freeSpaceDeclaration = {
-  words: "free-space",
+  name: "free-space",
   summary: "Free disk space in the data directory of a broker that cannot start.",
   details:
     "Removes the files of topics and segments that were already deleted, and lists the topics " +

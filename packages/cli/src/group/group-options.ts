@@ -4,7 +4,7 @@ const name = { name: "name", doc: "Consumer group or share group ID." } as const
 const names = { name: "names", isRest: true, doc: "Consumer group or share group IDs." } as const;
 
 export const listDeclaration = {
-  words: "group list",
+  name: "group list",
   summary: "List consumer groups and share groups.",
   arguments: [],
   options: [json, ...clusterOptions],
@@ -12,7 +12,7 @@ export const listDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const describeDeclaration = {
-  words: "group describe",
+  name: "group describe",
   summary: "Show the offsets and lag of groups.",
   arguments: [names],
   options: [json, ...clusterOptions],
@@ -20,7 +20,7 @@ export const describeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const membersDeclaration = {
-  words: "group members",
+  name: "group members",
   summary: "List the members of a group and their assigned partitions.",
   arguments: [name],
   options: [json, ...clusterOptions],
@@ -28,7 +28,7 @@ export const membersDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const resetDeclaration = {
-  words: "group reset-offsets",
+  name: "group reset-offsets",
   summary: "Reset the committed offsets of a group that has no active members.",
   details:
     "A missing group is created as a consumer group. A share group receives all records from the new offset again.",
@@ -63,7 +63,7 @@ export const resetDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const deleteDeclaration = {
-  words: "group delete",
+  name: "group delete",
   summary: "Delete empty groups and their offsets.",
   arguments: [names],
   options: clusterOptions,

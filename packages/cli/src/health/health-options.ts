@@ -1,7 +1,7 @@
 import { clusterOptions, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
 export const healthDeclaration = {
-  words: "health",
+  name: "health",
   summary: "Check that a broker or controller responds to Kafka requests.",
   details:
     "Exits with 0 if every given address responds, and otherwise with 1. It makes one attempt and " +

@@ -10,7 +10,7 @@ import { test } from "node:test";
 import * as lab from "@naru/lab/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { brokerProgram } from "../local-cluster/broker-programs.ts";
-import { settingsInArgument } from "./given-settings.ts";
+import { settingsInArgument } from "./user-settings.ts";
 import { LocalCluster } from "../local-cluster/local-cluster.ts";
 
 const kafkaHome = process.env["LAB_KAFKA_HOME"];

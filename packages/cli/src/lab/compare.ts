@@ -16,7 +16,7 @@ import {
   payloadsOf,
   rateOf,
 } from "./flag-values.ts";
-import { settingsInFile, settingsInArgument } from "./given-settings.ts";
+import { settingsInFile, settingsInArgument } from "./user-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { CompareOptions, ComparisonOptions, SweepOptions } from "./lab-options.ts";
 import { askConsent, openEnvironment } from "./lab-environment.ts";

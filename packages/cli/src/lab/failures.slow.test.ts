@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { bySize } from "@naru/harness/test-size";
 import * as lab from "@naru/lab/tools";
 import { naruRules } from "../local-cluster/broker-programs.ts";
-import { settingsInArgument } from "./given-settings.ts";
+import { settingsInArgument } from "./user-settings.ts";
 import { simulatedStage } from "./simulated-stage.ts";
 
 const KILL_COUNT = 100;

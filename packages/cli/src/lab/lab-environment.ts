@@ -12,7 +12,7 @@ import {
 import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { settingsIn, type Services } from "../services.ts";
-import { shellWord } from "../shell.ts";
+import { quoteArgument } from "../shell.ts";
 import { brokerProgram, naruRules, type ProgramFlags } from "../local-cluster/broker-programs.ts";
 import { atMostOne, bytesMaxOf } from "./flag-values.ts";
 import { leftoverDirectories, LocalCluster } from "../local-cluster/local-cluster.ts";
@@ -132,7 +132,7 @@ async function externalEnvironment(
       "Another lab run is in progress or was killed. If it is no longer running, delete its topics:",
     );
     io.err(
-      `  ${services.commandName} topic delete ${leftTopics.join(" ")} --bootstrap-server ${shellWord(bootstrapServers)}`,
+      `  ${services.commandName} topic delete ${leftTopics.join(" ")} --bootstrap-server ${quoteArgument(bootstrapServers)}`,
     );
   }
   return {

@@ -135,7 +135,7 @@ const comparison = [
 ] as const satisfies readonly OptionDeclaration[];
 
 export const profileDeclaration = {
-  words: "lab profile",
+  name: "lab profile",
   summary: "Show the recommended settings for a goal, or analyze your own settings.",
   details:
     "The goals are throughput, latency, durability and availability. This command makes no changes.",
@@ -178,7 +178,7 @@ export const profileDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const compareDeclaration = {
-  words: "lab compare",
+  name: "lab compare",
   summary: "Benchmark goal profiles against a baseline and show the trade-offs.",
   details: "The lab writes only to its own topics (naru-lab-*) and deletes them afterwards.",
   arguments: [
@@ -209,7 +209,7 @@ export const compareDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const sweepDeclaration = {
-  words: "lab sweep",
+  name: "lab sweep",
   summary: "Benchmark a range of values for one setting and plot the results.",
   arguments: [
     {
@@ -228,7 +228,7 @@ export const sweepDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const sizeDeclaration = {
-  words: "lab size",
+  name: "lab size",
   summary: "Estimate the partitions, servers and threads that a topic needs.",
   details: "Each input is either measured or specified with an option.",
   arguments: [],
@@ -321,7 +321,7 @@ export const sizeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const heapDeclaration = {
-  words: "lab heap",
+  name: "lab heap",
   summary: "Compare GC pauses, throughput and memory use across heap settings.",
   arguments: [
     {
@@ -369,7 +369,7 @@ export const heapDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const runDeclaration = {
-  words: "lab run",
+  name: "lab run",
   summary: "Run an OpenMessaging Benchmark workload and write the results as JSON.",
   details:
     "With --driver, the workload runs on the driver's bootstrap.servers unless you select another cluster.",

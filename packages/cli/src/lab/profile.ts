@@ -13,7 +13,7 @@ import { shellLine } from "../shell.ts";
 import { printText, type Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { atMostOne } from "./flag-values.ts";
-import { settingKeys } from "./given-settings.ts";
+import { settingKeys } from "./user-settings.ts";
 import type { ProfileOptions } from "./lab-options.ts";
 import { requireTopic } from "./require-topic.ts";
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readConfiguration, readSettings, reviewSettings } from "@naru/lab/tools";
-import { settingKeys } from "./given-settings.ts";
+import { settingKeys } from "./user-settings.ts";
 
 const fileOf = (argLine: string) => ({ name: "a.properties", text: argLine.replaceAll(" ", "\n") });
 const review = (argLine: string) => reviewSettings(readConfiguration(fileOf(argLine), settingKeys));

@@ -6,7 +6,7 @@ import type { Io } from "../io.ts";
 import { javaDateFormat } from "../kafka-tools/framework/java-date-format.ts";
 import type { Services } from "../services.ts";
 import { atMostOne, bytesMaxOf, checkWritable, countOf, durationOf } from "./flag-values.ts";
-import { settingKeys, settingsInArgument, warnUnused } from "./given-settings.ts";
+import { settingKeys, settingsInArgument, warnUnused } from "./user-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { RunOptions } from "./lab-options.ts";
 import { askConsent, openEnvironment } from "./lab-environment.ts";

@@ -6,7 +6,7 @@ import { importUserModule } from "../import-user-module.ts";
 import type { Io } from "../io.ts";
 import { withKafka, type Services } from "../services.ts";
 import { atMostOne, bytesMaxOf, countOf, durationOf, rateOf, refuse } from "./flag-values.ts";
-import { settingsInArgument } from "./given-settings.ts";
+import { settingsInArgument } from "./user-settings.ts";
 import { interruptible } from "./interruptible.ts";
 import type { SizeOptions } from "./lab-options.ts";
 import { requireTopic } from "./require-topic.ts";

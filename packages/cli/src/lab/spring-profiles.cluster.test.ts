@@ -4,7 +4,7 @@ import * as os from "node:os";
 import * as path from "node:path";
 import { test } from "node:test";
 import { layeredSettings, readSettings } from "@naru/lab/tools";
-import { settingKeys } from "./given-settings.ts";
+import { settingKeys } from "./user-settings.ts";
 
 test("the lab reads a Spring file's imports and the file of its active profile", (t) => {
   const directory = fs.mkdtempSync(path.join(os.tmpdir(), "naru-spring-"));

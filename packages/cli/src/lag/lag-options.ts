@@ -30,7 +30,7 @@ export const groupOptions = [
 ] as const;
 
 export const lagDeclaration = {
-  words: "lag",
+  name: "lag",
   takesUnknownArguments: true,
   summary: "Show consumer lag and its likely cause.",
   details:

@@ -16,9 +16,12 @@ export class MonitorFlags {
   readonly problems: ConfigProblem[] = [];
 
   /** Reports unknown arguments. Only flag names are quoted, because a value may be a secret. */
-  constructor({ words, options }: CommandDeclaration, unknownArguments: readonly string[]) {
+  constructor(
+    { name: commandName, options }: CommandDeclaration,
+    unknownArguments: readonly string[],
+  ) {
     const known = options.map(({ name }) => `--${name}`);
-    const help = `Run 'naru ${words} --help' for usage.`;
+    const help = `Run 'naru ${commandName} --help' for usage.`;
     let surplusCount = 0;
     for (const [index, arg] of unknownArguments.entries()) {
       const flag = /^-[^=]*/.exec(arg)?.[0];
@@ -32,7 +35,7 @@ export class MonitorFlags {
     }
     if (surplusCount > 0)
       this.addProblem(
-        words,
+        commandName,
         `has ${surplusCount} unexpected argument${surplusCount > 1 ? "s" : ""}. ${help}`,
       );
   }

@@ -104,7 +104,7 @@ const options = [
 ] as const;
 
 export const monitorDeclaration = {
-  words: "monitor",
+  name: "monitor",
   takesUnknownArguments: true,
   summary: "Export lag metrics, send alerts, serve the Burrow API.",
   details:
@@ -126,7 +126,7 @@ export const monitorDeclaration = {
 export type MonitorFlagValues = OptionsOf<typeof monitorDeclaration>;
 
 export const consoleDeclaration = {
-  words: "console",
+  name: "console",
   takesUnknownArguments: true,
   summary: "Serve the web console for a cluster.",
   details:

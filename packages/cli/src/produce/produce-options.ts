@@ -1,7 +1,7 @@
 import { clusterOptions, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
 export const produceDeclaration = {
-  words: "produce",
+  name: "produce",
   summary: "Produce records to a topic, one per input line.",
   details:
     "Reads standard input or a file. A missing topic is created if the broker allows " +

@@ -19,7 +19,7 @@ const controllers = {
 } as const;
 
 export const startDeclaration = {
-  words: "quorum start",
+  name: "quorum start",
   summary: "Start a quorum of Apache Kafka controllers for controller failover.",
   details:
     "Configures and formats the controllers, adds them as voters, and runs them until " +
@@ -92,7 +92,7 @@ export const startDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const describeDeclaration = {
-  words: "quorum describe",
+  name: "quorum describe",
   summary: "Show the quorum leader, the voters and their replication lag.",
   arguments: [],
   options: [controllers, json, commandConfig, ...byCertificate],
@@ -105,7 +105,7 @@ export const describeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const removeDeclaration = {
-  words: "quorum remove",
+  name: "quorum remove",
   summary: "Permanently remove a controller from the voters.",
   details: "Fails unless a majority of the remaining voters is running.",
   arguments: [{ name: "id", doc: "Node ID of the controller." }],

@@ -11,7 +11,7 @@ import type { PublicAdmin } from "@naru/client/tools";
 import { messageOf } from "@naru/runtime";
 import type { Io } from "../io.ts";
 import type { Services } from "../services.ts";
-import { shellWord } from "../shell.ts";
+import { quoteArgument } from "../shell.ts";
 import type { QuorumDirectory } from "./quorum-directory.ts";
 import type { StartOptions } from "./quorum-options.ts";
 
@@ -55,7 +55,7 @@ export async function inheritSettings(
   if (message !== undefined) io.err(message);
   if (host === undefined || entries.length === 0) return;
   const flags = entries.map(
-    ([key, value]) => `--set ${shellWord(`${key}=${userProperties[key] ?? value}`)}`,
+    ([key, value]) => `--set ${quoteArgument(`${key}=${userProperties[key] ?? value}`)}`,
   );
   io.err(`Start the controllers on other machines with: ${flags.join(" ")}`);
 }

@@ -1,7 +1,7 @@
 import type { CommandDeclaration, OptionsOf } from "../command.ts";
 
 export const rebuildDeclaration = {
-  words: "quorum rebuild",
+  name: "quorum rebuild",
   summary: "Create a new quorum from the metadata that survives on a stopped node.",
   details:
     "Use it when most voters have lost their metadata, or to restore a backup. Stop all nodes first. " +

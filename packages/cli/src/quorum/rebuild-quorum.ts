@@ -4,7 +4,7 @@ import type { Io } from "../io.ts";
 import { isConfirmed } from "../is-confirmed.ts";
 import { keepingOwner } from "../keeping-owner.ts";
 import type { Services } from "../services.ts";
-import { shellWord } from "../shell.ts";
+import { quoteArgument } from "../shell.ts";
 import { votersOfFlag } from "../start/voters.ts";
 import type { RebuildOptions } from "./rebuild-options.ts";
 import { rebuildReport } from "./rebuild-report.ts";
@@ -51,7 +51,7 @@ export async function rebuild(
   io.out(`Its old metadata is kept in ${archives.join(" and ")}.`);
   if (join === undefined) {
     io.out("On each other node that still has its data, run this with that node's --data-dir:");
-    io.out(`  ${commandName} quorum rebuild --voters ${shellWord(voters)} --join ${clusterId}`);
+    io.out(`  ${commandName} quorum rebuild --voters ${quoteArgument(voters)} --join ${clusterId}`);
   }
   io.out(
     "Start all nodes when each one is rebuilt or has a new disk. Update CLUSTER_ID if you set it.",

@@ -6,7 +6,7 @@ import { KafkaHome } from "../local-cluster/kafka-home.ts";
 import { addressText } from "../name-of.ts";
 import { secureQuorum } from "../secure/secure-quorum.ts";
 import type { Services } from "../services.ts";
-import { shellWord } from "../shell.ts";
+import { quoteArgument } from "../shell.ts";
 import { brokerCommand } from "../start/broker-command.ts";
 import { keyValues } from "../topic/key-values.ts";
 import { formQuorum } from "./form-quorum.ts";
@@ -171,7 +171,7 @@ function printBanner(
   const old = from === undefined ? undefined : readIdentity(services.runtime, from);
   if (old !== undefined && !running.has(old.nodeId)) {
     io.out(
-      `  ${brokerCommand(context, host)} --node-id ${old.nodeId} --data-dir ${shellWord(from!)}`,
+      `  ${brokerCommand(context, host)} --node-id ${old.nodeId} --data-dir ${quoteArgument(from!)}`,
     );
   }
   const port = isLoopbackHost(host) ? " --port PORT" : "";

@@ -4,7 +4,7 @@ export const REGISTRY_PORT = 8081;
 export const SCHEMAS_TOPIC = "_schemas";
 
 export const serverDeclaration = {
-  words: "schema-registry",
+  name: "schema-registry",
   summary: "Run a schema registry for a Kafka cluster.",
   details:
     "Serves Confluent's REST API and stores schemas in a Kafka topic. Several instances can share the topic.",
@@ -98,7 +98,7 @@ const schemaFileOptions = [
 ] as const;
 
 export const listDeclaration = {
-  words: "schema list",
+  name: "schema list",
   summary: "List subjects, or the versions of one subject.",
   arguments: [{ ...subject, isOptional: true }],
   options: connection,
@@ -106,7 +106,7 @@ export const listDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const getDeclaration = {
-  words: "schema get",
+  name: "schema get",
   summary: "Print a schema.",
   arguments: [
     { ...subject, isOptional: true },
@@ -123,7 +123,7 @@ export const getDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const registerDeclaration = {
-  words: "schema register",
+  name: "schema register",
   summary: "Register a schema under a subject.",
   arguments: [subject, file],
   options: schemaFileOptions,
@@ -137,7 +137,7 @@ export const registerDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const checkDeclaration = {
-  words: "schema check",
+  name: "schema check",
   summary: "Check a schema's compatibility without registering it.",
   details: "Exits with code 1 if the schema is invalid or incompatible.",
   arguments: [subject, file],
@@ -158,7 +158,7 @@ export const checkDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const deleteDeclaration = {
-  words: "schema delete",
+  name: "schema delete",
   summary: "Delete a subject or one version.",
   details: "A soft-deleted schema remains available by ID, so existing records stay readable.",
   arguments: [
@@ -177,7 +177,7 @@ export const deleteDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const typesDeclaration = {
-  words: "schema types",
+  name: "schema types",
   summary: "Print TypeScript types for subjects or schema files.",
   details:
     "The types describe the values of Naru's serdes. List the files that a schema file refers to as well.",

@@ -6,7 +6,7 @@ import type { ConfigEntry } from "@naru/config";
 import type { Io } from "../io.ts";
 import { addressText } from "../name-of.ts";
 import type { Services } from "../services.ts";
-import { shellWord, userShell } from "../shell.ts";
+import { quoteArgument, userShell } from "../shell.ts";
 import { externalEntries, setEntries } from "../start/config-entries.ts";
 import { clusterEntries } from "../start/controller.ts";
 import type { ConsoleClients } from "../start/start-console.ts";
@@ -185,7 +185,7 @@ export class SecureStart {
     io.out("Try in another terminal:");
 
     // cmd.exe and PowerShell have no common syntax for a variable or a comment.
-    const config = shellWord(file.replace(/^\.\//, ""));
+    const config = quoteArgument(file.replace(/^\.\//, ""));
     const print = (argLine: string, comment = ""): void => {
       const suffix = userShell === "posix" ? comment : ` --command-config ${config}`;
       io.out(`  ${naru} ${argLine}${storedServers}${suffix}`);

@@ -13,7 +13,7 @@ function sharedOptions<Name extends StartOption["name"]>(
 }
 
 export const devDeclaration = {
-  words: "dev",
+  name: "dev",
   summary: "Start a development broker, console and registry.",
   details:
     "A preset of naru start. Topics exist on first use, and a restarted consumer rejoins its " +

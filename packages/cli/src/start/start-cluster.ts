@@ -5,7 +5,7 @@ import { NaruProcess } from "../local-cluster/naru-process.ts";
 import { withRegistry } from "../schema-registry/registry-thread.ts";
 import type { SecureStart } from "../secure/secure-start.ts";
 import type { Services } from "../services.ts";
-import { echoInto, shellLine, shellWord, userShell } from "../shell.ts";
+import { echoInto, shellLine, quoteArgument, userShell } from "../shell.ts";
 import { configEntries, settingOf } from "./config-entries.ts";
 import { WITHOUT_CONTROLLER } from "./controller.ts";
 import { printConsoleHint, startConsole, type ConsoleClients } from "./start-console.ts";
@@ -19,7 +19,7 @@ export const MEMBER_VARIABLE = "NARU_CLUSTER_MEMBER";
 
 interface Member {
   readonly name: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   readonly port: number;
   readonly metricsPort: number | undefined;
   readonly node: NaruProcess;
@@ -68,7 +68,7 @@ export async function startCluster(
     const listeners: Member["listeners"] = new Promise((resolve) => {
       node.child.once("message", resolve).once("close", () => resolve([]));
     });
-    return { name, words: args, port, metricsPort, node, listeners };
+    return { name, args, port, metricsPort, node, listeners };
   };
   const controllers: Member[] = [];
   if (options.controllers === undefined) {
@@ -182,14 +182,14 @@ async function startedOf(
 ): Promise<Member[]> {
   const isUp = await Promise.all(brokers.map((broker) => broker.node.hasStarted));
   const failed = isUp.includes(true) ? brokers.filter((_, index) => !isUp[index]) : [];
-  for (const { name, words } of failed) {
+  for (const { name, args } of failed) {
     io.err(
       `${name} did not start, and the cluster is running without it. Fix the error above. ` +
         "If its data directory cannot be repaired, and all its partitions have a leader, move " +
         "the directory away. The broker then copies them from their leaders.",
     );
     io.err("To start it again:");
-    io.err(`  ${services.commandName} ${shellLine(words)}`);
+    io.err(`  ${services.commandName} ${shellLine(args)}`);
   }
   return brokers.filter((_, index) => isUp[index]);
 }
@@ -201,11 +201,11 @@ async function serve(
   io: StartOutput,
 ): Promise<void> {
   const { stop, commandName, runtime } = services;
-  for (const { name, words, node } of members) {
+  for (const { name, args, node } of members) {
     node.child.once("exit", (code, signal) => {
       if (stop.aborted) return;
       io.err(`${name} exited (${signal ?? `exit code ${code}`}). To start it again:`);
-      io.err(`  ${commandName} ${shellLine(words)}`);
+      io.err(`  ${commandName} ${shellLine(args)}`);
     });
   }
   const keepAlive = runtime.clock.keepAlive();
@@ -262,7 +262,7 @@ function printExamples(
   const kill = userShell === "posix" ? "kill -9" : "taskkill /f /pid";
   io.out(`Try in another terminal (to test failover, ${kill} any broker):`);
   const addresses = brokers.map(({ port }) => `localhost:${port}`);
-  const at = `--bootstrap-server ${shellWord(addresses.join())}`;
+  const at = `--bootstrap-server ${quoteArgument(addresses.join())}`;
   io.out(`  ${commandName} topic create greetings --partitions 3 ${at}`);
   io.out(`  ${echoInto("hello")} ${commandName} produce greetings ${at}`);
   io.out(`  ${commandName} topic describe greetings ${at}`);

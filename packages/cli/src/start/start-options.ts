@@ -3,7 +3,7 @@ import { kafkaHomeOption } from "../local-cluster/kafka-home-option.ts";
 import { secureOptions } from "../secure/secure-options.ts";
 
 export const startDeclaration = {
-  words: "start",
+  name: "start",
   summary: "Start a broker, a cluster, or one of its nodes.",
   details:
     "Stores data in Apache Kafka's on-disk format. SIGINT or SIGTERM starts a graceful " +

@@ -1,7 +1,7 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
 export const describeDeclaration = {
-  words: "streams describe",
+  name: "streams describe",
   summary: "Print a topology or compare its optimization modes.",
   details:
     "The file is imported and its code runs, so define the topology separately from the " +
@@ -46,7 +46,7 @@ export const describeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const resetDeclaration = {
-  words: "streams reset",
+  name: "streams reset",
   summary: "Reset a stopped application so that it reprocesses its input with empty state.",
   details:
     "Resets the offsets of all topics that the application has consumed to the earliest " +

@@ -10,7 +10,7 @@ const config = {
 } as const;
 
 export const createDeclaration = {
-  words: "topic create",
+  name: "topic create",
   summary: "Create topics.",
   arguments: [names],
   options: [
@@ -40,7 +40,7 @@ export const createDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const listDeclaration = {
-  words: "topic list",
+  name: "topic list",
   summary: "List topics.",
   arguments: [],
   options: [
@@ -52,7 +52,7 @@ export const listDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const describeDeclaration = {
-  words: "topic describe",
+  name: "topic describe",
   summary: "Show the partitions, offsets and configuration of topics.",
   arguments: [names],
   options: [json, ...clusterOptions],
@@ -60,7 +60,7 @@ export const describeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const alterDeclaration = {
-  words: "topic alter",
+  name: "topic alter",
   summary: "Change a topic's partition count, replication factor or configuration.",
   details:
     "Adding partitions can change the partition that a key maps to. New replicas are " +
@@ -107,7 +107,7 @@ export const alterDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const emptyDeclaration = {
-  words: "topic empty",
+  name: "topic empty",
   summary: "Delete all records of topics, and keep the topics.",
   details:
     "Partitions, configuration and committed offsets are kept, and offsets do not restart at 0. " +
@@ -125,7 +125,7 @@ export const emptyDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const deleteDeclaration = {
-  words: "topic delete",
+  name: "topic delete",
   summary: "Delete topics and all their records.",
   arguments: [names],
   options: [

@@ -1,7 +1,7 @@
 import { clusterOptions, json, type CommandDeclaration, type OptionsOf } from "../command.ts";
 
 export const listDeclaration = {
-  words: "transaction list",
+  name: "transaction list",
   summary: "List transactional IDs and their transaction states.",
   arguments: [],
   options: [
@@ -26,7 +26,7 @@ export const listDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const describeDeclaration = {
-  words: "transaction describe",
+  name: "transaction describe",
   summary: "Show the producer, state and partitions of transactions.",
   arguments: [{ name: "ids", isRest: true, doc: "Transactional IDs." }],
   options: [json, ...clusterOptions],
@@ -39,7 +39,7 @@ export const describeDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const abortDeclaration = {
-  words: "transaction abort",
+  name: "transaction abort",
   summary: "Abort a transaction by transactional ID, or a hanging transaction by partition.",
   details:
     "With --id, the coordinator aborts the transaction and fences its producer. With " +
@@ -76,7 +76,7 @@ export const abortDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const findHangingDeclaration = {
-  words: "transaction find-hanging",
+  name: "transaction find-hanging",
   summary: "Find open transactions that no coordinator will complete.",
   details: "A hanging transaction blocks all read_committed consumers of its partition.",
   arguments: [],

@@ -1,4 +1,4 @@
-import { shellWord } from "../shell.ts";
+import { quoteArgument } from "../shell.ts";
 
 /** The settings that a client needs to authenticate. */
 export interface ClientLogin {
@@ -48,7 +48,7 @@ export const clientSnippets = {
     "kcat \\",
     ...librdkafka(login).map(
       ([key, value]) =>
-        `  -X ${key}=${value === undefined ? '"$KAFKA_PASSWORD"' : shellWord(value, "posix")} \\`,
+        `  -X ${key}=${value === undefined ? '"$KAFKA_PASSWORD"' : quoteArgument(value, "posix")} \\`,
     ),
     "  -L",
   ],

@@ -17,7 +17,7 @@ const mechanism = {
 } as const;
 
 export const createDeclaration = {
-  words: "user create",
+  name: "user create",
   summary: "Create a SCRAM user.",
   details: "Without --password-file, a password is generated and printed once.",
   arguments: [name],
@@ -28,7 +28,7 @@ export const createDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const listDeclaration = {
-  words: "user list",
+  name: "user list",
   summary: "List SCRAM users and user quotas.",
   arguments: [],
   options: [json, ...clusterOptions],
@@ -36,7 +36,7 @@ export const listDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const alterDeclaration = {
-  words: "user alter",
+  name: "user alter",
   summary: "Change a user's password or quotas.",
   details:
     "Each broker applies a quota to all of the user's connections combined. The value " +
@@ -84,7 +84,7 @@ export const alterDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const deleteDeclaration = {
-  words: "user delete",
+  name: "user delete",
   summary: "Delete a user's credentials.",
   details:
     "Naru closes the user's connections. ACLs and quotas are kept, and apply to any future " +
@@ -95,7 +95,7 @@ export const deleteDeclaration = {
 } as const satisfies CommandDeclaration;
 
 export const settingsDeclaration = {
-  words: "user settings",
+  name: "user settings",
   summary: "Print the client configuration for authenticating as a user.",
   details:
     "The broker address and CA certificate come from --command-config. The broker does not " +

@@ -150,7 +150,7 @@ export class ClusterAdmin {
     const route = { ...anyBroker, retriableErrors: transientErrors };
     return callAt(
       this.#cluster,
-      { failed: "features were not updated", place: route },
+      { failed: "features were not updated", route },
       options,
       (nodeId) => updateFeatures(this.#cluster, nodeId, updates, { validateOnly }),
     );

@@ -59,7 +59,7 @@ test("only the failed partitions are retried, on their new leader", async () => 
     ],
   );
   assert.deepEqual(requests, [[0, 1], [1]]);
-  const names = cluster.asked.filter((each) => each.startsWith("DeleteRecords"));
+  const names = cluster.requests.filter((each) => each.startsWith("DeleteRecords"));
   assert.deepEqual(names, ["DeleteRecords@1", "DeleteRecords@2"]);
 });
 
@@ -89,7 +89,7 @@ test("deleting a group is retried on the new coordinator after NOT_COORDINATOR",
     }),
   );
   await cluster.run(admin.deleteConsumerGroups(["g"]));
-  const names = cluster.asked.filter((each) => each.startsWith("DeleteGroups"));
+  const names = cluster.requests.filter((each) => each.startsWith("DeleteGroups"));
   assert.deepEqual(names, ["DeleteGroups@1", "DeleteGroups@2"]);
 });
 

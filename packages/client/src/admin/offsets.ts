@@ -1,5 +1,5 @@
 import type { Cluster } from "../cluster/cluster.ts";
-import { askLeaders } from "../consumer/list-offsets.ts";
+import { queryLeaders } from "../consumer/list-offsets.ts";
 import { comparePartitions } from "./calls/by-topic.ts";
 
 /**
@@ -30,7 +30,7 @@ export async function listOffsets(
       return { topic: topicName, partition: index, timestamp };
     });
 
-    const { found, error } = await askLeaders(cluster, queries, isCommittedOnly);
+    const { found, error } = await queryLeaders(cluster, queries, isCommittedOnly);
     if (error !== undefined) throw error;
     return new Map(
       found.sort(comparePartitions).map(({ partition, offset }) => [partition, offset]),

@@ -14,8 +14,8 @@ import { listConfigResources } from "./configs/list-config-resources.ts";
 import { describeConfigs, type ResourceConfigs } from "./configs.ts";
 import { deleteConsumerGroupOffsetsOf, type GroupOffset } from "./groups/consumer-group-offsets.ts";
 import { outcomesOf, throwIfFailed, type Outcome } from "./outcome.ts";
-import { askForElections, type ElectionRequest } from "./partitions/elect-leaders.ts";
-import { askForReassignments, type PartitionReassignment } from "./partitions/reassignments.ts";
+import { requestElections, type ElectionRequest } from "./partitions/elect-leaders.ts";
+import { requestReassignments, type PartitionReassignment } from "./partitions/reassignments.ts";
 import {
   alterClientQuotasOf,
   describeClientQuotas,
@@ -25,7 +25,7 @@ import {
 } from "./security/quotas.ts";
 import {
   alterUserScramCredentialsOf,
-  askForCredentials,
+  requestCredentials,
   type ScramCredentialInfo,
   type UserScramCredentialAlteration,
 } from "./security/scram-credentials.ts";
@@ -124,14 +124,14 @@ export class ToolAdmin {
 
   listReassignments(): Promise<PartitionReassignment[]> {
     return viaController(this.#cluster, "reassignments were not listed", (nodeId) =>
-      askForReassignments(this.#cluster, nodeId),
+      requestReassignments(this.#cluster, nodeId),
     );
   }
 
   /** Returns outcomes named like `orders-0`, with ELECTION_NOT_NEEDED if the leader is correct. */
   async electLeaders(request: ElectionRequest): Promise<Outcome[]> {
     const results = await viaController(this.#cluster, "leaders were not elected", (nodeId) =>
-      askForElections(this.#cluster, nodeId, request, {}),
+      requestElections(this.#cluster, nodeId, request, {}),
     );
     return outcomesOf([...results.keys()], [...results.values()]).map((outcome) => {
       const result = results.get(outcome.name)!;
@@ -163,7 +163,7 @@ export class ToolAdmin {
 
   async alterConfigs(alteration: ConfigAlteration): Promise<Outcome> {
     const [nodeId] = await configOwner.find(this.#cluster, [alteration], 1);
-    const results = await alterConfigsOf(this.#cluster, {}).ask(nodeId as number, [alteration]);
+    const results = await alterConfigsOf(this.#cluster, {}).send(nodeId as number, [alteration]);
     return outcomesOf([alteration.name], results)[0]!;
   }
 
@@ -176,13 +176,13 @@ export class ToolAdmin {
   }
 
   async alterClientQuotas(alteration: ClientQuotaAlteration): Promise<void> {
-    const results = await alterClientQuotasOf(this.#cluster, {}).ask(ANY_BROKER, [alteration]);
+    const results = await alterClientQuotasOf(this.#cluster, {}).send(ANY_BROKER, [alteration]);
     throwIfFailed("quotas", outcomesOf(["quotas"], results)[0]!);
   }
 
   /** Describes SCRAM credentials. A user without any is reported with RESOURCE_NOT_FOUND. */
   async describeScramCredentials(users?: readonly string[]): Promise<ScramDescription[]> {
-    const results = await askForCredentials(this.#cluster, ANY_BROKER, users);
+    const results = await requestCredentials(this.#cluster, ANY_BROKER, users);
     const names = users ?? results.map((result) => (isError(result) ? "" : result.user));
     return outcomesOf(names, results).map((outcome, index) => {
       const result = results[index]!;

@@ -18,7 +18,7 @@ import { Cluster } from "./cluster.ts";
 import { intervalsOf, ScriptedCluster, script, TOPIC_ID } from "../scripted-broker.fixture.ts";
 
 function requestsTo(cluster: ScriptedCluster, api: string): string[] {
-  return cluster.asked.filter((entry) => entry.startsWith(`${api}@`));
+  return cluster.requests.filter((entry) => entry.startsWith(`${api}@`));
 }
 
 describe("metadata updates", () => {
@@ -207,7 +207,7 @@ describe("connections", () => {
     const brokers = await ScriptedCluster.start({ brokerCount: 2 });
     const metadata = brokers.scripts.get(apis.Metadata.key)!;
     brokers.on(apis.Metadata, (...request) =>
-      brokers.asked.at(-1) === "Metadata@1" ? Promise.resolve("silent") : metadata(...request),
+      brokers.requests.at(-1) === "Metadata@1" ? Promise.resolve("silent") : metadata(...request),
     );
     const client = brokers.client({ bootstrapServers: "broker1:9092,broker2:9092" });
     await brokers.run(client.refresh([]));

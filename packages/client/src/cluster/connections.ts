@@ -30,7 +30,7 @@ interface Slot {
   /**
    * Aborts a pending connection attempt, so that a closed client does not keep the process alive.
    */
-  readonly ending: AbortController;
+  readonly connectAbort: AbortController;
 }
 
 interface Failures {
@@ -114,7 +114,7 @@ export class Connections {
       lane,
       opening: undefined,
       connection: undefined,
-      ending: new AbortController(),
+      connectAbort: new AbortController(),
     };
     this.#slots.set(key, slot);
     const { connectionsMaxIdleMs } = this.#options;
@@ -126,7 +126,7 @@ export class Connections {
     const { host, port } = slot.address;
     const name = `${host}:${port}`;
     const { runtime } = this.#options;
-    const { signal } = slot.ending;
+    const { signal } = slot.connectAbort;
     const backoffMs = (this.#failures.get(name)?.notBeforeMs ?? 0) - runtime.clock.monotonicMs();
     try {
       if (backoffMs > 0) await runtime.clock.after(backoffMs, signal);
@@ -177,7 +177,9 @@ export class Connections {
   #remove(key: string, slot: Slot): void {
     this.#slots.delete(key);
     const { host, port } = slot.address;
-    slot.ending.abort(new ClosedError(`${host}:${port}: the connection was closed by the client.`));
+    slot.connectAbort.abort(
+      new ClosedError(`${host}:${port}: the connection was closed by the client.`),
+    );
     slot.connection?.close();
   }
 

@@ -30,7 +30,7 @@ test("controllers are discovered with DescribeCluster, and topic metadata is uns
   const view = await scripted.run(client.refresh([]));
   assert.deepEqual([...view.brokers.keys()], [3]);
   assert.equal(view.controllerId, 3);
-  assert.deepEqual(scripted.asked, ["DescribeCluster@1"]);
+  assert.deepEqual(scripted.requests, ["DescribeCluster@1"]);
   await assert.rejects(scripted.run(client.refresh(null)), { code: "UNSUPPORTED_ENDPOINT_TYPE" });
 });
 

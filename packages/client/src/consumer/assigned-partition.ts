@@ -1,7 +1,7 @@
 import { toError } from "@naru/runtime";
 import type { ChunkOrigin, EpochSpan, FetchedChunk } from "./fetch/fetched-chunk.ts";
 import type { RecordView } from "./fetch/record-view.ts";
-import { ofPartition } from "./partition-error.ts";
+import { withPartition } from "./partition-error.ts";
 import type { TopicPartition } from "./topic-partition.ts";
 
 /** Maximum buffered fetches per partition: one being consumed, and one prefetched. */
@@ -342,7 +342,7 @@ export class AssignedPartition implements TopicPartition {
       } catch (error) {
         // The next read fails on the same batch, unless the application seeks past it.
         this.move(chunk.nextOffset);
-        throw ofPartition(toError(error), this);
+        throw withPartition(toError(error), this);
       }
 
       this.lastRead = chunk.origin;

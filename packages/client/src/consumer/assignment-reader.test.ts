@@ -17,7 +17,7 @@ function damaged(bytes: Uint8Array): Uint8Array {
 test("records before a corrupt batch are delivered, and then every poll throws", async () => {
   const broker = await Broker.start();
   const bytes = Buffer.concat([batch(0, 3), damaged(batch(3, 2))]);
-  broker.answer = (offset) => ({
+  broker.respond = (offset) => ({
     records: offset < 3 ? bytes : bytes.subarray(batch(0, 3).length),
   });
   const consumer = broker.consumer();
@@ -32,7 +32,7 @@ test("a batch in an old message format throws instead of being skipped", async (
   const broker = await Broker.start();
   const old = batch(0, 3);
   old[16] = 1;
-  broker.answer = () => ({ records: old });
+  broker.respond = () => ({ records: old });
   const consumer = broker.consumer();
   await assert.rejects(broker.cluster.run(consumer.poll()), /a format older than version 2/);
   await broker.cluster.run(consumer.close());
@@ -40,7 +40,7 @@ test("a batch in an old message format throws instead of being skipped", async (
 
 test("a new loop can start after a loop has thrown", async () => {
   const broker = await Broker.start();
-  broker.answer = () => ({ records: damaged(batch(0, 3)) });
+  broker.respond = () => ({ records: damaged(batch(0, 3)) });
   const consumer = broker.consumer();
   for (let at = 0; at < 3; at += 1) {
     const loop = async (): Promise<void> => {
@@ -53,7 +53,7 @@ test("a new loop can start after a loop has thrown", async () => {
 
 test("a record is redelivered after its asynchronous serde fails", async () => {
   const broker = await Broker.start();
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   let failures = 2;
   const value: Serde<string> = {
     async: true,
@@ -85,7 +85,7 @@ test("a record is redelivered after its asynchronous serde fails", async () => {
 test("an unauthorized partition is retried with backoff, and only one error is queued", async () => {
   const broker = await Broker.start();
   const fetchesMs: number[] = [];
-  broker.answer = () => {
+  broker.respond = () => {
     fetchesMs.push(broker.cluster.nowMs);
     return { errorCode: codeOf("TOPIC_AUTHORIZATION_FAILED") };
   };
@@ -95,7 +95,7 @@ test("an unauthorized partition is retried with backoff, and only one error is q
   // Rounding down removes the network latency.
   const backoffsMs = intervalsOf(fetchesMs).map((ms) => ms - (ms % 10));
   assert.deepEqual(backoffsMs.slice(0, 6), [100, 200, 400, 800, 1_000, 1_000]);
-  broker.answer = () => undefined;
+  broker.respond = () => undefined;
   await broker.pass(2_000);
   await assert.rejects(broker.cluster.run(consumer.poll()), { code: "TOPIC_AUTHORIZATION_FAILED" });
   assert.deepEqual(await broker.cluster.run(consumer.poll()), []);
@@ -118,7 +118,7 @@ test('a loop with until: "end" throws the error of the end offset lookup', async
 
 test("an unprocessed record is redelivered after the log is truncated at a later offset", async () => {
   const broker = await Broker.start();
-  broker.answer = (offset) =>
+  broker.respond = (offset) =>
     offset < 4
       ? { records: batch(0, 5) }
       : offset === 5
@@ -145,7 +145,7 @@ test("a diverging epoch that ends at the fetch offset is not treated as truncati
   const consumer = broker.consumer({ autoOffsetReset: "none" });
   await assert.rejects(broker.cluster.run(consumer.poll()), /has no committed offset/);
   let isFirst = true;
-  broker.answer = () => {
+  broker.respond = () => {
     const divergingEpoch = { epoch: 2, endOffset: 5 };
     const response = isFirst ? { divergingEpoch } : { records: batch(5, 3) };
     isFirst = false;
@@ -158,7 +158,7 @@ test("a diverging epoch that ends at the fetch offset is not treated as truncati
 
 test("buffered records are still delivered after a prefetch fails with OFFSET_OUT_OF_RANGE", async () => {
   const broker = await Broker.start();
-  broker.answer = (offset) =>
+  broker.respond = (offset) =>
     offset === 0 ? { records: batch(0, 5) } : { errorCode: codeOf("OFFSET_OUT_OF_RANGE") };
   const consumer = broker.consumer({ autoOffsetReset: "latest" });
   broker.end = 0;
@@ -178,7 +178,7 @@ test("buffered records are still delivered after a prefetch fails with OFFSET_OU
 test("an open transaction does not cause a busy fetch loop", async () => {
   const broker = await Broker.start(2);
   const consumer = broker.consumer({ isolationLevel: "read_committed" });
-  broker.answer = () => ({ lastStableOffset: 0 });
+  broker.respond = () => ({ lastStableOffset: 0 });
   await broker.cluster.run(consumer.poll({ timeoutMs: 1_000 }));
   consumer.pause({ topic: "t", partition: 0 });
   await broker.pass(1_000);
@@ -195,7 +195,7 @@ test("with autoOffsetReset none, every poll throws for a missing or out-of-range
   const poll = (): Promise<unknown> => broker.cluster.run(consumer.poll());
   await assert.rejects(poll(), /has no committed offset/);
   await assert.rejects(poll(), /has no committed offset/);
-  broker.answer = () => ({ errorCode: codeOf("OFFSET_OUT_OF_RANGE") });
+  broker.respond = () => ({ errorCode: codeOf("OFFSET_OUT_OF_RANGE") });
   consumer.seek({ topic: "t", partition: 0, offset: 20 });
   await assert.rejects(poll(), /offset 20 is out of range/);
   await assert.rejects(poll(), /offset 20 is out of range/);
@@ -205,7 +205,7 @@ test("with autoOffsetReset none, every poll throws for a missing or out-of-range
 test("processed offsets are committed before assign() replaces the partitions", async () => {
   const broker = await Broker.start(2);
   const coordinator = new ScriptedCoordinator(broker.cluster);
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   const consumer = new Consumer(broker.cluster.client(), { groupId: "g" });
   await broker.cluster.run(consumer.assign([{ topic: "t", partition: 0 }]));
   assert.equal((await broker.cluster.run(consumer.poll())).length, 3);
@@ -218,7 +218,7 @@ test("processed offsets are committed before assign() replaces the partitions", 
 test("processed offsets of manually assigned partitions are committed on unsubscribe", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   const consumer = new Consumer(broker.cluster.client(), { groupId: "g" });
   await broker.cluster.run(consumer.assign([{ topic: "t", partition: 0 }]));
   assert.equal((await broker.cluster.run(consumer.poll())).length, 3);
@@ -231,12 +231,12 @@ test("processed offsets of manually assigned partitions are committed on unsubsc
 test("partitions of a deleted topic are revoked even though their offsets cannot be committed", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   const consumer = broker.consumer({ groupId: "g" });
   assert.equal((await broker.cluster.run(consumer.poll())).length, 3);
   await broker.cluster.run(consumer.poll({ timeoutMs: 0 }));
   broker.cluster.topics.delete("t");
-  broker.answer = () => ({ errorCode: codeOf("UNKNOWN_TOPIC_OR_PARTITION") });
+  broker.respond = () => ({ errorCode: codeOf("UNKNOWN_TOPIC_OR_PARTITION") });
   const refusals = Array.from({ length: 1_000 }, () => "UNKNOWN_TOPIC_OR_PARTITION" as const);
   coordinator.fail(apis.OffsetCommit, ...refusals);
   await broker.pass(10_000);
@@ -247,7 +247,7 @@ test("partitions of a deleted topic are revoked even though their offsets cannot
 test("a queued commit is rejected if its partition is lost while it waits", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   const consumer = broker.consumer({ groupId: "g", enableAutoCommit: false });
   const records = await broker.cluster.run(consumer.poll());
   coordinator.fail(apis.OffsetCommit, "silent", "ILLEGAL_GENERATION");
@@ -262,7 +262,7 @@ test("a queued commit is rejected if its partition is lost while it waits", asyn
 test("a manually committed record is not redelivered after a break", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   const consumer = broker.consumer({ groupId: "g", enableAutoCommit: false });
   const read: number[] = [];
   const loop = async (): Promise<void> => {
@@ -282,7 +282,7 @@ test("offsets are committed with the leader epoch of the last processed record",
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   const log = Buffer.concat([batch(0, 3, 1), batch(3, 3, 4)]);
-  broker.answer = (offset) => (offset < 6 ? { records: log } : undefined);
+  broker.respond = (offset) => (offset < 6 ? { records: log } : undefined);
   for (const last of [3, 4]) {
     const consumer = broker.consumer({ groupId: "g" });
     const loop = async (): Promise<void> => {
@@ -302,7 +302,7 @@ test('a loop with until: "end" uses the latest subscription', async () => {
   const consumer = broker.consumer({ topics: ["u"] });
   assert.equal(await broker.cluster.run(countUpToEnd(consumer)), 0);
   broker.end = 3;
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   consumer.subscribe(["t"]);
   await broker.pass(0);
   assert.equal(await broker.cluster.run(countUpToEnd(consumer)), 3);
@@ -317,7 +317,7 @@ test('a loop with until: "end" waits for the cooperative rebalance that adds a n
   const consumer = broker.consumer({ topics: ["u"], groupId: "g", partitionAssignmentStrategy });
   assert.equal(await broker.cluster.run(countUpToEnd(consumer)), 0);
   broker.end = 3;
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   consumer.subscribe(["u", "t"]);
   assert.equal(await broker.cluster.run(countUpToEnd(consumer)), 3);
   assert.match(coordinator.joins.at(-1)?.reason ?? "", /topics of the subscription changed/);
@@ -328,7 +328,7 @@ test('a loop with until: "end" waits to join the group after an earlier manual a
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
   broker.end = 3;
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   const consumer = new Consumer(broker.cluster.client(), { groupId: "g" });
   await broker.cluster.run(consumer.assign([]));
   await broker.cluster.run(consumer.unsubscribe());
@@ -342,7 +342,7 @@ for (const topics of [["t"], /^t$/]) {
   test(`reading ${String(topics)} to the end waits for brokers that are initially unreachable`, async () => {
     const broker = await Broker.start();
     broker.end = 3;
-    broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+    broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
     const metadata = broker.cluster.scripts.get(apis.Metadata.key)!;
     broker.cluster.on(apis.Metadata, () => Promise.resolve("hang-up"));
     void broker.cluster.sim.clock.after(5_000).then(() => {
@@ -359,7 +359,7 @@ test('a loop with until: "end" stops at the end offset even if compaction left a
   const broker = await Broker.start();
   broker.end = 5;
   const bytes = Buffer.concat([batch(0, 3), batch(6, 3)]);
-  broker.answer = (offset) =>
+  broker.respond = (offset) =>
     offset < 9 ? { records: offset < 3 ? bytes : batch(6, 3) } : undefined;
   const consumer = broker.consumer();
   assert.equal(await broker.cluster.run(countUpToEnd(consumer)), 3);
@@ -371,7 +371,7 @@ test('a loop with until: "end" stops at the end offset even if compaction left a
 test("unsubscribe after a poll does not wait for the next poll", async () => {
   const broker = await Broker.start();
   const coordinator = new ScriptedCoordinator(broker.cluster);
-  broker.answer = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
+  broker.respond = (offset) => (offset < 3 ? { records: batch(0, 3) } : undefined);
   const consumer = broker.consumer({ groupId: "g" });
   assert.equal((await broker.cluster.run(consumer.poll())).length, 3);
   const beganMs = broker.cluster.sim.clock.monotonicMs();

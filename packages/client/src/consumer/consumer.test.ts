@@ -9,7 +9,7 @@ import { batch, Broker } from "./scripted-log.fixture.ts";
 async function start(): Promise<Broker> {
   const broker = await Broker.start();
   broker.end = 2;
-  broker.answer = (offset) => (offset < 2 ? { records: batch(0, 2) } : undefined);
+  broker.respond = (offset) => (offset < 2 ? { records: batch(0, 2) } : undefined);
   return broker;
 }
 
@@ -30,7 +30,7 @@ test("stop() called before iteration ends the next consume loop at once, but not
   const consumer = broker.consumer();
   consumer.stop();
   assert.deepEqual(await broker.cluster.run(offsetsOf(consumer)), []);
-  assert.deepEqual(broker.cluster.asked, []);
+  assert.deepEqual(broker.cluster.requests, []);
   assert.deepEqual(await broker.cluster.run(offsetsOf(consumer)), [0, 1]);
 });
 
@@ -95,7 +95,7 @@ test("a pause ends when its partition is no longer assigned", async () => {
 
 test("a batch above maxDecompressedBatchBytes fails with an error that names the option", async () => {
   const broker = await start();
-  broker.answer = () => ({ records: oneRecord({ compression: "gzip" }, Buffer.alloc(2_000)) });
+  broker.respond = () => ({ records: oneRecord({ compression: "gzip" }, Buffer.alloc(2_000)) });
   const poll = (maxDecompressedBatchBytes: number) =>
     broker.cluster.run(broker.consumer({ maxDecompressedBatchBytes }).poll());
   await assert.rejects(poll(1_000), {
@@ -113,7 +113,7 @@ test("read_committed distinguishes producer ids that differ only beyond 2^53", a
     oneRecord({ baseOffset, producerId, isTransactional: true }),
   );
   const abortedTransactions = [{ producerId: ids[0]!, firstOffset: 0 }];
-  broker.answer = () => ({ records: Buffer.concat(batches), abortedTransactions });
+  broker.respond = () => ({ records: Buffer.concat(batches), abortedTransactions });
   const consumer = broker.consumer({ isolationLevel: "read_committed" });
   assert.deepEqual(await broker.cluster.run(offsetsOf(consumer)), [1]);
 });

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 
 test("the lag of an idle partition is known again after it is lost and reassigned", () =>
-  besideBroker(1, async (sim, kafka) => {
+  withSimulatedBroker(1, async (sim, kafka) => {
     const partition = { topic: "t", partition: 0 };
     await using consumer = kafka.consumer({ autoOffsetReset: "earliest" });
 

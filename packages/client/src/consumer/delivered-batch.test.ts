@@ -5,7 +5,7 @@ import { batch, Broker } from "./scripted-log.fixture.ts";
 for (const lazy of [true, false]) {
   test(`a batch names its partition and high watermark, and is iterable: lazy ${lazy}`, async () => {
     const broker = await Broker.start(2);
-    broker.answer = (offset, partition) =>
+    broker.respond = (offset, partition) =>
       offset === 0 && partition === 1 ? { records: batch(0, 2) } : undefined;
     const consumer = broker.consumer();
     const first = async () => {

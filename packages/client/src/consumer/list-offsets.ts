@@ -41,7 +41,7 @@ export async function offsetsFor(
   await cluster.withRetries(
     `offsets of ${[...new Set(queries.map(({ topic }) => topic))].join(", ")}`,
     async () => {
-      const outcome = await askLeaders(cluster, open, isCommittedOnly, onFound);
+      const outcome = await queryLeaders(cluster, open, isCommittedOnly, onFound);
       found.push(...outcome.found);
       open = outcome.open;
       if (outcome.error === undefined) return;
@@ -60,7 +60,7 @@ interface Outcome {
 }
 
 /** Makes one attempt to look up offsets on the partition leaders. */
-export async function askLeaders(
+export async function queryLeaders(
   cluster: Cluster,
   queries: readonly OffsetQuery[],
   isCommittedOnly: boolean,

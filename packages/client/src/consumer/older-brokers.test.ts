@@ -70,7 +70,7 @@ for (const { name, fetch, epochs, endOffset, read, requestCount } of validations
       })),
     );
     const tail = batch(2, 2, endOffset === 2 ? 3 : 1);
-    broker.answer = (offset) =>
+    broker.respond = (offset) =>
       offset < 4 ? { records: offset === 0 ? batch(0, 3, 1) : tail } : undefined;
     const consumer = broker.consumer();
 
@@ -82,7 +82,7 @@ for (const { name, fetch, epochs, endOffset, read, requestCount } of validations
 
 test("a topic that gains or loses its id during an upgrade is not read again", async () => {
   const broker = await Broker.start();
-  broker.answer = (offset) => (offset === 0 ? { records: batch(0, 2) } : undefined);
+  broker.respond = (offset) => (offset === 0 ? { records: batch(0, 2) } : undefined);
   const consumer = broker.consumer({}, { metadataMaxAgeMs: 1_000 });
 
   const read: number[][] = [];

@@ -20,6 +20,6 @@ export function noLeaderError(
 }
 
 /** Adds the topic and partition to an error. */
-export function ofPartition(error: Error, { topic, partition }: TopicPartition): PartitionError {
+export function withPartition(error: Error, { topic, partition }: TopicPartition): PartitionError {
   return Object.assign(error, { topic, partition, topicPartition: { topic, partition } });
 }

@@ -5,7 +5,7 @@ import type { Cluster } from "../cluster/cluster.ts";
 import { ErrorReporter, GRACE_MS } from "../error-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { loggerOf, type ConsumerSettings } from "./consumer-settings.ts";
-import { ofPartition } from "./partition-error.ts";
+import { withPartition } from "./partition-error.ts";
 import type { CommittedOffset } from "./group/committed-offsets.ts";
 import {
   EARLIEST,
@@ -184,7 +184,7 @@ export class Positions {
       const text =
         `${first.name}: ${reason}, and autoOffsetReset is none. Seek to an offset, or set ` +
         "autoOffsetReset to earliest or latest.";
-      onError(ofPartition(new ProtocolError("OFFSET_OUT_OF_RANGE", text), first));
+      onError(withPartition(new ProtocolError("OFFSET_OUT_OF_RANGE", text), first));
       return false;
     }
     const timestamp =

@@ -20,7 +20,7 @@ type Responder = (fetchOffset: number, partition: number) => Partial<PartitionDr
 export class Broker {
   readonly cluster: ScriptedCluster;
   /** Returns the fetch response for a partition, or undefined if there is no new data. */
-  answer: Responder = () => undefined;
+  respond: Responder = () => undefined;
   end = 10;
   lookup: ErrorName = "NONE";
 
@@ -30,7 +30,7 @@ export class Broker {
       apis.Fetch,
       script(decodeFetchRequest, encodeFetchResponse, async ({ topics, maxWaitMs }) => {
         const partitions = (topics[0]?.partitions ?? []).flatMap(({ partition, fetchOffset }) => {
-          const found = this.answer(fetchOffset, partition);
+          const found = this.respond(fetchOffset, partition);
           if (found === undefined) return [];
           const plain = { errorCode: 0, abortedTransactions: null, records: null };
           return { partitionIndex: partition, highWatermark: this.end, ...plain, ...found };
@@ -77,7 +77,7 @@ export class Broker {
   }
 
   get fetchCount(): number {
-    return this.cluster.asked.filter((each) => each.startsWith("Fetch")).length;
+    return this.cluster.requests.filter((each) => each.startsWith("Fetch")).length;
   }
 
   pass(ms: number): Promise<void> {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, clientOn } from "@naru/harness/simulation/simulated-broker";
 import { deferred, silentLogger } from "@naru/runtime";
 import type { Consumer } from "./consumer.ts";
 
@@ -12,7 +12,7 @@ const member = { groupId: "g", topics: ["t"], autoCommitIntervalMs: 60_000 };
 for (const autoOffsetReset of ["latest", "by_duration:PT1S"]) {
   test(`with ${autoOffsetReset}, auto-commit stores the start before the first record is delivered`, () => {
     const commit = deferred<void>();
-    return besideBroker(
+    return withSimulatedBroker(
       1,
       async (sim, kafka) => {
         await kafka.producer().send(records);
@@ -39,7 +39,7 @@ for (const autoOffsetReset of ["latest", "by_duration:PT1S"]) {
 }
 
 test("records are delivered although the starting commit is rejected", () =>
-  besideBroker(
+  withSimulatedBroker(
     1,
     async (_, kafka) => {
       const consumer = kafka.consumer(member);
@@ -58,7 +58,7 @@ test("records are delivered although the starting commit is rejected", () =>
 
 for (const how of ["subscribe", "assign"]) {
   test(`after ${how}, an application can still choose the start of a new group`, () =>
-    besideBroker(
+    withSimulatedBroker(
       1,
       async (sim, kafka) => {
         await kafka.producer().send(records);
@@ -95,7 +95,7 @@ const programs: [string, RegExp, (consumer: Consumer) => unknown, boolean?][] = 
 ];
 for (const [name, warning, onAssigned, isProcessed] of programs) {
   test(`the warnings of a manually committing consumer that ${name}`, () =>
-    besideBroker(
+    withSimulatedBroker(
       1,
       async (sim, kafka) => {
         const warnings: string[] = [];

@@ -23,7 +23,7 @@ async function start(options: ProducerOptions = {}, jitter = 0.5) {
   const send = (value: string, partition = 0) => producer.send({ topic: "t", partition, value });
   await cluster.run(send("a"));
   await cluster.pass(1_000);
-  for (const list of [leaders.batches, leaders.arrivalsMs, cluster.asked]) list.length = 0;
+  for (const list of [leaders.batches, leaders.arrivalsMs, cluster.requests]) list.length = 0;
   /** Returns the delivered, retried and failed records, and the bytes of buffer.memory in use. */
   const totals = () => {
     const metrics = producer.metrics();
@@ -60,7 +60,7 @@ test("a batch is retried at once on the leader named in the response, without a 
   leaders.partitionFields = { currentLeader: { leaderId: 2, leaderEpoch: 4 } };
   leaders.responseFields = { nodeEndpoints: [{ nodeId: 2, host: "broker2", port: 9092 }] };
   await cluster.run(send("b"));
-  assert.deepEqual(cluster.asked, ["Produce@1", "Produce@2"]);
+  assert.deepEqual(cluster.requests, ["Produce@1", "Produce@2"]);
   assert.deepEqual(intervalsOf(leaders.arrivalsMs), [0]);
 });
 
@@ -257,7 +257,7 @@ test("a stale-leader error for one partition of a response triggers a metadata r
   void send("b", 0).catch(() => {});
   await cluster.run(send("c", 1));
   await cluster.pass(1);
-  assert.deepEqual(cluster.asked, ["Produce@1", "Metadata@1"]);
+  assert.deepEqual(cluster.requests, ["Produce@1", "Metadata@1"]);
 });
 
 // The simulated network copies bytes when they are written, and a real socket does not.

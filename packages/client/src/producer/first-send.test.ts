@@ -23,7 +23,7 @@ for (const [leader, roundTrips, connections] of [
     const startMs = cluster.sim.clock.monotonicMs();
     await cluster.run(new Producer(cluster.client()).send(record));
     assert.equal(Math.round((cluster.sim.clock.monotonicMs() - startMs) / 1_000), roundTrips);
-    assert.deepEqual(cluster.asked, ["Metadata@1", "InitProducerId@1", `Produce@${leader}`]);
+    assert.deepEqual(cluster.requests, ["Metadata@1", "InitProducerId@1", `Produce@${leader}`]);
     assert.equal(cluster.connectionCount, connections);
   });
 }

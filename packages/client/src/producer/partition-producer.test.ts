@@ -124,7 +124,7 @@ test("a transactional write uses the transaction's producer id, and commit rejec
   await cluster.run(producer.transactions!.begin());
   write("a");
   await cluster.pass(1);
-  assert.deepEqual(coordinator!.heard, ["InitProducerId 5 -1/-1", "AddPartitionsToTxn 3"]);
+  assert.deepEqual(coordinator!.received, ["InitProducerId 5 -1/-1", "AddPartitionsToTxn 3"]);
   assert.deepEqual(leaders.batches, ["7/0#0 a"]);
   await cluster.run(producer.close(new Error("closed")));
   await assert.rejects(cluster.run(producer.transactions!.commit()), { code: "CLOSED" });

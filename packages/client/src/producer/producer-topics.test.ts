@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker, BROKER } from "@naru/harness/simulation/simulated-broker";
 import { silentLogger } from "@naru/runtime";
 import { Kafka, type ProducerOptions } from "../index.ts";
 
 test("a producer warns once if its partitioner ignores the keys that it is given", () =>
-  besideBroker(3, async (sim) => {
+  withSimulatedBroker(3, async (sim) => {
     const warnings: string[] = [];
     const logger = { ...silentLogger, warn: (line: string) => void warnings.push(line) };
     const kafka = new Kafka({

@@ -7,12 +7,12 @@ import { apis } from "@naru/protocol";
 import { silentLogger } from "@naru/runtime";
 import type { PartitionedRecord } from "./partitioners/simple-partitioners.ts";
 import { Producer } from "./producer.ts";
-import { startLeaders, words, type Fault } from "./scripted-leaders.fixture.ts";
+import { startLeaders, sampleValues, type Fault } from "./scripted-leaders.fixture.ts";
 
 test("records sent in the same tick share one request, with one batch per partition", async () => {
   const [cluster, produce] = await startLeaders([1, 1]);
   const producer = new Producer(cluster.client());
-  const sends = words(4).map((value, index) =>
+  const sends = sampleValues(4).map((value, index) =>
     producer.send({ topic: "t", partition: index % 2, value, timestamp: 7 }),
   );
   const metadata = await cluster.run(Promise.all(sends));
@@ -30,13 +30,13 @@ test("concurrent first sends of a new producer get distinct offsets, even if a r
   // A batch for each record, and the first response is lost.
   const producer = new Producer(cluster.client(), { batchSize: 1, lingerMs: 0 });
   produce.errors.push("lost");
-  const sends = words(20).map((value) => producer.send({ topic: "t", value }));
+  const sends = sampleValues(20).map((value) => producer.send({ topic: "t", value }));
   const sent = await cluster.run(Promise.all(sends));
   assert.deepEqual(
     sent.map(({ offset }) => offset),
-    [...words(20).keys()],
+    [...sampleValues(20).keys()],
   );
-  assert.deepEqual(produce.written.get(0), words(20));
+  assert.deepEqual(produce.written.get(0), sampleValues(20));
 });
 
 test("a record sent after a long idle period is not mistaken for a duplicate", async () => {
@@ -95,9 +95,9 @@ test("at most five batches of a partition are in flight, and their order is pres
   const [cluster, produce] = await startLeaders();
   produce.delayMs = 1_000;
   const producer = new Producer(cluster.client(), { batchSize: 100, lingerMs: 0 });
-  const sends = words(60).map((value) => producer.send({ topic: "t", value }));
+  const sends = sampleValues(60).map((value) => producer.send({ topic: "t", value }));
   await cluster.run(Promise.all(sends));
-  assert.deepEqual(produce.values, words(60));
+  assert.deepEqual(produce.values, sampleValues(60));
   const rounds = Math.ceil(produce.requests.length / 5);
   assert.ok(rounds > 1);
   assert.ok(cluster.sim.clock.monotonicMs() >= rounds * 1_000);
@@ -138,9 +138,9 @@ test("without idempotence, a max.in.flight limit of 1 sends one batch at a time"
   produce.delayMs = 1_000;
   const options = { batchSize: 100, lingerMs: 0, maxInFlightRequestsPerConnection: 1 };
   const producer = new Producer(cluster.client(), { ...options, enableIdempotence: false });
-  const sends = words(20).map((value) => producer.send({ topic: "t", value }));
+  const sends = sampleValues(20).map((value) => producer.send({ topic: "t", value }));
   await cluster.run(Promise.all(sends));
-  assert.deepEqual(produce.values, words(20));
+  assert.deepEqual(produce.values, sampleValues(20));
   assert.ok(cluster.sim.clock.monotonicMs() >= produce.requests.length * 1_000);
 });
 
@@ -149,7 +149,7 @@ test("sequentially awaited sends do not linger", async () => {
   const producer = new Producer(cluster.client());
   await cluster.run(producer.send({ topic: "t", value: "first" }));
   const startMs = cluster.sim.clock.monotonicMs();
-  for (const value of words(10)) await cluster.run(producer.send({ topic: "t", value }));
+  for (const value of sampleValues(10)) await cluster.run(producer.send({ topic: "t", value }));
   assert.equal(produce.requests.length, 11);
   // The one-way latency is at most 2 ms on this network. Lingering would add 5 ms per record.
   assert.ok(cluster.sim.clock.monotonicMs() - startMs <= 10 * 2 * 2);
@@ -162,11 +162,13 @@ test("a retriable error is retried on the new leader, and order is preserved", a
   await cluster.run(producer.send({ topic: "t", value: "before" }));
   cluster.topics.set("t", { leaders: [2] });
   produce.errors.push("NOT_LEADER_OR_FOLLOWER", "NOT_ENOUGH_REPLICAS");
-  await cluster.run(Promise.all(words(9).map((value) => producer.send({ topic: "t", value }))));
-  const produceRequests = cluster.asked.filter((name) => name.startsWith("Produce"));
+  await cluster.run(
+    Promise.all(sampleValues(9).map((value) => producer.send({ topic: "t", value }))),
+  );
+  const produceRequests = cluster.requests.filter((name) => name.startsWith("Produce"));
   assert.equal(produceRequests[0], "Produce@1");
   assert.equal(produceRequests.at(-1), "Produce@2");
-  assert.deepEqual(produce.written.get(0), ["before", ...words(9)]);
+  assert.deepEqual(produce.written.get(0), ["before", ...sampleValues(9)]);
 });
 
 test("a response completes its batch even if the topic has since left the metadata", async () => {
@@ -222,11 +224,11 @@ test("a batch rejected with MESSAGE_TOO_LARGE is split in two", async () => {
   const [cluster, produce] = await startLeaders();
   produce.errors.push("MESSAGE_TOO_LARGE", "MESSAGE_TOO_LARGE");
   const producer = new Producer(cluster.client());
-  const sends = words(4).map((value) => producer.send({ topic: "t", value }));
+  const sends = sampleValues(4).map((value) => producer.send({ topic: "t", value }));
   const metadata = await cluster.run(Promise.all(sends));
   assert.deepEqual(
     produce.requests.map(([batch]) => batch?.values),
-    [words(4), ["v0", "v1"], ["v0"], ["v1"], ["v2", "v3"]],
+    [sampleValues(4), ["v0", "v1"], ["v0"], ["v1"], ["v2", "v3"]],
   );
   assert.deepEqual(
     metadata.map(({ offset }) => offset),
@@ -270,7 +272,9 @@ test("flush also waits for records that are blocked on buffer.memory", async () 
     deliveryTimeoutMs: 200_000,
   };
   const producer = new Producer(cluster.client(), options);
-  const sends = words(40).map((value) => producer.send({ topic: "t", value: value.padEnd(60) }));
+  const sends = sampleValues(40).map((value) =>
+    producer.send({ topic: "t", value: value.padEnd(60) }),
+  );
   await cluster.run(producer.flush());
   assert.equal(produce.values.length, 40);
   await Promise.all(sends);
@@ -312,10 +316,10 @@ test("records wait in order for a topic that does not exist yet", async () => {
   const [cluster, produce] = await startLeaders();
   cluster.topics.delete("t");
   const producer = new Producer(cluster.client());
-  const sends = words(3).map((value) => producer.send({ topic: "t", value }));
+  const sends = sampleValues(3).map((value) => producer.send({ topic: "t", value }));
   cluster.sim.clock.schedule(2_000, () => cluster.topics.set("t", { leaders: [1] }));
   await cluster.run(Promise.all(sends));
-  assert.deepEqual(produce.values, words(3));
+  assert.deepEqual(produce.values, sampleValues(3));
 });
 
 test("a missing topic, a missing partition and an oversized record are rejected", async () => {

@@ -185,6 +185,6 @@ export async function startLeaders(
   return [cluster, new ScriptedLeaders(cluster)];
 }
 
-export function words(count: number): string[] {
+export function sampleValues(count: number): string[] {
   return Array.from({ length: count }, (_, index) => `v${index}`);
 }

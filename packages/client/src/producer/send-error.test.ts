@@ -4,7 +4,7 @@ import { bySize, slow } from "@naru/harness/test-size";
 import type { PartialFailureError } from "../partial-failure-error.ts";
 import type { ProducerOptions } from "./producer-options.ts";
 import { Producer } from "./producer.ts";
-import { startLeaders, words, type Fault } from "./scripted-leaders.fixture.ts";
+import { startLeaders, sampleValues, type Fault } from "./scripted-leaders.fixture.ts";
 import type { SendError } from "./send-error.ts";
 
 const record = { topic: "t", partition: 0, value: "v" };
@@ -168,7 +168,7 @@ test("rejections among unanswered requests never duplicate or reorder a record",
     const draw = (): Fault => mixedFaults[cluster.sim.random.integer(mixedFaults.length)]!;
     leaders.errors.push(...Array.from({ length: 40 }, draw));
 
-    const values = words(60);
+    const values = sampleValues(60);
     const sends = values.map((value) => verdictOf(producer.send({ ...record, value })));
     const verdicts = await cluster.run(Promise.all(sends));
 

@@ -2,7 +2,7 @@ import { batchFrameAt, isProtocolError, ProtocolError, RecordBatch } from "@naru
 import type { ShareFetchResponsePartitionData as PartitionData } from "@naru/protocol/messages/share-fetch";
 import { FetchedChunk, type ChunkOptions } from "../consumer/fetch/fetched-chunk.ts";
 import type { RecordView } from "../consumer/fetch/record-view.ts";
-import { ofPartition } from "../consumer/partition-error.ts";
+import { withPartition } from "../consumer/partition-error.ts";
 import type { TopicPartition } from "../consumer/topic-partition.ts";
 import type { AcknowledgedRange } from "./acknowledgements.ts";
 
@@ -89,5 +89,5 @@ function unreadableBatchError(
   const message =
     `${topicPartition.topic}-${topicPartition.partition}: the record batch at offset ${batch.baseOffset} cannot be ` +
     `read (${code}). Its records are released, and archived at the delivery limit. ${advice}`;
-  return ofPartition(new ProtocolError(code, message, { cause }), topicPartition);
+  return withPartition(new ProtocolError(code, message, { cause }), topicPartition);
 }

@@ -21,7 +21,7 @@ export interface PartitionRequest {
  * `share.partition.max.record.locks` limits their number. No I/O.
  */
 export class PartitionLocks {
-  readonly place: SharePartition;
+  readonly topicPartition: SharePartition;
   /** Whether records are to be fetched from this broker. Locks outlive an assignment. */
   isAssigned = true;
   /** Whether the broker's copy of the session has this partition. */
@@ -32,7 +32,7 @@ export class PartitionLocks {
   #retryAtMs = 0;
 
   constructor(sharePartition: SharePartition, monitor: ShareMonitor) {
-    this.place = sharePartition;
+    this.topicPartition = sharePartition;
     this.#monitor = monitor;
   }
 
@@ -110,7 +110,7 @@ export class PartitionLocks {
       if (error === undefined) lock.confirm();
       else lock.lose(error);
     }
-    this.#monitor.settled(this.place, locks, error);
+    this.#monitor.settled(this.topicPartition, locks, error);
   }
 
   /** Loses all locks, except those with an acknowledgement in flight, which may still succeed. */
@@ -129,7 +129,7 @@ export class PartitionLocks {
   }
 
   #onExpired(locks: readonly AcquisitionLock[]): void {
-    const { topic, partition } = this.place;
+    const { topic, partition } = this.topicPartition;
     const message =
       `${topic}-${partition}: the record lock expired before an acknowledgement was confirmed. ` +
       "Increase maxLockRenewalMs or the group's share.record.lock.duration.ms, and do not block the event loop.";

@@ -88,7 +88,7 @@ test("an acknowledgement is retried while the share coordinator is unavailable, 
   subscribe("naru:client:acknowledge", onMessage);
   t.after(() => unsubscribe("naru:client:acknowledge", onMessage));
   await acceptNext();
-  assert.equal(cluster.asked.filter((each) => each === "ShareAcknowledge@1").length, 2);
+  assert.equal(cluster.requests.filter((each) => each === "ShareAcknowledge@1").length, 2);
   const records = [{ offset: 0, type: "accept" }];
   assert.deepEqual(messages, [
     { groupId: "g", topic: "t", partition: 0, records, error: undefined },

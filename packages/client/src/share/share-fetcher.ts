@@ -115,9 +115,12 @@ export class ShareFetcher implements LockSession {
     const { cluster, monitor } = this.#options;
     for (const each of this.#all) {
       each.isAssigned = false;
-      const leaderId = cluster.metadata.leaderOf(each.place.topic, each.place.partition);
+      const leaderId = cluster.metadata.leaderOf(
+        each.topicPartition.topic,
+        each.topicPartition.partition,
+      );
       if (leaderId === undefined || leaderId === this.#nodeId) continue;
-      each.loseAll(partitionError(each.place, "NOT_LEADER_OR_FOLLOWER"));
+      each.loseAll(partitionError(each.topicPartition, "NOT_LEADER_OR_FOLLOWER"));
     }
     for (const sharePartition of partitions) {
       const partition =
@@ -211,14 +214,15 @@ export class ShareFetcher implements LockSession {
     const results = byPartition(response.responses);
     const term = this.#termOf(response);
     const locks = parts.flatMap((part) => {
-      const data = results.get(keyOf(part.partition.place));
+      const data = results.get(keyOf(part.partition.topicPartition));
       const result = data && {
         ...data,
         errorCode: data.acknowledgeErrorCode,
         errorMessage: data.acknowledgeErrorMessage,
       };
       if (hasRanges(part)) this.#onAcknowledged(part, result);
-      if ((data?.errorCode ?? 0) === 0) errorReporter.recovered(keyOf(part.partition.place));
+      if ((data?.errorCode ?? 0) === 0)
+        errorReporter.recovered(keyOf(part.partition.topicPartition));
       return data === undefined ? [] : this.#onFetched(part.partition, data, term);
     });
     if (sink !== undefined && locks.length >= maxRecords) this.#linger.start(locks, fetchMs);
@@ -229,17 +233,17 @@ export class ShareFetcher implements LockSession {
 
   #onFetched(partition: PartitionLocks, data: PartitionData, term: LockTerm): AcquisitionLock[] {
     const { buffer, settings, monitor, serdes } = this.#options;
-    const { place } = partition;
+    const { topicPartition } = partition;
     const error = this.#handleError(partition, data);
     if (error !== undefined)
       this.#report(error, actionFor(errorRules.shareFetchPartition, error.code), [partition]);
     if (data.acquiredRecords.length === 0) return [];
     monitor.fetches.received(data.records?.length ?? 0);
     const { checkCrcs, maxDecompressedBatchBytes } = settings;
-    const acquired = readAcquired(place, data, {
+    const acquired = readAcquired(topicPartition, data, {
       checkCrcs,
       maxDecompressedBatchBytes,
-      serdes: serdes.get(place.topic),
+      serdes: serdes.get(topicPartition.topic),
     });
     const nowMs = this.nowMs();
     const records = acquired.records.map(({ view, deliveryCount }) => {
@@ -256,7 +260,8 @@ export class ShareFetcher implements LockSession {
 
   async #acknowledge(session: ShareSession, parts: readonly PartitionRequest[]): Promise<void> {
     const results = byPartition((await session.acknowledge(parts)).responses);
-    for (const part of parts) this.#onAcknowledged(part, results.get(keyOf(part.partition.place)));
+    for (const part of parts)
+      this.#onAcknowledged(part, results.get(keyOf(part.partition.topicPartition)));
   }
 
   #onAcknowledged(
@@ -264,7 +269,7 @@ export class ShareFetcher implements LockSession {
     result: PartitionResult | undefined,
   ): void {
     const { settings, errorReporter } = this.#options;
-    const operation = `acknowledge ${keyOf(partition.place)}`;
+    const operation = `acknowledge ${keyOf(partition.topicPartition)}`;
     const error = this.#handleError(partition, result);
     if (error === undefined || !error.retriable || LEADER_ERRORS.has(error.code)) {
       partition.settle(locks, error);
@@ -285,7 +290,7 @@ export class ShareFetcher implements LockSession {
 
     let failure: Error | undefined;
     for (const { partition, locks } of parts) {
-      const error = this.#handleError(partition, results.get(keyOf(partition.place)));
+      const error = this.#handleError(partition, results.get(keyOf(partition.topicPartition)));
       // If renewal is not allowed, the lock stays valid for the rest of its term.
       for (const lock of locks) lock.term = error ? { ...lock.term, renewAtMs: Infinity } : term;
       if (error === undefined) monitor.renewedCount += locks.length;
@@ -301,16 +306,24 @@ export class ShareFetcher implements LockSession {
     partition: PartitionLocks,
     result: PartitionResult | undefined,
   ): ProtocolError | undefined {
-    const { place } = partition;
+    const { topicPartition } = partition;
     if (result === undefined) {
-      return partitionError(place, "UNKNOWN_SERVER_ERROR", "The response omits the partition.");
+      return partitionError(
+        topicPartition,
+        "UNKNOWN_SERVER_ERROR",
+        "The response omits the partition.",
+      );
     }
     if (result.errorCode === 0) return undefined;
-    const error = partitionError(place, errorByCode(result.errorCode), result.errorMessage);
+    const error = partitionError(
+      topicPartition,
+      errorByCode(result.errorCode),
+      result.errorMessage,
+    );
     const { metadata, updates } = this.#options.cluster;
     if (LEADER_ERRORS.has(error.code)) {
       partition.loseAll(error);
-      metadata.learnLeader(place, result.currentLeader);
+      metadata.learnLeader(topicPartition, result.currentLeader);
       void updates.update();
     } else if (STALE_METADATA_ERRORS.has(error.code)) void updates.update();
     return error;
@@ -372,7 +385,9 @@ export class ShareFetcher implements LockSession {
   #report(error: Error, action: ErrorAction, partitions: readonly PartitionLocks[]): void {
     const { buffer, errorReporter } = this.#options;
     if (action === "fail") buffer.fail(error);
-    else for (const { place } of partitions) errorReporter.failed(error, keyOf(place));
+    else
+      for (const { topicPartition } of partitions)
+        errorReporter.failed(error, keyOf(topicPartition));
   }
 
   #backOff(): void {

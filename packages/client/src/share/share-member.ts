@@ -106,7 +106,7 @@ export class ShareMember {
       // A full heartbeat returns the assignment, which repairs the loss of an earlier response.
       subscribedTopicNames: this.#watch.names,
     };
-    return this.#coordinator.ask(shareGroupHeartbeatCall, request, {
+    return this.#coordinator.request(shareGroupHeartbeatCall, request, {
       timeoutMs: HEARTBEAT_TIMEOUT_MS,
       signal,
     });

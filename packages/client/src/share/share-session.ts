@@ -118,11 +118,11 @@ export class ShareSession {
 }
 
 function topicsOf(parts: readonly PartitionRequest[]): ShareFetchRequestFetchTopic[] {
-  const byTopic = groupBy(parts, ({ partition }) => partition.place.topicId);
+  const byTopic = groupBy(parts, ({ partition }) => partition.topicPartition.topicId);
   return Array.from(byTopic, ([topicId, topicPartitions]) => ({
     topicId,
     partitions: topicPartitions.map(({ partition, ranges }) => ({
-      partitionIndex: partition.place.partition,
+      partitionIndex: partition.topicPartition.partition,
       acknowledgementBatches: acknowledgementBatches(ranges),
     })),
   }));

@@ -14,7 +14,7 @@ import {
 import { ErrorReporter } from "../error-reporter.ts";
 import { hasCode } from "./transaction-error.ts";
 import type {
-  TransactionAnswer,
+  TransactionResponse,
   TransactionMachine,
   TransactionRequest,
 } from "./transaction-machine.ts";
@@ -58,7 +58,7 @@ export class IdRenewal {
   }
 
   /** Schedules the next renewal after any request of the machine. */
-  answered({ api }: TransactionRequest, { error }: TransactionAnswer): void {
+  onResponse({ api }: TransactionRequest, { error }: TransactionResponse): void {
     if (error === undefined) {
       this.#failedCount = 0;
       this.#errorReporter.recovered();

@@ -36,8 +36,8 @@ const PRODUCER_ID = 7;
 /** A transaction and group coordinator that records its requests. */
 export class ScriptedCoordinator {
   /** The requests, as in "EndTxn 5 commit 7/0": API, version, arguments and producer id/epoch. */
-  readonly heard: string[] = [];
-  /** The arrival time of each request in `heard`. */
+  readonly received: string[] = [];
+  /** The arrival time of each request in `received`. */
   readonly arrivalsMs: number[] = [];
   /** The last decoded request, by API name. */
   readonly lastRequests = new Map<string, object>();
@@ -141,7 +141,7 @@ export class ScriptedCoordinator {
     summary: string,
     respond: (errorCode: number) => Response,
   ): (Response & { throttleTimeMs: number }) | "hang-up" | "silent" {
-    this.heard.push(summary);
+    this.received.push(summary);
     this.arrivalsMs.push(this.#cluster.nowMs);
     const api = summary.split(" ")[0]!;
     this.lastRequests.set(api, request);

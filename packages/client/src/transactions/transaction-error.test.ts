@@ -110,13 +110,13 @@ for (const [api, table] of Object.entries(asInJava)) {
       else coordinator.fail(api, error as ErrorName);
       if (handling !== "retried")
         await assert.rejects(transact(), errorFor(handling, error), error);
-      const requestCount = coordinator.heard.length;
+      const requestCount = coordinator.received.length;
       if (handling === "fatal" || handling === "fenced") {
         await assert.rejects(transact(), errorFor(handling, error), error);
-        assert.equal(coordinator.heard.length, requestCount, error);
+        assert.equal(coordinator.received.length, requestCount, error);
       } else {
         await assert.doesNotReject(transact(), error);
-        assert.match(coordinator.heard.at(-1)!, /^EndTxn 4 commit/, error);
+        assert.match(coordinator.received.at(-1)!, /^EndTxn 4 commit/, error);
       }
     }
   });

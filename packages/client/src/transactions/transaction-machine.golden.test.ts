@@ -12,7 +12,7 @@ const group = { groupId: "g", memberId: "m", generationId: 3, groupInstanceId: n
 
 /** Drives one producer's state machine. Each request stays in flight until the script responds. */
 class Conversation {
-  readonly heard: string[] = [];
+  readonly received: string[] = [];
   readonly #machine = new TransactionMachine("t");
   #pendingRequest: TransactionRequest | undefined;
   #last = "";
@@ -27,7 +27,7 @@ class Conversation {
     try {
       act(arg, more);
     } catch (error) {
-      this.heard.push(`  refused: ${(error as Error).message}`);
+      this.received.push(`  refused: ${(error as Error).message}`);
     }
     this.#note();
   }
@@ -37,7 +37,7 @@ class Conversation {
     begin: () => this.#machine.begin(),
     write: (partition) => {
       const mayWrite = this.#machine.mayWrite({ topic: partition, partition: 0 });
-      this.heard.push(`  ${partition} ${mayWrite ? "may be written to" : "waits"}`);
+      this.received.push(`  ${partition} ${mayWrite ? "may be written to" : "waits"}`);
     },
     offsets: () => this.#machine.commitOffsets({ group, offsets: [] }),
     fail: (code) => this.#machine.fail(new ProtocolError(code as ErrorName)),
@@ -47,7 +47,7 @@ class Conversation {
     answer: (arg, more) => {
       const request = this.#pendingRequest!;
       this.#pendingRequest = undefined;
-      this.#machine.answered(request, resultOf(arg, more));
+      this.#machine.onResponse(request, resultOf(arg, more));
     },
   };
 
@@ -55,16 +55,16 @@ class Conversation {
     const { state, identity } = this.#machine;
     const name = identity === undefined ? "" : ` ${identity.producerId}/${identity.producerEpoch}`;
     const now = `${state}${name}`;
-    if (now !== this.#last) this.heard.push(now);
+    if (now !== this.#last) this.received.push(now);
     this.#last = now;
     if (this.#pendingRequest !== undefined) return;
     this.#pendingRequest = this.#machine.next();
     if (this.#pendingRequest !== undefined)
-      this.heard.push(`  -> ${described(this.#pendingRequest)}`);
+      this.received.push(`  -> ${described(this.#pendingRequest)}`);
   }
 }
 
-function resultOf(arg: string, more: string): Parameters<TransactionMachine["answered"]>[1] {
+function resultOf(arg: string, more: string): Parameters<TransactionMachine["onResponse"]>[1] {
   const [producerId, producerEpoch] = arg.split("/").map(Number);
   if (arg === "NONE") return {};
   if (arg === "nothing") return { error: new TimeoutError("no answer within 60000 ms.") };
@@ -90,7 +90,7 @@ function replayed(text: string): string {
       const [commands = ""] = block.split("\n----");
       for (const line of commands.split("\n"))
         if (!line.startsWith("#")) conversation.perform(line);
-      return `${commands}\n----\n${conversation.heard.splice(0).join("\n")}`.trimEnd();
+      return `${commands}\n----\n${conversation.received.splice(0).join("\n")}`.trimEnd();
     });
   return `${blocks.join("\n\n")}\n`;
 }

@@ -1,6 +1,6 @@
 /**
  * The state machine of a transactional producer. It performs no I/O: `next` returns the request to
- * send, one at a time, and `answered` takes its result.
+ * send, one at a time, and `onResponse` takes its result.
  *
  *   transaction.version 0, 1   Partitions and groups are added by separate requests before the
  *                              first write. The epoch changes only after a sequence number gap.
@@ -41,7 +41,7 @@ interface RenewalRequest {
   readonly isAwaited: boolean;
 }
 
-export interface TransactionAnswer {
+export interface TransactionResponse {
   readonly error?: Error | undefined;
   /** From InitProducerId, and from EndTxn with transaction.version 2. */
   readonly identity?: ProducerIdentity | undefined;
@@ -204,7 +204,7 @@ export class TransactionMachine {
     }
   }
 
-  answered(request: TransactionRequest, result: TransactionAnswer): void {
+  onResponse(request: TransactionRequest, result: TransactionResponse): void {
     if (this.#state === "FatalError") return;
     switch (request.api) {
       case "InitProducerId":
@@ -221,7 +221,7 @@ export class TransactionMachine {
     }
   }
 
-  #onRenewed({ isAwaited }: RenewalRequest, { error, identity }: TransactionAnswer): void {
+  #onRenewed({ isAwaited }: RenewalRequest, { error, identity }: TransactionResponse): void {
     // The next write reports an expired id, which only some transactions can recover from.
     if (error === undefined || hasCode(error, EXPIRED)) {
       this.#identity = identity ?? this.#identity;
@@ -271,7 +271,7 @@ export class TransactionMachine {
     this.#enter("Initializing");
   }
 
-  #onInitialized({ error, identity, isVersion2 = false }: TransactionAnswer): void {
+  #onInitialized({ error, identity, isVersion2 = false }: TransactionResponse): void {
     if (error === undefined) {
       this.#identity = identity;
       this.#isVersion2 = isVersion2;
@@ -299,7 +299,7 @@ export class TransactionMachine {
     if (!this.#isOpen) this.#complete();
   }
 
-  #onFinished({ isCommit }: { readonly isCommit: boolean }, result: TransactionAnswer): void {
+  #onFinished({ isCommit }: { readonly isCommit: boolean }, result: TransactionResponse): void {
     const { error, identity } = result;
     if (error === undefined) {
       this.#identity = identity ?? this.#identity;

@@ -127,10 +127,10 @@ test("after ILLEGAL_GENERATION, offsets are resent up to three times with the cu
   ] as const) {
     const { coordinator, errorOf } = await start();
     coordinator.fail("TxnOffsetCommit", ...errors);
-    const currentGroup = () => ({ ...group, generationId: 3 + coordinator.heard.length });
+    const currentGroup = () => ({ ...group, generationId: 3 + coordinator.received.length });
     assert.equal(await errorOf({ api: "TxnOffsetCommit", group, currentGroup, offsets }), expected);
     assert.deepEqual(
-      coordinator.heard,
+      coordinator.received,
       generations.map((each) => `TxnOffsetCommit 5 g m/${each} at 5`),
     );
     assert.deepEqual(intervalsOf(coordinator.arrivalsMs), backoffsMs);

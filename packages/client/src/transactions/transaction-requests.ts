@@ -15,7 +15,11 @@ import { ErrorReporter } from "../error-reporter.ts";
 import type { ProducerIdentity } from "../producer/partition-sequences.ts";
 import { identityIn } from "../producer/producer-identity.ts";
 import { hasCode } from "./transaction-error.ts";
-import type { GroupOffsets, TransactionAnswer, TransactionRequest } from "./transaction-machine.ts";
+import type {
+  GroupOffsets,
+  TransactionResponse,
+  TransactionRequest,
+} from "./transaction-machine.ts";
 
 /** The last request versions with the semantics of transaction.version 0 and 1 (KIP-890). */
 const OLDER_END_TXN = 4;
@@ -72,7 +76,7 @@ export class TransactionRequests {
     this.#errorReporter = new ErrorReporter(logger, "producer", options.cluster.runtime.clock);
   }
 
-  async send(request: TransactionRequest, context: ProducerContext): Promise<TransactionAnswer> {
+  async send(request: TransactionRequest, context: ProducerContext): Promise<TransactionResponse> {
     const { transactionalId } = this.#options;
     const signature = { transactionalId, ...(context.identity ?? NO_IDENTITY) };
     try {
@@ -109,7 +113,7 @@ export class TransactionRequests {
     return identityIn(response.transactionStates[0]!);
   }
 
-  async #renew(signature: Signature, context: ProducerContext): Promise<TransactionAnswer> {
+  async #renew(signature: Signature, context: ProducerContext): Promise<TransactionResponse> {
     // Below transaction.version 2, only an open transaction can be aborted. This response has no
     // error codes without partitions, but a stale epoch also fails the abort.
     if (!context.isVersion2) await this.#addPartitions(signature, []);
@@ -125,7 +129,7 @@ export class TransactionRequests {
     }
   }
 
-  async #initialize(signature: Signature): Promise<TransactionAnswer> {
+  async #initialize(signature: Signature): Promise<TransactionResponse> {
     const { cluster, transactionTimeoutMs } = this.#options;
     const draft = { ...signature, transactionTimeoutMs };
     const response = await this.#request(this.#key, initProducerIdCall, draft, ({ errorCode }) => [
@@ -139,7 +143,7 @@ export class TransactionRequests {
   async #addPartitions(
     { transactionalId, producerId, producerEpoch }: Signature,
     partitions: readonly TopicPartition[],
-  ): Promise<TransactionAnswer> {
+  ): Promise<TransactionResponse> {
     const draft = {
       v3AndBelowTransactionalId: transactionalId,
       v3AndBelowProducerId: producerId,
@@ -165,7 +169,7 @@ export class TransactionRequests {
     signature: Signature,
     { group, currentGroup, offsets }: GroupOffsets,
     context: ProducerContext,
-  ): Promise<TransactionAnswer> {
+  ): Promise<TransactionResponse> {
     const { cluster, signal } = this.#options;
     for (const backoffMs of GENERATION_BACKOFFS_MS) {
       try {
@@ -184,7 +188,7 @@ export class TransactionRequests {
     signature: Signature,
     { group, offsets }: GroupOffsets,
     { isVersion2 }: ProducerContext,
-  ): Promise<TransactionAnswer> {
+  ): Promise<TransactionResponse> {
     const { groupId, memberId, generationId, groupInstanceId } = group;
     const topics = byTopic(offsets).map(([name, topicPartitions]) => ({
       name,
@@ -209,7 +213,7 @@ export class TransactionRequests {
     signature: Signature,
     { isCommit: committed }: { readonly isCommit: boolean },
     { isVersion2 }: ProducerContext,
-  ): Promise<TransactionAnswer> {
+  ): Promise<TransactionResponse> {
     const call = isVersion2 ? endTxnCall : withMaxVersion(OLDER_END_TXN, endTxnCall);
     const draft = { ...signature, committed };
     const response = await this.#request(this.#key, call, draft, ({ errorCode }) => [errorCode]);

@@ -24,7 +24,7 @@ async function begin(options: ProducerOptions = {}, level = 2) {
   const rig = await startProducer(options, level);
   const tx = await rig.cluster.run(rig.producer.beginTransaction());
   await rig.cluster.run(tx.send(record));
-  rig.coordinator.heard.length = 0;
+  rig.coordinator.received.length = 0;
   return { ...rig, tx };
 }
 
@@ -38,11 +38,11 @@ for (const end of ["commit", "abort"] as const) {
     await assert.rejects(tx.send(record), /is being committed or aborted/);
     await assert.rejects(tx.sendOffsets(offsets, group), /is being committed or aborted/);
     await cluster.pass(89);
-    assert.deepEqual(coordinator.heard, []);
+    assert.deepEqual(coordinator.received, []);
     await cluster.run(Promise.all([sent, ended]));
     await assert.rejects(cluster.run(tx.commit()), /the transaction has ended/);
     await assert.rejects(cluster.run(tx.abort()), /the transaction has ended/);
-    assert.deepEqual(coordinator.heard, [`EndTxn 5 ${end} 7/0`]);
+    assert.deepEqual(coordinator.received, [`EndTxn 5 ${end} 7/0`]);
   });
 }
 
@@ -53,7 +53,7 @@ test("commit waits for sendOffsets calls that were not awaited, and an empty lis
   void tx.sendOffsets(offsets, group);
   void tx.sendOffsets([{ ...offsets[0]!, offset: 6 }], group);
   await cluster.run(tx.commit());
-  assert.deepEqual(coordinator.heard, [
+  assert.deepEqual(coordinator.received, [
     ...[5, 5, 6].map((offset) => `TxnOffsetCommit 5 g m/3 at ${offset}`),
     "EndTxn 5 commit 7/0",
   ]);
@@ -64,7 +64,7 @@ test("after ILLEGAL_GENERATION, sendOffsets retries with the generation from cur
   coordinator.fail("TxnOffsetCommit", "ILLEGAL_GENERATION");
   const currentGroup = () => ({ ...group, generationId: 4 });
   await cluster.run(tx.sendOffsets(offsets, group, { currentGroup }));
-  assert.equal(coordinator.heard.at(-1), "TxnOffsetCommit 5 g m/4 at 5");
+  assert.equal(coordinator.received.at(-1), "TxnOffsetCommit 5 g m/4 at 5");
 });
 
 test("after a failure, send, sendOffsets and commit reject with the first error, but abort succeeds", async () => {
@@ -98,7 +98,10 @@ test("a batch that expires fails the transaction, and the abort bumps the epoch"
   await assert.rejects(cluster.run(tx.commit()), { code: "TIMED_OUT", abortable: true });
   await cluster.run(tx.abort());
   await cluster.run(producer.transaction((next) => next.send(record)));
-  assert.deepEqual(coordinator.heard.slice(0, 2), ["EndTxn 4 abort 7/0", "InitProducerId 5 7/0"]);
+  assert.deepEqual(coordinator.received.slice(0, 2), [
+    "EndTxn 4 abort 7/0",
+    "InitProducerId 5 7/0",
+  ]);
   assert.equal(leaders.batches.at(-1), "7/1#0 v");
 });
 
@@ -107,7 +110,7 @@ test("a batch that fails before it was sent does not bump the epoch", async () =
   void tx.send(record);
   await cluster.run(tx.abort());
   await cluster.run(producer.beginTransaction());
-  assert.deepEqual(coordinator.heard, ["EndTxn 4 abort 7/0"]);
+  assert.deepEqual(coordinator.received, ["EndTxn 4 abort 7/0"]);
 });
 
 test("an already aborted signal prevents a commit, and aborting it later only stops the wait", async () => {
@@ -120,7 +123,7 @@ test("an already aborted signal prevents a commit, and aborting it later only st
   controller.abort(reason);
   await assert.rejects(committed, reason);
   await cluster.run(tx[Symbol.asyncDispose]());
-  assert.deepEqual([coordinator.heard, cluster.warnings], [["EndTxn 5 commit 7/0"], []]);
+  assert.deepEqual([coordinator.received, cluster.warnings], [["EndTxn 5 commit 7/0"], []]);
 });
 
 test("an abort signal rejects a pending beginTransaction, and its listener is removed on success", async (t) => {
@@ -138,7 +141,7 @@ test("an abort signal rejects a pending beginTransaction, and its listener is re
   const removals = t.mock.method(signal, "removeEventListener");
   await cluster.run(producer.beginTransaction({ signal }));
   assert.equal(removals.mock.callCount(), 1);
-  assert.equal(coordinator.heard.length, 2);
+  assert.equal(coordinator.received.length, 2);
 });
 
 test("beginTransaction times out after max.block.ms, and can be called again", async () => {
@@ -159,7 +162,7 @@ test("a commit that times out has an unknown outcome, and disposal logs that it 
   assert.match(cluster.warnings.join(), /^producer: a transaction was not aborted\. .*unknown/);
   coordinator.fail("EndTxn");
   await cluster.run(tx.commit());
-  assert.deepEqual(new Set(coordinator.heard), new Set(["EndTxn 5 commit 7/0"]));
+  assert.deepEqual(new Set(coordinator.received), new Set(["EndTxn 5 commit 7/0"]));
 });
 
 test("disposal aborts a failed transaction, and sends and logs nothing if the producer is fenced", async () => {
@@ -171,7 +174,7 @@ test("disposal aborts a failed transaction, and sends and logs nothing if the pr
     leaders.errors.push(error);
     await assert.rejects(cluster.run(tx.send(record)));
     await cluster.run(tx[Symbol.asyncDispose]());
-    assert.deepEqual([coordinator.heard, cluster.warnings], [requests, []]);
+    assert.deepEqual([coordinator.received, cluster.warnings], [requests, []]);
   }
 });
 

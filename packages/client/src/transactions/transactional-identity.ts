@@ -136,8 +136,8 @@ export class TransactionalIdentity implements IdentitySource {
       const requests = isBackground ? this.#renewal.requests : this.#requests;
       const result = await requests.send(due, { identity, isVersion2 });
 
-      this.#machine.answered(due, result);
-      this.#renewal.answered(due, result);
+      this.#machine.onResponse(due, result);
+      this.#renewal.onResponse(due, result);
       this.#onChanged();
     }
     this.#isRunning = false;

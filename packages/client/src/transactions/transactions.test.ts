@@ -22,15 +22,15 @@ test("with transaction.version 1, AddPartitionsToTxn and AddOffsetsToTxn precede
       await tx.sendOffsets(offsets, group);
     });
   await cluster.run(work());
-  assert.deepEqual(coordinator.heard, [
+  assert.deepEqual(coordinator.received, [
     "InitProducerId 5 -1/-1",
     "AddPartitionsToTxn 3",
     "AddOffsetsToTxn 4 g",
     "TxnOffsetCommit 4 g m/3 at 5",
     "EndTxn 4 commit 7/0",
   ]);
-  const produced = cluster.asked.indexOf("Produce@1");
-  assert.ok(produced > cluster.asked.indexOf("AddPartitionsToTxn@1"));
+  const produced = cluster.requests.indexOf("Produce@1");
+  assert.ok(produced > cluster.requests.indexOf("AddPartitionsToTxn@1"));
 });
 
 test("with transaction.version 2, each EndTxn response gives the epoch for the next transaction", async () => {
@@ -40,7 +40,7 @@ test("with transaction.version 2, each EndTxn response gives the epoch for the n
   for (const value of ["a", "b"]) {
     await cluster.run(producer.transaction((tx) => tx.send({ ...record, value })));
   }
-  assert.deepEqual(coordinator.heard, [
+  assert.deepEqual(coordinator.received, [
     "InitProducerId 5 -1/-1",
     "TxnOffsetCommit 5 g m/3 at 5",
     "EndTxn 5 commit 7/0",
@@ -60,7 +60,7 @@ test("a failed batch aborts its transaction and bumps the epoch, and the next tr
   });
   await assert.rejects(cluster.run(failing), { code: "INVALID_RECORD", abortable: true });
   await cluster.run(producer.transaction((tx) => tx.send({ ...record, value: "next" })));
-  assert.deepEqual(coordinator.heard.slice(2), [
+  assert.deepEqual(coordinator.received.slice(2), [
     "EndTxn 4 abort 7/0",
     "InitProducerId 5 7/0",
     "AddPartitionsToTxn 3",
@@ -87,7 +87,7 @@ test("requests are retried after disconnects and transient coordinator errors", 
   coordinator.fail("EndTxn", "hang-up", "NOT_COORDINATOR");
   const producer = new Producer(cluster.client(), options);
   await cluster.run(producer.transaction((tx) => tx.sendOffsets(offsets, group)));
-  const names = coordinator.heard.map((summary) => summary.split(" ")[0]);
+  const names = coordinator.received.map((summary) => summary.split(" ")[0]);
   const expected = { InitProducerId: 3, TxnOffsetCommit: 2, EndTxn: 3 };
   for (const [name, count] of Object.entries(expected)) {
     assert.equal(names.filter((each) => each === name).length, count, name);
@@ -104,7 +104,7 @@ test("close() aborts the open transaction, and returns in time if the coordinato
     const beforeMs = cluster.sim.clock.monotonicMs();
     await cluster.run(producer.close({ timeoutMs: 1_000 }));
     assert.ok(cluster.sim.clock.monotonicMs() - beforeMs <= 1_100);
-    assert.match(coordinator.heard.at(-1)!, /^EndTxn 5 abort/);
+    assert.match(coordinator.received.at(-1)!, /^EndTxn 5 abort/);
     await assert.rejects(cluster.run(producer.beginTransaction()));
   }
 });
@@ -134,13 +134,13 @@ test("a commit in progress succeeds despite a concurrent abort and close", async
   const ends = Promise.allSettled([tx.commit(), tx.abort(), producer.close()]);
   const statuses = (await cluster.run(ends)).map(({ status }) => status);
   assert.deepEqual(statuses, ["fulfilled", "rejected", "fulfilled"]);
-  assert.deepEqual(coordinator.heard.slice(1), ["EndTxn 5 commit 7/0"]);
+  assert.deepEqual(coordinator.received.slice(1), ["EndTxn 5 commit 7/0"]);
 });
 
 /** Creates a batch of two records, and a counter of its redeliveries. */
 function batchOf(origin: Partial<ConsumerBatch<ConsumerRecord>["origin"]> = {}): {
   readonly batch: ConsumerBatch<ConsumerRecord>;
-  readonly givenBack: () => number;
+  readonly returnedCount: () => number;
 } {
   const records = [3, 4].map((offset) => ({
     offset,
@@ -164,16 +164,16 @@ function batchOf(origin: Partial<ConsumerBatch<ConsumerRecord>["origin"]> = {}):
       ...origin,
     },
   };
-  return { batch, givenBack: () => count };
+  return { batch, returnedCount: () => count };
 }
 
 test("a batch's offsets are committed in the same transaction as its output", async () => {
   const [cluster, coordinator] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
-  const { batch, givenBack } = batchOf();
+  const { batch, returnedCount } = batchOf();
   assert.equal(await cluster.run(producer.transaction(batch, (tx) => tx.send(record))), true);
-  assert.equal(givenBack(), 0);
-  assert.deepEqual(coordinator.heard.slice(1), [
+  assert.equal(returnedCount(), 0);
+  assert.deepEqual(coordinator.received.slice(1), [
     "TxnOffsetCommit 5 g m/3 at 5 after epoch 2",
     "EndTxn 5 commit 7/0",
   ]);
@@ -182,7 +182,7 @@ test("a batch's offsets are committed in the same transaction as its output", as
 test("a batch is redelivered after a rebalance or a transaction timeout, and other errors are thrown", async () => {
   const [cluster, coordinator, leaders] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
-  const { batch, givenBack } = batchOf();
+  const { batch, returnedCount } = batchOf();
   const work = (): Promise<boolean> =>
     cluster.run(producer.transaction(batch, (tx) => void tx.send(record)));
   coordinator.fail("TxnOffsetCommit", "ILLEGAL_GENERATION");
@@ -191,7 +191,7 @@ test("a batch is redelivered after a rebalance or a transaction timeout, and oth
   assert.equal(await work(), false);
   const moved = batchOf({ isOwned: () => false });
   assert.equal(await cluster.run(producer.transaction(moved.batch, () => {})), false);
-  assert.deepEqual([givenBack(), moved.givenBack()], [2, 1]);
+  assert.deepEqual([returnedCount(), moved.returnedCount()], [2, 1]);
   leaders.errors.push("INVALID_RECORD");
   await assert.rejects(work(), { code: "INVALID_RECORD" });
   coordinator.fail("TxnOffsetCommit", "GROUP_AUTHORIZATION_FAILED");
@@ -200,7 +200,7 @@ test("a batch is redelivered after a rebalance or a transaction timeout, and oth
     throw new RangeError("no such invoice");
   });
   await assert.rejects(cluster.run(broken), /no such invoice/);
-  assert.equal(givenBack(), 2);
+  assert.equal(returnedCount(), 2);
   assert.equal(await work(), true);
 });
 
@@ -232,7 +232,7 @@ test("the consumer is notified once its batch is committed, and not if the batch
   const [cluster, coordinator] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), options);
   const committedAfter: string[] = [];
-  const committed = (): void => void committedAfter.push(coordinator.heard.at(-1)!);
+  const committed = (): void => void committedAfter.push(coordinator.received.at(-1)!);
   const { batch } = batchOf({ committed } as object);
   coordinator.fail("EndTxn", "TRANSACTION_ABORTABLE");
   assert.equal(await cluster.run(producer.transaction(batch, () => {})), false);
@@ -245,7 +245,7 @@ test("the output of a batch whose partition was revoked is aborted", async () =>
   const producer = new Producer(cluster.client(), options);
   const { batch } = batchOf({ isOwned: () => false });
   assert.equal(await cluster.run(producer.transaction(batch, (tx) => tx.send(record))), false);
-  assert.deepEqual(coordinator.heard.slice(1), ["EndTxn 5 abort 7/0"]);
+  assert.deepEqual(coordinator.received.slice(1), ["EndTxn 5 abort 7/0"]);
 });
 
 test("redelivery backs off exponentially, and a committed batch resets the backoff", async () => {
@@ -270,12 +270,12 @@ test("redelivery backs off exponentially, and a committed batch resets the backo
 test("a batch is redelivered if its transaction cannot begin yet, unless the producer is fenced", async () => {
   const [cluster, coordinator] = await startCoordinator(2);
   const producer = new Producer(cluster.client(), { ...options, maxBlockMs: 0 });
-  const { batch, givenBack } = batchOf();
+  const { batch, returnedCount } = batchOf();
   const run = (): Promise<boolean> => cluster.run(producer.transaction(batch, () => {}));
   coordinator.fail("InitProducerId", "COORDINATOR_LOAD_IN_PROGRESS", "PRODUCER_FENCED");
   assert.equal(await run(), false);
   await assert.rejects(run(), { code: "PRODUCER_FENCED" });
-  assert.equal(givenBack(), 1);
+  assert.equal(returnedCount(), 1);
 });
 
 test("a batch is redelivered after a transient failure, even if the callback wraps the error", async () => {

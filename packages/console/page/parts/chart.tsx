@@ -24,10 +24,10 @@ export function Chart({
     { title: "Time", cell: ({ timeMs }) => time(timeMs) },
     ...lines.map(({ label, field }) => ({
       title: label,
-      look: "number",
+      variant: "number",
       cell: (point: HistoryPoint) => format(point[field]),
     })),
-    { title: "Rebalances", look: "number", cell: ({ rebalances }) => rebalances },
+    { title: "Rebalances", variant: "number", cell: ({ rebalances }) => rebalances },
   ];
   const summaries = lines.map(({ label, field }) => {
     const values = history.points.flatMap((point) => point[field] ?? []);

@@ -60,12 +60,12 @@ export function Select({ label, name, choices, value, onChange }: SelectProps): 
   );
 }
 
-export function titled(choices: Readonly<Record<string, Text>>): [string, string][] {
+export function selectOptions(choices: Readonly<Record<string, Text>>): [string, string][] {
   return Object.entries(choices).map(([value, title]) => [value, t(title)]);
 }
 
 /** Returns select options: "All", followed by one option per name. */
-export function allOr(names: readonly (string | number)[]): [string, string][] {
+export function withAllOption(names: readonly (string | number)[]): [string, string][] {
   return [["", t("All")], ...names.map((name): [string, string] => [String(name), String(name)])];
 }
 
@@ -131,9 +131,9 @@ export function Form({
 export function Dialog({
   title,
   onClose,
-  look,
+  variant,
   children,
-}: Children & { title: string; onClose: () => void; look?: "drawer" }): VNode {
+}: Children & { title: string; onClose: () => void; variant?: "drawer" }): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     const element = dialog.current!;
@@ -145,7 +145,7 @@ export function Dialog({
   return (
     <dialog
       ref={dialog}
-      class={look}
+      class={variant}
       aria-label={title}
       onClose={({ currentTarget }) => currentTarget.isConnected && onClose()}
     >
@@ -164,7 +164,7 @@ export function Dialog({
 export function Action(props: {
   title: Text;
   subject?: string;
-  look?: string;
+  variant?: string;
   children: (close: () => void) => ComponentChildren;
 }): VNode | null {
   const [isOpen, setOpen] = useState(false);
@@ -174,7 +174,7 @@ export function Action(props: {
   if (!useContext(MayChange)) return null;
   return (
     <>
-      <button class={props.look} aria-label={title} onClick={() => setOpen(true)}>
+      <button class={props.variant} aria-label={title} onClick={() => setOpen(true)}>
         {t(props.title)}
       </button>
       {isOpen && (

@@ -53,20 +53,20 @@ export function lagColumns<Row extends LagFigures>(): Column<Row>[] {
     { title: "Health", cell: ({ health }) => <HealthBadge health={health} /> },
     {
       title: "Lag",
-      look: "number",
+      variant: "number",
       sort: "lag",
       sortValue: shownLag,
       cell: (row) => count(shownLag(row)),
     },
-    { title: "Waiting", look: "number minor", sort: "waitingMs", cell: waiting },
+    { title: "Waiting", variant: "number minor", sort: "waitingMs", cell: waiting },
     {
       title: "In/s",
-      look: "number minor",
+      variant: "number minor",
       cell: ({ recordsPerSecond }) => count(recordsPerSecond?.in),
     },
     {
       title: "Out/s",
-      look: "number minor",
+      variant: "number minor",
       cell: ({ recordsPerSecond }) => count(recordsPerSecond?.out),
     },
   ];

@@ -77,10 +77,10 @@ export function Tabs(props: {
   label: Text;
   current: string;
   choices: Readonly<Record<string, Text>>;
-  look?: "segments";
+  variant?: "segments";
 }): VNode {
   return (
-    <nav class={props.look ?? "tabs"} aria-label={t(props.label)}>
+    <nav class={props.variant ?? "tabs"} aria-label={t(props.label)}>
       {Object.entries(props.choices).map(([value, title]) => (
         <a href={linkWith({ [props.name]: value })} aria-current={value === props.current}>
           {t(title)}

@@ -10,7 +10,7 @@ export interface Column<Row> {
   readonly title: Text;
   readonly cell: (row: Row) => ComponentChildren;
   /** CSS classes: `number` aligns right, `minor` is hidden on phones, `main` fills the width. */
-  readonly look?: string;
+  readonly variant?: string;
   /** The field to sort by, in descending order, when the header is clicked. */
   readonly sort?: keyof Row & string;
   /** The value to sort by, if it differs from the field. */
@@ -85,7 +85,7 @@ function TableRow<Row>({
   details: TableProps<Row>["details"];
 }): VNode {
   const [isOpen, setOpen] = useState(false);
-  const cells = columns.map(({ cell, look }) => <td class={look}>{cell(row)}</td>);
+  const cells = columns.map(({ cell, variant }) => <td class={variant}>{cell(row)}</td>);
   if (details === undefined) return <tr>{cells}</tr>;
 
   return (
@@ -107,10 +107,10 @@ function TableRow<Row>({
   );
 }
 
-function Title<Row>({ column: { title, look, sort } }: { column: Column<Row> }): VNode {
+function Title<Row>({ column: { title, variant, sort } }: { column: Column<Row> }): VNode {
   const isSorted = sort === queryParam("sort");
   return (
-    <th scope="col" class={look} aria-sort={isSorted ? "descending" : undefined}>
+    <th scope="col" class={variant} aria-sort={isSorted ? "descending" : undefined}>
       {sort === undefined ? (
         t(title)
       ) : (

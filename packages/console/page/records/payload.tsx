@@ -1,14 +1,19 @@
 import type { ComponentChild, VNode } from "preact";
-import type { Shown } from "../../src/api.ts";
+import type { DisplayValue } from "../../src/api.ts";
 import { size, t, type Text } from "../language/language.ts";
 import { Copy } from "../parts/layout.tsx";
 
 const TOKEN = /"(?:[^"\\]|\\.)*"(?:\s*:)?|\{\}|\[\]|[{}[\],]|[^\s{}[\],"]+/g;
 const INDENT_LEVELS_MAX = 20;
-const structured: ReadonlySet<Shown["format"]> = new Set(["json", "avro", "protobuf", "kafka"]);
+const structured: ReadonlySet<DisplayValue["format"]> = new Set([
+  "json",
+  "avro",
+  "protobuf",
+  "kafka",
+]);
 
 /** Shows a record's full key or value. */
-export function Payload({ title, shown }: { title: Text; shown: Shown | null }): VNode {
+export function Payload({ title, shown }: { title: Text; shown: DisplayValue | null }): VNode {
   return (
     <section class="payload">
       <div class="tools">
@@ -30,7 +35,7 @@ export function Payload({ title, shown }: { title: Text; shown: Shown | null }):
   );
 }
 
-function renderPayload({ format, text, isCut }: Shown): ComponentChild {
+function renderPayload({ format, text, isCut }: DisplayValue): ComponentChild {
   if (format === "hex") return text.replace(/../g, "$& ");
   return structured.has(format) && !isCut ? indentedTokens(text).map(highlighted) : text;
 }

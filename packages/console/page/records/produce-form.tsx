@@ -1,15 +1,15 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import type { RecordDetail, RecordLocation, Shown } from "../../src/api.ts";
+import type { RecordDetail, RecordLocation, DisplayValue } from "../../src/api.ts";
 import { t } from "../language/language.ts";
-import { Field, Form, pairsOf, Select, titled, type FieldOf } from "../parts/forms.tsx";
+import { Field, Form, pairsOf, Select, selectOptions, type FieldOf } from "../parts/forms.tsx";
 import { setQueryParams } from "../route.ts";
 import { change, useQuery } from "../server.ts";
 import { RECORDS_CHANGED } from "./use-search.ts";
 
 /** Returns whether the record can be edited in the form without changing any of its bytes. */
 export function isEditable({ key, value, headers, headerCount }: RecordDetail): boolean {
-  const fits = (payload: Shown | null, forbidden: RegExp): boolean =>
+  const fits = (payload: DisplayValue | null, forbidden: RegExp): boolean =>
     payload !== null &&
     ["text", "json"].includes(payload.format) &&
     !forbidden.test(payload.text) &&
@@ -93,7 +93,7 @@ function PartitionAndFormat({ topic }: { topic: string }): VNode {
           name="encoding"
           value={encoding}
           onChange={setEncoding}
-          choices={titled({ text, raw: "Text without a schema", hex: "Hex" })}
+          choices={selectOptions({ text, raw: "Text without a schema", hex: "Hex" })}
         />
       </div>
       {encoding === "text" && key && (

@@ -21,7 +21,7 @@ export function RecordDrawer(params: RecordLocation & Formats): VNode {
   return (
     <Dialog
       title={t("Partition {0}, offset {1}", params.partition, params.offset)}
-      look="drawer"
+      variant="drawer"
       onClose={() => setQueryParams({ record: "" })}
     >
       <Loaded query={query}>

@@ -1,25 +1,25 @@
 import type { VNode } from "preact";
-import { beginnings, formats, type Shown, type ShownRecord } from "../../src/api.ts";
+import { beginnings, formats, type DisplayValue, type ShownRecord } from "../../src/api.ts";
 import { count, t, time } from "../language/language.ts";
 import { Failure } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { chosen, linkWith, queryParam } from "../route.ts";
+import { choiceParam, linkWith, queryParam } from "../route.ts";
 import { RecordDrawer, TransactionBadge } from "./record-drawer.tsx";
 import { SearchForm } from "./search-form.tsx";
-import { useSearch, type Searching } from "./use-search.ts";
+import { useSearch, type SearchHandle } from "./use-search.ts";
 
 const recordId = ({ partition, offset }: ShownRecord): string => `${partition}:${offset}`;
 
 const columns: Column<ShownRecord>[] = [
   {
     title: "Time",
-    look: "minor",
+    variant: "minor",
     cell: ({ timestampMs }) => <span class="hint">{time(timestampMs)}</span>,
   },
-  { title: "Partition", look: "number minor", cell: ({ partition }) => partition },
+  { title: "Partition", variant: "number minor", cell: ({ partition }) => partition },
   {
     title: "Offset",
-    look: "number",
+    variant: "number",
     cell: (record) => (
       <a
         class="whole-row"
@@ -30,10 +30,10 @@ const columns: Column<ShownRecord>[] = [
       </a>
     ),
   },
-  { title: "Key", look: "key", cell: ({ key }) => <Line shown={key} /> },
+  { title: "Key", variant: "key", cell: ({ key }) => <Line shown={key} /> },
   {
     title: "Value",
-    look: "value",
+    variant: "value",
     cell: (record) => (
       <>
         <TransactionBadge {...record} /> <Line shown={record.value} />
@@ -42,7 +42,7 @@ const columns: Column<ShownRecord>[] = [
   },
 ];
 
-function Line({ shown }: { shown: Shown | null }): VNode {
+function Line({ shown }: { shown: DisplayValue | null }): VNode {
   if (shown === null) return <i class="hint">null</i>;
   return (
     <>
@@ -62,16 +62,16 @@ export function Records({
   partitions: readonly number[];
 }): VNode {
   const read = {
-    keyFormat: chosen("keyFormat", formats),
-    valueFormat: chosen("valueFormat", formats),
+    keyFormat: choiceParam("keyFormat", formats),
+    valueFormat: choiceParam("valueFormat", formats),
   };
   const search = {
     topic,
     ...read,
     partition: queryParam("partition"),
-    from: chosen("from", beginnings),
+    from: choiceParam("from", beginnings),
     at: Number(queryParam("at")),
-    mode: chosen("mode", ["text", "cel"] as const),
+    mode: choiceParam("mode", ["text", "cel"] as const),
     filter: queryParam("filter"),
   };
   const searching = useSearch(search);
@@ -112,7 +112,7 @@ function Progress({
   progress,
   stop,
   isLive,
-}: Searching & { isLive: boolean }): VNode {
+}: SearchHandle & { isLive: boolean }): VNode {
   const isRunning = state === "running";
   return (
     <div class="progress">

@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Format, Search } from "../../src/api.ts";
 import { t, time, timeMsOf, type Text } from "../language/language.ts";
-import { allOr, Field, fieldsOf, Select, titled } from "../parts/forms.tsx";
+import { withAllOption, Field, fieldsOf, Select, selectOptions } from "../parts/forms.tsx";
 import { setQueryParams } from "../route.ts";
 
 const beginnings: Record<Search["from"], Text> = {
@@ -59,7 +59,7 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
   );
   return (
     <form class="search" role="search" onSubmit={submit}>
-      {choose("From", "from", titled(beginnings))}
+      {choose("From", "from", selectOptions(beginnings))}
       {from === "offset" && (
         <Field label="Offset">
           <input name="at" type="number" min="0" defaultValue={String(at)} required />
@@ -70,10 +70,10 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
           <input name="at" type="datetime-local" step="1" defaultValue={time(at)} required />
         </Field>
       )}
-      {choose("Partition", "partition", allOr(partitions))}
-      {choose("Key format", "keyFormat", titled(formats))}
-      {choose("Value format", "valueFormat", titled(formats))}
-      {choose("Search by", "mode", titled(modes))}
+      {choose("Partition", "partition", withAllOption(partitions))}
+      {choose("Key format", "keyFormat", selectOptions(formats))}
+      {choose("Value format", "valueFormat", selectOptions(formats))}
+      {choose("Search by", "mode", selectOptions(modes))}
       <div class="query">
         <input
           ref={typed}

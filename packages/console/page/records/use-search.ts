@@ -7,7 +7,7 @@ const WARNINGS_MAX = 5;
 /** An event on `document` that reruns the current search. */
 export const RECORDS_CHANGED = "naru-records-changed";
 
-export interface Found {
+export interface SearchResults {
   readonly state: "running" | "stopped" | "done";
   readonly records: readonly ShownRecord[];
   readonly progress: SearchEvent["progress"];
@@ -16,13 +16,13 @@ export interface Found {
   readonly error: string | undefined;
 }
 
-export interface Searching extends Found {
+export interface SearchHandle extends SearchResults {
   /** Runs the search from the start, or loads the next page if `rest` is given. */
   readonly run: (rest?: readonly OffsetRange[]) => void;
   readonly stop: () => void;
 }
 
-const BEGUN: Found = {
+const BEGUN: SearchResults = {
   state: "running",
   records: [],
   progress: undefined,
@@ -35,7 +35,7 @@ const BEGUN: Found = {
  * Runs a search whenever its parameters change. Unmounting aborts the request, which also stops the
  * scan on the server.
  */
-export function useSearch(search: Omit<Search, "rest">): Searching {
+export function useSearch(search: Omit<Search, "rest">): SearchHandle {
   const [found, setFound] = useState(BEGUN);
   const running = useRef(new AbortController());
   const isLive = search.from === "live";
@@ -51,7 +51,7 @@ export function useSearch(search: Omit<Search, "rest">): Searching {
       take({ error: (error as Error).message });
     }
   };
-  const run: Searching["run"] = (rest = []) => void read(rest);
+  const run: SearchHandle["run"] = (rest = []) => void read(rest);
   useLayoutEffect(() => {
     const rerun = (): void => run();
     run();
@@ -69,10 +69,10 @@ export function useSearch(search: Omit<Search, "rest">): Searching {
 }
 
 function withEvent(
-  before: Found,
+  before: SearchResults,
   { records = [], progress, warning, rest, error }: SearchEvent,
   { isLive }: { isLive: boolean },
-): Found {
+): SearchResults {
   return {
     state: error === undefined ? (rest === undefined ? "running" : "done") : "stopped",
     records: isLive

@@ -10,22 +10,22 @@ function milliseconds(ms: number | null): string {
 }
 
 const columns: Column<RequestRow>[] = [
-  { title: "Request", look: "main", cell: ({ request }) => request },
+  { title: "Request", variant: "main", cell: ({ request }) => request },
   {
     title: "Requests/s",
-    look: "number",
+    variant: "number",
     sort: "perSecond",
     cell: ({ perSecond }) => count(perSecond),
   },
   {
     title: "Median",
-    look: "number minor",
+    variant: "number minor",
     sort: "medianMs",
     cell: ({ medianMs }) => milliseconds(medianMs),
   },
   {
     title: "99th percentile",
-    look: "number",
+    variant: "number",
     sort: "p99Ms",
     cell: ({ p99Ms }) => milliseconds(p99Ms),
   },

@@ -9,18 +9,18 @@ import { BrokerActivity } from "./broker-activity.tsx";
 import { Configs } from "./configs.tsx";
 
 const figures: Column<BrokerRow>[] = [
-  { title: "Rack", look: "minor", cell: ({ rack }) => rack ?? NONE },
-  { title: "Leaders", look: "number", sort: "leaders", cell: ({ leaders }) => count(leaders) },
+  { title: "Rack", variant: "minor", cell: ({ rack }) => rack ?? NONE },
+  { title: "Leaders", variant: "number", sort: "leaders", cell: ({ leaders }) => count(leaders) },
   {
     title: "Replicas",
-    look: "number minor",
+    variant: "number minor",
     sort: "replicas",
     cell: ({ replicas }) => count(replicas),
   },
-  { title: "On disk", look: "number", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  { title: "On disk", variant: "number", sort: "bytes", cell: ({ bytes }) => size(bytes) },
   {
     title: "Free space",
-    look: "number minor",
+    variant: "number minor",
     sort: "usableBytes",
     cell: ({ usableBytes }) => size(usableBytes),
   },
@@ -29,7 +29,7 @@ const figures: Column<BrokerRow>[] = [
 const columns: Column<BrokerRow>[] = [
   {
     title: "Broker",
-    look: "main",
+    variant: "main",
     cell: ({ nodeId, address, failure }) => (
       <>
         <a class="name" href={link("brokers", nodeId)}>

@@ -18,12 +18,12 @@ const sources: Readonly<Record<string, Text>> = {
 const columns: Column<ConfigRow>[] = [
   {
     title: "Name",
-    look: "wrap",
+    variant: "wrap",
     cell: ({ name, documentation }) => <code title={documentation ?? ""}>{name}</code>,
   },
   {
     title: "Value",
-    look: "wrap",
+    variant: "wrap",
     cell: (row) => (
       <span class="tools">
         <code>{row.isSensitive ? t("(secret)") : (row.value ?? NONE)}</code>
@@ -52,7 +52,7 @@ export function Configs(resource: { type: "topic" | "broker"; name: string }): V
   const query = useQuery("configs", resource, { once: resource.type === "broker" });
   const editing: Column<ConfigRow> = {
     title: "Change",
-    look: "number",
+    variant: "number",
     cell: (row) => <Edit topic={resource.name} row={row} />,
   };
   const all = useContext(MayChange) && resource.type === "topic" ? [...columns, editing] : columns;
@@ -74,7 +74,7 @@ export function Configs(resource: { type: "topic" | "broker"; name: string }): V
 
 function Edit({ topic, row }: { topic: string; row: ConfigRow }): VNode {
   return (
-    <Action title="Change" subject={row.name} look="plain">
+    <Action title="Change" subject={row.name} variant="plain">
       {(close) => (
         <Form
           action="Save"

@@ -10,11 +10,11 @@ import {
 import type { VNode } from "preact";
 import { count, duration, NONE, t, waiting } from "../language/language.ts";
 import { Chart } from "../parts/chart.tsx";
-import { Action, allOr, Select } from "../parts/forms.tsx";
+import { Action, withAllOption, Select } from "../parts/forms.tsx";
 import { lagColumns, shownLag } from "../parts/health.tsx";
 import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
-import { setQueryParams, chosen, link, queryParam } from "../route.ts";
+import { setQueryParams, choiceParam, link, queryParam } from "../route.ts";
 import { useQuery } from "../server.ts";
 import { DeleteGroup } from "./delete-group.tsx";
 import { GroupHealth } from "./groups.tsx";
@@ -40,7 +40,7 @@ const spanTitles = {
 const partitionColumns: Column<PartitionLag>[] = [
   {
     title: "Partition",
-    look: "main",
+    variant: "main",
     cell: ({ topic, partition }) => (
       <a class="name" href={link("topics", topic, { partition })}>
         {topic}-{partition}
@@ -50,7 +50,7 @@ const partitionColumns: Column<PartitionLag>[] = [
   ...lagColumns<PartitionLag>(),
   {
     title: "Committed",
-    look: "number minor",
+    variant: "number minor",
     cell: ({ topic, partition, committedOffset: at }) =>
       at === null ? (
         NONE
@@ -63,8 +63,8 @@ const partitionColumns: Column<PartitionLag>[] = [
         </a>
       ),
   },
-  { title: "End", look: "number minor", cell: ({ endOffset }) => endOffset ?? NONE },
-  { title: "Member", look: "minor", cell: ({ member }) => member?.clientId ?? NONE },
+  { title: "End", variant: "number minor", cell: ({ endOffset }) => endOffset ?? NONE },
+  { title: "Member", variant: "minor", cell: ({ member }) => member?.clientId ?? NONE },
 ];
 
 /** In a share group, a partition has neither a committed offset nor an owner. */
@@ -120,7 +120,7 @@ export function Group({ name }: { name: string }): VNode {
 }
 
 function History({ groupId, topics }: GroupLag): VNode {
-  const span = chosen("span", Object.keys(spansMs) as (keyof typeof spansMs)[]);
+  const span = choiceParam("span", Object.keys(spansMs) as (keyof typeof spansMs)[]);
   const topic = topics.length === 1 ? topics[0]!.topic : queryParam("topic");
   const query = useQuery(
     "history",
@@ -134,11 +134,11 @@ function History({ groupId, topics }: GroupLag): VNode {
           label="Topic"
           name="topic"
           value={topic}
-          choices={allOr(topics.map((each) => each.topic))}
+          choices={withAllOption(topics.map((each) => each.topic))}
           onChange={(topic) => setQueryParams({ topic })}
         />
       )}
-      <Tabs name="span" label="Time range" look="segments" current={span} choices={spanTitles} />
+      <Tabs name="span" label="Time range" variant="segments" current={span} choices={spanTitles} />
     </>
   );
   return (
@@ -199,7 +199,7 @@ function Members({ members, partitions, state, isShareGroup = false }: GroupLag)
   const columns: Column<Member>[] = [
     {
       title: "Member",
-      look: "main",
+      variant: "main",
       cell: ({ clientId, memberId }) => (
         <>
           {clientId}
@@ -207,17 +207,17 @@ function Members({ members, partitions, state, isShareGroup = false }: GroupLag)
         </>
       ),
     },
-    { title: "Host", look: "minor", cell: ({ host }) => host.replace(/^\//, "") },
+    { title: "Host", variant: "minor", cell: ({ host }) => host.replace(/^\//, "") },
   ];
   const ownerColumns: Column<Member>[] = [
     {
       title: "Partitions",
-      look: "number",
+      variant: "number",
       cell: ({ memberId }) => partitionsByMember.get(memberId)?.length ?? 0,
     },
     {
       title: "Lag",
-      look: "number",
+      variant: "number",
       cell: ({ memberId }) => {
         const lags = (partitionsByMember.get(memberId) ?? []).flatMap(({ lag }) => lag ?? []);
         return lags.length === 0 ? NONE : count(lags.reduce((sum, lag) => sum + lag));

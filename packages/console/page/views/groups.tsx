@@ -45,7 +45,7 @@ const [healthColumn, lagColumn, waitingColumn] = lagColumns<GroupRow>();
 const columns: Column<GroupRow>[] = [
   {
     title: "Group",
-    look: "group",
+    variant: "group",
     cell: (group) => (
       <>
         <GroupLink {...group} /> <ShareTag {...group} />
@@ -53,11 +53,11 @@ const columns: Column<GroupRow>[] = [
     ),
   },
   healthColumn!,
-  { title: "Alert", look: "alert", cell: AlertLabel },
-  { title: "Cause", look: "cause minor", cell: CauseLabel },
+  { title: "Alert", variant: "alert", cell: AlertLabel },
+  { title: "Cause", variant: "cause minor", cell: CauseLabel },
   lagColumn!,
   waitingColumn!,
-  { title: "Trend", look: "minor", cell: Sparkline },
+  { title: "Trend", variant: "minor", cell: Sparkline },
 ];
 
 /** Shows one line for each group. A row expands to show the evidence and the next steps. */

@@ -3,7 +3,14 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PlannedOffset } from "../../src/api.ts";
 import { count, NONE, t, timeMsOf } from "../language/language.ts";
-import { allOr, Field, Form, Select, titled, type FieldOf } from "../parts/forms.tsx";
+import {
+  withAllOption,
+  Field,
+  Form,
+  Select,
+  selectOptions,
+  type FieldOf,
+} from "../parts/forms.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { runQuery, change } from "../server.ts";
 
@@ -16,12 +23,12 @@ const targets = {
 } as const;
 
 const columns: Column<PlannedOffset>[] = [
-  { title: "Partition", look: "main", cell: ({ topic, partition }) => `${topic}-${partition}` },
-  { title: "Committed", look: "number", cell: ({ committed }) => committed ?? NONE },
-  { title: "New offset", look: "number", cell: ({ offset }) => <strong>{offset}</strong> },
+  { title: "Partition", variant: "main", cell: ({ topic, partition }) => `${topic}-${partition}` },
+  { title: "Committed", variant: "number", cell: ({ committed }) => committed ?? NONE },
+  { title: "New offset", variant: "number", cell: ({ offset }) => <strong>{offset}</strong> },
   {
     title: "New lag",
-    look: "number minor",
+    variant: "number minor",
     cell: ({ offset, endOffset }) => count(endOffset - offset),
   },
 ];
@@ -60,12 +67,12 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
         <Select
           label="Topic"
           name="topic"
-          choices={allOr(group.topics.map(({ topic }) => topic))}
+          choices={withAllOption(group.topics.map(({ topic }) => topic))}
         />
         <Field label="Partition">
           <input name="partition" type="number" min="0" placeholder={t("All")} />
         </Field>
-        <Select label="Move to" name="to" choices={titled(targets)} onChange={setTo} />
+        <Select label="Move to" name="to" choices={selectOptions(targets)} onChange={setTo} />
         {to === "time" && (
           <Field label="Time">
             <input name="time" type="datetime-local" step="1" required />

@@ -14,7 +14,7 @@ const typeNames = { AVRO: "Avro", PROTOBUF: "Protobuf", JSON: "JSON Schema" };
 const subjectColumns: readonly Column<string>[] = [
   {
     title: "Subject",
-    look: "main",
+    variant: "main",
     cell: (name) => (
       <a class="name" href={link("schemas", name)}>
         {name}
@@ -24,12 +24,12 @@ const subjectColumns: readonly Column<string>[] = [
 ];
 
 const referenceColumns: readonly Column<SubjectVersion["references"][number]>[] = [
-  { title: "Name", look: "main", cell: ({ name }) => name },
+  { title: "Name", variant: "main", cell: ({ name }) => name },
   {
     title: "Subject",
     cell: ({ subject, version }) => <a href={link("schemas", subject, { version })}>{subject}</a>,
   },
-  { title: "Version", look: "number", cell: ({ version }) => version },
+  { title: "Version", variant: "number", cell: ({ version }) => version },
 ];
 
 export function Schemas(): VNode {

@@ -19,7 +19,7 @@ async function create(field: FieldOf): Promise<void> {
 
 export function CreateTopic(): VNode {
   return (
-    <Action title="Create a topic" look="primary">
+    <Action title="Create a topic" variant="primary">
       {() => (
         <Form action="Create" onSubmit={create}>
           <Field label="Name">

@@ -7,7 +7,7 @@ import { Card, Figures, Heading, Loaded, Tabs } from "../parts/layout.tsx";
 import { Table, type Column } from "../parts/table.tsx";
 import { ProduceForm } from "../records/produce-form.tsx";
 import { Records } from "../records/records.tsx";
-import { chosen, link } from "../route.ts";
+import { choiceParam, link } from "../route.ts";
 import { useQuery } from "../server.ts";
 import { Configs } from "./configs.tsx";
 import { GroupLink } from "./groups.tsx";
@@ -23,7 +23,7 @@ const tabs = {
 } as const;
 
 const readerColumns: Column<Reader>[] = [
-  { title: "Group", look: "main", cell: (reader) => <GroupLink {...reader} /> },
+  { title: "Group", variant: "main", cell: (reader) => <GroupLink {...reader} /> },
   ...lagColumns<Reader>(),
 ];
 
@@ -52,12 +52,17 @@ const partitionColumns: Column<PartitionRow>[] = [
       </span>
     ),
   },
-  { title: "Start", look: "number minor", cell: ({ startOffset }) => startOffset },
-  { title: "End", look: "number", sort: "endOffset", cell: ({ endOffset }) => endOffset ?? NONE },
-  { title: "Size", look: "number minor", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  { title: "Start", variant: "number minor", cell: ({ startOffset }) => startOffset },
+  {
+    title: "End",
+    variant: "number",
+    sort: "endOffset",
+    cell: ({ endOffset }) => endOffset ?? NONE,
+  },
+  { title: "Size", variant: "number minor", sort: "bytes", cell: ({ bytes }) => size(bytes) },
   {
     title: "In/s",
-    look: "number minor",
+    variant: "number minor",
     sort: "inPerSecond",
     cell: ({ inPerSecond }) => count(inPerSecond),
   },
@@ -65,7 +70,7 @@ const partitionColumns: Column<PartitionRow>[] = [
 
 export function Topic({ name }: { name: string }): VNode {
   const query = useQuery("topic", { topic: name });
-  const tab = chosen("tab", Object.keys(tabs));
+  const tab = choiceParam("tab", Object.keys(tabs));
   return (
     <>
       <Heading title={name} above="Topics">
@@ -73,7 +78,7 @@ export function Topic({ name }: { name: string }): VNode {
           <>
             <DeleteTopic {...query.data.row} />
             <EmptyTopic {...query.data.row} />
-            <Action title="Produce a record" look="primary">
+            <Action title="Produce a record" variant="primary">
               {(close) => <ProduceForm topic={name} onDone={close} />}
             </Action>
           </>

@@ -11,30 +11,30 @@ import { useQuery } from "../server.ts";
 import { CreateTopic } from "./topic-actions.tsx";
 
 export const topicColumns: readonly Column<TopicRow>[] = [
-  { title: "Topic", look: "main", cell: (row) => <TopicName {...row} /> },
+  { title: "Topic", variant: "main", cell: (row) => <TopicName {...row} /> },
   {
     title: "Partitions",
-    look: "number minor",
+    variant: "number minor",
     sort: "partitions",
     cell: ({ partitions }) => count(partitions),
   },
-  { title: "Records", look: "number", sort: "records", cell: ({ records }) => count(records) },
-  { title: "Size", look: "number minor", sort: "bytes", cell: ({ bytes }) => size(bytes) },
+  { title: "Records", variant: "number", sort: "records", cell: ({ records }) => count(records) },
+  { title: "Size", variant: "number minor", sort: "bytes", cell: ({ bytes }) => size(bytes) },
   {
     title: "In/s",
-    look: "number minor",
+    variant: "number minor",
     sort: "inPerSecond",
     cell: ({ inPerSecond }) => count(inPerSecond),
   },
   {
     title: "Consumer groups",
-    look: "number minor",
+    variant: "number minor",
     sort: "readers",
     cell: ({ readers }) => readers,
   },
   {
     title: "Highest lag",
-    look: "number",
+    variant: "number",
     sort: "lag",
     sortValue: shownLag,
     cell: (row) => count(shownLag(row)),

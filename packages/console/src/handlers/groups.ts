@@ -101,7 +101,7 @@ export async function resetOffsets({ input, caller }: HandlerContext): Promise<n
   const described =
     shareGroup ?? (await caller.admin.describeConsumerGroups([groupId], CALL_TIMEOUT))[0]!;
   if (described.members.length > 0) hasMembers(groupId);
-  const offsets = input.list("offsets").map((each) => each.place());
+  const offsets = input.list("offsets").map((each) => each.recordLocation());
   if (shareGroup === undefined) {
     await caller.admin.alterConsumerGroupOffsets(groupId, offsets, CALL_TIMEOUT);
   } else {

@@ -6,7 +6,7 @@ import type { HandlerContext } from "../handler-context.ts";
 import { CALL_TIMEOUT } from "../caller.ts";
 import { httpError, type Input } from "../input.ts";
 import { fetchChunk } from "../records/fetch-chunk.ts";
-import type { Opened } from "../records/record-details.ts";
+import type { OpenedRecord } from "../records/record-details.ts";
 import { topicSubjects } from "./schemas.ts";
 
 /** Bounds the console's memory use. The topic's own size limit still applies. */
@@ -26,7 +26,7 @@ export async function record(call: HandlerContext): Promise<RecordDetail> {
   return {
     ...shown,
     headers,
-    deadLetter: deadLetterOrigin(call.input.place(), raw.headers, bootstrapServers),
+    deadLetter: deadLetterOrigin(call.input.recordLocation(), raw.headers, bootstrapServers),
   };
 }
 
@@ -68,7 +68,7 @@ async function withSchemas(call: HandlerContext, entered: ProducerRecord): Promi
 
 /** Produces an exact copy of a record to the same partition, from its undecoded bytes. */
 export async function produceAgain(call: HandlerContext): Promise<RecordLocation> {
-  const { topic, partition } = call.input.place();
+  const { topic, partition } = call.input.recordLocation();
   const {
     shown,
     raw: { key, value, headers },
@@ -87,8 +87,13 @@ export async function produceAgain(call: HandlerContext): Promise<RecordLocation
   });
 }
 
-async function open({ input, caller, filterWorkers, signal }: HandlerContext): Promise<Opened> {
-  const location = input.place();
+async function open({
+  input,
+  caller,
+  filterWorkers,
+  signal,
+}: HandlerContext): Promise<OpenedRecord> {
+  const location = input.recordLocation();
   const range = { partition: location.partition, low: location.offset, high: location.offset + 1 };
   const chunk = await fetchChunk(caller.kafka, {
     topic: location.topic,

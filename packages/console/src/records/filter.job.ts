@@ -7,7 +7,7 @@ import { RecordDecoder, type RawRecord } from "./record-decoder.ts";
 import { filterOf } from "./record-filter.ts";
 import { schemaDecoders } from "./schema-decoders.ts";
 import type { Schemas } from "./topic-schemas.ts";
-import { openedRecord, shownRecord, type Opened } from "./record-details.ts";
+import { openedRecord, shownRecord, type OpenedRecord } from "./record-details.ts";
 
 const HEADERS_MAX = 1_000;
 const WARNINGS_MAX = 3;
@@ -22,7 +22,7 @@ export interface FilterRequest extends Formats, Pick<Search, "topic" | "mode" | 
 export interface FilterResult {
   /** The matches, sorted by offset. */
   readonly records: ShownRecord[];
-  readonly opened: Opened | undefined;
+  readonly opened: OpenedRecord | undefined;
   /** The timestamps of the first and last scanned record, matching or not. */
   readonly firstMs: number | undefined;
   readonly lastMs: number | undefined;

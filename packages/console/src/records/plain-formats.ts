@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { messageOf } from "@naru/runtime";
-import type { Format, Shown } from "../api.ts";
+import type { Format, DisplayValue } from "../api.ts";
 
 /** Maximum bytes of a key or value that are decoded or searched. */
 export const DECODED_BYTES_MAX = 16 * 1_048_576;
@@ -9,7 +9,7 @@ const HEX_BYTES_MAX = 131_073;
 /** Matches a control character other than a tab, line feed or carriage return. */
 const BINARY = /[^\t\n\r -\uffff]/;
 
-export type Decoded = Pick<Shown, "format" | "text" | "fault">;
+export type Decoded = Pick<DisplayValue, "format" | "text" | "fault">;
 
 /**
  * Decodes bytes without a schema. If they do not match the format, falls back to `auto` and

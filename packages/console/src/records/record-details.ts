@@ -1,4 +1,4 @@
-import type { RecordDetail, Shown, ShownRecord } from "../api.ts";
+import type { RecordDetail, DisplayValue, ShownRecord } from "../api.ts";
 import { decodePlain, type Decoded } from "./plain-formats.ts";
 import type { RawRecord, RecordDecoder } from "./record-decoder.ts";
 
@@ -7,7 +7,7 @@ const LINE_LENGTH = 300;
 const WHOLE_LENGTH = 262_144;
 
 /** The full details of one record, and its bytes. */
-export interface Opened extends Pick<RecordDetail, "headers"> {
+export interface OpenedRecord extends Pick<RecordDetail, "headers"> {
   readonly shown: ShownRecord;
   readonly raw: RawRecord;
 }
@@ -25,7 +25,7 @@ export function shownRecord(
   };
 }
 
-export function openedRecord(raw: RawRecord, decoder: RecordDecoder): Opened {
+export function openedRecord(raw: RawRecord, decoder: RecordDecoder): OpenedRecord {
   const length = Math.floor(WHOLE_LENGTH / raw.headers.length);
   const headers = raw.headers.map(({ key, value }) => ({
     name: key.slice(0, LINE_LENGTH),
@@ -34,7 +34,11 @@ export function openedRecord(raw: RawRecord, decoder: RecordDecoder): Opened {
   return { shown: shownRecord(raw, decoder, WHOLE_LENGTH), headers, raw };
 }
 
-function cut(bytes: Uint8Array | null, decoded: Decoded | null, length: number): Shown | null {
+function cut(
+  bytes: Uint8Array | null,
+  decoded: Decoded | null,
+  length: number,
+): DisplayValue | null {
   if (bytes === null || decoded === null) return null;
   const { text } = decoded;
   const format = decoded.format === "text" && isJson(text) ? "json" : decoded.format;

@@ -8,7 +8,7 @@ import type {
 } from "../../types/index.js";
 import type { ClusterLink } from "../cluster/cluster-link.ts";
 import { numberOf } from "../cluster/cluster-options.ts";
-import { check, checkEach, shown } from "../errors/check.ts";
+import { check, checkEach, formatArgument } from "../errors/check.ts";
 import {
   KafkaJSAggregateError,
   KafkaJSAlterPartitionReassignmentsError,
@@ -116,7 +116,7 @@ function withAlias<Fields, Name extends string, Value>(
 function checkReassignment({ topic, partitionAssignment }: PartitionReassignment): void {
   check(
     Array.isArray(partitionAssignment),
-    `Invalid partitions array: ${shown(partitionAssignment)} for topic: ${topic}`,
+    `Invalid partitions array: ${formatArgument(partitionAssignment)} for topic: ${topic}`,
   );
   for (const { partition, replicas } of partitionAssignment) {
     check(isIndex(partition), `Invalid partitions index: ${partition} for topic: ${topic}`);

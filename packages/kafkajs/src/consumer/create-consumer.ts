@@ -12,7 +12,7 @@ import { assignerCluster } from "../assigners/assigner-cluster.ts";
 import { byTopic, PartitionAssigners } from "../assigners/partition-assigners.ts";
 import { ClusterLink, type KafkaContext } from "../cluster/cluster-link.ts";
 import { followTopics } from "../cluster/topic-metadata.ts";
-import { check, checkEach, isText, shown } from "../errors/check.ts";
+import { check, checkEach, isText, formatArgument } from "../errors/check.ts";
 import { KafkaJSProtocolError } from "../errors/error-classes.ts";
 import { protocolError, translate } from "../errors/translate.ts";
 import { ConsumerLifecycle } from "./lifecycle.ts";
@@ -152,7 +152,7 @@ async function commitOffsets(
 
 function checkChoices(choices: readonly (PartitionChoice | undefined)[], verb: string): void {
   for (const choice of choices) {
-    check(choice?.topic, `Invalid topic ${shown(choice)}`);
+    check(choice?.topic, `Invalid topic ${formatArgument(choice)}`);
     const { partitions = [] } = choice;
     const isValid = Array.isArray(partitions) && !partitions.map(Number).some(Number.isNaN);
     check(

@@ -22,7 +22,7 @@ export function checkArray(value: unknown, message: string): void {
 }
 
 /** Formats an invalid argument as KafkaJS's messages do, including "[object Object]". */
-export function shown(value: unknown): string {
+export function formatArgument(value: unknown): string {
   return String(value);
 }
 

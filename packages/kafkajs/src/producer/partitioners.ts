@@ -2,7 +2,7 @@ import { keyHash } from "@naru/client/parts";
 import type { Random } from "@naru/runtime";
 import { nodeRuntime } from "@naru/runtime/node";
 import type { ICustomPartitioner } from "../../types/index.js";
-import { shown } from "../errors/check.ts";
+import { formatArgument } from "../errors/check.ts";
 
 export type Partitioner = ReturnType<ICustomPartitioner>;
 
@@ -18,7 +18,7 @@ export function partitionerOf(
   const turns = new Map<string, number>();
   return ({ topic, partitionMetadata: all, message: { partition = null, key = null } }) => {
     if (partition !== null) return partition;
-    if (key !== null) return hash(ArrayBuffer.isView(key) ? key : shown(key)) % all.length;
+    if (key !== null) return hash(ArrayBuffer.isView(key) ? key : formatArgument(key)) % all.length;
     const turn = turns.get(topic) ?? Math.floor(random.next() * all.length);
     turns.set(topic, (turn + 1) & POSITIVE);
     const led = all.every(hasLeader) ? all : all.filter(hasLeader);

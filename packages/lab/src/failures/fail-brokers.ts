@@ -2,7 +2,7 @@ import { connect } from "../cluster/access.ts";
 import { partitionCountOf } from "../goals/settings.ts";
 import type { ScriptContext } from "./failures.ts";
 import { GapTracker } from "./gap-tracker.ts";
-import { recordConsumed, recovered, type Trial, type TrialOutcome } from "./trial.ts";
+import { recordConsumed, untilRecovered, type Trial, type TrialOutcome } from "./trial.ts";
 
 /** The default broker.heartbeat.interval.ms. The failure occurs at a random point within it. */
 const HEARTBEAT_MS = 2_000;
@@ -21,7 +21,7 @@ export async function failBrokers(
   writer.onAcknowledged = (partition) => gaps.record(partition);
   await runScript(trial, script);
   const { tickCount } = ledger;
-  const hasRecovered = await recovered(
+  const hasRecovered = await untilRecovered(
     trial,
     () => ledger.hasReached("acknowledged", tickCount) && isInSync(trial),
   );

@@ -6,7 +6,7 @@ import { indexes, sum } from "../statistics.ts";
 import { GapTracker } from "./gap-tracker.ts";
 import {
   recordConsumed,
-  recovered,
+  untilRecovered,
   RECOVERY_LIMIT_MS,
   type Trial,
   type TrialOutcome,
@@ -47,10 +47,14 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
     const sessionMs = Number(
       settings.consumer["session.timeout.ms"] ?? settings.group["consumer.session.timeout.ms"] ?? 0,
     );
-    return recovered(trial, () => ledger.hasReached("read", tick), sessionMs + RECOVERY_LIMIT_MS);
+    return untilRecovered(
+      trial,
+      () => ledger.hasReached("read", tick),
+      sessionMs + RECOVERY_LIMIT_MS,
+    );
   };
   try {
-    if (!(await recovered(trial, isBalanced))) {
+    if (!(await untilRecovered(trial, isBalanced))) {
       throw new Error(
         `group ${groupId}: its members did not get their partitions within ${RECOVERY_LIMIT_MS} ms.`,
       );

@@ -4,7 +4,7 @@ import { failBrokers } from "./fail-brokers.ts";
 import type { Failure } from "./failures.ts";
 import { killConsumer } from "./kill-consumer.ts";
 import { SteadyWriter } from "./steady-writer.ts";
-import { recovered, type Trial, type TrialOutcome } from "./trial.ts";
+import { untilRecovered, type Trial, type TrialOutcome } from "./trial.ts";
 
 /** Number of brokers that host the topic and may be taken down, unless it has more replicas. */
 const BROKER_COUNT = 3;
@@ -32,7 +32,7 @@ export async function runTrial(
     await topics.mark(topic, settings, signal);
     writer = new SteadyWriter(cluster, topic, settings);
     const trial = { ...plan, topics, topic, brokerIds, writer };
-    if (!(await recovered(trial, () => trial.writer.ledger.hasReached("acknowledged", 0)))) {
+    if (!(await untilRecovered(trial, () => trial.writer.ledger.hasReached("acknowledged", 0)))) {
       throw new Error(
         `${topic}: no write was acknowledged before the failure. Is the cluster down?`,
       );

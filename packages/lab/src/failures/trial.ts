@@ -30,7 +30,7 @@ export interface TrialOutcome {
 }
 
 /** Waits for a condition during a trial. Resolves to false on timeout. */
-export function recovered(
+export function untilRecovered(
   { cluster, signal }: Trial,
   isMet: () => boolean | Promise<boolean>,
   limitMs = RECOVERY_LIMIT_MS,

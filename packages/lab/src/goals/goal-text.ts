@@ -13,8 +13,8 @@ export function goalLines(order: readonly Goal[]): string[] {
         (line) => `${"".padEnd(10)}${line}`,
       ),
     ]),
-    ...listed("Contradictions", contradictions),
-    ...listed(
+    ...titledList("Contradictions", contradictions),
+    ...titledList(
       "Outdated advice",
       order.flatMap((goal) => agedAdvice[goal]),
     ),
@@ -57,6 +57,6 @@ function prices({ price }: GoalSetting): string[] {
 }
 
 /** Formats a titled list, or nothing if it is empty. */
-export function listed(title: string, lines: readonly string[]): string[] {
+export function titledList(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : ["", `${title}:`, ...lines.map((line) => `  ${line}`)];
 }

@@ -1,6 +1,6 @@
 import { settingText } from "../goals/combine-goals.ts";
 import type { Goal } from "../goals/goal-settings.ts";
-import { listed } from "../goals/goal-text.ts";
+import { titledList } from "../goals/goal-text.ts";
 import { alignColumns } from "../report/align-columns.ts";
 import { fileKinds } from "./file-kinds.ts";
 import type { Review } from "./review-settings.ts";
@@ -33,14 +33,14 @@ export function reviewLines(name: string, review: Review): string[] {
   return [
     `Read ${name} as ${fileKinds[kind].title}.`,
     ...(risks.length === 0 ? ["", noRisk] : []),
-    ...BY_SEVERITY.flatMap((goal) => listed(`Risks to ${goal}`, risksTo(goal))),
-    ...listed("Settings that work against each other", otherConflicts),
-    ...listed(
+    ...BY_SEVERITY.flatMap((goal) => titledList(`Risks to ${goal}`, risksTo(goal))),
+    ...titledList("Settings that work against each other", otherConflicts),
+    ...titledList(
       "Changes from the defaults",
       rows.length === 0 ? [] : alignColumns([["", "", "can help", "can cost"], ...rows]),
     ),
-    ...listed("Keys that were not reviewed", skippedKeys),
-    ...listed("Notes", [
+    ...titledList("Keys that were not reviewed", skippedKeys),
+    ...titledList("Notes", [
       ...notes,
       "Settings in code and in the cluster were not read, including the replica counts of existing topics.",
     ]),

@@ -11,7 +11,7 @@ export class HandledBatch implements ListenerBatch {
   readonly failures = new Map<number, unknown>();
   readonly #delivery: Delivery;
   /** The handler can modify its arrays, so their original contents are kept. */
-  readonly #arrays: readonly Record<"given" | "original", readonly unknown[]>[];
+  readonly #arrays: readonly Record<"exposed" | "original", readonly unknown[]>[];
   readonly #recordCount: number;
   #lowestIndex = Infinity;
   #isModified = false;
@@ -24,8 +24,8 @@ export class HandledBatch implements ListenerBatch {
     this.#delivery = delivery;
     this.#recordCount = records.length;
     this.#arrays = [
-      { given: messages, original: [...messages] },
-      { given: this.records, original: records },
+      { exposed: messages, original: [...messages] },
+      { exposed: this.records, original: records },
     ];
   }
 
@@ -49,10 +49,10 @@ export class HandledBatch implements ListenerBatch {
     const removedMax = index < this.#lowestIndex ? this.failures.size : 0;
     this.#lowestIndex = Math.min(this.#lowestIndex, index);
     this.#isModified ||= this.#arrays.some(
-      ({ given, original }) =>
-        given.length > length ||
-        given.length < length - removedMax ||
-        !Object.is(given[index], original[index]),
+      ({ exposed, original }) =>
+        exposed.length > length ||
+        exposed.length < length - removedMax ||
+        !Object.is(exposed[index], original[index]),
     );
     this.failures.set(index, error);
   }

@@ -24,7 +24,7 @@ export function unionOf(...lists: readonly (readonly OffsetRange[])[]): OffsetRa
 }
 
 /** Returns the parts of the ranges that are below `end`. */
-export function before(end: number, ranges: readonly OffsetRange[]): OffsetRange[] {
+export function rangesBelow(end: number, ranges: readonly OffsetRange[]): OffsetRange[] {
   return ranges.flatMap(({ from, to }) => (from < end ? [{ from, to: Math.min(to, end) }] : []));
 }
 

@@ -65,7 +65,8 @@ export async function select(
     const choice = new Selection(partition);
     await selectFromPartition(choice, reader, matches, choosing);
     choosing.signal?.throwIfAborted();
-    if (choice.progressUpTo(partition.end, partition) === undefined) throw tooScattered(choice);
+    if (choice.progressUpTo(partition.end, partition) === undefined)
+      throw tooScatteredError(choice);
     if (choice.count > 0) choices.push(choice);
   }
   return choices;
@@ -85,13 +86,13 @@ async function selectFromPartition(
         choice.take(record.offset);
       } else choice.leave(record.offset);
     }
-    if (choice.isTooScattered) throw tooScattered(choice);
+    if (choice.isTooScattered) throw tooScatteredError(choice);
     if (matches.isOver) return;
   }
   choice.finish();
 }
 
-export function tooScattered({
+export function tooScatteredError({
   partition: { topic, partition },
   count,
 }: Selection): DeadLettersError {

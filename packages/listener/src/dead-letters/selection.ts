@@ -1,5 +1,5 @@
 import { METADATA_SPAN_MIN, type OffsetRange } from "../delivery/offset-metadata.ts";
-import { before, progressOf, unionOf, type Progress } from "./offset-ranges.ts";
+import { rangesBelow, progressOf, unionOf, type Progress } from "./offset-ranges.ts";
 import type { UnhandledPartition } from "./unhandled-partitions.ts";
 
 /** More ranges than offset metadata can ever hold: every second offset of the longest span. */
@@ -56,6 +56,6 @@ export class Selection {
    * Returns the progress once the selected offsets before `end` are handled, if it fits a commit.
    */
   progressUpTo(end: number, { offset, done }: UnhandledPartition): Progress | undefined {
-    return progressOf(offset, unionOf(done, before(end, this.#ranges)));
+    return progressOf(offset, unionOf(done, rangesBelow(end, this.#ranges)));
   }
 }

@@ -1,7 +1,7 @@
 import type { Kafka } from "@naru/client";
 import type { RawRecord } from "../delivery/delivery.ts";
 import type { Selection } from "./selection.ts";
-import { select, tooScattered, type DeadLetterFilter } from "./select.ts";
+import { select, tooScatteredError, type DeadLetterFilter } from "./select.ts";
 import type { DeadLetter } from "./dead-letter.ts";
 import { RangeWalk } from "./offset-ranges.ts";
 import { RedriveClaim } from "./redrive-claim.ts";
@@ -59,7 +59,7 @@ export async function settle(
       await claim.commit(now.filter(({ isKnown }) => !isKnown));
       const steps = choices.map((choice) => {
         const partition = now[choice.partition.partition]!;
-        if (choice.progressUpTo(Infinity, partition) === undefined) throw tooScattered(choice);
+        if (choice.progressUpTo(Infinity, partition) === undefined) throw tooScatteredError(choice);
         return { choice, partition };
       });
       for (const step of steps) {

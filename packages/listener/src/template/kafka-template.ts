@@ -153,7 +153,7 @@ export class KafkaTemplate {
 
     this.#requests ??= new Requests(this.#kafka);
     const record = recordOf(topic, [key, request], this.#options);
-    const reply = await this.#requests.ask(record, this.#records, options);
+    const reply = await this.#requests.request(record, this.#records, options);
     const { value, headers } = reply;
     const error = errorOf(headers);
     if (error !== undefined) throw error;

@@ -42,7 +42,7 @@ export class Requests {
   }
 
   /** Resolves to the reply. Rejects on timeout, abort, `close` or a failed send. */
-  async ask(
+  async request(
     record: ProducerRecord<string | Topic>,
     producer: Producer,
     options: RequestOptions,

@@ -78,7 +78,7 @@ function withHealth(
   nowMs: number,
 ) {
   const { health } = state;
-  Object.assign(group, { state: "Stable", life: { fromMs: nowMs, untilMs: nowMs } });
+  Object.assign(group, { state: "Stable", lifespan: { fromMs: nowMs, untilMs: nowMs } });
   const positions = [...group.positions.values()];
   Object.assign(positions[0]!.found, { health, waitingMs: HOUR_MS });
   positions[0]!.movedMs = health === "stalled" ? 0 : nowMs;

@@ -18,7 +18,7 @@ import { quietReason } from "./quiet-reason.ts";
 import { StoredGroups } from "./stored-groups.ts";
 
 /** Retries for about an hour, so that a rejected message does not block later ones forever. */
-const RETRY = { initialMs: SECOND_MS, maxMs: 5 * MINUTE_MS, tries: 20 };
+const RETRY = { initialMs: SECOND_MS, maxMs: 5 * MINUTE_MS, attempts: 20 };
 const WAITING_MESSAGES_MAX = 100;
 const CLOSE_MS_MAX = 2 * SECOND_MS;
 
@@ -157,7 +157,7 @@ export class Alerting {
     const { name } = receiver;
     const outages = new OutageLog(logger);
 
-    for (let attempts = 0; attempts < RETRY.tries && !signal.aborted; attempts += 1) {
+    for (let attempts = 0; attempts < RETRY.attempts && !signal.aborted; attempts += 1) {
       try {
         await receiver.send(message, signal);
         outages.recovered(name);

@@ -3,14 +3,16 @@ import type { GroupState } from "../state/group-state.ts";
 
 /** Returns why a group whose outage timer is not running has no alert. */
 export function quietReason(group: GroupState): AlertState {
-  const { life, isDeclaredService } = group;
+  const { lifespan, isDeclaredService } = group;
   const { health, cause } = group.summary!;
   if (health === "abandoned") return "abandoned";
   if (cause.kind === "noCommit") return "noCommits";
   if (health === "catchingUp")
-    return life?.hasKeptUp || isDeclaredService ? "catchingUp" : "backfill";
+    return lifespan?.hasKeptUp || isDeclaredService ? "catchingUp" : "backfill";
 
   if (group.isService) return "service";
-  if (life === undefined) return "neverActive";
-  return life.kind === "job" || life.kind === "consoleConsumer" ? life.kind : "shortRun";
+  if (lifespan === undefined) return "neverActive";
+  return lifespan.kind === "job" || lifespan.kind === "consoleConsumer"
+    ? lifespan.kind
+    : "shortRun";
 }

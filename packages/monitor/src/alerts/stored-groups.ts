@@ -1,6 +1,6 @@
 import { OFFSETS_TOPIC, type ClusterState } from "../state/cluster-state.ts";
 import type { GroupState } from "../state/group-state.ts";
-import type { Life } from "../state/life.ts";
+import type { Lifespan } from "../state/lifespan.ts";
 import { MINUTE_MS } from "../time-units.ts";
 
 /** After a longer time without a monitor, a late group may be in a different outage. */
@@ -12,7 +12,7 @@ type Facts = Pick<
 >;
 
 /** Releases up to 68c72ddd store only the active period and `usualGapMs`. */
-interface StoredGroup extends Life {
+interface StoredGroup extends Lifespan {
   /** The longest typical commit interval of the group's partitions. */
   readonly usualGapMs: number;
   readonly facts?: Facts;
@@ -38,9 +38,9 @@ export class StoredGroups {
 
       if (group !== undefined) {
         restoreGroup(group, stored, nowMs);
-        if (group.isAnswered) this.#waiting.delete(groupId);
+        if (group.hasFetchedOffsets) this.#waiting.delete(groupId);
       } else if (skipped !== undefined) {
-        skipped.life ??= lifespanOf(stored);
+        skipped.lifespan ??= lifespanOf(stored);
       } else if (!mayBeUnlisted || !isIncluded(groupId)) {
         this.#waiting.delete(groupId);
       } else {
@@ -53,13 +53,13 @@ export class StoredGroups {
   serialize({ groups }: ClusterState): string {
     const all = new Map(this.#waiting);
     for (const group of groups.values()) {
-      const { groupId, life, state, type, subscribedTopics, coveredTopics, startsMs, outage } =
+      const { groupId, lifespan, state, type, subscribedTopics, coveredTopics, startsMs, outage } =
         group;
-      if (life === undefined) continue;
+      if (lifespan === undefined) continue;
 
       const usualGapMs = all.get(groupId)?.usualGapMs ?? group.usualGapMs;
       const facts = { state, type, subscribedTopics, coveredTopics, startsMs, outage };
-      all.set(groupId, { ...life, usualGapMs, facts });
+      all.set(groupId, { ...lifespan, usualGapMs, facts });
     }
     return JSON.stringify([...all]);
   }
@@ -71,13 +71,13 @@ function mayHideCoordinator({ topics, logs, brokers }: ClusterState): boolean {
   return !topics.has(OFFSETS_TOPIC) && logs.some(({ view }) => view.replicas.some(isDown));
 }
 
-function lifespanOf({ fromMs, untilMs, recoveredMs, kind, hasKeptUp }: StoredGroup): Life {
+function lifespanOf({ fromMs, untilMs, recoveredMs, kind, hasKeptUp }: StoredGroup): Lifespan {
   return { fromMs, untilMs, recoveredMs, kind, hasKeptUp };
 }
 
 function restoreGroup(group: GroupState, stored: StoredGroup, nowMs: number): void {
   const { facts, usualGapMs } = stored;
-  group.life ??= lifespanOf(stored);
+  group.lifespan ??= lifespanOf(stored);
   for (const position of group.positions.values()) position.presumeGap(usualGapMs);
   if (facts === undefined || group.summary !== undefined) return;
 
@@ -93,5 +93,5 @@ function addUnlisted({ skipped }: ClusterState, groupId: string, stored: StoredG
 
   const { state, type } = stored.facts;
   const unlisted = { coordinatorId: undefined, isSimple: false, missedCount: 1, sizeBytes: 0 };
-  skipped.set(groupId, { groupId, state, type, life: lifespanOf(stored), ...unlisted });
+  skipped.set(groupId, { groupId, state, type, lifespan: lifespanOf(stored), ...unlisted });
 }

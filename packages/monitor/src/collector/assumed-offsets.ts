@@ -28,7 +28,7 @@ export async function readAssumedOffsets(poll: Poll): Promise<void> {
   const lookups: Lookup[] = [];
 
   for (const group of poll.watched.groups.values()) {
-    if (group.isShareGroup || !group.isAnswered) continue;
+    if (group.isShareGroup || !group.hasFetchedOffsets) continue;
 
     for (const position of group.positions.values()) {
       const { startOffset, endOffset } = position.log;

@@ -1,6 +1,6 @@
 import type { ClientQuota } from "@naru/client";
 import { worstFirst, type GroupLimitWarning, type Notice } from "../findings.ts";
-import { ABANDONED_AFTER_MS, STANDSTILL_AFTER_MS } from "../rules/health.ts";
+import { ABANDONED_AFTER_MS, STALLED_AFTER_MS } from "../rules/health.ts";
 import { oldestUnreadOffset, recordAge, timeLag } from "../rules/time-lag.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
@@ -28,7 +28,7 @@ const FETCHES_PER_POLL = 8;
 const FETCHES_AT_FIRST_POLL = 64;
 const MARKERS_LIKELY = 2;
 const DENIALS_MAX = 20;
-const markedAgesMs = [STANDSTILL_AFTER_MS, 10 * MINUTE_MS, HOUR_MS, ABANDONED_AFTER_MS];
+const markedAgesMs = [STALLED_AFTER_MS, 10 * MINUTE_MS, HOUR_MS, ABANDONED_AFTER_MS];
 
 interface CollectorParts extends Omit<PollParts, "onDenied" | "isFirst">, GroupLimits {
   readonly isIncluded: (groupId: string) => boolean;
@@ -134,7 +134,7 @@ export class Collector {
 
   /** Fetches what only some partitions need: configurations, record ages and open transactions. */
   async #pollDetails(poll: Poll): Promise<void> {
-    const { topics, unmarked, unprobed, standing } = await neededLookups(poll);
+    const { topics, unmarked, unprobed, stalled } = await neededLookups(poll);
     const unconfigured = [...topics].filter((topic) => !this.#configured.has(topic));
     for (const topic of unconfigured) this.#configured.add(topic);
     await readTopicLimits(poll, unconfigured);
@@ -146,7 +146,7 @@ export class Collector {
     const readable = unprobed.filter(({ log }) => !this.#unreadable.has(log.topic.name));
     const fetchCount = poll.isFirst ? FETCHES_AT_FIRST_POLL : FETCHES_PER_POLL;
     for (const topic of await probe(poll, readable, fetchCount)) this.#unreadable.add(topic);
-    await readOpenTransactions(poll, standing);
+    await readOpenTransactions(poll, stalled);
     await readRecordSizes(poll, unconfigured);
     await this.#readQuotas(poll);
   }
@@ -186,11 +186,11 @@ interface Lookups {
   readonly unmarked: Map<PartitionState, number>;
   /** Positions that were never probed come first, so that none starves. Then the worst groups. */
   readonly unprobed: Position[];
-  readonly standing: Position[];
+  readonly stalled: Position[];
 }
 
 async function neededLookups(poll: Poll): Promise<Lookups> {
-  const lookups: Lookups = { topics: new Set(), unmarked: new Map(), unprobed: [], standing: [] };
+  const lookups: Lookups = { topics: new Set(), unmarked: new Map(), unprobed: [], stalled: [] };
   const groups = [...poll.watched.groups.values()].sort((a, b) =>
     worstFirst(a.summary ?? unknownFigures, b.summary ?? unknownFigures),
   );
@@ -224,10 +224,9 @@ function addLookups(
   const { ms, isLonger } = recordAge(position, nowMs);
   if (isLonger) addUnmarked(lookups, log, offset);
 
-  const isSuspect =
-    isLonger || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STANDSTILL_AFTER_MS));
+  const isSuspect = isLonger || mayBeMarkers(unread, ms / Math.min(lateAfterMs, STALLED_AFTER_MS));
   const isStalled = isSuspect && (found.committedOffset ?? position.offset) === position.offset;
-  if (isStalled) lookups.standing.push(position);
+  if (isStalled) lookups.stalled.push(position);
 
   const needsRecord = isStalled || isLonger || mayAwaitBackoff(log, ms / lateAfterMs);
   if (needsRecord && isUnprobed(position, nowMs)) lookups.unprobed.push(position);

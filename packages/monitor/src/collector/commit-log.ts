@@ -9,7 +9,7 @@ import { messageOf } from "@naru/runtime";
 import { MINUTE_MS } from "../time-units.ts";
 import { OFFSETS_TOPIC, type ClusterState } from "../state/cluster-state.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { extendLife } from "../state/life.ts";
+import { extendLifespan } from "../state/lifespan.ts";
 import type { PartitionState } from "../state/topic-state.ts";
 import { byLeader, listOffsets } from "./log-offsets.ts";
 import type { Poll } from "./poll.ts";
@@ -148,7 +148,7 @@ function replay(
     const log = watched.log(record.key.topic, record.key.partition);
     if (log === undefined || offset < 0) return;
     const skipped = watched.skipped.get(record.key.group);
-    if (skipped !== undefined) skipped.life = extendLife(skipped.life, timeMs);
+    if (skipped !== undefined) skipped.lifespan = extendLifespan(skipped.lifespan, timeMs);
     watched.groups
       .get(record.key.group)
       ?.positionIn(log)

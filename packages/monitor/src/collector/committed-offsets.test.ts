@@ -38,7 +38,7 @@ test("an offset above 2^53 does not hide other groups or mark the broker as unre
   });
   await runtime.run(readCommittedOffsets(poll));
   assert.deepEqual(
-    Array.from(watched.groups.values(), ({ isAnswered }) => isAnswered),
+    Array.from(watched.groups.values(), ({ hasFetchedOffsets }) => hasFetchedOffsets),
     [false, true],
   );
   assert.equal(poll.isUnreachable(1), false);

@@ -20,10 +20,10 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
     }
     for (const group of brokerGroups) {
       const described = response?.get(group.groupId);
-      group.isAnswered =
+      group.hasFetchedOffsets =
         described !== undefined &&
         poll.isGranted(described.errorCode, "DESCRIBE on group", group.groupId);
-      if (group.isAnswered) clearOtherOffsets(group, take(poll, group, described!));
+      if (group.hasFetchedOffsets) clearOtherOffsets(group, take(poll, group, described!));
     }
   };
   const committing = [...poll.watched.groups.values()].filter((group) => !group.isShareGroup);

@@ -15,7 +15,7 @@ import type { Poll } from "./poll.ts";
 export async function updateExpectedPartitions(poll: Poll): Promise<void> {
   const { watched } = poll;
   for (const group of watched.groups.values()) {
-    if (!group.isAnswered) continue;
+    if (!group.hasFetchedOffsets) continue;
     const names = new Set(group.isShareGroup ? [] : wholeTopicsOf(group, poll.isFirst));
 
     for (const name of names)

@@ -14,7 +14,7 @@ import type { GroupLimitWarning } from "../findings.ts";
 import type { ClusterState, SkippedGroup } from "../state/cluster-state.ts";
 import { groupBytes, monitoredBytes, sizeBytes } from "../state/group-size.ts";
 import { GroupState, hasMembersIn } from "../state/group-state.ts";
-import { isService } from "../state/life.ts";
+import { isService } from "../state/lifespan.ts";
 import { MINUTE_MS } from "../time-units.ts";
 import { countText } from "../messages.ts";
 import { byCoordinator } from "./group-listing.ts";
@@ -72,9 +72,9 @@ export async function selectGroups(
  */
 function priorityOf(group: Candidate, nowMs: number): number {
   if (hasMembersIn(group.state)) return 0;
-  if (group.life === undefined) return 3;
-  if (nowMs - group.life.untilMs <= RECENT_MS) return 1;
-  return isService(group.life) ? 2 : 3;
+  if (group.lifespan === undefined) return 3;
+  if (nowMs - group.lifespan.untilMs <= RECENT_MS) return 1;
+  return isService(group.lifespan) ? 2 : 3;
 }
 
 /** Returns how many candidates fit in `maxBytes`, taken in order. */
@@ -128,16 +128,16 @@ function admit({ groups, skipped }: ClusterState, group: SkippedGroup, nowMs: nu
     state,
     type,
     isSimple,
-    life,
+    lifespan,
     sizeBytes: reservedBytes = 0,
   } = group;
   if (!skipped.delete(groupId)) return;
-  const known = { coordinatorId, state, type, isSimple, life, reservedBytes };
+  const known = { coordinatorId, state, type, isSimple, lifespan, reservedBytes };
   groups.set(groupId, Object.assign(new GroupState(groupId, nowMs), known));
 }
 
 function skip({ groups, skipped }: ClusterState, group: GroupState): void {
-  const { groupId, coordinatorId, state, type, isSimple, life, missedCount } = group;
+  const { groupId, coordinatorId, state, type, isSimple, lifespan, missedCount } = group;
   groups.delete(groupId);
   skipped.set(groupId, {
     groupId,
@@ -145,7 +145,7 @@ function skip({ groups, skipped }: ClusterState, group: GroupState): void {
     state,
     type,
     isSimple,
-    life,
+    lifespan,
     missedCount,
     sizeBytes: monitoredBytes(group),
   });

@@ -60,7 +60,7 @@ async function isCoordinatorOffline(poll: Poll): Promise<boolean> {
 
   // Without access to `__consumer_offsets`, an offline coordinator's groups look deleted.
   const missing = [...watched.groups.values(), ...watched.skipped.values()].filter(
-    ({ coordinatorId, life }) => coordinatorId === undefined && life !== undefined,
+    ({ coordinatorId, lifespan }) => coordinatorId === undefined && lifespan !== undefined,
   );
 
   for (const { groupId } of missing.slice(0, COORDINATOR_LOOKUPS_MAX)) {
@@ -95,7 +95,7 @@ function take({ groups, skipped }: ClusterState, listed: ListedGroup, nodeId: nu
   const group = groups.get(groupId) ?? skipped.get(groupId);
   if (group instanceof GroupState) group.hasChanged ||= group.state !== groupState;
   if (group !== undefined) Object.assign(group, listing);
-  else skipped.set(groupId, { groupId, life: undefined, sizeBytes: undefined, ...listing });
+  else skipped.set(groupId, { groupId, lifespan: undefined, sizeBytes: undefined, ...listing });
 }
 
 function dropMissing(poll: Poll, groups: Map<string, GroupState | SkippedGroup>): void {

@@ -26,13 +26,14 @@ export async function readShareOffsets(poll: Poll): Promise<void> {
     const response = await poll.send(nodeId, describeShareGroupOffsetsCall, { groups });
     for (const group of brokerGroups) {
       const described = response?.groups.find(({ groupId }) => groupId === group.groupId);
-      group.isAnswered =
+      group.hasFetchedOffsets =
         described !== undefined &&
         poll.isGranted(described.errorCode, "DESCRIBE on group", group.groupId) &&
         described.topics.every(({ partitions }) =>
           partitions.every(({ errorCode }) => errorCode === 0),
         );
-      if (group.isAnswered) clearOtherOffsets(group, updatePositions(poll, group, described!));
+      if (group.hasFetchedOffsets)
+        clearOtherOffsets(group, updatePositions(poll, group, described!));
     }
   });
 }

@@ -10,7 +10,7 @@ import {
   logLabels,
   offsetSumOf,
   startOffsetOf,
-  upTo,
+  familiesUpTo,
   wholeCluster,
   type Labels,
 } from "./series.ts";
@@ -81,7 +81,7 @@ export function* otlpRequests(
     ],
   });
   let count = 0;
-  for (const family of [...upTo(detail, all), ...(detail === "group" ? groupLag : [])]) {
+  for (const family of [...familiesUpTo(detail, all), ...(detail === "group" ? groupLag : [])]) {
     for (const [labels, value] of family.samples(view)) {
       if (metrics.at(-1)?.name !== family.name)
         metrics.push({ name: family.name, description: family.help, gauge: { dataPoints: [] } });

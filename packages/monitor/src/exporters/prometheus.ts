@@ -2,7 +2,14 @@ import type { MonitorStatus } from "../findings.ts";
 import type { LagView } from "../lag-view.ts";
 import type { MonitorSettings } from "../monitor-options.ts";
 import { kafkaExporterFamilies, namedClusterFamilies } from "./prometheus-families.ts";
-import { families, seconds, upTo, wholeCluster, type Family, type Labels } from "./series.ts";
+import {
+  families,
+  seconds,
+  familiesUpTo,
+  wholeCluster,
+  type Family,
+  type Labels,
+} from "./series.ts";
 
 /** A chunk takes about a millisecond to build, and fits in the heap's young generation. */
 const CHUNK_CHARACTERS = 100_000;
@@ -35,8 +42,9 @@ export function* prometheusText(
   });
   for (const family of monitorFamilies) yield* familyText(family, view, clusterLabel);
   if (!status.isUp) return;
-  for (const family of upTo(detail, kafkaExporterFamilies)) yield* familyText(family, view, "");
-  for (const family of upTo(detail, namedClusterFamilies))
+  for (const family of familiesUpTo(detail, kafkaExporterFamilies))
+    yield* familyText(family, view, "");
+  for (const family of familiesUpTo(detail, namedClusterFamilies))
     yield* familyText(family, view, clusterLabel);
 }
 

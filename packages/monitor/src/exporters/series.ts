@@ -49,7 +49,7 @@ export function families<Item>(
 const fineness = { group: 0, topic: 1, partition: 2 } as const;
 
 /** Returns the families whose detail level is no finer than `detail`. */
-export function upTo(detail: Detail, all: readonly Family[]): Family[] {
+export function familiesUpTo(detail: Detail, all: readonly Family[]): Family[] {
   return all.filter((family) => fineness[family.detail] <= fineness[detail]);
 }
 

@@ -13,11 +13,11 @@ import {
   isStuck,
   isUnsubscribed,
   rebalancesSince,
-  standstillMs,
+  stallDurationMs,
 } from "./health.ts";
 import { hasOnlyLastRecords } from "./suspects.ts";
 import { hasCurrentRates } from "./trend.ts";
-import type { Case } from "./evaluation-context.ts";
+import type { DiagnosisContext } from "./evaluation-context.ts";
 
 const REBALANCES_WITHIN_MS = 10 * MINUTE_MS;
 const REBALANCES_MANY = 5;
@@ -29,12 +29,12 @@ const SLOW_SHARE = 0.8;
 const KEEPING_UP_SHARE = 0.95;
 const RECREATED_REPORTED_MS = HOUR_MS;
 
-type Rule = (facts: Case, worst: Position) => Cause | undefined;
+type Rule = (facts: DiagnosisContext, worst: Position) => Cause | undefined;
 
 /** Returns the cause of a group's health state, from the first matching rule for that state. */
-export function causeOf(facts: Case): Cause {
+export function causeOf(facts: DiagnosisContext): Cause {
   const { group, worst, figures } = facts;
-  if (!group.isAnswered) return { kind: "noAnswer", partition: null };
+  if (!group.hasFetchedOffsets) return { kind: "noAnswer", partition: null };
   if (worst === undefined) return noCommit(facts);
 
   for (const rule of rules[isTrouble(figures.health) ? "trouble" : figures.health]) {
@@ -63,8 +63,8 @@ const noMembers: Rule = (facts, worst) => {
   return nowMs - worst.committedMs > pauseMsMax(worst) ? emptyGroup(facts, worst) : undefined;
 };
 
-function emptyGroup({ group, figures, nowMs }: Case, worst: Position): Cause {
-  const leftAfterMs = (group.rebalancesMs.at(-1) ?? 0) - (nowMs - standstillMs(worst, nowMs));
+function emptyGroup({ group, figures, nowMs }: DiagnosisContext, worst: Position): Cause {
+  const leftAfterMs = (group.rebalancesMs.at(-1) ?? 0) - (nowMs - stallDurationMs(worst, nowMs));
   const mayHaveTimedOut = leftAfterMs > (group.timeoutMs || MINUTE_MS) / 2;
   return {
     kind: "noMembers",
@@ -113,7 +113,7 @@ const standsStill: Rule = (facts, worst) => {
   const { group, nowMs } = facts;
   if (!isStuck(worst, nowMs, pauseMsMax(worst))) return undefined;
 
-  const recentMs = nowMs - standstillMs(worst, nowMs) / 2;
+  const recentMs = nowMs - stallDurationMs(worst, nowMs) / 2;
   return {
     kind: "standsStill",
     partition: worst.log.name,
@@ -126,7 +126,7 @@ const standsStill: Rule = (facts, worst) => {
 };
 
 function stallEvidence(
-  facts: Case,
+  facts: DiagnosisContext,
   worst: Position,
   recentMs: number,
 ): Partial<CauseFacts["standsStill"]> {
@@ -213,7 +213,7 @@ const unanswered: Rule = (_, { log }) => {
   return log.endOffset === null ? { kind: "noAnswer", partition: log.name } : undefined;
 };
 
-function noCommit({ group, nowMs }: Case): Cause {
+function noCommit({ group, nowMs }: DiagnosisContext): Cause {
   const starts = crashLoopStarts(group, 0, nowMs);
   return { kind: "noCommit", ...(starts > 0 && { starts }) };
 }

@@ -1,13 +1,13 @@
 import type { GroupSummary } from "../findings.ts";
 import { unknownFigures, type Position } from "../state/position.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { judgePosition, measurePosition, lostRecordsOf } from "./health.ts";
+import { evaluatePosition, measurePosition, lostRecordsOf } from "./health.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
 import { correctEventTimes } from "./event-time.ts";
 import { trackMembers } from "./member-progress.ts";
 import { updateOutage } from "./outage-timer.ts";
 import { summarize } from "./summary.ts";
-import { trackKeepingUp, trackLife } from "./track-life.ts";
+import { trackKeepingUp, trackLifespan } from "./track-lifespan.ts";
 
 const RECENT_LAGS = 30;
 
@@ -22,9 +22,9 @@ export function evaluateGroup(group: GroupState, context: EvaluationContext): Pr
     group.summary = group.outage = undefined;
     return progress;
   }
-  trackLife(group, positions, context);
+  trackLifespan(group, positions, context);
 
-  const isKnown = group.isAnswered && positions.some((each) => isCommittedTo(each, group));
+  const isKnown = group.hasFetchedOffsets && positions.some((each) => isCommittedTo(each, group));
   for (const position of positions) {
     addProgress(progress, position);
     if (isKnown) measurePosition(position, context);
@@ -65,7 +65,7 @@ function evaluatePositions(
     const { found } = position;
     // Without a commit, only a backlog shows the health of a partition.
     if (found.lag !== null || (found.unread ?? 0) > 0)
-      judgePosition(position, group, context, forecastRates?.get(position));
+      evaluatePosition(position, group, context, forecastRates?.get(position));
     if (group.isShareGroup) found.member = null;
     if (found.unread === 0) position.caughtUpMs = context.nowMs;
     countLoss(group, position);

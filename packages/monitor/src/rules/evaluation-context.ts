@@ -3,7 +3,7 @@ import type { GroupState } from "../state/group-state.ts";
 import type { Position } from "../state/position.ts";
 
 /** A group whose health is known, and whose cause is to be found. */
-export interface Case {
+export interface DiagnosisContext {
   readonly group: GroupState;
   readonly figures: LagFigures;
   /** The positions that the caller may see. */

@@ -6,7 +6,7 @@ import type { EvaluationContext } from "./evaluation-context.ts";
 import { ratesOf } from "./trend.ts";
 import { oldestUnreadOffset, recordAge, timeLag } from "./time-lag.ts";
 
-export const STANDSTILL_AFTER_MS = 2 * MINUTE_MS;
+export const STALLED_AFTER_MS = 2 * MINUTE_MS;
 export const ABANDONED_AFTER_MS = 3 * DAY_MS;
 const LOSING_WITHIN_MS = 6 * HOUR_MS;
 /** A backlog is steady if the rates differ by at most this fraction of the produce rate. */
@@ -14,7 +14,7 @@ const STEADY_SHARE = 0.1;
 const ZERO_RATES = { in: 0, out: 0 };
 
 /** Returns `limitMs`, or three typical commit intervals if that is longer. */
-export function graceMs(position: Position, limitMs = STANDSTILL_AFTER_MS): number {
+export function graceMs(position: Position, limitMs = STALLED_AFTER_MS): number {
   return Math.max(limitMs, 3 * position.usualGapMs);
 }
 
@@ -50,34 +50,36 @@ export function isOmitted(position: Position, group: GroupState, nowMs: number):
 
 /** Whether the group had members or was committing at a time, or has been since. */
 export function wasActiveAt(group: GroupState, timeMs: number): boolean {
-  const idleMs = timeMs - (group.life?.untilMs ?? 0);
-  return idleMs <= STANDSTILL_AFTER_MS || idleMs <= Math.min(HOUR_MS, 3 * group.usualGapMs);
+  const idleMs = timeMs - (group.lifespan?.untilMs ?? 0);
+  return idleMs <= STALLED_AFTER_MS || idleMs <= Math.min(HOUR_MS, 3 * group.usualGapMs);
 }
 
 /** Whether the group has no members and has been inactive for longer than usual. */
 export function isSilent(position: Position, group: GroupState, nowMs: number): boolean {
-  return !group.hasMembers && nowMs - (group.life?.untilMs ?? 0) > graceMs(position);
+  return !group.hasMembers && nowMs - (group.lifespan?.untilMs ?? 0) > graceMs(position);
 }
 
 /** Returns how long a measured position has had unconsumed records but no progress. */
-export function standstillMs({ found, movedMs, progressMs }: Position, nowMs: number): number {
+export function stallDurationMs({ found, movedMs, progressMs }: Position, nowMs: number): number {
   return Math.min(found.waitingMs ?? 0, nowMs - Math.max(movedMs, progressMs));
 }
 
 /** Whether a standstill is longer than `limitMs`, and than the member's recent commits explain. */
-export function isStuck(position: Position, nowMs: number, limitMs = STANDSTILL_AFTER_MS): boolean {
-  return standstillMs(position, nowMs) > Math.max(graceMs(position, limitMs), 2 * position.batchMs);
+export function isStuck(position: Position, nowMs: number, limitMs = STALLED_AFTER_MS): boolean {
+  return (
+    stallDurationMs(position, nowMs) > Math.max(graceMs(position, limitMs), 2 * position.batchMs)
+  );
 }
 
 /** Returns the number of rebalances since a position last made progress. */
 export function rebalancesSince(position: Position, group: GroupState, nowMs: number): number {
-  const sinceMs = nowMs - standstillMs(position, nowMs);
+  const sinceMs = nowMs - stallDurationMs(position, nowMs);
   return group.rebalancesMs.filter((timeMs) => timeMs > sinceMs).length;
 }
 
 /** Whether members keep joining, even if the group is empty at this moment. */
 export function isRejoining(position: Position, group: GroupState, nowMs: number): boolean {
-  const sinceMs = nowMs - Math.max(standstillMs(position, nowMs), STANDSTILL_AFTER_MS);
+  const sinceMs = nowMs - Math.max(stallDurationMs(position, nowMs), STALLED_AFTER_MS);
   return group.rejoinedMs > Math.max(0, sinceMs) && !isSilent(position, group, nowMs);
 }
 
@@ -106,7 +108,7 @@ export function measurePosition(position: Position, context: EvaluationContext):
 }
 
 /** Stores the health and the forecasts of a measured position. */
-export function judgePosition(
+export function evaluatePosition(
   position: Position,
   group: GroupState,
   context: EvaluationContext,
@@ -124,7 +126,7 @@ export function judgePosition(
   const isBehind = isLate(position, group, rates, context);
   const pace = found.caughtUpInMs === null ? "behind" : "catchingUp";
   const notLate = position.log.hasFewInSync ? "unknown" : "ok";
-  found.health = standstillOf(position, group, context.nowMs) ?? (isBehind ? pace : notLate);
+  found.health = stallOf(position, group, context.nowMs) ?? (isBehind ? pace : notLate);
 
   if (lostRecordsOf(position) > 0) found.firstLossInMs = 0;
   else if (isBehind) found.firstLossInMs = lossForecastMs(position, rates, context.nowMs);
@@ -167,7 +169,7 @@ function isLate(
 }
 
 /** Returns why a measured position makes no progress, or undefined if it does. */
-export function standstillOf(
+export function stallOf(
   position: Position,
   group: GroupState,
   nowMs: number,
@@ -189,6 +191,6 @@ function isAbandoned(position: Position, group: GroupState, nowMs: number): bool
     return unread === 0 || nowMs - (position.committedMs || firstWaitMs) >= ABANDONED_AFTER_MS;
 
   if (group.isDeclaredService || !isSilent(position, group, nowMs)) return false;
-  if (waitingMs! <= STANDSTILL_AFTER_MS && lostRecordsOf(position) === 0) return false;
-  return nowMs - (group.life?.untilMs ?? firstWaitMs) >= ABANDONED_AFTER_MS;
+  if (waitingMs! <= STALLED_AFTER_MS && lostRecordsOf(position) === 0) return false;
+  return nowMs - (group.lifespan?.untilMs ?? firstWaitMs) >= ABANDONED_AFTER_MS;
 }

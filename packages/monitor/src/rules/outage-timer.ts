@@ -15,7 +15,7 @@ import {
   isOmitted,
   isUnsubscribed,
   lostRecordsOf,
-  standstillOf,
+  stallOf,
   wasActiveAt,
 } from "./health.ts";
 
@@ -44,7 +44,8 @@ export function updateOutage(polled: PolledGroup): void {
   const { group, summary, nowMs } = polled;
   const isUnreadable = hasUnreadable(group, polled.positions);
   const isLate = isTrouble(summary.health) || summary.health === "catchingUp";
-  const canAlert = summary.health !== "ok" && (group.life !== undefined || group.isDeclaredService);
+  const canAlert =
+    summary.health !== "ok" && (group.lifespan !== undefined || group.isDeclaredService);
   if (!canAlert || !(isLate || isUnreadable || failsBeforeCommit(polled))) {
     group.outage = undefined;
     return;
@@ -79,7 +80,7 @@ function advance(outage: Outage, { summary, nowMs, intervalMs }: PolledGroup): v
 }
 
 function hasUnreadable(group: GroupState, positions: readonly Position[]): boolean {
-  if (!group.isAnswered || group.offsetsLog?.hasFewInSync) return true;
+  if (!group.hasFetchedOffsets || group.offsetsLog?.hasFewInSync) return true;
   return positions.some(({ log }) => log.isUnreadable);
 }
 
@@ -107,19 +108,20 @@ function problemsOf(outage: Outage, polled: PolledGroup, isCrashLoop: boolean): 
   if (catchesUpSlowly(polled)) problems.push(SLOW_CATCH_UP);
 
   const hasUnknownLag = isBlocked(outage, polled) || failsBeforeCommit(polled);
-  const isAbandoned = !group.isDeclaredService && nowMs - group.life!.untilMs >= ABANDONED_AFTER_MS;
+  const isAbandoned =
+    !group.isDeclaredService && nowMs - group.lifespan!.untilMs >= ABANDONED_AFTER_MS;
   return hasUnknownLag && !isAbandoned ? [...problems, UNKNOWN_LAG] : problems;
 }
 
 /** Whether a group needs too long to catch up. A new group's backfill may take any time. */
 function catchesUpSlowly({ group, summary }: PolledGroup): boolean {
-  if (!group.life?.hasKeptUp && !group.isDeclaredService) return false;
+  if (!group.lifespan?.hasKeptUp && !group.isDeclaredService) return false;
   return summary.health === "catchingUp" && summary.caughtUpInMs! > CATCH_UP_MS_MAX;
 }
 
 /** Whether the last member made no progress before it left, unlike a job that has finished. */
 function leftWhileStuck({ group, positions, summary, nowMs }: PolledGroup): boolean {
-  const { fromMs, untilMs } = group.life!;
+  const { fromMs, untilMs } = group.lifespan!;
   const stuckSinceMs = positions.reduce(
     (latest, { advancedMs }) => Math.max(latest, advancedMs),
     Math.max(fromMs, group.startsMs.at(-1) ?? 0, nowMs - (summary.waitingMs ?? 0)),
@@ -147,7 +149,7 @@ function problemOf(
   const { health, waitingMs, firstLossInMs } = position.found;
   if (!isTrouble(health)) return undefined;
 
-  const stall = standstillOf(position, group, nowMs);
+  const stall = stallOf(position, group, nowMs);
   const hasLostRecords = lostRecordsOf(position) > 0 && !isUnsubscribed(position, group, nowMs);
   if (shouldRun || isBeingRead(position, group, stall) || isOmitted(position, group, nowMs))
     return { health, isStopped: stall !== undefined, hasLostRecords };
@@ -164,7 +166,7 @@ function isBeingRead(
   stall: "down" | "stalled" | undefined,
 ): boolean {
   if (stall === undefined) return group.hasMembers || group.isManual;
-  return stall === "stalled" || (group.hasMembers && advancedMs >= group.life!.fromMs);
+  return stall === "stalled" || (group.hasMembers && advancedMs >= group.lifespan!.fromMs);
 }
 
 function combine(a: Problem, b: Problem): Problem {
@@ -188,9 +190,9 @@ function pause(outage: Outage, { group, summary, nowMs }: PolledGroup): void {
   if (outage.alertedAs === undefined) outage.sinceMs = nowMs;
 
   // The runs of a frequent job must not add up to an hour, or each pause would then alert.
-  const { life } = group;
-  if (life !== undefined && nowMs - life.untilMs > STOPPED_MS_MAX && !group.isService)
-    group.life = { ...life, fromMs: life.untilMs };
+  const { lifespan } = group;
+  if (lifespan !== undefined && nowMs - lifespan.untilMs > STOPPED_MS_MAX && !group.isService)
+    group.lifespan = { ...lifespan, fromMs: lifespan.untilMs };
 }
 
 /** Sets the time of the first alert, or of the next one if the health state has become worse. */

@@ -1,8 +1,8 @@
 import { isTrouble, type Cause, type CauseFacts, type Suspect } from "../findings.ts";
 import type { Position } from "../state/position.ts";
 import { MINUTE_MS } from "../time-units.ts";
-import type { Case } from "./evaluation-context.ts";
-import { isOmitted, standstillMs } from "./health.ts";
+import type { DiagnosisContext } from "./evaluation-context.ts";
+import { isOmitted, stallDurationMs } from "./health.ts";
 import { quotaFitOf, type QuotaFit } from "./quota.ts";
 import { hasCurrentRates } from "./trend.ts";
 
@@ -25,7 +25,7 @@ const throttlingCauses: Partial<Record<Cause["kind"], Suspect>> = {
  * Returns every explanation that fits the evidence in `cause`, most likely first. A broker cannot
  * see into a consumer, so there is often more than one.
  */
-export function suspectsOf(cause: Cause, facts: Case): Suspect[] {
+export function suspectsOf(cause: Cause, facts: DiagnosisContext): Suspect[] {
   const { group, worst, figures } = facts;
   if (worst === undefined || group.isShareGroup || !isTrouble(figures.health)) return [];
   // A caller's view may hide the member, so check the group's own position.
@@ -45,7 +45,7 @@ function withQuota(baseSuspects: Suspect[], cause: Cause, fit: QuotaFit | undefi
   return fit === "likely" ? ["quota", ...others] : [...others, "quota"];
 }
 
-function consumerSuspects(cause: Cause, facts: Case, worst: Position): Suspect[] {
+function consumerSuspects(cause: Cause, facts: DiagnosisContext, worst: Position): Suspect[] {
   switch (cause.kind) {
     case "standsStill":
       return stallSuspects(cause, facts, worst);
@@ -63,9 +63,13 @@ function consumerSuspects(cause: Cause, facts: Case, worst: Position): Suspect[]
   }
 }
 
-function stallSuspects(cause: CauseFacts["standsStill"], facts: Case, worst: Position): Suspect[] {
+function stallSuspects(
+  cause: CauseFacts["standsStill"],
+  facts: DiagnosisContext,
+  worst: Position,
+): Suspect[] {
   const { group, nowMs, positions } = facts;
-  const sinceMs = nowMs - standstillMs(worst, nowMs);
+  const sinceMs = nowMs - stallDurationMs(worst, nowMs);
 
   if (cause.isLastRecord === true) {
     // A failing handler does not commit the record that it fails on, and seldom fails on several.
@@ -91,7 +95,7 @@ function stallSuspects(cause: CauseFacts["standsStill"], facts: Case, worst: Pos
 
 function silentMemberSuspects(
   cause: CauseFacts["standsStill"],
-  { positions, nowMs }: Case,
+  { positions, nowMs }: DiagnosisContext,
   worst: Position,
 ): Suspect[] {
   if (cause.commits === true && cause.othersAdvance !== true) return ["failingHandler", "paused"];
@@ -99,20 +103,24 @@ function silentMemberSuspects(
   const wasLate = positions.some(
     ({ member, committedAgeMs }) => member === worst.member && committedAgeMs > MINUTE_MS,
   );
-  if (wasLate && standstillMs(worst, nowMs) < LONG_BATCH_MS) return ["slowBatch", "failingHandler"];
+  if (wasLate && stallDurationMs(worst, nowMs) < LONG_BATCH_MS)
+    return ["slowBatch", "failingHandler"];
   return cause.othersAdvance === true && !wasLate
     ? ["failingHandler", "paused"]
     : ["failingHandler", "slowBatch"];
 }
 
-function emptyGroupSuspects({ leftAfterMs }: CauseFacts["noMembers"], { group }: Case): Suspect[] {
+function emptyGroupSuspects(
+  { leftAfterMs }: CauseFacts["noMembers"],
+  { group }: DiagnosisContext,
+): Suspect[] {
   if (group.isSimple) return ["stopped", "rareCheckpoints"];
   if (leftAfterMs !== undefined) return ["evicted", "stopped"];
   return group.timeoutMs > 0 ? ["stopped"] : ["stopped", "evicted"];
 }
 
 /** Finds out whether another member would take any work from the member that is behind. */
-function backlogSuspects(facts: Case, worst: Position): Suspect[] {
+function backlogSuspects(facts: DiagnosisContext, worst: Position): Suspect[] {
   const { group, positions } = facts;
   if (hasOnlyLastRecords(facts)) return ["offByOne", "failingHandler"];
   if (Math.max(worst.advancedMs, worst.progressMs) === 0) return [];
@@ -140,7 +148,7 @@ function backlogSuspects(facts: Case, worst: Position): Suspect[] {
 }
 
 /** Whether the late partitions lack only their last record, and no commit has reached a log end. */
-export function hasOnlyLastRecords({ positions }: Case): boolean {
+export function hasOnlyLastRecords({ positions }: DiagnosisContext): boolean {
   return positions.every(({ found, advancedMs }) =>
     found.health === "ok"
       ? found.unread !== 0 || advancedMs === 0 || found.endOffset === 0

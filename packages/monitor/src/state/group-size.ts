@@ -32,5 +32,5 @@ export function monitoredBytes(group: GroupState): number {
   };
   const outageBytes = group.outage === undefined ? 0 : sizeBytes.outage;
   const bytes = groupBytes(counts) + outageBytes + group.members.length * sizeBytes.member;
-  return group.isAnswered ? bytes : Math.max(bytes, group.reservedBytes);
+  return group.hasFetchedOffsets ? bytes : Math.max(bytes, group.reservedBytes);
 }

@@ -1,7 +1,7 @@
 import type { ClientQuota } from "@naru/client";
 import type { GroupSummary, Member } from "../findings.ts";
 import { MINUTE_MS } from "../time-units.ts";
-import { extendLife, isService, type Life } from "./life.ts";
+import { extendLifespan, isService, type Lifespan } from "./lifespan.ts";
 import type { Outage } from "./outage.ts";
 import { Position } from "./position.ts";
 import type { PartitionState } from "./topic-state.ts";
@@ -57,7 +57,7 @@ export class GroupState {
   /** Whether the group is stable and its assignment is known. */
   isAssigned = false;
   /** Whether the last poll returned the group's offsets. */
-  isAnswered = false;
+  hasFetchedOffsets = false;
   /** Since when all commits are read from `__consumer_offsets`, or undefined if they are not. */
   followedSinceMs: number | undefined;
   /** The number of consecutive complete listings that lacked the group. */
@@ -75,7 +75,7 @@ export class GroupState {
   /** Rebalances that are not yet recorded in the history. */
   newRebalances = 0;
   /** The latest active period, or undefined if the group was never seen active. */
-  life: Life | undefined;
+  lifespan: Lifespan | undefined;
   /** Whether `alwaysAlert` matches the group. */
   isDeclaredService = false;
   lostRecords = 0;
@@ -105,7 +105,7 @@ export class GroupState {
 
   /** Whether the group should always run, and so alerts when it stops. */
   get isService(): boolean {
-    return this.isDeclaredService || isService(this.life);
+    return this.isDeclaredService || isService(this.lifespan);
   }
 
   /** The longest usual commit interval of the group's positions. */
@@ -153,6 +153,6 @@ export class GroupState {
 
   /** Records activity. Within `pauseMs` of the previous activity, it extends the same period. */
   wasAlive(timeMs: number, pauseMs: number): void {
-    this.life = extendLife(this.life, timeMs, pauseMs);
+    this.lifespan = extendLifespan(this.lifespan, timeMs, pauseMs);
   }
 }

@@ -26,12 +26,12 @@ function named(holder: string): string {
 async function start(
   file: string,
   command = [process.execPath, "--conditions=@naru/source", holder],
-): Promise<{ child: ChildProcess; said: string }> {
+): Promise<{ child: ChildProcess; output: string }> {
   const [program = "", ...args] = command;
   const child = spawn(program, [...args, file], { stdio: ["ignore", "pipe", "inherit"] });
   children.add(child);
   const [bytes] = (await once(child.stdout, "data")) as [Buffer];
-  return { child, said: bytes.toString().trim() };
+  return { child, output: bytes.toString().trim() };
 }
 
 async function kill(child: ChildProcess): Promise<void> {
@@ -56,11 +56,11 @@ test("a lock cannot be acquired twice in one process until it is released", () =
 
 test("another process gets an error that names the holder, until kill -9 releases the lock", async () => {
   const file = path.join(directory, "other");
-  const { child, said } = await start(file);
-  assert.equal(said, "held");
+  const { child, output } = await start(file);
+  assert.equal(output, "held");
   const second = await start(file);
   assert.match(
-    second.said,
+    second.output,
     new RegExp(`locked by ${named(`process ${child.pid} \\(.+\\)`)}\\. Stop`),
   );
   assert.throws(() => lockFile(file), {
@@ -84,8 +84,8 @@ test("a symbolic link to a directory shares its lock", () => {
 test("exactly one of many concurrently starting processes acquires the lock", async () => {
   const file = path.join(directory, "race");
   const starts = await Promise.all(Array.from({ length: 6 }, () => start(file)));
-  const held = starts.filter(({ said }) => said === "held");
-  assert.equal(held.length, 1, starts.map(({ said }) => said).join("\n"));
+  const held = starts.filter(({ output }) => output === "held");
+  assert.equal(held.length, 1, starts.map(({ output }) => output).join("\n"));
   await kill(held[0]!.child);
 });
 
@@ -99,8 +99,8 @@ test(
   async () => {
     const file = path.join(directory, "java");
     const source = path.join(import.meta.dirname, "testdata/HoldLock.java");
-    const { child, said } = await start(file, ["java", source]);
-    assert.equal(said, "held");
+    const { child, output } = await start(file, ["java", source]);
+    assert.equal(output, "held");
     const message = new RegExp(`locked by process ${child.pid} \\(java\\)\\. Stop`);
     assert.throws(() => lockFile(file), { code: "LOCKED", message });
     assert.throws(

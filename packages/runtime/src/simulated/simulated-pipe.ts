@@ -32,8 +32,8 @@ export class SimulatedPipe {
   #queuedBytes = 0;
   #wireBytes = 0;
   #lastArriveMs = 0;
-  /** The end of the stream: queued ("asked"), in flight ("sent") or delivered ("arrived"). */
-  #end: "none" | "asked" | "sent" | "arrived" = "none";
+  /** The end of the stream: "queued", in flight ("sent") or delivered ("arrived"). */
+  #end: "none" | "queued" | "sent" | "arrived" = "none";
   #isPaused = false;
   #isBroken = false;
 
@@ -66,7 +66,7 @@ export class SimulatedPipe {
 
   end(): void {
     if (this.#end !== "none") return;
-    this.#end = "asked";
+    this.#end = "queued";
     this.#defer(this.#send);
   }
 
@@ -113,7 +113,7 @@ export class SimulatedPipe {
     }
     if (this.#queue.length > 0) return;
     if (hadQueue) this.#options.drained();
-    if (this.#end === "asked" && !this.#isBroken) {
+    if (this.#end === "queued" && !this.#isBroken) {
       this.#end = "sent";
       this.#transmit(new Uint8Array(0));
       this.#options.endSent();

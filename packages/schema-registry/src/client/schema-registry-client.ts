@@ -1,4 +1,4 @@
-import { compiled } from "../serdes/codec.ts";
+import { compileOrReject } from "../serdes/codec.ts";
 import { schemaText } from "../serdes/local-schema.ts";
 import type { SchemaRegistryClientOptions } from "./registry-options.ts";
 import { RestClient, subjectPath } from "./rest-client.ts";
@@ -118,7 +118,7 @@ function requestOf(
   client: SchemaRegistryClient,
   { schemaType, schema, references = [], normalize }: SchemaDefinition,
 ): { query: string; body: object } {
-  const text = compiled("the schema", () => {
+  const text = compileOrReject("the schema", () => {
     if (schemaType === "PROTOBUF" && typeof schema !== "string" && !ArrayBuffer.isView(schema))
       throw new TypeError("pass the text or the bytes of a .proto file");
     const text = schemaText(schema, schemaType);

@@ -24,7 +24,7 @@ export function problem(kind: string, description: string): Problems {
 }
 
 /** Prefixes the path of each incompatibility with a segment. */
-export function under(segment: string | number, problems: Problems): Problems {
+export function withPathPrefix(segment: string | number, problems: Problems): Problems {
   return problems.map((each) => ({ ...each, path: `/${segment}${each.path}` }));
 }
 
@@ -73,7 +73,7 @@ export class Comparison<Type> {
 }
 
 /** Runs a compatibility check with a timeout, because unions and patterns can take very long. */
-export function bounded(check: () => Problems): Problems {
+export function withCheckTimeout(check: () => Problems): Problems {
   return withTimeLimit(TIMEOUT_MS, check) ?? throwLimitExceeded(`${TIMEOUT_MS} ms`);
 }
 

@@ -1,4 +1,4 @@
-import { bounded } from "../formats/comparison.ts";
+import { withCheckTimeout } from "../formats/comparison.ts";
 import { InvalidSchemaError, quoted } from "../formats/invalid-schema-error.ts";
 import type { ParsedSchema } from "../formats/schema-format.ts";
 import { sortedJson } from "../node/schema-guid.ts";
@@ -143,7 +143,7 @@ export class Candidate {
       ];
     const options = { isLenient: compatibilityPolicy === "LENIENT" };
     const check = (reader: ParsedSchema, writer: ParsedSchema, roles: string): string[] =>
-      bounded(() => reader.problemsReading(writer, options)).map(
+      withCheckTimeout(() => reader.problemsReading(writer, options)).map(
         ({ kind, path, description }) => `${kind} at ${path || "/"} (${roles}): ${description}`,
       );
     const previous = this.#parseStored(stored);

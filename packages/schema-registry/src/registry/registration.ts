@@ -44,7 +44,9 @@ export function register(resolver: SchemaResolver, original: SchemaRequest): Cha
   requireMode(state, request);
   if (id !== undefined) return storeChange(state, importVersion(state, request, candidate));
   const inherits = latest?.metadata ?? latest?.ruleSet;
-  const complete = inherits ? new Candidate(resolver, inheriting(state, request)) : candidate;
+  const complete = inherits
+    ? new Candidate(resolver, withInheritedMetadata(state, request))
+    : candidate;
   return storeChange(state, appendVersion(state, request, complete));
 }
 
@@ -64,7 +66,7 @@ function requireMode(state: RegistryState, { subject, id }: SchemaRequest): void
 }
 
 /** Fills in the metadata and rule set of the latest version where a request omits them. */
-export function inheriting(state: RegistryState, request: SchemaRequest): SchemaRequest {
+export function withInheritedMetadata(state: RegistryState, request: SchemaRequest): SchemaRequest {
   const latest = visible(state.versions(request.subject)).at(-1);
   return {
     ...request,

@@ -4,7 +4,7 @@ import { schemaTypes } from "../formats/parse-schema.ts";
 import { reject } from "../registry-error.ts";
 import { Candidate, type SchemaRequest } from "../registry/candidate.ts";
 import { deleteSubject, deleteVersion } from "../registry/deletion.ts";
-import { inheriting, register } from "../registry/registration.ts";
+import { withInheritedMetadata, register } from "../registry/registration.ts";
 import {
   LATEST,
   referrersOf,
@@ -135,7 +135,10 @@ export const subjectRoutes: Routes = {
         versionOf(c) === LATEST ? versions.slice(-1) : [requireVersion(versions, versionOf(c))];
     const isVerbose = flag(c, "verbose");
     try {
-      const candidate = new Candidate(registry.resolver, inheriting(registry.state, request));
+      const candidate = new Candidate(
+        registry.resolver,
+        withInheritedMetadata(registry.state, request),
+      );
       candidate.validate();
       const messages = candidate.incompatibilities(versions);
       return { is_compatible: messages.length === 0, ...(isVerbose && { messages }) };

@@ -33,7 +33,7 @@ export interface Codec {
 }
 
 /** Runs `compile`, and converts its failure to INVALID_SCHEMA. */
-export function compiled<Result>(subject: string, compile: () => Result): Result {
+export function compileOrReject<Result>(subject: string, compile: () => Result): Result {
   try {
     return compile();
   } catch (cause) {

@@ -1,7 +1,7 @@
 import type { SerdeContext } from "@naru/client";
 import type { LookupCache } from "../client/lookup-cache.ts";
 import type { SchemaId, SchemaSource } from "../client/schema-source.ts";
-import { compiled, serdeError, type Codec, type Decode } from "./codec.ts";
+import { compileOrReject, serdeError, type Codec, type Decode } from "./codec.ts";
 import type { SerdeParts } from "./serializer.ts";
 import { subjectName } from "./subject-name.ts";
 import { readSchemaId, schemaHeaderName } from "./wire-format.ts";
@@ -64,7 +64,7 @@ export class Deserializer {
 
 /** Compiles the decoder of a writer schema, with errors that name its ID. */
 export function decoderFor(codec: Codec, id: SchemaId, writer: SchemaSource): Decode {
-  const decode = compiled(`schema ${id}`, () => codec.decoder(writer));
+  const decode = compileOrReject(`schema ${id}`, () => codec.decoder(writer));
   return (bytes, header) => {
     try {
       return decode(bytes, header);

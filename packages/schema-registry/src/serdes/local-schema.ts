@@ -2,7 +2,7 @@ import { stringifyExact } from "@naru/client/tools";
 import { decodeText } from "@naru/config";
 import { invalidOption } from "../client/registry-options.ts";
 import type { LocalSchema, SchemaSource, SchemaType } from "../client/schema-source.ts";
-import { compiled } from "./codec.ts";
+import { compileOrReject } from "./codec.ts";
 import { withoutValidator } from "./json/standard-schema.ts";
 import type { SchemaInput, SchemaOptions } from "./serde-options.ts";
 
@@ -37,7 +37,7 @@ export function ownSchema(
     if (references.length > 0) throw invalidOption("references", "references requires a schema.");
     return undefined;
   }
-  return compiled("the schema", () => {
+  return compileOrReject("the schema", () => {
     const textOf = (input: SchemaInput): string => schemaText(input, format.type);
     const supplied = references.map(({ name, subject = name, schema }) => ({
       name,

@@ -1,7 +1,7 @@
 import type { Serde } from "@naru/client";
 import { lookupsOf, type SchemaRegistryClient } from "../client/schema-registry-client.ts";
 import type { SchemaSource, SchemaType } from "../client/schema-source.ts";
-import { compiled, type Codec } from "./codec.ts";
+import { compileOrReject, type Codec } from "./codec.ts";
 import { deserializersByTopic } from "./deserializer.ts";
 import { ownSchema, type Linking } from "./local-schema.ts";
 import { offlineSerde, withOfflineForms } from "./offline-serde.ts";
@@ -12,7 +12,7 @@ import { synchronousSerde } from "./synchronous-serde.ts";
 
 /** The part of a serde that depends on the schema format. */
 export interface SerdeFormat extends Linking {
-  /** `own` is the reader schema, and describes the values that every encoder receives. */
+  /** `localSchema` is the reader schema. It describes the values that encoders receive. */
   readonly codec: (localSchema: SchemaSource | undefined, settings: SerdeSettings) => Codec;
 }
 
@@ -25,7 +25,7 @@ export function registrySerde<In, Out>(
   const lookups = lookupsOf(client);
   const settings = serdeSettings(lookups.rest.settings, options);
   const localSchema = ownSchema(format, options);
-  return compiled("the schema", () => {
+  return compileOrReject("the schema", () => {
     const codec = restrictToType(format.type, format.codec(localSchema, settings));
     return serdeOf({
       lookups,

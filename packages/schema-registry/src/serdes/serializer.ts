@@ -5,7 +5,7 @@ import type { LookupCache } from "../client/lookup-cache.ts";
 import { invalidOption } from "../client/registry-options.ts";
 import type { SchemaLookups } from "../client/schema-lookups.ts";
 import type { SchemaVersion } from "../client/schema-source.ts";
-import { compiled, serdeError, type Codec, type Encoder } from "./codec.ts";
+import { compileOrReject, serdeError, type Codec, type Encoder } from "./codec.ts";
 import type { OwnSchema } from "./local-schema.ts";
 import type { RuleGuard } from "./rule-guard.ts";
 import type { SerdeSettings } from "./serde-options.ts";
@@ -91,7 +91,7 @@ export class Serializer {
     const source = await lookups.sourceOf(found, subject);
     const schema = this.#writerSchema(
       subject,
-      compiled(`schema ${found.id}`, () => codec.encoder(source)),
+      compileOrReject(`schema ${found.id}`, () => codec.encoder(source)),
       found,
     );
     if (id === -1) this.#expireLater(schema);

@@ -46,7 +46,10 @@ export function declareJson(name: string, source: SchemaSource, module: Declarat
   const { $ref, $defs } = schema as { $ref: string; $defs: Record<number, Keywords> };
   const resolve: Resolve = (ref) => {
     const index = Number(ref.split("/").at(-1));
-    const [target, location] = [$defs[index]!, documents.places.get(targets[index] as JsonObject)];
+    const [target, location] = [
+      $defs[index]!,
+      documents.locations.get(targets[index] as JsonObject),
+    ];
     if (location === undefined && ref !== $ref) return typeOf(target, resolve);
     const typeName =
       ref === $ref

@@ -1,6 +1,6 @@
 import type { SchemaSource, SchemaType } from "../client/schema-source.ts";
 import { avroFormat } from "../serdes/avro/avro-codec.ts";
-import { compiled } from "../serdes/codec.ts";
+import { compileOrReject } from "../serdes/codec.ts";
 import { jsonFormat } from "../serdes/json/json-codec.ts";
 import { ownSchema } from "../serdes/local-schema.ts";
 import { protobufFormat } from "../serdes/protobuf/protobuf-codec.ts";
@@ -20,7 +20,7 @@ const formats = {
 export function printTypes(schemas: readonly { name: string; source: SchemaSource }[]): string {
   const module = new Declarations();
   const declarations = schemas.flatMap(({ name, source }) =>
-    compiled(`schema ${name}`, () => {
+    compileOrReject(`schema ${name}`, () => {
       formats[source.type].declare(name, source, module);
       return module.flush();
     }),

@@ -8,7 +8,7 @@
 import { recordHeaders } from "@naru/client";
 import { NO_POSITION, type StreamRecord } from "../stream-record.ts";
 import { BytesReader } from "./bytes-reader.ts";
-import { bufferOf, bytesOf, int32, int64, sized, type Bytes } from "./bytes.ts";
+import { bufferOf, bytesOf, int32, int64, withLengthPrefix, type Bytes } from "./bytes.ts";
 
 /** The newest change of a window that is still open. */
 export interface BufferedChange extends Omit<StreamRecord, "key" | "value"> {
@@ -25,11 +25,18 @@ export function encodeBufferedChange(change: BufferedChange, windowEnd: number):
   const { timestamp, headers, priorValue, oldValue, newValue } = change;
   const { topic, partition, offset } = change.origin ?? NO_POSITION;
   return [
-    int64(timestamp) + int64(offset) + sized(topic) + int32(partition) + int32(headers.length),
-    ...headers.map(([name, value]) => sized(bytesOf(name)) + sized(value && bytesOf(value))),
-    sized(priorValue),
-    oldValue !== null && oldValue === priorValue ? int32(AS_PRIOR) : sized(oldValue),
-    sized(newValue),
+    int64(timestamp) +
+      int64(offset) +
+      withLengthPrefix(topic) +
+      int32(partition) +
+      int32(headers.length),
+    ...headers.map(
+      ([name, value]) =>
+        withLengthPrefix(bytesOf(name)) + withLengthPrefix(value && bytesOf(value)),
+    ),
+    withLengthPrefix(priorValue),
+    oldValue !== null && oldValue === priorValue ? int32(AS_PRIOR) : withLengthPrefix(oldValue),
+    withLengthPrefix(newValue),
     int64(windowEnd),
   ].join("");
 }

@@ -45,7 +45,7 @@ export function int64(value: number): Bytes {
 }
 
 /** Prefixes bytes with their length, which is -1 for null. */
-export function sized(bytes: Bytes | null): Bytes {
+export function withLengthPrefix(bytes: Bytes | null): Bytes {
   return bytes === null ? int32(-1) : int32(bytes.length) + bytes;
 }
 

@@ -11,10 +11,10 @@ import { VarintCursor } from "@naru/protocol";
 import type { Change } from "../stream-record.ts";
 import { bufferOf, bytesOf, type Bytes } from "./bytes.ts";
 import { serializeNow, type AnySerde } from "./codec.ts";
-import { wrapping } from "./prepared-serde.ts";
+import { registerWrapper } from "./prepared-serde.ts";
 
 export function changeSerde(inner: AnySerde): Serde<Change> {
-  return wrapping<Serde<Change>>(inner, {
+  return registerWrapper<Serde<Change>>(inner, {
     serialize: ({ newValue, oldValue }, to) => {
       const write = (value: unknown): Bytes => bytesOf(serializeNow(inner, value, to));
       if (newValue === null) return bufferOf(`${write(oldValue)}\x00`);

@@ -39,7 +39,7 @@ export function preparedSerde(serde: AnySerde): AnySerde {
 }
 
 /** Returns `outer`, registered so that preparing it prepares `inner`. */
-export function wrapping<Outer extends AnySerde>(inner: AnySerde, outer: Outer): Outer {
+export function registerWrapper<Outer extends AnySerde>(inner: AnySerde, outer: Outer): Outer {
   preparations.set(outer, (use) => prepareSerde(inner, use));
   return outer;
 }

@@ -13,7 +13,7 @@ import { crc32c } from "@naru/protocol";
 import { BytesReader } from "./bytes-reader.ts";
 import { bufferOf, bytesOf, int32, type Bytes } from "./bytes.ts";
 import { serializeNow, type AnySerde } from "./codec.ts";
-import { wrapping } from "./prepared-serde.ts";
+import { registerWrapper } from "./prepared-serde.ts";
 
 /** In the order of their codes. "subscribe" gets a response only if the foreign row exists. */
 const INSTRUCTIONS = [
@@ -70,7 +70,7 @@ export const subscriptionSerde: Serde<Subscription> = {
 
 /** Returns the serde of responses whose foreign values use `inner`. */
 export function responseSerde(inner: AnySerde): Serde<SubscriptionResponse> {
-  return wrapping<Serde<SubscriptionResponse>>(inner, {
+  return registerWrapper<Serde<SubscriptionResponse>>(inner, {
     serialize({ hash, foreignValue }, to) {
       const value = foreignValue === null ? "" : bytesOf(serializeNow(inner, foreignValue, to));
       return bufferOf(versionByte(0, hash) + (hash ?? "") + value);

@@ -1,7 +1,7 @@
 import type { Serde } from "@naru/client";
 import { bufferOf, bytesOf, int64, int64At, type Bytes } from "./bytes.ts";
 import { serializeNow, type AnySerde } from "./codec.ts";
-import { wrapping } from "./prepared-serde.ts";
+import { registerWrapper } from "./prepared-serde.ts";
 
 /**
  * Window bounds in ms since the epoch. The end is exclusive for tumbling and hopping windows, and
@@ -57,7 +57,7 @@ function windowed<K>(
   write: (window: Window) => Bytes,
   read: (bytes: Bytes) => Window,
 ): Serde<Windowed<K>> & { readonly windowBytes: number } {
-  return wrapping<ReturnType<typeof windowed<K>>>(inner, {
+  return registerWrapper<ReturnType<typeof windowed<K>>>(inner, {
     windowBytes,
     serialize: ({ key, window }, to) =>
       bufferOf(bytesOf(serializeNow(inner, key, to)) + write(window)),

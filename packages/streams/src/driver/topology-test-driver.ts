@@ -15,7 +15,7 @@ import {
 } from "../state/state-stores.ts";
 import type { StoreShape } from "../state/store-spec.ts";
 import { NO_HEADERS } from "../stream-record.ts";
-import { notYet, StreamsError } from "../streams-error.ts";
+import { throwUnsupported, StreamsError } from "../streams-error.ts";
 import type { StreamsMetrics } from "../task/task-host.ts";
 import type { Topology } from "../topology/topology.ts";
 import { driverSerde } from "./driver-serdes.ts";
@@ -168,7 +168,7 @@ export class TopologyTestDriver implements Disposable {
 
   /** Throws NOT_YET. */
   getVersionedKeyValueStore(_name: string): never {
-    return notYet("A versioned store", "Use getTimestampedKeyValueStore.");
+    return throwUnsupported("A versioned store", "Use getTimestampedKeyValueStore.");
   }
 
   /** Returns a snapshot of the metrics. */

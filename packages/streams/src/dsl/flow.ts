@@ -2,7 +2,7 @@ import type { Serdes } from "../bytes/codec.ts";
 import { namedSerde } from "../bytes/internal-serdes.ts";
 import type { Lookup, NodeFactory } from "../processors/node-context.ts";
 import type { StoreShape, StoreSpec } from "../state/store-spec.ts";
-import { invalid, notYet } from "../streams-error.ts";
+import { invalid, throwUnsupported } from "../streams-error.ts";
 import { checkedName, type Graph, type GraphNode } from "../topology/graph.ts";
 import type { ProcessorNode } from "../topology/plan.ts";
 import type { Stored } from "./options.ts";
@@ -98,7 +98,7 @@ export function storeSpec(
     retentionMs,
   } = typeof store === "object" ? store : {};
   if (String(type) === "versioned")
-    notYet("A versioned store", "A join uses the latest row of a table.");
+    throwUnsupported("A versioned store", "A join uses the latest row of a table.");
   if (![undefined, "disk", "memory"].includes(type))
     invalid(`store ${name}: its type is ${type}, expected disk or memory.`);
   const spec = { name: checkedName(name), key, value, shape, type, caching, logging };

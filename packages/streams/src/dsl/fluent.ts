@@ -3,7 +3,7 @@ import { printRecord } from "../node/machine.ts";
 import type { UserFunction } from "../processors/node-context.ts";
 import { synchronous, type AnySupplier } from "../processors/user-processor.ts";
 import type { JoinKind } from "../processors/window-join.ts";
-import { invalid, notYet } from "../streams-error.ts";
+import { invalid, throwUnsupported } from "../streams-error.ts";
 import { isGenerated } from "../topology/graph.ts";
 import { FLOW, flowOf, type AnyStored, type StreamFlow, type TableFlow } from "./flow.ts";
 import { joinOnForeignKey, type ForeignKeyOptions } from "./foreign-key-operator.ts";
@@ -36,7 +36,8 @@ type Methods<Interface> = Record<
   (...args: never[]) => unknown
 >;
 
-const transformValues = (): never => notYet("transformValues", "Use processValues of a stream.");
+const transformValues = (): never =>
+  throwUnsupported("transformValues", "Use processValues of a stream.");
 
 export function kstream(flow: StreamFlow): object {
   const statelessMethod =
@@ -140,8 +141,9 @@ function groupedStream(grouping: Grouping, windowing = NO_WINDOWS): object {
         : (initializer: UserFunction, adder: UserFunction, options?: AnyStored) =>
             table(aggregateCall(initializer, adder), options),
     windowedBy: (windows: Windows) => groupedStream(grouping, windowingOf(windows)),
-    cogroup: () => notYet("cogroup", "Merge the streams, then aggregate."),
-    emitStrategy: () => notYet("emitStrategy", `Use suppress({ until: "windowCloses" }).`),
+    cogroup: () => throwUnsupported("cogroup", "Merge the streams, then aggregate."),
+    emitStrategy: () =>
+      throwUnsupported("emitStrategy", `Use suppress({ until: "windowCloses" }).`),
   };
 }
 

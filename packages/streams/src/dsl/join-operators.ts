@@ -9,7 +9,7 @@ import {
 import type { Side } from "../processors/unmatched-records.ts";
 import { WindowJoin, type JoinKind } from "../processors/window-join.ts";
 import type { StoreShape, StoreSpec } from "../state/store-spec.ts";
-import { notYet } from "../streams-error.ts";
+import { throwUnsupported } from "../streams-error.ts";
 import type { Graph, GraphNode } from "../topology/graph.ts";
 import { passThrough } from "../topology/repartition-node.ts";
 import {
@@ -97,7 +97,10 @@ export function joinTable(
   options: JoinOptions = {},
 ): StreamFlow {
   if (options.graceMs !== undefined)
-    notYet("graceMs in a join with a table", "It requires versioned stores. Remove the option.");
+    throwUnsupported(
+      "graceMs in a join with a table",
+      "It requires versioned stores. Remove the option.",
+    );
   const { graph } = from;
   const serdes = serdesOf({ key: options.key, value: options.leftValue }, from.node.serdes);
   const stream = partitionedByKey(from, join.kind, options.name, serdes);

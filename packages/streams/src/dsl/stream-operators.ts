@@ -21,7 +21,7 @@ interface Stateless {
   /** The operator's part of Java's node name, such as FILTER in KSTREAM-FILTER-0000000001. */
   readonly prefix: string;
   /** The record fields that the operator replaces, with their default serdes. */
-  readonly makes?: Partial<Serdes>;
+  readonly outputSerdes?: Partial<Serdes>;
   readonly hasEffects?: true;
   readonly run: (callback: UserFunction, record: StreamRecord, forward: Process) => void;
 }
@@ -32,7 +32,7 @@ const DEFAULT_CONCURRENCY = 10;
 
 const selectKey: Stateless = {
   prefix: "KEY-SELECT",
-  makes: { key: builtIn.string },
+  outputSerdes: { key: builtIn.string },
   run: (mapper, record, forward) =>
     forward(derive(record, mapper(record.key, record.value), record.value)),
 };
@@ -63,7 +63,7 @@ const statelessOperators = {
   groupBy: selectKey,
   map: {
     prefix: "MAP",
-    makes: NEW_SERDES,
+    outputSerdes: NEW_SERDES,
     run(mapper, record, forward) {
       const [key, value] = mapper(record.key, record.value) as Pair;
       forward(derive(record, key, value));
@@ -71,7 +71,7 @@ const statelessOperators = {
   },
   flatMap: {
     prefix: "FLATMAP",
-    makes: NEW_SERDES,
+    outputSerdes: NEW_SERDES,
     run(mapper, record, forward) {
       for (const [key, value] of mapper(record.key, record.value) as Pair[])
         forward(derive(record, key, value));
@@ -79,13 +79,13 @@ const statelessOperators = {
   },
   mapValues: {
     prefix: "MAPVALUES",
-    makes: { value: defaultJson },
+    outputSerdes: { value: defaultJson },
     run: (mapper, record, forward) =>
       forward(derive(record, record.key, mapper(record.value, record.key))),
   },
   flatMapValues: {
     prefix: "FLATMAPVALUES",
-    makes: { value: defaultJson },
+    outputSerdes: { value: defaultJson },
     run(mapper, record, forward) {
       for (const value of mapper(record.value, record.key) as unknown[])
         forward(derive(record, record.key, value));
@@ -104,13 +104,13 @@ export function stateless(
   callback: UserFunction,
   options: SerdeOptions = {},
 ): StreamFlow {
-  const { prefix, makes, hasEffects, run }: Stateless = statelessOperators[operator];
+  const { prefix, outputSerdes, hasEffects, run }: Stateless = statelessOperators[operator];
   const call = synchronous(callback);
   const create: NodeFactory =
     ({ forward }) =>
     (record) =>
       run(call, record, forward);
-  const node = nodeBelow(from, { operator, prefix, makes }, options);
+  const node = nodeBelow(from, { operator, prefix, outputSerdes }, options);
   return streamAt(
     from,
     addProcessor(from.graph, node, create, { withoutEffects: hasEffects && passThrough }),
@@ -162,8 +162,8 @@ export function processWith(
     globalStores: graph.globalStores,
   };
   const kind = keepsKey
-    ? { prefix: "PROCESSVALUES", makes: { value: defaultJson } }
-    : { prefix: "PROCESSOR", makes: NEW_SERDES };
+    ? { prefix: "PROCESSVALUES", outputSerdes: { value: defaultJson } }
+    : { prefix: "PROCESSOR", outputSerdes: NEW_SERDES };
   const node = nodeBelow(from, { operator, ...kind }, options);
   return streamAt(
     from,
@@ -295,8 +295,8 @@ function nodeBelow(
   {
     operator,
     prefix,
-    makes,
-  }: { operator: string; prefix: string; makes?: Partial<Serdes> | undefined },
+    outputSerdes,
+  }: { operator: string; prefix: string; outputSerdes?: Partial<Serdes> | undefined },
   options: SerdeOptions,
 ): Omit<GraphNode, "write"> {
   // In Java, a named processor does not advance the name counter. Every other operator does.
@@ -308,7 +308,7 @@ function nodeBelow(
         : checkedName(customName),
     operator,
     parents: [node],
-    serdes: serdesOf(options, { ...node.serdes, ...makes }),
-    changes: makes && (makes.key === undefined ? "value" : "key"),
+    serdes: serdesOf(options, { ...node.serdes, ...outputSerdes }),
+    changes: outputSerdes && (outputSerdes.key === undefined ? "value" : "key"),
   };
 }

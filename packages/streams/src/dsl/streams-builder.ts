@@ -1,7 +1,7 @@
 import type { Topic } from "@naru/client";
 import { inheritedSerdes } from "../bytes/internal-serdes.ts";
 import type { StoreBuilder } from "../processors/user-processor.ts";
-import { invalid, notYet } from "../streams-error.ts";
+import { invalid, throwUnsupported } from "../streams-error.ts";
 import { Graph } from "../topology/graph.ts";
 import type { SourceNode } from "../topology/plan.ts";
 import { Topology } from "../topology/topology.ts";
@@ -51,7 +51,7 @@ export class StreamsBuilder {
     topics: T | readonly T[],
     options: Consumed<Key<T>, Value<T>> = {},
   ): KStream<Key<T> | null, Value<T> | null> {
-    if (topics instanceof RegExp) notYet("A pattern of topics", "List the topics.");
+    if (topics instanceof RegExp) throwUnsupported("A pattern of topics", "List the topics.");
     const graph = this.#graph;
     const name = graph.name("KSTREAM-SOURCE", options.name);
     const source = sourceNode(name, [topics].flat() as Topic[], options as SourceOptions);

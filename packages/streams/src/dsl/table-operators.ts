@@ -12,7 +12,7 @@ import { synchronous } from "../processors/user-processor.ts";
 import type { StoreSpec } from "../state/store-spec.ts";
 import type { Store } from "../state/store.ts";
 import { derive, type Change } from "../stream-record.ts";
-import { invalid, notYet } from "../streams-error.ts";
+import { invalid, throwUnsupported } from "../streams-error.ts";
 import type { Graph, GraphNode, OperatorPosition } from "../topology/graph.ts";
 import {
   addProcessor,
@@ -179,7 +179,7 @@ export function toStream({ graph, node: parent }: TableFlow, options: Named = {}
 
 export function suppress(from: TableFlow, options: Suppressed): TableFlow {
   if (options.until !== "windowCloses")
-    notYet("suppress by time", `Use { until: "windowCloses" }, or a punctuator.`);
+    throwUnsupported("suppress by time", `Use { until: "windowCloses" }, or a punctuator.`);
   const { graph, node: parent } = from;
   const name = options.name ?? graph.name("KTABLE-SUPPRESS");
   const storeName = graph.storeName("KTABLE-SUPPRESS", options.name && `${name}-store`);

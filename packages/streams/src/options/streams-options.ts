@@ -4,7 +4,7 @@ import type { StreamsKeyOptions } from "../generated/options.ts";
 import type { Storage } from "../state/storage.ts";
 import type { RecordMetadata } from "../stream-record.ts";
 import { isValidName } from "../topology/graph.ts";
-import { parseOptimizations, wrongOptimization } from "../topology/optimizations.ts";
+import { parseOptimizations, invalidOptimizationText } from "../topology/optimizations.ts";
 import { streamsConfigs } from "./streams-configs.ts";
 
 /** Where a failure occurred. A punctuator's failure has no topic, partition or offset. */
@@ -143,7 +143,7 @@ const checks = [
   ),
   check(
     "topologyOptimization",
-    (text) => parseOptimizations(text) === undefined && wrongOptimization(text),
+    (text) => parseOptimizations(text) === undefined && invalidOptimizationText(text),
   ),
 ];
 

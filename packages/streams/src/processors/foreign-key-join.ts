@@ -18,7 +18,7 @@
  *
  * A response does not contain its foreign key, so a changed extractor is not detected.
  */
-import { bufferOf, partitionOf, sized, type Bytes } from "../bytes/bytes.ts";
+import { bufferOf, partitionOf, withLengthPrefix, type Bytes } from "../bytes/bytes.ts";
 import type { Codec, EmbeddedSerde } from "../bytes/codec.ts";
 import { murmur3 } from "../bytes/murmur3.ts";
 import type {
@@ -70,7 +70,7 @@ export class ForeignKeyJoin {
     return (record) => {
       const subscription = record.value as Subscription;
       if (record.key !== null) {
-        const key = sized(foreignKeys.encode(record.key)) + subscription.primaryKey;
+        const key = withLengthPrefix(foreignKeys.encode(record.key)) + subscription.primaryKey;
         store.put(
           key,
           subscription.instruction.startsWith("subscribe") ? subscription : null,
@@ -117,7 +117,7 @@ export class ForeignKeyJoin {
     const primaryKeys = task.codec(serdes.primaryKey);
 
     function* notifyAll(record: StreamRecord): Steps {
-      const prefix = sized(foreignKeys.encode(record.key));
+      const prefix = withLengthPrefix(foreignKeys.encode(record.key));
       const foreignValue = (record.value as Change).newValue;
       for (const row of store.scan({ from: prefix })) {
         if (!row.key.startsWith(prefix)) return;

@@ -5,7 +5,7 @@
  *   value   01  count(4) { length(4)  side(1)  value }     Java's ListSerde
  */
 import { BytesReader } from "../bytes/bytes-reader.ts";
-import { int32, int64, int64At, sized, type Bytes } from "../bytes/bytes.ts";
+import { int32, int64, int64At, withLengthPrefix, type Bytes } from "../bytes/bytes.ts";
 import type { Steps } from "../state/steps.ts";
 import type { Row } from "../state/storage.ts";
 import type { Store } from "../state/store.ts";
@@ -50,7 +50,7 @@ export class UnmatchedRecords {
     const { timestamp } = record;
     const key = this.#rowKey(side, record.key, timestamp);
     const values = [...valuesOf(this.#store.row(key)), value];
-    const list = values.map((each) => sized(sideBytes[side] + each)).join("");
+    const list = values.map((each) => withLengthPrefix(sideBytes[side] + each)).join("");
     this.#store.write(key, `\x01${int32(values.length)}${list}`, record);
     this.#scannedTo.value = Math.min(this.#scannedTo.value, timestamp);
     this.#oldest = Math.min(this.#oldest, timestamp);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bufferOf, int32, int64, sized } from "../bytes/bytes.ts";
+import { bufferOf, int32, int64, withLengthPrefix } from "../bytes/bytes.ts";
 import { TaskMarks } from "./task-marks.ts";
 
 function committed(markCount: number) {
@@ -47,7 +47,7 @@ test("metadata has the format of Java's TopicPartitionMetadata", () => {
     new TaskMarks([{ ...committed(0), metadata: base64(bytes) }]).partitionTimes.get("t");
   assert.equal(
     committed(0).metadata,
-    base64(`\x02${int64(510)}${int32(1)}${sized("naru")}${int64(7)}`),
+    base64(`\x02${int64(510)}${int32(1)}${withLengthPrefix("naru")}${int64(7)}`),
   );
   assert.deepEqual(
     ["\x01", "\x02", "\x03"].map((version) => timeOf(version + int64(42))),

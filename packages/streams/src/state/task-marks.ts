@@ -13,7 +13,7 @@
 import type { OffsetToCommit } from "@naru/client";
 import { murmur2 } from "@naru/protocol";
 import { BytesReader } from "../bytes/bytes-reader.ts";
-import { bufferOf, bytesOf, int32, int64, sized } from "../bytes/bytes.ts";
+import { bufferOf, bytesOf, int32, int64, withLengthPrefix } from "../bytes/bytes.ts";
 
 export interface Mark {
   value: number;
@@ -55,7 +55,8 @@ export class TaskMarks {
     const marks = [...this.#marks].slice(0, MARK_COUNT_MAX);
     marks.push([OFFSET_SUM, { value: sumOf(offsets) }]);
     const list =
-      int32(marks.length) + marks.map(([name, { value }]) => sized(name) + int64(value)).join("");
+      int32(marks.length) +
+      marks.map(([name, { value }]) => withLengthPrefix(name) + int64(value)).join("");
     return offsets.map(({ partitionTime, ...offset }) => ({
       ...offset,
       metadata: bufferOf(`\x02${int64(partitionTime)}${list}`).toString("base64"),

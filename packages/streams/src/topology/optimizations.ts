@@ -16,6 +16,6 @@ export function parseOptimizations(text: string): ReadonlySet<Optimization> | un
   return parts.every((part) => part !== undefined) ? new Set(parts) : undefined;
 }
 
-export function wrongOptimization(text: string): string {
+export function invalidOptimizationText(text: string): string {
   return `topologyOptimization is '${text}', expected none, all, naru, or a comma list of ${javaParts.join(", ")}.`;
 }

@@ -3,7 +3,7 @@ import { describePlan, mermaidOf } from "./description.ts";
 import { labelOf, type Graph, type GraphNode } from "./graph.ts";
 import { mergeAsJava } from "./java-merge.ts";
 import { mergeBelowCommonNode } from "./naru-merge.ts";
-import { parseOptimizations, wrongOptimization } from "./optimizations.ts";
+import { parseOptimizations, invalidOptimizationText } from "./optimizations.ts";
 import { Plan, type SourceNode } from "./plan.ts";
 import { stageNumbers } from "./stage-numbers.ts";
 import { notMerged, Wiring, type MergeOutcome } from "./wiring.ts";
@@ -30,7 +30,8 @@ export class Topology {
   readonly #graph: Graph;
 
   constructor(graph: Graph, optimization: string) {
-    const parts = parseOptimizations(optimization) ?? invalid(wrongOptimization(optimization));
+    const parts =
+      parseOptimizations(optimization) ?? invalid(invalidOptimizationText(optimization));
     this.optimization = optimization;
     this.#graph = graph;
     const wiring = new Wiring(graph);

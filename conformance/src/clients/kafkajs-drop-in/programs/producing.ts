@@ -103,7 +103,7 @@ export const producing: Programs = {
         }),
     });
     await producer.connect();
-    return { placed, sent: await producer.send({ topic, messages: one("x") }), asked: calls };
+    return { placed, sent: await producer.send({ topic, messages: one("x") }), calls };
   },
 
   async codecs(stage) {

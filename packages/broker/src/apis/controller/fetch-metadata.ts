@@ -6,7 +6,7 @@ import {
   decodeFetchRequest,
   encodeFetchResponse,
   type FetchRequest,
-  type FetchRequestFetchPartition as AskedPartition,
+  type FetchRequestFetchPartition as RequestedPartition,
   type FetchResponseDraft,
   type FetchResponsePartitionDataDraft as PartitionResponse,
 } from "@naru/protocol/messages/fetch";
@@ -81,7 +81,7 @@ function handleFetch(
 function responseOf(
   { metadataLog, nodeId, endpoint }: ApiController,
   { apiVersion }: RequestContext,
-  requested: AskedPartition,
+  requested: RequestedPartition,
 ): FetchResponseDraft {
   const { epoch, endOffset } = metadataLog;
   const partition: PartitionResponse = {

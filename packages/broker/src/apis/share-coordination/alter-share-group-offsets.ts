@@ -12,7 +12,7 @@ import type {
   OperationPartition,
 } from "../../coordinator/group/share/operation-effect.ts";
 import { UNSET } from "../../coordinator/share/share-shard-state.ts";
-import { authorizationErrors, may } from "../../security/access.ts";
+import { authorizationErrors, isAuthorized } from "../../security/access.ts";
 import { inHandler, onGroup } from "../../security/needs.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api, RequestContext } from "../api.ts";
@@ -85,7 +85,7 @@ function checkTopic(
   caller: RequestContext,
 ): CheckedTopic {
   const { topicName } = requested;
-  const isAllowed = may(caller, "READ", "TOPIC", topicName);
+  const isAllowed = isAuthorized(caller, "READ", "TOPIC", topicName);
   const topic = isAllowed ? broker.image().topics.byName(topicName) : undefined;
   const topicId = topic?.id ?? ZERO_UUID;
   const partitions = requested.partitions.map(({ partitionIndex: partition, startOffset }) => {

@@ -9,7 +9,7 @@ import {
 import { groupBy } from "@naru/runtime";
 import { deleteShareOffsets } from "../../coordinator/group/share/share-offsets.ts";
 import type { OperationOutcome } from "../../coordinator/group/share/operation-effect.ts";
-import { authorizationErrors, may } from "../../security/access.ts";
+import { authorizationErrors, isAuthorized } from "../../security/access.ts";
 import { inHandler, onGroup } from "../../security/needs.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api, RequestContext } from "../api.ts";
@@ -55,7 +55,7 @@ async function deleteOffsets(
   const { groupId } = request;
   const topics = request.topics.map(({ topicName }) => {
     const rejected = { topicName, topicId: ZERO_UUID };
-    if (!may(caller, "READ", "TOPIC", topicName))
+    if (!isAuthorized(caller, "READ", "TOPIC", topicName))
       return { ...rejected, rejection: authorizationErrors.TOPIC };
     const topicId = broker.image().topics.byName(topicName)?.id;
     if (topicId === undefined) return { ...rejected, rejection: unknownPartition };

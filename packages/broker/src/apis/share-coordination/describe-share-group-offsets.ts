@@ -14,7 +14,7 @@ import type {
   ShareStateSummary,
 } from "../../coordinator/share/share-state-persister.ts";
 import { SHARE_STATE_TOPIC } from "../../metadata/internal-topics.ts";
-import { authorizationErrors, may, type Caller } from "../../security/access.ts";
+import { authorizationErrors, isAuthorized, type Caller } from "../../security/access.ts";
 import { inHandler } from "../../security/needs.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api } from "../api.ts";
@@ -62,7 +62,7 @@ async function describeGroup(
   { groupId, topics }: Request["groups"][number],
   caller: Caller,
 ): Promise<Group> {
-  if (!may(caller, "DESCRIBE", "GROUP", groupId))
+  if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId))
     return failedGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
   if (groupId === "") return failedGroup(groupId, "INVALID_GROUP_ID");
   const isVisible = ({ topicName }: Query): boolean =>
@@ -76,7 +76,7 @@ async function describeGroup(
     }));
   if (typeof queries === "string") return failedGroup(groupId, queries);
   const described = queries.map(async (query) =>
-    may(caller, "DESCRIBE", "TOPIC", query.topicName)
+    isAuthorized(caller, "DESCRIBE", "TOPIC", query.topicName)
       ? describeTopic(broker, groupId, query)
       : topicOf(query, ZERO_UUID, () => ({
           ...noOffsets,

@@ -10,7 +10,7 @@ import {
   describeShareGroup,
   undescribedShareGroup,
 } from "../../coordinator/group/share/describe-share-group.ts";
-import { may, type Caller } from "../../security/access.ts";
+import { isAuthorized, type Caller } from "../../security/access.ts";
 import { inHandler } from "../../security/needs.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api } from "../api.ts";
@@ -66,14 +66,16 @@ async function describeOne(
   caller: Caller,
 ): Promise<DescribedGroup> {
   const failed = undescribedShareGroup.bind(undefined, groupId);
-  if (!may(caller, "DESCRIBE", "GROUP", groupId)) return failed("GROUP_AUTHORIZATION_FAILED");
+  if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId))
+    return failed("GROUP_AUTHORIZATION_FAILED");
   if (groupId === "") return failed("INVALID_GROUP_ID");
   const group = await runGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeShareGroup(state, groupId)),
     failed,
   });
   const topics = group.members.flatMap(({ assignment }) => assignment.topicPartitions);
-  if (topics.every(({ topicName }) => may(caller, "DESCRIBE", "TOPIC", topicName))) return group;
+  if (topics.every(({ topicName }) => isAuthorized(caller, "DESCRIBE", "TOPIC", topicName)))
+    return group;
   return failed(
     "TOPIC_AUTHORIZATION_FAILED",
     "The group has described topic(s) that the client is not authorized to describe.",

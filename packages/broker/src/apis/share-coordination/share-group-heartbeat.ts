@@ -12,7 +12,7 @@ import { isMemberAhead } from "../../coordinator/group/member-ahead.ts";
 import { failedHeartbeat } from "../../coordinator/group/requests/consumer-group-heartbeat.ts";
 import { shareHeartbeatProblem } from "../../coordinator/group/share/check-share-heartbeat.ts";
 import { shareGroupHeartbeat } from "../../coordinator/group/share/share-heartbeat.ts";
-import { may } from "../../security/access.ts";
+import { isAuthorized } from "../../security/access.ts";
 import { inHandler, onGroup } from "../../security/needs.ts";
 import type { ApiBroker } from "../api-broker.ts";
 import type { Api } from "../api.ts";
@@ -33,7 +33,11 @@ export function shareGroupHeartbeatApi(
     decode: decodeShareGroupHeartbeatRequest,
     handle: async (request, caller) => {
       const { groupId, memberId, memberEpoch, subscribedTopicNames } = request;
-      if (!(subscribedTopicNames ?? []).every((topic) => may(caller, "DESCRIBE", "TOPIC", topic))) {
+      if (
+        !(subscribedTopicNames ?? []).every((topic) =>
+          isAuthorized(caller, "DESCRIBE", "TOPIC", topic),
+        )
+      ) {
         return errorResponse("TOPIC_AUTHORIZATION_FAILED");
       }
       const problem = shareHeartbeatProblem(request);

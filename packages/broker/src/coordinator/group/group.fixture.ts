@@ -135,7 +135,7 @@ export class GroupRig {
     return group?.type === "classic" ? group : undefined;
   }
 
-  ask<Response>(
+  submit<Response>(
     run: Request<Response>["run"],
     how: { failed: (error: ErrorName) => Response; done: (response: Response) => void },
   ): void {
@@ -160,7 +160,7 @@ export class GroupRig {
       ...untagged,
     };
     const who = { clientId: client, clientHost: "/127.0.0.1" };
-    this.ask<JoinGroupResponseDraft>(
+    this.submit<JoinGroupResponseDraft>(
       (context, to) =>
         joinGroup(context, { request, apiVersion: options.version ?? 9, ...who, to }),
       { failed: (error) => failedJoin(options.memberId, error), done },
@@ -186,7 +186,7 @@ export class GroupRig {
       })),
       ...untagged,
     };
-    this.ask<SyncGroupResponseDraft>((context, to) => syncGroup(context, { request, to }), {
+    this.submit<SyncGroupResponseDraft>((context, to) => syncGroup(context, { request, to }), {
       failed: failedSync,
       done,
     });

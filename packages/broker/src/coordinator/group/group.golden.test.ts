@@ -41,11 +41,11 @@ class GoldenScript {
   #state = "";
 
   async perform(line: string): Promise<void> {
-    const { name, words, options } = commandIn(line);
+    const { name, args, options } = commandIn(line);
     const command = this.#commands[name];
     assert.ok(command !== undefined, `unknown command: ${name}`);
     const before = this.rig.log.batches.length;
-    await command(words, options);
+    await command(args, options);
     this.#noteState();
     this.#noteRecords(before);
     if (this.rig.shard.machine !== undefined) this.rig.checkReplay();
@@ -100,7 +100,7 @@ class GoldenScript {
       const partitions = [{ partitionIndex: Number(index), ...untagged }];
       const topics = [{ name: topic, partitions, ...untagged }];
       const request = { groupId: GROUP, topics, ...untagged };
-      this.rig.ask((context, to) => deleteOffsets(context, request, to), {
+      this.rig.submit((context, to) => deleteOffsets(context, request, to), {
         failed: failedOffsetDelete,
         done: (response) => {
           const code = response.topics[0]?.partitions[0]?.errorCode ?? response.errorCode;
@@ -212,7 +212,7 @@ class GoldenScript {
       ...untagged,
     };
     const call = { request, apiVersion: Number(options["version"] ?? 9) };
-    this.rig.ask<OffsetCommitResponseDraft>(
+    this.rig.submit<OffsetCommitResponseDraft>(
       (context, to) => commitOffsets(context, { ...call, to }),
       {
         failed: (error) => failedCommit(request, error),
@@ -257,8 +257,8 @@ class GoldenScript {
     };
   }
 
-  #request(name: string, run: Parameters<typeof this.rig.ask<CodedResponse>>[0]): void {
-    this.rig.ask<CodedResponse>(run, {
+  #request(name: string, run: Parameters<typeof this.rig.submit<CodedResponse>>[0]): void {
+    this.rig.submit<CodedResponse>(run, {
       failed: (error) => ({ errorCode: codeOf(error) }),
       done: (response) => {
         const each = response.members?.map((member) => errorOf(member)) ?? [];

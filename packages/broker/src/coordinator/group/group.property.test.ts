@@ -167,7 +167,7 @@ class World {
   #heartbeat(client: Client): void {
     const { memberId, generationId } = this.#views.get(client)!;
     const request = { groupId: GROUP, memberId, generationId, groupInstanceId: null, ...untagged };
-    this.rig.ask<{ errorCode: number }>((context, to) => heartbeat(context, { request, to }), {
+    this.rig.submit<{ errorCode: number }>((context, to) => heartbeat(context, { request, to }), {
       failed: () => ({ errorCode: 14 }),
       done: (response) => {
         const view = this.#views.get(client)!;
@@ -180,7 +180,7 @@ class World {
   #leave(client: Client): void {
     const { memberId } = this.#views.get(client)!;
     const leavers = [{ memberId, groupInstanceId: null }];
-    this.rig.ask<{ errorCode: number }>(
+    this.rig.submit<{ errorCode: number }>(
       (context, to) => leaveGroup(context, { groupId: GROUP, leavers, to }),
       { failed: () => ({ errorCode: 14 }), done: () => {} },
     );
@@ -216,7 +216,7 @@ class World {
     };
     const isCurrent = group?.members.has(memberId) === true && group.generationId === generationId;
     const call = { request, apiVersion: 9 };
-    this.rig.ask<OffsetCommitResponseDraft>(
+    this.rig.submit<OffsetCommitResponseDraft>(
       (context, to) => commitOffsets(context, { ...call, to }),
       {
         failed: (error) => failedCommit(request, error),

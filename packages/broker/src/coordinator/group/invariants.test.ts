@@ -8,7 +8,7 @@ import type { GroupRecord } from "./group-step.ts";
 
 /** Writes a record as a handler would. The rig throws any error that the shard logs. */
 function write(rig: GroupRig, record: GroupRecord): void {
-  rig.ask<string>(
+  rig.submit<string>(
     ({ step }, to) => {
       step.write(record);
       step.reply(to, "written");

@@ -93,7 +93,7 @@ function commitErrors(rig: GroupRig, count: number): string[] {
     ...untagged,
   };
   const errors = new Set<string>();
-  rig.ask<OffsetCommitResponseDraft>(
+  rig.submit<OffsetCommitResponseDraft>(
     (context, to) => commitOffsets(context, { request, apiVersion: 9, to }),
     {
       failed: (error) => failedCommit(request, error),

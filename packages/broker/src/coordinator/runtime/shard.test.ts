@@ -33,7 +33,7 @@ class Rig {
 
   /** Writes the records, and responds with `name` and the number of records replayed so far. */
   write(name: string, ...records: Record[]): void {
-    this.ask(name, (state, step) => {
+    this.submit(name, (state, step) => {
       for (const record of records) step.write(record);
       return state.seen.length;
     });
@@ -60,7 +60,7 @@ class Rig {
     );
   }
 
-  ask(name: string, run: (state: Seen, step: CountStep) => number | string): void {
+  submit(name: string, run: (state: Seen, step: CountStep) => number | string): void {
     this.shard.run<string>({
       run: ({ state, step }, to) => step.reply(to, `${name}: ${run(state, step)}`),
       failed: (error) => `${name}: ${error}`,
@@ -76,7 +76,7 @@ describe("a shard", () => {
     rig.shard.load();
     rig.write("loading", "a");
     rig.log.finishLoad();
-    rig.ask("loaded", ({ seen }) => seen.length);
+    rig.submit("loaded", ({ seen }) => seen.length);
     assert.deepEqual(rig.responses, [
       "early: NOT_COORDINATOR",
       "loading: COORDINATOR_LOAD_IN_PROGRESS",
@@ -87,16 +87,16 @@ describe("a shard", () => {
   test("responds to a write once it is durable, and to a read once all earlier writes are durable", () => {
     const rig = new Rig();
     rig.write("first", "a", "b");
-    rig.ask("read", ({ seen }) => seen.length);
+    rig.submit("read", ({ seen }) => seen.length);
     rig.write("second", "c");
-    rig.ask("read again", ({ seen }) => seen.length);
+    rig.submit("read again", ({ seen }) => seen.length);
     assert.equal(rig.log.batches.length, 2);
     assert.deepEqual(rig.responses, []);
     rig.log.open[0]!("NONE");
     assert.deepEqual(rig.responses, ["first: 2", "read: 2"]);
     rig.log.open[1]!("NONE");
     assert.deepEqual(rig.responses.slice(2), ["second: 3", "read again: 3"]);
-    rig.ask("idle", ({ seen }) => seen.length);
+    rig.submit("idle", ({ seen }) => seen.length);
     assert.equal(rig.responses.at(-1), "idle: 3");
   });
 
@@ -104,7 +104,7 @@ describe("a shard", () => {
     const rig = new Rig();
     rig.write("first", "a");
     rig.write("second", "b");
-    rig.ask("read", ({ seen }) => seen.length);
+    rig.submit("read", ({ seen }) => seen.length);
     rig.log.open[0]!("NOT_ENOUGH_REPLICAS");
     assert.deepEqual(rig.responses, [
       "first: COORDINATOR_NOT_AVAILABLE",
@@ -119,7 +119,7 @@ describe("a shard", () => {
     rig.log.batches.shift();
     await rig.clock.advance(100);
     rig.log.finishLoad();
-    rig.ask("again", ({ seen }) => seen.join());
+    rig.submit("again", ({ seen }) => seen.join());
     assert.equal(rig.responses.at(-1), "again: b");
   });
 
@@ -129,13 +129,13 @@ describe("a shard", () => {
     assert.deepEqual(rig.responses, ["large: UNKNOWN_SERVER_ERROR"]);
     await rig.clock.advance(100);
     rig.log.finishLoad();
-    rig.ask("after", ({ seen }) => seen.length);
+    rig.submit("after", ({ seen }) => seen.length);
     assert.equal(rig.responses.at(-1), "after: 0");
   });
 
   test("fails its pending requests and cancels its timers when it is unloaded", async () => {
     const rig = new Rig();
-    rig.ask("armed", (_state, step) => {
+    rig.submit("armed", (_state, step) => {
       step.arm("timer", 1_000, "expired");
       return "armed";
     });
@@ -151,14 +151,14 @@ describe("a shard", () => {
   test("arms, replaces and cancels timers by key", async () => {
     const rig = new Rig();
     const arm = (key: string, delayMs: number, event: string): void =>
-      rig.ask("arm", (_state, step) => {
+      rig.submit("arm", (_state, step) => {
         step.arm(key, delayMs, event);
         return event;
       });
     arm("a", 1_000, "first");
     arm("a", 3_000, "second");
     arm("b", 2_000, "cancelled");
-    rig.ask("cancel", (_state, step) => {
+    rig.submit("cancel", (_state, step) => {
       step.cancel("b");
       return "b";
     });
@@ -258,7 +258,7 @@ describe("a shard", () => {
 
 describe("the effects of an operation", () => {
   const withEffect = (rig: Rig, name: string): void =>
-    rig.ask(name, (_state, step) => {
+    rig.submit(name, (_state, step) => {
       step.write(name);
       step.effect(name);
       return "answered";
@@ -267,7 +267,7 @@ describe("the effects of an operation", () => {
   test("are performed once its records are durable, after its replies", () => {
     const rig = new Rig();
     withEffect(rig, "a");
-    rig.ask("b", (_state, step) => {
+    rig.submit("b", (_state, step) => {
       step.effect("b");
       return "answered";
     });
@@ -298,7 +298,7 @@ describe("an operation that throws an exception", () => {
   test("has its partial changes discarded", () => {
     const rig = new Rig();
     rig.write("before", "a");
-    rig.ask("broken", (_state, step) => {
+    rig.submit("broken", (_state, step) => {
       step.write("half");
       throw new Error("a bug");
     });
@@ -309,7 +309,7 @@ describe("an operation that throws an exception", () => {
     rig.log.open.shift()!("NONE");
     rig.shard.load();
     rig.log.finishLoad();
-    rig.ask("after", ({ seen }) => seen.join());
+    rig.submit("after", ({ seen }) => seen.join());
     assert.equal(rig.responses.at(-1), "after: a");
   });
 });
@@ -319,7 +319,7 @@ describe("the records of a large operation", () => {
 
   test("are split into several batches if it is marked divisible, and the response waits for the last one", () => {
     const rig = new Rig();
-    rig.ask("all", (_state, step) => {
+    rig.submit("all", (_state, step) => {
       step.isDivisible = true;
       for (const letter of "abc") step.write(big(letter));
       return "done";

@@ -23,7 +23,7 @@ function rig() {
       failed: (error) => `${key}: ${error}`,
       done: (response) => responses.push(response),
     });
-  return { clock, shards, responses, ask: send, partition: shards.partitionFor("a")! };
+  return { clock, shards, responses, submit: send, partition: shards.partitionFor("a")! };
 }
 
 function batchWith(record: Record): Uint8Array {
@@ -34,20 +34,20 @@ function batchWith(record: Record): Uint8Array {
 
 describe("the shards of a coordinator", () => {
   test("handle only keys whose partition this broker leads", () => {
-    const { shards, responses, ask, partition } = rig();
+    const { shards, responses, submit, partition } = rig();
     const log = new ManualLog();
     shards.elected({ partition, leaderEpoch: 1 }, log);
     log.finishLoad();
-    ask("a");
-    ask("b");
+    submit("a");
+    submit("b");
     shards.resigned(partition);
-    ask("a");
+    submit("a");
     assert.deepEqual(responses, ["a: ", "b: NOT_COORDINATOR", "a: NOT_COORDINATOR"]);
   });
 
   for (const trigger of ["timer", "request"]) {
     test(`apply a large change to one shard, and defer the others until the next ${trigger}`, async () => {
-      const { clock, shards, ask, partition } = rig();
+      const { clock, shards, submit, partition } = rig();
       for (const each of [1 - partition, partition]) {
         const log = new ManualLog();
         shards.elected({ partition: each, leaderEpoch: 1 }, log);
@@ -60,24 +60,24 @@ describe("the shards of a coordinator", () => {
       });
       assert.deepEqual(counts(), [1_000, 0]);
       if (trigger === "timer") await clock.advance(1);
-      else ask("a");
+      else submit("a");
       assert.deepEqual(counts(), [1_000, 1_000]);
     });
   }
 
   test("reload their state only when the leader epoch changes", () => {
-    const { shards, responses, ask, partition } = rig();
+    const { shards, responses, submit, partition } = rig();
     const log = new ManualLog();
     shards.elected({ partition, leaderEpoch: 1 }, log);
     log.finishLoad();
     shards.elected({ partition, leaderEpoch: 1 }, log);
-    ask("a");
+    submit("a");
     // Another leader has written to the partition in the meantime.
     log.batches.push(batchWith("written elsewhere"));
     shards.elected({ partition, leaderEpoch: 3 }, log);
-    ask("a");
+    submit("a");
     log.finishLoad();
-    ask("a");
+    submit("a");
     assert.deepEqual(responses, ["a: ", "a: COORDINATOR_LOAD_IN_PROGRESS", "a: written elsewhere"]);
   });
 });

@@ -187,7 +187,7 @@ export class Shards<State, Rec, Timer, Effect = never> {
  * Concatenates the results of all shards. A shard that was just unloaded is skipped. Any other
  * error, such as from a shard that is still loading, fails the whole request.
  */
-export function listedByAll<Item>(
+export function listFromAllShards<Item>(
   shards: readonly (readonly Item[] | ErrorName)[],
 ): Item[] | ErrorName {
   const items: Item[] = [];

@@ -66,14 +66,14 @@ export function completeWhenWritten(
 ): void {
   const metadata = state.transactions.get(transactionalId);
   if (metadata === undefined || state.pendingMarkers.get(transactionalId)?.size !== 0) return;
-  step.write({ transactionalId, metadata: completed(metadata, step.nowMs) });
+  step.write({ transactionalId, metadata: completedState(metadata, step.nowMs) });
 }
 
 /**
  * Returns the transaction's state after its markers are written. EndTxn v5 uses it to respond
  * before then.
  */
-export function completed(prepared: TransactionMetadata, nowMs: number): TransactionMetadata {
+export function completedState(prepared: TransactionMetadata, nowMs: number): TransactionMetadata {
   const { clientTransactionVersion, nextProducerId, state } = prepared;
   const next = state === "PrepareCommit" ? "CompleteCommit" : "CompleteAbort";
   const isReplaced = bumpsEpoch(clientTransactionVersion) && nextProducerId !== NO_PRODUCER_ID;

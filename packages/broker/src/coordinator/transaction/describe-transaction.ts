@@ -11,7 +11,8 @@ export function describeTransaction(
   transactionalId: string,
 ): Described {
   const metadata = state.transactions.get(transactionalId);
-  if (metadata === undefined) return undescribed(transactionalId, "TRANSACTIONAL_ID_NOT_FOUND");
+  if (metadata === undefined)
+    return errorDescription(transactionalId, "TRANSACTIONAL_ID_NOT_FOUND");
   const partitions = state.pendingMarkers.get(transactionalId)?.partitions() ?? metadata.partitions;
   return {
     errorCode: 0,
@@ -28,7 +29,7 @@ export function describeTransaction(
   };
 }
 
-export function undescribed(transactionalId: string, error: ErrorName): Described {
+export function errorDescription(transactionalId: string, error: ErrorName): Described {
   return {
     errorCode: codeOf(error),
     transactionalId,

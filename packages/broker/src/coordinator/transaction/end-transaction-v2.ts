@@ -1,6 +1,6 @@
 import type { ErrorName } from "@naru/protocol";
 import { completeFor, preparedFor, type EndTransaction } from "./end-transaction.ts";
-import { completed } from "./complete-transaction.ts";
+import { completedState } from "./complete-transaction.ts";
 import { sendMarkers } from "./send-markers.ts";
 import {
   identityOf,
@@ -69,7 +69,7 @@ function prepare(
   });
   step.write({ transactionalId, metadata: prepared });
   sendMarkers(context, transactionalId);
-  return identityOf(completed(prepared, step.nowMs));
+  return identityOf(completedState(prepared, step.nowMs));
 }
 
 /**

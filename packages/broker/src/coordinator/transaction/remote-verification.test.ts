@@ -15,7 +15,7 @@ test("an append that throws after a remote verification stops the broker, not th
     exists: () => true,
     newProducerId: () => undefined,
     config: () => assert.fail("the config should not be read"),
-    askElsewhere: () => Promise.resolve(["NONE"]),
+    forwardToCoordinator: () => Promise.resolve(["NONE"]),
     onFailure: (error) => failures.push(error),
   });
   const producer = { transactionalId: "payments", producerId: 1, producerEpoch: 0 };

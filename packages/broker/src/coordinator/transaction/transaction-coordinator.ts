@@ -48,7 +48,7 @@ export interface TransactionCoordinatorOptions extends TransactionShardOptions {
   readonly createTopic?: () => void;
   exists(partition: TopicPartition): boolean;
   /** Sends the request to the transaction's coordinator if that is on another broker. */
-  askElsewhere?(
+  forwardToCoordinator?(
     coordinatorPartition: number,
     written: WrittenPartitions,
   ): Promise<readonly ErrorName[]>;
@@ -94,8 +94,14 @@ export class TransactionCoordinator {
       return done(failed("COORDINATOR_NOT_AVAILABLE"));
     }
 
-    if (this.shards.at(partition) === undefined && this.#options.askElsewhere !== undefined) {
-      this.#options.askElsewhere(partition, written).then(done).catch(this.#options.onFailure);
+    if (
+      this.shards.at(partition) === undefined &&
+      this.#options.forwardToCoordinator !== undefined
+    ) {
+      this.#options
+        .forwardToCoordinator(partition, written)
+        .then(done)
+        .catch(this.#options.onFailure);
       return;
     }
     this.shards.run<readonly ErrorName[]>(transactionalId, {

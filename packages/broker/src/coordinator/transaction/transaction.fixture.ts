@@ -94,7 +94,7 @@ export class TransactionRig {
     this.lead();
   }
 
-  ask<Response>(
+  submit<Response>(
     run: (context: TransactionContext, to: ReplyTo<Response>) => void,
     how: { failed: (error: ErrorName) => Response; done: (response: Response) => void },
   ): void {
@@ -111,7 +111,7 @@ export class TransactionRig {
     run: (context: TransactionContext, to: ReplyTo<ProducerIdentity>) => void,
     done: (identity: ProducerIdentity) => void,
   ): void {
-    this.ask<ProducerIdentity>(run, { failed: noIdentity, done });
+    this.submit<ProducerIdentity>(run, { failed: noIdentity, done });
   }
 
   /** Replays the first `count` batches into a new machine, for comparison with the live state. */
@@ -128,7 +128,7 @@ export class TransactionRig {
   /** Returns the state of the shard, or undefined if it is not active. */
   state(): TransactionShardState | undefined {
     this.#state = undefined;
-    this.ask<void>(({ step }, to) => step.reply(to, undefined), {
+    this.submit<void>(({ step }, to) => step.reply(to, undefined), {
       failed: () => {},
       done: () => {},
     });

@@ -40,10 +40,10 @@ class GoldenScript {
   }
 
   async perform(line: string): Promise<void> {
-    const { name, words, options } = commandIn(line);
+    const { name, args, options } = commandIn(line);
     const isCommand = Object.hasOwn(this.#commands, name);
-    if (isCommand) await this.#commands[name]!(words, options);
-    else this.#runCommand(name, words, options);
+    if (isCommand) await this.#commands[name]!(args, options);
+    else this.#runCommand(name, args, options);
     this.#noteRecords();
     const durable = this.rig.durable();
     if (durable !== undefined) assert.deepEqual(this.rig.replayed(), durable);
@@ -86,7 +86,7 @@ class GoldenScript {
     },
     /** Sets the epoch as if the producer had ended 32766 transactions. */
     exhaust: () => {
-      this.rig.ask<void>(
+      this.rig.submit<void>(
         ({ state, step }, to) => {
           const metadata = { ...state.transactions.get(ID)!, producerEpoch: 32_766 };
           step.write({ transactionalId: ID, metadata });
@@ -100,7 +100,7 @@ class GoldenScript {
       this.rig.hasProducerIds = false;
     },
     describe: () =>
-      this.rig.ask<string>(
+      this.rig.submit<string>(
         ({ state, step }, to) => {
           const { topics, ...found } = describeTransaction(state, ID);
           const partitions = topics.flatMap(({ topic, partitions: indexes }) =>
@@ -113,7 +113,7 @@ class GoldenScript {
         { failed: (error) => error, done: (state) => this.output.push(`t is ${state}`) },
       ),
     list: (states, { longer = "-1" }) =>
-      this.rig.ask<string>(
+      this.rig.submit<string>(
         ({ state, step }, to) => {
           const filter = {
             producerIds: new Set<number>(),
@@ -148,7 +148,7 @@ class GoldenScript {
         partitions: partitions.map(partitionNamed),
         clientTransactionVersion: Number(version) > 3 ? 2 : 0,
       };
-      this.rig.ask<ErrorName>(
+      this.rig.submit<ErrorName>(
         (context, to) => context.step.reply(to, addPartitions(context, call)),
         {
           failed: (error) => error,

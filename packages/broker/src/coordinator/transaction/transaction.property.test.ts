@@ -137,7 +137,7 @@ class World {
       partitions: [partitionNamed(where)],
       clientTransactionVersion: bumps ? 2 : 0,
     };
-    this.rig.ask<void>(
+    this.rig.submit<void>(
       (context, to) => {
         addPartitions(context, call);
         context.step.reply(to, undefined);
@@ -168,7 +168,7 @@ class World {
 
   /** Sets the epoch as if the producer had ended 32766 transactions. */
   #exhaust({ id }: ActionOf<"exhaust">): void {
-    this.rig.ask<void>(
+    this.rig.submit<void>(
       ({ state, step }, to) => {
         const metadata = state.transactions.get(id);
         if (metadata?.state === "Ongoing") {

@@ -186,7 +186,7 @@ class CleaningPass {
       this.#checkInterrupted(
         await map.add(bytes, { counts: Uint8Array.from(counts), records, startOffset }),
       );
-      await this.#options.throttle.passed(read, this.#options.signal);
+      await this.#options.throttle.acquire(read, this.#options.signal);
       this.#checkInterrupted();
       if (map.isFull) return;
     }
@@ -300,7 +300,7 @@ class CleaningPass {
         result.keylessCount += filtered.keylessCount;
         result.isChanged ||= filtered.isUnchanged !== true;
 
-        await throttle.passed(read + written, signal);
+        await throttle.acquire(read + written, signal);
         this.#checkInterrupted();
       }
     }

@@ -16,7 +16,7 @@ export class Throttle {
   }
 
   /** Records `bytes`, and sleeps if the rate is exceeded. */
-  async passed(bytes: number, signal: AbortSignal | undefined): Promise<void> {
+  async acquire(bytes: number, signal: AbortSignal | undefined): Promise<void> {
     const nowMs = this.#clock.monotonicMs();
     const bytesPerSecond = Math.max(1, this.#bytesPerSecond());
     this.#dueMs = Math.max(this.#dueMs, nowMs) + (bytes * 1000) / bytesPerSecond;

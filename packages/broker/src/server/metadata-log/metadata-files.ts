@@ -75,7 +75,7 @@ export class MetadataFiles {
         if (isDiskError(error) && error.code === "ENOSPC") file.truncate(file.bytes - bytes.length);
         throw error;
       });
-      this.snapshots.wrote(bytes.length);
+      this.snapshots.recordAppend(bytes.length);
       this.#end = end;
       return "committed";
     } finally {

@@ -75,7 +75,7 @@ export class MetadataSnapshots {
   }
 
   /** Counts a batch that was appended to the log. */
-  wrote(bytes: number): void {
+  recordAppend(bytes: number): void {
     this.#bytesSince += bytes;
   }
 

@@ -15,7 +15,8 @@ test("voters learned during a write of the voters file are stored by a later wri
     controllerListenerNames: [],
   } as unknown as BrokerConfig;
   const address = new ControllerAddress({ runtime, logger: silentLogger, config, path: "/data" });
-  const learn = (host: string) => address.learn([[{ name: "CONTROLLER", host, port: 9093 }]]);
+  const learn = (host: string) =>
+    address.updateVoters([[{ name: "CONTROLLER", host, port: 9093 }]]);
   await runtime.run(async () => {
     await learn("old");
     await Promise.all([address.keep(), learn("new")]);

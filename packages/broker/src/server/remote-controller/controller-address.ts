@@ -64,7 +64,7 @@ export class ControllerAddress {
   }
 
   /** Updates the known voters, using each one's endpoint for this broker's controller listener. */
-  async learn(voters: readonly Listeners[]): Promise<void> {
+  async updateVoters(voters: readonly Listeners[]): Promise<void> {
     const listenerName = this.#options.config.controllerListenerNames[0]?.toUpperCase();
     const endpoints = voters.flatMap(
       (each) => each.find(({ name }) => name === listenerName) ?? each[0] ?? [],
@@ -125,7 +125,7 @@ export class ControllerAddress {
    * Records a successful fetch from the leader. Closes the connections to other controllers, so
    * that their pending requests fail and can be retried at the leader.
    */
-  answers(address: BrokerAddress): void {
+  confirmLeader(address: BrokerAddress): void {
     this.found(address);
     for (const each of this.#connections) if (serverOf(each.address) !== this.#leader) each.close();
     if (this.#failures >= this.#count)
@@ -134,7 +134,7 @@ export class ControllerAddress {
   }
 
   /** Backs off after a failed attempt. Logs one warning after every controller has been tried. */
-  async away(error: unknown): Promise<void> {
+  async backOff(error: unknown): Promise<void> {
     const { runtime, logger } = this.#options;
     const isRedirect = this.#leader !== undefined && this.hasSeveral;
     if (!isRedirect && ++this.#failures === this.#count) {

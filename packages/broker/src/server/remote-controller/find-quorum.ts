@@ -81,7 +81,7 @@ export async function findQuorum(
     checkFeatures(levels, server);
     if (!address.config.naruAllowStreamsVersion) checkStreamsVersion(levels, server);
     address.found(connection.address);
-    await address.learn(quorum.nodes.map(({ listeners }) => listeners));
+    await address.updateVoters(quorum.nodes.map(({ listeners }) => listeners));
     return { ...quorum, clusterId, server, isApacheKafka: isApacheKafka(connection) };
   } catch (error) {
     address.lost(connection.address);

@@ -46,10 +46,10 @@ async function follow(log: string, { snapshot = NONE, isFromKafka = false } = {}
   };
   const address = {
     connect: async () => connection,
-    answers() {},
+    confirmLeader() {},
     lost() {},
-    learn() {},
-    away() {},
+    updateVoters() {},
+    backOff() {},
   } as unknown as ControllerAddress;
   const copy = new MetadataCopy({ runtime, logger: silentLogger, directory, config });
   let failure = "";

@@ -11,11 +11,7 @@ import {
 import { deferred, isDiskError, type Deferred, type Logger, type Runtime } from "@naru/runtime";
 import type { SnapshotId } from "../../apis/controller/api-controller.ts";
 import { UncleanElections } from "../../metadata/elections.ts";
-import {
-  deltaBetween,
-  deltaFromNothing,
-  type MetadataDelta,
-} from "../../metadata/metadata-delta.ts";
+import { deltaBetween, deltaFromEmpty, type MetadataDelta } from "../../metadata/metadata-delta.ts";
 import { emptyImage, type MetadataImage } from "../../metadata/metadata-image.ts";
 import { MetadataReplay } from "../../metadata/metadata-replay.ts";
 import { recordSettings } from "../data-directory/controller-settings-file.ts";
@@ -121,7 +117,7 @@ export class FollowedMetadata {
   }
 
   subscribe(listener: (delta: MetadataDelta) => void): () => void {
-    listener(deltaFromNothing(this.image));
+    listener(deltaFromEmpty(this.image));
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
@@ -161,7 +157,7 @@ export class FollowedMetadata {
           return this.close();
         }
         this.#uncheck(error);
-        await address.away(error);
+        await address.backOff(error);
       }
     }
   }
@@ -230,7 +226,7 @@ export class FollowedMetadata {
     await this.#handleResponse(response, connection);
     const { voters } = this.#quorum;
     if (voters !== undefined && voters !== before)
-      await address.learn(voters.map(({ endpoints }) => endpoints));
+      await address.updateVoters(voters.map(({ endpoints }) => endpoints));
   }
 
   async #handleResponse(response: FetchResponse, connection: BrokerConnection): Promise<void> {
@@ -250,7 +246,7 @@ export class FollowedMetadata {
     this.#hasLoggedOutdated = false;
     this.#check?.resolve();
     this.#check = undefined;
-    this.#options.address.answers(connection.address);
+    this.#options.address.confirmLeader(connection.address);
     // This comes last, because heartbeats wait for the check and must not wait for the disk.
     await this.#commitTo(partitionData.highWatermark);
   }

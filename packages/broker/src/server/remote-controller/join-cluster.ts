@@ -158,7 +158,7 @@ function retryingUntilDeadline(
             { cause },
           );
         }
-        await address.away(cause);
+        await address.backOff(cause);
       }
     }
   };

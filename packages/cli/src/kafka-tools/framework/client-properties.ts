@@ -4,7 +4,7 @@ import { parseProperties } from "@naru/config";
 import { settingsOfEntries } from "../../command-config.ts";
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
-import { UsageError } from "./given-flags.ts";
+import { UsageError } from "./parsed-flags.ts";
 import { bareFailure, clientConfigFile } from "./tool.ts";
 
 /** Values by key. If a key is repeated, the last value wins. */

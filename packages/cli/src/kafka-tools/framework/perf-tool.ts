@@ -4,7 +4,7 @@ import type { Random } from "@naru/runtime";
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { clientSettings, type Properties } from "./client-properties.ts";
-import type { GivenFlags } from "./given-flags.ts";
+import type { ParsedFlags } from "./parsed-flags.ts";
 import { withUsage } from "./tool.ts";
 
 const LETTER_A = 65;
@@ -24,7 +24,7 @@ export function clientOf(
 }
 
 export function requireFlags<Name extends string>(
-  options: GivenFlags<Name>,
+  options: ParsedFlags<Name>,
   names: readonly NoInfer<Name>[],
 ): void {
   const missing = names.find((name) => !options.has(name));

@@ -4,7 +4,7 @@ import { failureText } from "../../failure.ts";
 import type { Io } from "../../io.ts";
 import { settingsIn, type Services } from "../../services.ts";
 import type { Flag } from "./flag.ts";
-import { GivenFlags, UsageError } from "./given-flags.ts";
+import { ParsedFlags, UsageError } from "./parsed-flags.ts";
 import { usage } from "./usage.ts";
 
 /** The Apache Kafka release whose tools these match. */
@@ -14,9 +14,9 @@ export const KAFKA_VERSION = "4.3.1";
 interface Tool<Name extends string> {
   readonly flags: Readonly<Record<Name | "help" | "version", Flag>>;
   /** The description above the help. */
-  readonly about: string;
+  readonly description: string;
   /** The description printed when there are no arguments. A tool without it runs instead. */
-  readonly aboutWithoutArguments?: string;
+  readonly descriptionWithoutArguments?: string;
 }
 
 /**
@@ -24,15 +24,15 @@ interface Tool<Name extends string> {
  * error, followed by the help.
  */
 export async function runTool<Name extends string>(
-  { flags, about, aboutWithoutArguments }: Tool<Name>,
-  { words, io }: { readonly words: readonly string[]; readonly io: Io },
-  run: (options: GivenFlags<Name | "help" | "version">) => Promise<number>,
+  { flags, description, descriptionWithoutArguments }: Tool<Name>,
+  { args, io }: { readonly args: readonly string[]; readonly io: Io },
+  run: (options: ParsedFlags<Name | "help" | "version">) => Promise<number>,
 ): Promise<number> {
   try {
-    const options = new GivenFlags(flags, words);
-    if (words.length === 0 && aboutWithoutArguments !== undefined)
-      throw withUsage(aboutWithoutArguments);
-    if (options.has("help")) throw withUsage(about);
+    const options = new ParsedFlags(flags, args);
+    if (args.length === 0 && descriptionWithoutArguments !== undefined)
+      throw withUsage(descriptionWithoutArguments);
+    if (options.has("help")) throw withUsage(description);
     if (options.has("version")) {
       io.out(KAFKA_VERSION);
       return 0;

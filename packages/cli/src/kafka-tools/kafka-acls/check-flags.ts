@@ -1,5 +1,5 @@
 import { withUsage } from "../framework/tool.ts";
-import type { flags, Given } from "./flags.ts";
+import type { flags, ToolOptions } from "./flags.ts";
 
 type Name = keyof typeof flags;
 
@@ -15,7 +15,7 @@ const clashes: readonly (readonly [Name, readonly Name[]])[] = [
 
 /** Kafka's messages for missing and conflicting flags, in the order in which it checks them. */
 const rules: readonly (readonly [
-  isMade: (has: (name: Name) => boolean) => boolean,
+  applies: (has: (name: Name) => boolean) => boolean,
   text: string,
 ])[] = [
   [
@@ -56,7 +56,7 @@ const rules: readonly (readonly [
 ];
 
 /** Throws for the first invalid flag. */
-export function checkFlags(options: Given): void {
+export function checkFlags(options: ToolOptions): void {
   const violation = rules.find(([applies]) => applies((name) => options.has(name)));
   if (violation !== undefined) throw withUsage(violation[1]);
 }

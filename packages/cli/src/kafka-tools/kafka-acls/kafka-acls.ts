@@ -4,7 +4,7 @@ import { groupBy } from "@naru/runtime";
 import { kafkaName } from "../../acl/acl-names.ts";
 import { printText, type Io } from "../../io.ts";
 import { textLines } from "../kafka-console-producer/text-lines.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError } from "../framework/parsed-flags.ts";
 import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import {
@@ -15,15 +15,15 @@ import {
   type Pattern,
 } from "./requested-acls.ts";
 import { checkFlags } from "./check-flags.ts";
-import { flags, type Given } from "./flags.ts";
+import { flags, type ToolOptions } from "./flags.ts";
 
 const description = "This tool helps to manage acls on kafka.";
 
 /** Apache Kafka's kafka-acls: adds, removes and lists ACLs. */
 export function kafkaAcls(args: readonly string[], services: Services, io: Io): Promise<number> {
   return runTool(
-    { flags, about: description, aboutWithoutArguments: description },
-    { words: args, io },
+    { flags, description, descriptionWithoutArguments: description },
+    { args, io },
     async (options) => {
       checkFlags(options);
       const settings = await settingsOf(options.text("command-config"), { services, io });
@@ -48,7 +48,7 @@ export function kafkaAcls(args: readonly string[], services: Services, io: Io): 
   );
 }
 
-async function add(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+async function add(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<void> {
   for (const { pattern, entries } of requestedAcls(options)) {
     const { patternType } = pattern;
     if (patternType !== "literal" && patternType !== "prefixed") {
@@ -75,7 +75,7 @@ async function add(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
   }
 }
 
-async function remove(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+async function remove(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<void> {
   const answers = (async function* () {
     for await (const lines of textLines(io.input)) yield* lines;
   })();
@@ -99,7 +99,7 @@ async function remove(admin: PublicAdmin, options: Given, io: Io): Promise<void>
   }
 }
 
-async function list(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+async function list(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<void> {
   const patterns = patternsOf(options);
   const filters = patterns.length === 0 ? [{}] : patterns;
   const all = (await Promise.all(filters.map((filter) => admin.describeAcls(filter)))).flat();

@@ -9,7 +9,7 @@ import {
   type ResourceType,
 } from "../../acl/acl-names.ts";
 import { withUsage } from "../framework/tool.ts";
-import type { flags, Given } from "./flags.ts";
+import type { flags, ToolOptions } from "./flags.ts";
 
 /** A resource pattern from the flags. The pattern type defaults to ANY. */
 export type Pattern = Pick<AclBinding, "resourceType" | "resourceName"> &
@@ -25,7 +25,7 @@ const resourceFlags = [
 ] as const;
 
 /** Returns the resource patterns that the flags name. */
-export function patternsOf(options: Given): Pattern[] {
+export function patternsOf(options: ToolOptions): Pattern[] {
   const text = (options.text("resource-pattern-type") ?? "literal").toLowerCase();
   const patternType = (["literal", "prefixed", "match"] as const).find((type) => type === text);
   if (patternType === undefined && text !== "any")
@@ -42,7 +42,7 @@ export function patternsOf(options: Given): Pattern[] {
 }
 
 /** Returns each resource with the entries to add or remove. */
-export function requestedAcls(options: Given): { pattern: Pattern; entries: Entry[] }[] {
+export function requestedAcls(options: ToolOptions): { pattern: Pattern; entries: Entry[] }[] {
   const patterns = patternsOf(options);
   if (patterns.length === 0) {
     throw withUsage(
@@ -68,14 +68,14 @@ export function requestedAcls(options: Given): { pattern: Pattern; entries: Entr
   });
 }
 
-export function principalsOf(options: Given, flag: keyof typeof flags): string[] {
+export function principalsOf(options: ToolOptions, flag: keyof typeof flags): string[] {
   const principals = valuesOf(options, flag);
   const invalid = principals.find((principal) => !principal.includes(":"));
   if (invalid === undefined) return principals;
   throw new Error(`expected a string in format principalType:principalName but got ${invalid}`);
 }
 
-function operationsOf(options: Given, type: ResourceType): Operation[] {
+function operationsOf(options: ToolOptions, type: ResourceType): Operation[] {
   const selected = (["producer", "consumer"] as const).filter((role) => options.has(role));
   if (selected.length > 0) {
     return type === "cluster"
@@ -90,7 +90,7 @@ function operationsOf(options: Given, type: ResourceType): Operation[] {
   });
 }
 
-function valuesOf(options: Given, flag: keyof typeof flags, ...defaults: string[]): string[] {
+function valuesOf(options: ToolOptions, flag: keyof typeof flags, ...defaults: string[]): string[] {
   return options.has(flag)
     ? [...new Set(options.all(flag).map((value) => value.trim()))]
     : defaults;

@@ -16,8 +16,8 @@ export function kafkaBrokerApiVersions(
   io: Io,
 ): Promise<number> {
   return runTool(
-    { flags, about: description, aboutWithoutArguments: description },
-    { words: args, io },
+    { flags, description, descriptionWithoutArguments: description },
+    { args, io },
     (options) =>
       orFailure(io, async () => {
         const servers = options.text("bootstrap-server");

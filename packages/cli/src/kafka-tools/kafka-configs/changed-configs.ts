@@ -2,7 +2,7 @@ import { parseProperties } from "@naru/config";
 import { stringKeyOrder } from "@naru/protocol";
 import { scalaOrder } from "../framework/scala-order.ts";
 import type { Services } from "../../services.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 /** The changes of --alter, in the order in which Kafka's tool sends them. */
 export interface ChangedConfigs {
@@ -11,7 +11,10 @@ export interface ChangedConfigs {
 }
 
 /** Reads --add-config, --add-config-file and --delete-config. */
-export async function changedConfigs(options: Given, services: Services): Promise<ChangedConfigs> {
+export async function changedConfigs(
+  options: ToolOptions,
+  services: Services,
+): Promise<ChangedConfigs> {
   const added = new Map<string, string>();
   const file = options.text("add-config-file");
   if (file !== undefined) {

@@ -2,7 +2,7 @@ import { isIP } from "node:net";
 import { lookup } from "node:dns/promises";
 import { withUsage } from "../framework/tool.ts";
 import { entityTypes, hasShortFlag, namesIn, typesIn, type EntityType } from "./entities.ts";
-import type { FlagName, Given } from "./flags.ts";
+import type { FlagName, ToolOptions } from "./flags.ts";
 
 /** The action and entities that the validated flags select. */
 export interface ConfigCommand {
@@ -13,7 +13,7 @@ export interface ConfigCommand {
 }
 
 /** Returns the request. Throws Kafka's message for conflicting flags. */
-export async function checkFlags(options: Given): Promise<ConfigCommand> {
+export async function checkFlags(options: ToolOptions): Promise<ConfigCommand> {
   if (options.has("alter") === options.has("describe")) {
     throw withUsage("Command must include exactly one action: --describe, --alter");
   }
@@ -33,7 +33,7 @@ export async function checkFlags(options: Given): Promise<ConfigCommand> {
   return { action, types, names };
 }
 
-function checkTypes(options: Given): readonly EntityType[] {
+function checkTypes(options: ToolOptions): readonly EntityType[] {
   const types = typesIn(options);
   const repeated = types.filter((type, index) => types.indexOf(type) !== index);
   if (repeated.length > 0) {
@@ -68,7 +68,7 @@ function isEntityType(type: string): type is EntityType {
 }
 
 async function checkNames(
-  options: Given,
+  options: ToolOptions,
   types: readonly EntityType[],
   names: readonly string[],
 ): Promise<void> {
@@ -110,7 +110,7 @@ async function isHost(name: string): Promise<boolean> {
 const withDefaults: readonly EntityType[] = ["users", "clients", "brokers", "ips"];
 
 function checkDescribe(
-  options: Given,
+  options: ToolOptions,
   types: readonly EntityType[],
   names: readonly string[],
 ): void {
@@ -123,7 +123,11 @@ function checkDescribe(
   }
 }
 
-function checkAlter(options: Given, types: readonly EntityType[], names: readonly string[]): void {
+function checkAlter(
+  options: ToolOptions,
+  types: readonly EntityType[],
+  names: readonly string[],
+): void {
   const hasDefaults = types.some((type) => withDefaults.includes(type));
   if (hasDefaults && names.length === 0) {
     throw new Error(

@@ -1,4 +1,4 @@
-import type { FlagName, Given } from "./flags.ts";
+import type { FlagName, ToolOptions } from "./flags.ts";
 
 /** The configurable entity types, in the order in which Kafka's tool lists them. */
 export const entityTypes = [
@@ -33,18 +33,18 @@ const defaultEntityFlags: ShorthandFlags = [
 ];
 
 /** Returns whether a flag such as --topic gives both the type and the name. */
-export function hasShortFlag(options: Given): boolean {
+export function hasShortFlag(options: ToolOptions): boolean {
   return [...withName, ...defaultEntityFlags].some(([flag]) => options.has(flag));
 }
 
 /** Returns the entity types from the flags, without validating them. */
-export function typesIn(options: Given): string[] {
+export function typesIn(options: ToolOptions): string[] {
   const short = [...withName, ...defaultEntityFlags].filter(([flag]) => options.has(flag));
   return [...options.all("entity-type"), ...short.map(([, type]) => type)];
 }
 
 /** Returns the entity names from the flags. "" is the default entity. */
-export function namesIn(options: Given): string[] {
+export function namesIn(options: ToolOptions): string[] {
   const names = [...options.all("entity-name")];
   const long = options.order.flatMap((flag) => {
     if (flag === "entity-default") return [""];

@@ -1,7 +1,7 @@
 import { ToolAdmin, type Cluster } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError } from "../framework/parsed-flags.ts";
 import { javaExecutionException } from "../framework/java-exception.ts";
 import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
@@ -10,32 +10,30 @@ import { withApiName } from "./unsupported-api.ts";
 import { changedConfigs } from "./changed-configs.ts";
 import { checkFlags, type ConfigCommand } from "./check-flags.ts";
 import { describeResources } from "./describe-resources.ts";
-import { flags, type Given } from "./flags.ts";
+import { flags, type ToolOptions } from "./flags.ts";
 import { describeQuotas } from "./quotas.ts";
 import { describeScram } from "./scram.ts";
 
 const description =
   "This tool helps to manipulate and describe entity config for a topic, client, user, broker, ip, " +
   "client-metrics or group";
-const tool = { flags, about: description, aboutWithoutArguments: description };
+const tool = { flags, description, descriptionWithoutArguments: description };
 
 /**
  * Apache Kafka's kafka-configs, with the same flags, output and exit codes. Errors go to standard
  * error: the message of a usage error, or the first line of any other exception.
  */
 export function kafkaConfigs(args: readonly string[], services: Services, io: Io): Promise<number> {
-  return runTool(tool, { words: args, io }, (options) =>
-    run(options, { words: args, services, io }),
-  );
+  return runTool(tool, { args, io }, (options) => run(options, { args, services, io }));
 }
 
 async function run(
-  options: Given,
-  { words, services, io }: { words: readonly string[]; services: Services; io: Io },
+  options: ToolOptions,
+  { args, services, io }: { args: readonly string[]; services: Services; io: Io },
 ): Promise<number> {
   try {
     const request = await checkFlags(options);
-    await act(request, { given: options, services, io });
+    await act(request, { options, services, io });
     return 0;
   } catch (error) {
     if (error instanceof UsageError) throw error;
@@ -44,20 +42,20 @@ async function run(
       io.err(bareFailure(error));
       return 1;
     }
-    io.err(`Error while executing config command with args '${words.join(" ")}'`);
+    io.err(`Error while executing config command with args '${args.join(" ")}'`);
     io.err(reason(error, options));
     return 1;
   }
 }
 
 interface Call {
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly services: Services;
   readonly io: Io;
 }
 
-async function act(request: ConfigCommand, { given, services, io }: Call): Promise<void> {
-  const file = given.text("command-config");
+async function act(request: ConfigCommand, { options, services, io }: Call): Promise<void> {
+  const file = options.text("command-config");
   // Read the file first, so that a missing file is a NoSuchFileException and not a usage error.
   if (file !== undefined) await services.readText(file);
   const settings = await settingsOf(file, { services, io });
@@ -65,17 +63,17 @@ async function act(request: ConfigCommand, { given, services, io }: Call): Promi
   if (action === "alter" && types.length !== names.length) {
     throw new Error("An entity name must be specified for every entity type");
   }
-  const changes = action === "alter" ? await changedConfigs(given, services) : undefined;
-  const controllers = given.text("bootstrap-controller");
+  const changes = action === "alter" ? await changedConfigs(options, services) : undefined;
+  const controllers = options.text("bootstrap-controller");
   const cluster = await services.connect(
-    controllers ?? given.text("bootstrap-server") ?? "",
+    controllers ?? options.text("bootstrap-server") ?? "",
     controllers === undefined ? settings : { ...settings, endpoints: "controllers" },
   );
   try {
     await withApiName("Metadata", cluster.refresh([]));
     if (changes !== undefined)
       await alter(new ToolAdmin(cluster), { types, names }, { changes, io });
-    else await describe(request, { cluster, isAll: given.has("all"), io });
+    else await describe(request, { cluster, isAll: options.has("all"), io });
   } finally {
     cluster.close();
   }
@@ -96,7 +94,7 @@ async function describe(
   await describeResources({ type, name: names[0], isAll }, { admin, cluster, io });
 }
 
-function reason(error: Error, options: Given): string {
+function reason(error: Error, options: ToolOptions): string {
   if ("path" in error && "code" in error && error.code === "ENOENT") {
     return `java.nio.file.NoSuchFileException: ${String(error.path)}`;
   }

@@ -6,13 +6,13 @@ import {
   propertiesFromArgs,
   type Properties,
 } from "../framework/client-properties.ts";
-import { UsageError, type GivenFlags } from "../framework/given-flags.ts";
+import { UsageError, type ParsedFlags } from "../framework/parsed-flags.ts";
 import { withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import type { FlagName, Given } from "./flags.ts";
+import type { FlagName, ToolOptions } from "./flags.ts";
 
 /** Throws Kafka's message for conflicting flags. */
-export function checkFlags(options: Given): void {
+export function checkFlags(options: ToolOptions): void {
   if (options.has("topic") === options.has("include")) {
     throw withUsage("Exactly one of the following arguments is required: [topic], [include]");
   }
@@ -33,7 +33,7 @@ export function checkFlags(options: Given): void {
 
 /** Returns the flag name that was used. A deprecated name prints Kafka's warning. */
 export function usedFlagName<Name extends string>(
-  options: GivenFlags<Name>,
+  options: ParsedFlags<Name>,
   [older, newer]: readonly [Name, Name],
   io: Pick<Io, "out">,
 ): Name {
@@ -47,8 +47,8 @@ export function usedFlagName<Name extends string>(
 }
 
 /** Returns the consumer properties that the user supplied. */
-export async function givenProperties(
-  options: GivenFlags<FlagName | "consumer-config">,
+export async function consumerProperties(
+  options: ParsedFlags<FlagName | "consumer-config">,
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<Properties> {
@@ -63,7 +63,7 @@ export async function givenProperties(
 }
 
 /** Throws if --group, the config file and the property flags specify different group IDs. */
-function checkGroup(options: Given, sources: readonly Properties[]): void {
+function checkGroup(options: ToolOptions, sources: readonly Properties[]): void {
   const groupIds = [options.text("group"), ...sources.map((each) => each.get("group.id"))];
   const groups = [...new Set(groupIds.filter((name) => name !== undefined))];
   if (groups.length > 1) {
@@ -80,7 +80,7 @@ function checkGroup(options: Given, sources: readonly Properties[]): void {
 
 /** Builds the consumer settings. Flags override properties, which override defaults. */
 export function settingsOfConsumer(
-  options: Given,
+  options: ToolOptions,
   properties: Properties,
   { io, services }: { readonly io: Pick<Io, "err">; readonly services: Services },
 ): KafkaOptions {
@@ -107,7 +107,7 @@ export function settingsOfConsumer(
 }
 
 /** Returns the start offset for --partition. */
-export function startOffset(options: Given): "earliest" | "latest" | number {
+export function startOffset(options: ToolOptions): "earliest" | "latest" | number {
   const text = options.text("offset");
   if (text === undefined) return options.has("from-beginning") ? "earliest" : "latest";
   const name = text.toLowerCase();

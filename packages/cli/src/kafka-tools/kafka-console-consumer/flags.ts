@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-console-consumer.
 import { helpAndVersion, type Flag } from "../framework/flag.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
@@ -80,4 +80,4 @@ export const flags = {
 } as const satisfies Record<string, Flag>;
 
 export type FlagName = keyof typeof flags;
-export type Given = GivenFlags<FlagName>;
+export type ToolOptions = ParsedFlags<FlagName>;

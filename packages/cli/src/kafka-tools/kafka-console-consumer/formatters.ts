@@ -7,7 +7,7 @@ import {
 } from "../framework/client-properties.ts";
 import { withUsage } from "../framework/tool.ts";
 import { usedFlagName } from "./check-flags.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 import { coordinatorFormatter } from "./coordinator-formatter.ts";
 import { defaultFormatter } from "./default-formatter.ts";
 import type { MessageFormatter } from "./message-formatter.ts";
@@ -27,8 +27,8 @@ const formatters: Readonly<Record<string, (properties: Properties) => MessageFor
 };
 
 /** Returns the formatter that the flags select and configure. */
-export async function givenFormatter(
-  options: Given,
+export async function selectedFormatter(
+  options: ToolOptions,
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<MessageFormatter> {
@@ -37,7 +37,7 @@ export async function givenFormatter(
 }
 
 async function formatterProperties(
-  options: Given,
+  options: ToolOptions,
   services: Services,
   io: Pick<Io, "out">,
 ): Promise<Properties> {

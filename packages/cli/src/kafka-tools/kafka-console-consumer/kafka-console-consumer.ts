@@ -2,10 +2,10 @@ import { Consumer, type Cluster, type KafkaOptions } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { exitCodeOfStop, orFailure, runTool } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import { checkFlags, givenProperties, settingsOfConsumer, startOffset } from "./check-flags.ts";
+import { checkFlags, consumerProperties, settingsOfConsumer, startOffset } from "./check-flags.ts";
 import { Consumption } from "./consumption.ts";
-import { flags, type Given } from "./flags.ts";
-import { givenFormatter } from "./formatters.ts";
+import { flags, type ToolOptions } from "./flags.ts";
+import { selectedFormatter } from "./formatters.ts";
 
 /** Java syntax that JavaScript interprets differently or does not support. */
 const ONLY_IN_JAVA = /\\[AGHNQRXZhpz]|[*+?}]\+|\(\?(?:[a-z]+|>)|&&/i;
@@ -17,7 +17,7 @@ const CONSUMER_PROTOCOL_NOTE =
 
 const description =
   "This tool helps to read data from Kafka topics and outputs it to standard output.";
-const tool = { flags, about: description, aboutWithoutArguments: description };
+const tool = { flags, description, descriptionWithoutArguments: description };
 
 /**
  * Apache Kafka's kafka-console-consumer. Records go to standard output, and everything else to
@@ -29,18 +29,16 @@ export function kafkaConsoleConsumer(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words: args, io }, (options) =>
-    orFailure(io, () => run(options, services, io)),
-  );
+  return runTool(tool, { args, io }, (options) => orFailure(io, () => run(options, services, io)));
 }
 
-async function run(options: Given, services: Services, io: Io): Promise<number> {
+async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   checkFlags(options);
-  const properties = await givenProperties(options, services, io);
+  const properties = await consumerProperties(options, services, io);
   const settings = settingsOfConsumer(options, properties, { io, services });
   const offset = startOffset(options);
   const timeoutMs = options.integer("timeout-ms", Number.MAX_SAFE_INTEGER) ?? -1;
-  const formatter = await givenFormatter(options, services, io);
+  const formatter = await selectedFormatter(options, services, io);
   const maxMessages = options.integer("max-messages") ?? -1;
   const server = options.text("bootstrap-server") ?? "";
   const cluster = await services.connect(server, settings);
@@ -48,7 +46,7 @@ async function run(options: Given, services: Services, io: Io): Promise<number> 
   if (isClassic && !options.has("partition")) io.err(CONSUMER_PROTOCOL_NOTE);
   try {
     const consumption = new Consumption({
-      consumer: await consumerOf(cluster, { given: options, settings: settings.consumer, offset }),
+      consumer: await consumerOf(cluster, { options, settings: settings.consumer, offset }),
       formatter,
       maxMessages,
       timeoutMs: timeoutMs < 0 ? Number.POSITIVE_INFINITY : timeoutMs,
@@ -65,17 +63,20 @@ async function run(options: Given, services: Services, io: Io): Promise<number> 
 }
 
 interface Call {
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly settings: KafkaOptions["consumer"];
   readonly offset: ReturnType<typeof startOffset>;
 }
 
 /** Creates a group member, or a standalone consumer for --partition. */
-async function consumerOf(cluster: Cluster, { given, settings, offset }: Call): Promise<Consumer> {
-  const topic = given.text("topic");
-  const partition = given.integer("partition");
+async function consumerOf(
+  cluster: Cluster,
+  { options, settings, offset }: Call,
+): Promise<Consumer> {
+  const topic = options.text("topic");
+  const partition = options.integer("partition");
   if (topic === undefined || partition === undefined) {
-    const topics = topic === undefined ? includePattern(given.text("include") ?? "") : [topic];
+    const topics = topic === undefined ? includePattern(options.text("include") ?? "") : [topic];
     return new Consumer(cluster, { ...settings, topics });
   }
   const reset = typeof offset === "number" ? {} : { autoOffsetReset: offset };

@@ -6,7 +6,7 @@ import {
 } from "../framework/client-properties.ts";
 import { withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import type { FlagName, Given } from "./flags.ts";
+import type { FlagName, ToolOptions } from "./flags.ts";
 
 const LINE_READER = "org.apache.kafka.tools.LineMessageReader";
 
@@ -18,7 +18,7 @@ const pairs = [
 ] as const satisfies readonly (readonly [FlagName, FlagName])[];
 
 /** Throws Kafka's message for conflicting flags, and warns about deprecated flags. */
-export function checkFlags(options: Given, io: Pick<Io, "out">): void {
+export function checkFlags(options: ToolOptions, io: Pick<Io, "out">): void {
   if (!options.has("topic")) throw withUsage('Missing required argument "[topic]"');
   for (const [older, newer] of pairs) {
     if (!options.has(older) || !options.has(newer)) continue;
@@ -51,16 +51,16 @@ function checkServer(servers: string | undefined): void {
 
 /** Returns the properties from a file and a flag, under either of the flag's names. */
 export async function propertiesOf(
-  options: Given,
+  options: ToolOptions,
   names: {
     readonly files: readonly FlagName[];
-    readonly words: readonly FlagName[];
+    readonly inline: readonly FlagName[];
     readonly defaultFile?: string | undefined;
   },
   services: Services,
 ): Promise<Properties> {
   const file = names.files.find((name) => options.has(name));
-  const args = names.words.flatMap((name) => options.all(name));
+  const args = names.inline.flatMap((name) => options.all(name));
   const inFile = await fileProperties(
     file === undefined ? names.defaultFile : options.text(file),
     services,

@@ -6,13 +6,13 @@ import { untilStopped } from "../../produce/until-stopped.ts";
 import type { Services } from "../../services.ts";
 import { checkFlags, propertiesOf } from "./check-flags.ts";
 import { Delivery } from "./delivery.ts";
-import { flags, type Given } from "./flags.ts";
+import { flags, type ToolOptions } from "./flags.ts";
 import { lineReader } from "./line-reader.ts";
 import { mergedProperties } from "./merged-properties.ts";
 import { textLines } from "./text-lines.ts";
 
 const description = "This tool helps to read data from standard input and publish it to Kafka.";
-const tool = { flags, about: description, aboutWithoutArguments: description };
+const tool = { flags, description, descriptionWithoutArguments: description };
 
 /**
  * Apache Kafka's kafka-console-producer: sends one record per line of standard input. A failed
@@ -23,31 +23,33 @@ export function kafkaConsoleProducer(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words: args, io }, (options) =>
-    orFailure(io, () => run(options, services, io)),
-  );
+  return runTool(tool, { args, io }, (options) => orFailure(io, () => run(options, services, io)));
 }
 
-async function run(options: Given, services: Services, io: Io): Promise<number> {
+async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   checkFlags(options, io);
   const readerProperties = await propertiesOf(
     options,
-    { files: ["reader-config"], words: ["property", "reader-property"] },
+    { files: ["reader-config"], inline: ["property", "reader-property"] },
     services,
   );
   const toRecord = lineReader(options.text("topic") ?? "", readerProperties);
   const settings = await producerSettings(options, services, io);
   const records = recordsOf(toRecord, services, io);
-  await deliver(records, { given: options, settings, services, io });
+  await deliver(records, { options, settings, services, io });
   return exitCodeOfStop(services);
 }
 
-async function producerSettings(options: Given, services: Services, io: Io): Promise<KafkaOptions> {
+async function producerSettings(
+  options: ToolOptions,
+  services: Services,
+  io: Io,
+): Promise<KafkaOptions> {
   const properties = await propertiesOf(
     options,
     {
       files: ["producer.config", "command-config"],
-      words: ["producer-property", "command-property"],
+      inline: ["producer-property", "command-property"],
       defaultFile: clientConfigFile(undefined),
     },
     services,
@@ -62,7 +64,7 @@ async function producerSettings(options: Given, services: Services, io: Io): Pro
 }
 
 interface Task {
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly settings: KafkaOptions;
   readonly services: Services;
   readonly io: Io;
@@ -70,16 +72,16 @@ interface Task {
 
 async function deliver(
   records: AsyncIterable<ProducerRecord>,
-  { given, settings, services, io }: Task,
+  { options, settings, services, io }: Task,
 ): Promise<void> {
-  const server = given.text("bootstrap-server") ?? "";
+  const server = options.text("bootstrap-server") ?? "";
   const cluster = await services.connect(server, settings);
   try {
     const producer = new Producer(cluster, settings.producer ?? {});
     const delivery = new Delivery(producer, settings.producer?.bufferMemory ?? Infinity, io);
     try {
       for await (const record of records) {
-        await (given.has("sync") ? delivery.sendAndWait(record) : delivery.send(record));
+        await (options.has("sync") ? delivery.sendAndWait(record) : delivery.send(record));
       }
     } finally {
       // Closing flushes the records that preceded an invalid line.

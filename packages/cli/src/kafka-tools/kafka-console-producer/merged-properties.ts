@@ -1,5 +1,5 @@
 import type { Properties } from "../framework/client-properties.ts";
-import type { FlagName, Given } from "./flags.ts";
+import type { FlagName, ToolOptions } from "./flags.ts";
 
 /** A flag, its property, and its default. A null default leaves the choice to the client. */
 const merged: readonly (readonly [FlagName, string, string | null])[] = [
@@ -17,7 +17,7 @@ const merged: readonly (readonly [FlagName, string, string | null])[] = [
 ];
 
 /** Returns the properties, overridden by the flags. */
-export function mergedProperties(options: Given, properties: Properties): Properties {
+export function mergedProperties(options: ToolOptions, properties: Properties): Properties {
   const all = new Map(properties);
   // As in Kafka's tool, --compression-codec or its default always overrides the property.
   all.set("compression.type", codec(options));
@@ -30,12 +30,12 @@ export function mergedProperties(options: Given, properties: Properties): Proper
   return all;
 }
 
-function codec(options: Given): string {
+function codec(options: ToolOptions): string {
   if (!options.has("compression-codec")) return "none";
   return options.text("compression-codec") ?? "gzip";
 }
 
-function numberOrKeyword(options: Given, flag: FlagName): string | undefined {
+function numberOrKeyword(options: ToolOptions, flag: FlagName): string | undefined {
   if (flag === "request-required-acks") return options.text(flag);
   return options.integer(flag, Number.MAX_SAFE_INTEGER)?.toString();
 }

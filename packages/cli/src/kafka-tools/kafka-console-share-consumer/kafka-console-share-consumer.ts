@@ -3,19 +3,19 @@ import { LinkedAbortController } from "@naru/runtime";
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
 import { clientSettings } from "../framework/client-properties.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";
-import { givenProperties } from "../kafka-console-consumer/check-flags.ts";
+import { consumerProperties } from "../kafka-console-consumer/check-flags.ts";
 import type { FlagName } from "../kafka-console-consumer/flags.ts";
-import { givenFormatter } from "../kafka-console-consumer/formatters.ts";
+import { selectedFormatter } from "../kafka-console-consumer/formatters.ts";
 import { flags } from "./flags.ts";
 import { printRecords, type PrintOptions } from "./print-records.ts";
 
-type ToolOptions = GivenFlags<FlagName | keyof typeof flags>;
+type ToolOptions = ParsedFlags<FlagName | keyof typeof flags>;
 
 const NAME = "console-share-consumer";
 const description = "Consumes a topic as a member of a share group, and prints the records.";
-const tool = { flags, about: description, aboutWithoutArguments: description };
+const tool = { flags, description, descriptionWithoutArguments: description };
 
 /** Apache Kafka's kafka-console-share-consumer, with the exit codes of kafka-console-consumer. */
 export function kafkaConsoleShareConsumer(
@@ -23,9 +23,7 @@ export function kafkaConsoleShareConsumer(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words: args, io }, (options) =>
-    orFailure(io, () => run(options, services, io)),
-  );
+  return runTool(tool, { args, io }, (options) => orFailure(io, () => run(options, services, io)));
 }
 
 async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
@@ -34,7 +32,7 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   if (server === undefined) throw withUsage('Missing required argument "[bootstrap-server]"');
   const properties = new Map([
     ["client.id", NAME],
-    ...(await givenProperties(options, services, io)),
+    ...(await consumerProperties(options, services, io)),
   ]);
   const printing = await printOptions(options, services, io);
   const acquireMode = properties.get("share.acquire.mode");
@@ -67,7 +65,7 @@ async function printOptions(
   const maxMessages = options.integer("max-messages") ?? -1;
   const timeoutMs = options.integer("timeout-ms") ?? -1;
   return {
-    formatter: await givenFormatter(options, services, io),
+    formatter: await selectedFormatter(options, services, io),
     acknowledgement: types[0] ?? "accept",
     rejectsOnError: options.has("reject-message-on-error"),
     maxMessages: maxMessages === -1 ? Infinity : maxMessages,

@@ -1,7 +1,7 @@
 import type { Io } from "../../io.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError } from "../framework/parsed-flags.ts";
 import { withUsage } from "../framework/tool.ts";
-import { flags, selectors, type FlagName, type Given } from "./flags.ts";
+import { flags, selectors, type FlagName, type ToolOptions } from "./flags.ts";
 import type { Flag } from "../framework/flag.ts";
 
 const actions = [
@@ -20,7 +20,7 @@ const EXECUTE_IS_MISSING =
   "explicitly if you are scripting this command and want to keep the current default behavior without prompting.";
 
 /** Returns the requested action. Throws Kafka's message for conflicting flags. */
-export function checkFlags(options: Given, io: Pick<Io, "err">): Action {
+export function checkFlags(options: ToolOptions, io: Pick<Io, "err">): Action {
   checkAvailable(options);
   if (!options.has("bootstrap-server") && !options.has("validate-regex")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
@@ -42,7 +42,7 @@ export function checkFlags(options: Given, io: Pick<Io, "err">): Action {
 }
 
 /** Rejects a flag that needs another flag. */
-export function checkAvailable(options: Given): void {
+export function checkAvailable(options: ToolOptions): void {
   for (const [name, { onlyWith }] of Object.entries<Flag>(flags)) {
     const isAvailable = onlyWith?.some((other) => options.has(other as FlagName)) ?? true;
     if (isAvailable || !options.has(name as FlagName)) continue;
@@ -51,7 +51,7 @@ export function checkAvailable(options: Given): void {
   }
 }
 
-function checkDelete(options: Given, hasGroups: boolean): void {
+function checkDelete(options: ToolOptions, hasGroups: boolean): void {
   if (!hasGroups) throw oneOf("delete", "[group], [all-groups]");
   if (options.has("topic")) {
     throw withUsage(
@@ -61,7 +61,7 @@ function checkDelete(options: Given, hasGroups: boolean): void {
 }
 
 /** Checks the flags of --describe. */
-export function checkDescribe(options: Given, hasGroups: boolean): void {
+export function checkDescribe(options: ToolOptions, hasGroups: boolean): void {
   if (!hasGroups) throw oneOf("describe", "[group], [all-groups]");
   const views = (["members", "offsets", "state"] as const).filter((view) => options.has(view));
   if (views.length > 1) {
@@ -75,7 +75,7 @@ export function checkDescribe(options: Given, hasGroups: boolean): void {
 }
 
 function checkReset(
-  options: Given,
+  options: ToolOptions,
   { hasGroups }: { readonly hasGroups: boolean },
   io: Pick<Io, "err">,
 ): void {
@@ -85,7 +85,7 @@ function checkReset(
   if (!options.has("dry-run") && !options.has("execute")) io.err(EXECUTE_IS_MISSING);
   if (!hasGroups) throw oneOf("reset-offsets", "[all-groups], [group]");
   const [first, second] = CLASH_ORDER.filter((selector) => options.has(selector));
-  if (first !== undefined && second !== undefined) throw clash(first, second);
+  if (first !== undefined && second !== undefined) throw conflictError(first, second);
 }
 
 const CLASH_ORDER: readonly (typeof selectors)[number][] = [
@@ -100,15 +100,15 @@ const CLASH_ORDER: readonly (typeof selectors)[number][] = [
 ];
 
 /** Rejects group and topic flags for actions that apply to all groups or topics, or to none. */
-export function checkClashes(options: Given): void {
+export function checkClashes(options: ToolOptions): void {
   if (options.has("group")) {
     for (const other of ["all-groups", "list"] as const) {
-      if (options.has(other)) throw clash("group", other);
+      if (options.has(other)) throw conflictError("group", other);
     }
   }
   if (!options.has("topic")) return;
   for (const other of ["list", "describe"] as const) {
-    if (options.has(other)) throw clash("topic", other);
+    if (options.has(other)) throw conflictError("topic", other);
   }
 }
 
@@ -118,6 +118,6 @@ export function oneOf(action: Action, options: string): UsageError {
 }
 
 /** Returns the error for two flags that exclude each other. */
-export function clash(name: FlagName, other: FlagName): UsageError {
+export function conflictError(name: FlagName, other: FlagName): UsageError {
   return withUsage(`Option "[${name}]" can't be used with option "[${other}]"`);
 }

@@ -8,11 +8,11 @@ import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
 import { javaException, javaMessage } from "../framework/java-exception.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 import { topicArgument } from "./topic-argument.ts";
 
 /** Runs --delete-offsets, and prints the outcome for each partition. */
-export async function deleteOffsets(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
   const groupId = options.text("group") ?? "";
   const { partitions, unknown } = await resolvePartitions(admin, options.all("topic"));
   let outcomes: PartitionOutcome[];

@@ -1,11 +1,11 @@
 import type { ToolAdmin } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { javaException } from "../framework/java-exception.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
 /** Runs --delete, and prints the reason for each group that could not be deleted. */
-export async function deleteGroups(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+export async function deleteGroups(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
   const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : [...new Set(options.all("group"))];

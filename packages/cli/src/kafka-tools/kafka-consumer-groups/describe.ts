@@ -2,11 +2,11 @@ import type { ToolAdmin, GroupDescription, GroupMember } from "@naru/client/tool
 import { lagRows, partitionCount, type LagRow } from "../../group/group-lag.ts";
 import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 
 /** Runs --describe. Prints the offsets, members or state of each group, sorted by group ID. */
-export async function describe(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+export async function describe(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
   const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : options.all("group");

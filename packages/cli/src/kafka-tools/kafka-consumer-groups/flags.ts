@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-consumer-groups.
 import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 /** The flags that select a reset target, in the order in which Kafka lists them. */
 export const selectors = [
@@ -85,4 +85,4 @@ export const flags = {
 } as const satisfies Record<string, Flag>;
 
 export type FlagName = keyof typeof flags;
-export type Given = GivenFlags<FlagName>;
+export type ToolOptions = ParsedFlags<FlagName>;

@@ -1,7 +1,7 @@
 import { ToolAdmin } from "@naru/client/tools";
 import { ProtocolError } from "@naru/protocol";
 import type { Io } from "../../io.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError } from "../framework/parsed-flags.ts";
 import { javaException } from "../framework/java-exception.ts";
 import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
@@ -9,13 +9,13 @@ import { checkFlags, type Action } from "./check-flags.ts";
 import { deleteGroups } from "./delete.ts";
 import { deleteOffsets } from "./delete-offsets.ts";
 import { describe } from "./describe.ts";
-import { flags, type Given } from "./flags.ts";
+import { flags, type ToolOptions } from "./flags.ts";
 import { list } from "./list.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 
 const tool = {
   flags,
-  about:
+  description:
     "This tool helps to list all consumer groups, describe a consumer group, delete consumer group info, " +
     "or reset consumer group offsets.",
 };
@@ -29,10 +29,10 @@ export function kafkaConsumerGroups(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words: args, io }, (options) => run(options, services, io));
+  return runTool(tool, { args, io }, (options) => run(options, services, io));
 }
 
-async function run(options: Given, services: Services, io: Io): Promise<number> {
+async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   const action = checkFlags(options, io);
   if (action === "validate-regex") {
     io.out(await validity(options.text("validate-regex") ?? ""));
@@ -40,7 +40,7 @@ async function run(options: Given, services: Services, io: Io): Promise<number> 
   }
   const settings = await settingsOf(options.text("command-config"), { services, io });
   try {
-    await act(action, { given: options, services, io, settings });
+    await act(action, { options, services, io, settings });
   } catch (error) {
     if (error instanceof UsageError) throw error;
     io.out("");
@@ -58,7 +58,7 @@ async function validity(regex: string): Promise<string> {
 }
 
 interface Call {
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly services: Services;
   readonly io: Io;
   readonly settings: Awaited<ReturnType<typeof settingsOf>>;
@@ -66,10 +66,10 @@ interface Call {
 
 async function act(
   action: Exclude<Action, "validate-regex">,
-  { given, services, io, settings }: Call,
+  { options, services, io, settings }: Call,
 ): Promise<void> {
-  const timeoutMs = given.integer("timeout");
-  const cluster = await services.connect(given.text("bootstrap-server") ?? "", {
+  const timeoutMs = options.integer("timeout");
+  const cluster = await services.connect(options.text("bootstrap-server") ?? "", {
     ...settings,
     ...(timeoutMs === undefined ? {} : { requestTimeoutMs: timeoutMs }),
   });
@@ -77,15 +77,15 @@ async function act(
   try {
     switch (action) {
       case "list":
-        return await list(admin, given, io);
+        return await list(admin, options, io);
       case "describe":
-        return await describe(admin, given, io);
+        return await describe(admin, options, io);
       case "delete":
-        return await deleteGroups(admin, given, io);
+        return await deleteGroups(admin, options, io);
       case "delete-offsets":
-        return await deleteOffsets(admin, given, io);
+        return await deleteOffsets(admin, options, io);
       case "reset-offsets":
-        return await resetOffsets(admin, { cluster, given, services }, io);
+        return await resetOffsets(admin, { cluster, options, services }, io);
     }
   } finally {
     cluster.close();

@@ -2,7 +2,7 @@ import type { ToolAdmin, ListedGroup } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
 import { withUsage } from "../framework/tool.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 const STATES = [
   "Stable",
@@ -16,9 +16,9 @@ const STATES = [
 const TYPES = ["Consumer", "Classic"];
 
 /** Runs --list. Prints names, or columns if states or types were requested. */
-export async function list(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
-  const states = named(options.text("state"), STATES, { list: "state list", all: "states" });
-  const types = named(options.text("type"), TYPES, { list: "types list", all: "types" });
+export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
+  const states = parseNames(options.text("state"), STATES, { list: "state list", all: "states" });
+  const types = parseNames(options.text("type"), TYPES, { list: "types list", all: "types" });
   const groups = await consumerGroups(admin, { states, types });
   if (!options.has("state") && !options.has("type")) {
     for (const { groupId } of groups) io.out(groupId);
@@ -54,7 +54,7 @@ export function capitalized(word: string): string {
 }
 
 /** Parses a comma-separated list of names, ignoring case. */
-export function named(
+export function parseNames(
   text: string | undefined,
   known: readonly string[],
   labels: { readonly list: string; readonly all: string },

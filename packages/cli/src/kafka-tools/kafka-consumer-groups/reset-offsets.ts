@@ -16,7 +16,7 @@ import { columns } from "../framework/columns.ts";
 import { javaException } from "../framework/java-exception.ts";
 import { withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import { selectors, type Given } from "./flags.ts";
+import { selectors, type ToolOptions } from "./flags.ts";
 import { consumerGroups } from "./list.ts";
 import { formatOffsets, parseOffsets, type GroupPlan } from "./offsets-csv.ts";
 import { targetOf } from "./reset-target.ts";
@@ -24,16 +24,16 @@ import { namedPartitions } from "./topic-argument.ts";
 
 interface Call {
   readonly cluster: Cluster;
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly services: Services;
 }
 
 /** Runs --reset-offsets: prints a plan for each group, and applies it with --execute. */
 export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promise<void> {
-  const { given } = call;
-  const groupIds = given.has("all-groups")
+  const { options } = call;
+  const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
-    : [...new Set(given.all("group"))];
+    : [...new Set(options.all("group"))];
   const plans: GroupPlan[] = [];
   for (const groupId of groupIds) {
     const state = await stateOf(admin, groupId);
@@ -48,8 +48,8 @@ export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promis
     );
     plans.push([groupId, []]);
   }
-  if (given.has("export")) {
-    const csv = formatOffsets(plans, { hasGroups: given.all("group").length !== 1 });
+  if (options.has("export")) {
+    const csv = formatOffsets(plans, { hasGroups: options.all("group").length !== 1 });
     // Write exact names to a file or pipe, but escape control characters on a terminal.
     if (io.isInteractive) printText(io, csv);
     else await io.write(Buffer.from(`${csv}\n`));
@@ -72,11 +72,11 @@ async function stateOf(admin: ToolAdmin, groupId: string): Promise<string> {
 
 async function resetGroup(
   admin: ToolAdmin,
-  { cluster, given, services, groupId }: Call & { readonly groupId: string },
+  { cluster, options, services, groupId }: Call & { readonly groupId: string },
   io: Io,
 ): Promise<readonly NewOffset[]> {
-  const partitions = await partitionsOf(admin, groupId, given);
-  const target = await resolvedTarget(given, services, groupId);
+  const partitions = await partitionsOf(admin, groupId, options);
+  const target = await resolvedTarget(options, services, groupId);
   if (target === undefined) {
     io.out("");
     io.out(`Error: No reset plan for group ${groupId} found`);
@@ -90,7 +90,7 @@ async function resetGroup(
       );
     else for (const line of ["", `Warn: ${text}`]) io.out(line);
   }
-  if (!given.has("execute")) return offsets;
+  if (!options.has("execute")) return offsets;
   const outcomes = await admin.alterGroupOffsets(groupId, offsets);
   const failed = outcomes.find(({ error }) => error !== "NONE");
   if (failed !== undefined) throw new Error(javaException(failed.error));
@@ -110,7 +110,7 @@ async function planReset(cluster: Cluster, request: ResetRequest): Promise<Reset
 async function partitionsOf(
   admin: ToolAdmin,
   groupId: string,
-  options: Given,
+  options: ToolOptions,
 ): Promise<readonly TopicPartition[]> {
   if (options.has("all-topics")) return admin.listGroupOffsets(groupId);
   if (options.has("topic")) return namedPartitions(admin, options.all("topic"));
@@ -120,7 +120,7 @@ async function partitionsOf(
 
 /** Returns the reset target, or undefined if --from-file has no rows for the group. */
 async function resolvedTarget(
-  options: Given,
+  options: ToolOptions,
   services: Services,
   groupId: string,
 ): Promise<ResetTarget | undefined> {

@@ -1,9 +1,9 @@
 import type { ResetTarget } from "@naru/client/tools";
 import { durationMs, timeMs } from "../../group/times.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 /** Returns the reset target that the flags select, or undefined if there is none. */
-export function targetOf(options: Given, nowMs: number): ResetTarget | undefined {
+export function targetOf(options: ToolOptions, nowMs: number): ResetTarget | undefined {
   const offset = options.integer("to-offset", Number.MAX_SAFE_INTEGER);
   if (offset !== undefined) return { to: "offset", offset };
   for (const to of ["earliest", "latest", "current"] as const) {
@@ -25,7 +25,7 @@ export function datetimeMs(datetime: string): number {
   throw new Error(`java.text.ParseException: ${reason}`);
 }
 
-function timestamp(options: Given, nowMs: number): number | undefined {
+function timestamp(options: ToolOptions, nowMs: number): number | undefined {
   const datetime = options.text("to-datetime");
   if (datetime !== undefined) return datetimeMs(datetime);
   const duration = options.text("by-duration");

@@ -10,7 +10,7 @@ import { javaDateFormat } from "../framework/java-date-format.ts";
 import { clientOf, metricLines, requireFlags } from "../framework/perf-tool.ts";
 import { exitCodeOfStop, orFailure, runTool, withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import { flags, type Given } from "./flags.ts";
+import { flags, type ToolOptions } from "./flags.ts";
 
 const description = "Measures how fast a consumer reads.";
 const COLUMNS =
@@ -32,8 +32,8 @@ export function kafkaConsumerPerfTest(
   io: Io,
 ): Promise<number> {
   return runTool(
-    { flags, about: description, aboutWithoutArguments: description },
-    { words: args, io },
+    { flags, description, descriptionWithoutArguments: description },
+    { args, io },
     (options) =>
       orFailure(io, async () => {
         checkFlags(options, io);
@@ -51,7 +51,7 @@ export function kafkaConsumerPerfTest(
   );
 }
 
-function checkFlags(options: Given, io: Io): void {
+function checkFlags(options: ToolOptions, io: Io): void {
   requireFlags(options, ["bootstrap-server"]);
   for (const [flag, other] of [
     ["topic", "include"],
@@ -71,7 +71,7 @@ function checkFlags(options: Given, io: Io): void {
   }
 }
 
-async function propertiesOf(options: Given, services: Services): Promise<Properties> {
+async function propertiesOf(options: ToolOptions, services: Services): Promise<Properties> {
   return new Map([
     ["client.id", "perf-consumer-client"],
     ...(await clientFileProperties(
@@ -91,8 +91,8 @@ async function propertiesOf(options: Given, services: Services): Promise<Propert
   ]);
 }
 
-function limitsOf(options: Given) {
-  const long = (name: Parameters<Given["has"]>[0]) =>
+function limitsOf(options: ToolOptions) {
+  const long = (name: Parameters<ToolOptions["has"]>[0]) =>
     options.integer(name, Number.MAX_SAFE_INTEGER);
   const intervalMs = long("reporting-interval") ?? 5_000;
   if (intervalMs <= 0) throw new Error("Reporting interval must be greater than 0.");
@@ -106,7 +106,7 @@ function limitsOf(options: Given) {
 
 async function measure(
   kafka: Kafka,
-  options: Given,
+  options: ToolOptions,
   { runtime: { clock }, stop }: Services,
   io: Io,
 ): Promise<Consumer> {
@@ -142,7 +142,7 @@ async function measure(
 }
 
 /** Creates a consumer that adds the duration of each rebalance to `progress`. */
-function subscribe(kafka: Kafka, options: Given, progress: Progress): Consumer {
+function subscribe(kafka: Kafka, options: ToolOptions, progress: Progress): Consumer {
   const { clock } = kafka.runtime;
   let joiningSinceMs: number | undefined = progress.atMs;
   return kafka.consumer({

@@ -5,7 +5,7 @@ import type { Io } from "../../io.ts";
 import { randomLetters, requireFlags } from "../framework/perf-tool.ts";
 import { exitCodeOfStop, orFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import { flags, type Given } from "./flags.ts";
+import { flags, type ToolOptions } from "./flags.ts";
 
 const description =
   "Measures the time from sending a record to receiving it, one record at a time.";
@@ -28,8 +28,8 @@ export async function kafkaE2eLatency(
 ): Promise<number> {
   const code = await orFailure(io, () =>
     runTool(
-      { flags, about: description, aboutWithoutArguments: description },
-      { words: withFlags(args, io), io },
+      { flags, description, descriptionWithoutArguments: description },
+      { args: withFlags(args, io), io },
       (read) => measure(read, services, io),
     ),
   );
@@ -51,7 +51,7 @@ function withFlags(args: readonly string[], io: Io): readonly string[] {
   return args.flatMap((arg, index) => [`--${required[index] ?? "command-config"}`, arg]);
 }
 
-function checkFlags(options: Given): void {
+function checkFlags(options: ToolOptions): void {
   requireFlags(options, required);
   if (!["1", "all"].includes(options.text("producer-acks")!)) {
     throw withUsage(
@@ -72,7 +72,7 @@ function checkFlags(options: Given): void {
   }
 }
 
-async function measure(options: Given, services: Services, io: Io): Promise<number> {
+async function measure(options: ToolOptions, services: Services, io: Io): Promise<number> {
   checkFlags(options);
   const { clock, random } = services.runtime;
   const settings = await settingsOf(options.text("command-config"), { services, io });
@@ -121,8 +121,11 @@ async function consumerAtEnd(kafka: Kafka, topic: string, io: Io): Promise<Consu
   return consumer;
 }
 
-function randomRecord(options: Given, random: Random): ProducerRecord & { value: Uint8Array } {
-  const letters = (name: Parameters<Given["has"]>[0]): Uint8Array =>
+function randomRecord(
+  options: ToolOptions,
+  random: Random,
+): ProducerRecord & { value: Uint8Array } {
+  const letters = (name: Parameters<ToolOptions["has"]>[0]): Uint8Array =>
     randomLetters(random, options.integer(name) ?? 0);
   return {
     topic: options.text("topic")!,

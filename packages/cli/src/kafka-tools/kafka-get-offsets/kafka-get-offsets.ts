@@ -2,11 +2,11 @@ import { ToolAdmin, type Cluster, type OffsetSpec } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import { flags, type Given } from "./flags.ts";
+import { flags, type ToolOptions } from "./flags.ts";
 import { partitionFilter, type PartitionFilter } from "./partition-filter.ts";
 
 const description = "An interactive shell for getting topic-partition offsets.";
-const tool = { flags, about: description, aboutWithoutArguments: description };
+const tool = { flags, description, descriptionWithoutArguments: description };
 
 /** Apache Kafka's kafka-get-offsets: prints `topic:partition:offset` for each partition. */
 export function kafkaGetOffsets(
@@ -14,10 +14,10 @@ export function kafkaGetOffsets(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words: args, io }, (options) => run(options, services, io));
+  return runTool(tool, { args, io }, (options) => run(options, services, io));
 }
 
-async function run(options: Given, services: Services, io: Io): Promise<number> {
+async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   if (!options.has("bootstrap-server")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
@@ -27,7 +27,7 @@ async function run(options: Given, services: Services, io: Io): Promise<number> 
     const isWanted = partitionFilter(options);
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
-      for (const line of await lines(cluster, { given: options, spec, isWanted })) io.out(line);
+      for (const line of await lines(cluster, { options, spec, isWanted })) io.out(line);
     } finally {
       cluster.close();
     }
@@ -39,18 +39,18 @@ async function run(options: Given, services: Services, io: Io): Promise<number> 
 }
 
 interface OffsetQuery {
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly spec: OffsetSpec;
   readonly isWanted: PartitionFilter;
 }
 
 async function lines(
   cluster: Cluster,
-  { given, spec, isWanted }: OffsetQuery,
+  { options, spec, isWanted }: OffsetQuery,
 ): Promise<readonly string[]> {
   const admin = new ToolAdmin(cluster);
   const topicPartitions = (await admin.listTopics())
-    .filter(({ isInternal }) => !(isInternal && given.has("exclude-internal-topics")))
+    .filter(({ isInternal }) => !(isInternal && options.has("exclude-internal-topics")))
     .map(({ name, partitions }) => ({
       name,
       indexes: partitions.map(({ index }) => index).filter((index) => isWanted(name, index)),

@@ -1,11 +1,11 @@
 import { topicFilter } from "../kafka-topics/topic-filter.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 /** Returns whether a partition is selected. */
 export type PartitionFilter = (topic: string, partition: number) => boolean;
 
 /** Returns the filter for --topic-partitions, or for --topic and --partitions. */
-export function partitionFilter(options: Given): PartitionFilter {
+export function partitionFilter(options: ToolOptions): PartitionFilter {
   const rules = options.text("topic-partitions");
   if (rules !== undefined) {
     if (options.has("topic") || options.has("partitions")) {

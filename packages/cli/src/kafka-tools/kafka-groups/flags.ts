@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-groups.
 import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 /** Mutually exclusive shortcuts that select a type of group. */
 export const kinds = ["consumer", "share", "streams"] as const;
@@ -23,4 +23,4 @@ export const flags = {
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;
 
-export type Given = GivenFlags<keyof typeof flags>;
+export type ToolOptions = ParsedFlags<keyof typeof flags>;

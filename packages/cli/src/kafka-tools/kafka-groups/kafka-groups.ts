@@ -4,16 +4,16 @@ import { capitalized } from "../kafka-consumer-groups/list.ts";
 import { columns } from "../framework/columns.ts";
 import { bareFailure, runTool, settingsOf, withUsage } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
-import { flags, kinds, type Given } from "./flags.ts";
+import { flags, kinds, type ToolOptions } from "./flags.ts";
 
-const tool = { flags, about: "This tool helps to list groups of all types." };
+const tool = { flags, description: "This tool helps to list groups of all types." };
 
 /** Apache Kafka's kafka-groups: lists groups of all types. */
 export function kafkaGroups(args: readonly string[], services: Services, io: Io): Promise<number> {
-  return runTool(tool, { words: args, io }, (options) => run(options, services, io));
+  return runTool(tool, { args, io }, (options) => run(options, services, io));
 }
 
-async function run(options: Given, services: Services, io: Io): Promise<number> {
+async function run(options: ToolOptions, services: Services, io: Io): Promise<number> {
   if (!options.has("list")) throw withUsage("Command must include exactly one action: --list.");
   if (!options.has("bootstrap-server")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
@@ -38,7 +38,7 @@ async function run(options: Given, services: Services, io: Io): Promise<number> 
 const TYPES = ["classic", "consumer", "share", "streams"];
 
 /** Returns the filter from the flags. Without one, all groups match. */
-function groupFilter(options: Given): (group: GroupListing) => boolean {
+function groupFilter(options: ToolOptions): (group: GroupListing) => boolean {
   const selected = kinds.filter((kind) => options.has(kind));
   const hasType = options.has("group-type") || options.has("protocol");
   for (const kind of selected) {
@@ -67,7 +67,7 @@ function groupFilter(options: Given): (group: GroupListing) => boolean {
   };
 }
 
-function filterName(options: Given): string {
+function filterName(options: ToolOptions): string {
   return options.has("group-type") ? "group-type" : "protocol";
 }
 

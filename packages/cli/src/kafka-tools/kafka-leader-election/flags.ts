@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-leader-election.
 import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
@@ -25,4 +25,4 @@ export const flags = {
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;
 
-export type Given = GivenFlags<keyof typeof flags>;
+export type ToolOptions = ParsedFlags<keyof typeof flags>;

@@ -5,7 +5,7 @@ import { javaException } from "../framework/java-exception.ts";
 import { orFailure, runTool, settingsOf } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { requestedPartitions } from "./requested-partitions.ts";
-import { flags, type Given } from "./flags.ts";
+import { flags, type ToolOptions } from "./flags.ts";
 
 const description =
   "This tool attempts to elect a new leader for a set of topic partitions. " +
@@ -17,14 +17,14 @@ export function kafkaLeaderElection(
   services: Services,
   io: Io,
 ): Promise<number> {
-  const tool = { flags, about: description, aboutWithoutArguments: description };
-  return runTool(tool, { words: args, io }, (options) =>
+  const tool = { flags, description, descriptionWithoutArguments: description };
+  return runTool(tool, { args, io }, (options) =>
     orFailure(io, () => run(options, { services, io })),
   );
 }
 
 async function run(
-  options: Given,
+  options: ToolOptions,
   context: { readonly services: Services; readonly io: Io },
 ): Promise<number> {
   const { services, io } = context;
@@ -49,7 +49,7 @@ async function run(
 
 const selectors = ["topic", "all-topic-partitions", "path-to-json-file"] as const;
 
-function checkFlags(options: Given): void {
+function checkFlags(options: ToolOptions): void {
   const missing = (["bootstrap-server", "election-type"] as const).filter(
     (name) => !options.has(name),
   );

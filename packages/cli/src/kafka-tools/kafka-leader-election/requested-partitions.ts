@@ -1,10 +1,10 @@
 import type { TopicPartition } from "@naru/client";
 import type { Services } from "../../services.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 /** Returns the partitions that the flags name, or undefined for all. Throws Kafka's messages. */
 export async function requestedPartitions(
-  options: Given,
+  options: ToolOptions,
   services: Services,
 ): Promise<readonly TopicPartition[] | undefined> {
   const topic = options.text("topic");

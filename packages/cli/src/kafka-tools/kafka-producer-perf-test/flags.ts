@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-producer-perf-test.
 import type { Flag } from "../framework/flag.ts";
-import { GivenFlags } from "../framework/given-flags.ts";
+import { ParsedFlags } from "../framework/parsed-flags.ts";
 
 export const flags = {
   "bootstrap-server": {
@@ -51,11 +51,11 @@ export const flags = {
 } as const satisfies Record<string, Flag>;
 
 type Name = keyof typeof flags;
-export type Given = GivenFlags<Name>;
+export type ToolOptions = ParsedFlags<Name>;
 
 /** Parses the arguments. Throws Kafka's message for the first error. */
-export function readFlags(args: readonly string[]): Given {
-  const options = new GivenFlags(flags, withRepeatedFlags(args));
+export function readFlags(args: readonly string[]): ToolOptions {
+  const options = new ParsedFlags(flags, withRepeatedFlags(args));
   const missing = (["topic", "num-records", "throughput"] as const).find(
     (name) => !options.has(name),
   );

@@ -7,12 +7,12 @@ import {
   propertiesFromArgs,
   type Properties,
 } from "../framework/client-properties.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError } from "../framework/parsed-flags.ts";
 import { clientOf, metricLines, randomLetters } from "../framework/perf-tool.ts";
 import { bareFailure, exitCodeOfStop } from "../framework/tool.ts";
 import { usage } from "../framework/usage.ts";
 import type { Services } from "../../services.ts";
-import { flags, readFlags, renamedFlags, type Given } from "./flags.ts";
+import { flags, readFlags, renamedFlags, type ToolOptions } from "./flags.ts";
 import { PerfRun, type PerfPlan } from "./perf-run.ts";
 
 /** Values are slices of a pool this large. It exceeds a batch, so compression finds no repeats. */
@@ -39,7 +39,7 @@ export async function kafkaProducerPerfTest(
   }
 }
 
-async function measure(options: Given, services: Services, io: Io): Promise<void> {
+async function measure(options: ToolOptions, services: Services, io: Io): Promise<void> {
   const valueOf = await valuesOf(options, services, io);
   for (const [old, name] of renamedFlags.filter(([flag]) => options.has(flag))) {
     io.out(
@@ -72,7 +72,7 @@ async function measure(options: Given, services: Services, io: Io): Promise<void
     io.out(line);
 }
 
-async function propertiesOf(options: Given, services: Services): Promise<Properties> {
+async function propertiesOf(options: ToolOptions, services: Services): Promise<Properties> {
   const properties = new Map([
     ["client.id", "perf-producer-client"],
     // Match the Java producer's default. Naru's producer does not linger by default.
@@ -95,7 +95,11 @@ async function propertiesOf(options: Given, services: Services): Promise<Propert
   return properties;
 }
 
-async function valuesOf(options: Given, services: Services, io: Io): Promise<PerfPlan["valueOf"]> {
+async function valuesOf(
+  options: ToolOptions,
+  services: Services,
+  io: Io,
+): Promise<PerfPlan["valueOf"]> {
   const { random } = services.runtime;
   const [size, file] = [options.integer("record-size"), options.text("payload-file")];
   if (size !== undefined) {

@@ -33,12 +33,12 @@ const LONG_MAX = 2 ** 63;
 
 /** Runs --execute: validates the plan, sets throttles and starts the reassignments. */
 export async function execute(tool: ReassignContext): Promise<void> {
-  const { admin, given, io } = tool;
+  const { admin, options, io } = tool;
   const plan = await readPlan(tool);
   const { partitions } = plan;
   checkPlan(plan);
   const inProgress = await admin.listPartitionReassignments();
-  if (inProgress.length > 0 && !given.has("additional")) {
+  if (inProgress.length > 0 && !options.has("additional")) {
     throw new TerseError(
       "Cannot execute because there is an existing partition assignment.  Use --additional to " +
         "override this and create a new partition assignment in addition to the existing one. The " +
@@ -137,12 +137,12 @@ function withOthers(copies: readonly Copy[], inProgress: readonly PartitionReass
 }
 
 async function throttle(
-  { admin, given, io }: ReassignContext,
+  { admin, options, io }: ReassignContext,
   { logDirs }: Plan,
   copies: readonly Copy[],
 ): Promise<void> {
-  const rate = given.integer("throttle", LONG_MAX) ?? -1;
-  const logDirRate = given.integer("replica-alter-log-dirs-throttle", LONG_MAX) ?? -1;
+  const rate = options.integer("throttle", LONG_MAX) ?? -1;
+  const logDirRate = options.integer("replica-alter-log-dirs-throttle", LONG_MAX) ?? -1;
   if (rate < 0 && logDirRate < 0) return;
   io.out(
     "Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.",
@@ -161,10 +161,10 @@ async function throttle(
 
 /** Submits reassignments, and returns a message for each one that the controller rejects. */
 async function reassign(
-  { admin, given }: ReassignContext,
+  { admin, options }: ReassignContext,
   moves: readonly NewPartitionReassignment[],
 ): Promise<string[]> {
-  const allowReplicationFactorChange = !given.has("disallow-replication-factor-change");
+  const allowReplicationFactorChange = !options.has("disallow-replication-factor-change");
   const failures = await failuresOf(
     admin.alterPartitionReassignments(moves, { allowReplicationFactorChange }),
   );
@@ -173,11 +173,11 @@ async function reassign(
 
 /** Starts log directory moves. Retries REPLICA_NOT_AVAILABLE until the replica is created. */
 async function moveLogDirs(
-  { admin, given, services, io }: ReassignContext,
+  { admin, options, services, io }: ReassignContext,
   replicas: readonly ReplicaLogDir[],
 ): Promise<void> {
   const { clock } = services.runtime;
-  const deadlineMs = clock.monotonicMs() + (given.integer("timeout", LONG_MAX) ?? TIMEOUT_MS);
+  const deadlineMs = clock.monotonicMs() + (options.integer("timeout", LONG_MAX) ?? TIMEOUT_MS);
   for (let pending = replicas; ; await clock.after(RETRY_BACKOFF_MS)) {
     const failures = await failuresOf(admin.alterReplicaLogDirs(pending));
     for (const [index, cause] of failures) {

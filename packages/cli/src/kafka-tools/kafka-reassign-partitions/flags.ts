@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-reassign-partitions.
 import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 import { withUsage } from "../framework/tool.ts";
 
 export const flags = {
@@ -61,7 +61,7 @@ export const flags = {
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;
 
-export type Given = GivenFlags<keyof typeof flags>;
+export type ToolOptions = ParsedFlags<keyof typeof flags>;
 
 /** The modes of the tool, with the flags that each needs. */
 const required = {
@@ -74,7 +74,7 @@ const required = {
 type Action = keyof typeof required;
 
 /** Returns the action that the flags select. Throws Kafka's message for invalid flags. */
-export function actionOf(options: Given): Action {
+export function actionOf(options: ToolOptions): Action {
   const actions = Object.keys(required) as Action[];
   const [action, ...rest] = actions.filter((name) => options.has(name));
   if (action === undefined || rest.length > 0) {

@@ -34,15 +34,15 @@ export async function generate(tool: ReassignContext): Promise<void> {
 /** Returns the running brokers among those in --broker-list. */
 async function listedBrokers({
   admin,
-  given,
+  options,
 }: ReassignContext): Promise<Parameters<typeof placeReplicas>[1]> {
-  const idTexts = given.text("broker-list")!.split(",");
+  const idTexts = options.text("broker-list")!.split(",");
   const invalid = idTexts.find((id) => !/^[+-]?\d+$/.test(id));
   if (invalid !== undefined) throw new Error(`For input string: "${invalid}"`);
   const ids = idTexts.map(Number);
   const duplicates = duplicatesIn(ids).join(", ");
   if (duplicates !== "") throw new Error(`Broker list contains duplicate entries: [${duplicates}]`);
-  const usesRacks = !given.has("disable-rack-aware");
+  const usesRacks = !options.has("disable-rack-aware");
   const brokers = (await admin.describeCluster()).nodes
     .filter(({ nodeId }) => ids.includes(nodeId))
     .map(({ nodeId, rack }) => ({ id: nodeId, rack: usesRacks ? rack : null, fenced: false }));

@@ -18,8 +18,8 @@ export function kafkaReassignPartitions(
   io: Io,
 ): Promise<number> {
   return runTool(
-    { flags, about: description, aboutWithoutArguments: description },
-    { words: args, io },
+    { flags, description, descriptionWithoutArguments: description },
+    { args, io },
     async (options) => {
       const action = actions[actionOf(options)];
       const settings = await settingsOf(options.text("command-config"), { services, io });
@@ -27,7 +27,7 @@ export function kafkaReassignPartitions(
       const servers = options.text("bootstrap-controller") ?? options.text("bootstrap-server")!;
       const cluster = await services.connect(servers, { ...settings, endpoints });
       try {
-        await action({ admin: new PublicAdmin(cluster), given: options, services, io });
+        await action({ admin: new PublicAdmin(cluster), options, services, io });
         return 0;
       } catch (error) {
         printText(io, error instanceof TerseError ? error.message : `Error: ${bareFailure(error)}`);

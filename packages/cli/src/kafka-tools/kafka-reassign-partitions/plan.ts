@@ -4,12 +4,12 @@ import { comparePartitions } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { nameOf } from "../../name-of.ts";
 import type { Services } from "../../services.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 /** The context of each action of the tool. */
 export interface ReassignContext {
   readonly admin: Admin;
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly services: Services;
   readonly io: Io;
 }
@@ -46,11 +46,11 @@ export async function readPlan(tool: ReassignContext): Promise<Plan> {
 
 /** Reads the list under `key` in the JSON file that a flag names. */
 export async function entriesIn(
-  { given, services }: ReassignContext,
+  { options, services }: ReassignContext,
   flag: "reassignment-json-file" | "topics-to-move-json-file",
   key: string,
 ): Promise<Record<string, unknown>[]> {
-  const file = given.text(flag)!;
+  const file = options.text(flag)!;
   const text = await services.readText(file).catch((cause: unknown) => {
     throw new Error(`Unable to read file ${file}`, { cause });
   });

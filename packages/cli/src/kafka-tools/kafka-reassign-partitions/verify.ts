@@ -59,11 +59,11 @@ export async function verify(tool: ReassignContext): Promise<void> {
 
 /** Removes the throttles of all running brokers and of the plan's topics, unless preserved. */
 export async function clearThrottles(
-  { admin, given, io }: ReassignContext,
+  { admin, options, io }: ReassignContext,
   plan: Plan,
 ): Promise<void> {
-  if (given.has("preserve-throttles")) return;
-  if (given.has("bootstrap-controller")) {
+  if (options.has("preserve-throttles")) return;
+  if (options.has("bootstrap-controller")) {
     throw new Error(
       "Controllers do not list brokers. Clear the throttles by --verify with --bootstrap-server.",
     );

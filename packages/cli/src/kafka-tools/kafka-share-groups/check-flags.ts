@@ -3,16 +3,16 @@ import {
   checkAvailable,
   checkClashes,
   checkDescribe,
-  clash,
+  conflictError,
   oneOf,
 } from "../kafka-consumer-groups/check-flags.ts";
-import type { Given } from "../kafka-consumer-groups/flags.ts";
+import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
 
 const actions = ["list", "describe", "delete", "reset-offsets", "delete-offsets"] as const;
 const selectors = ["to-datetime", "to-earliest", "to-latest"] as const;
 
 /** Returns the requested action. Throws Kafka's message for conflicting flags. */
-export function checkFlags(options: Given): (typeof actions)[number] {
+export function checkFlags(options: ToolOptions): (typeof actions)[number] {
   checkAvailable(options);
   if (!options.has("bootstrap-server"))
     throw withUsage('Missing required argument "[bootstrap-server]"');
@@ -29,13 +29,13 @@ export function checkFlags(options: Given): (typeof actions)[number] {
   return requested[0]!;
 }
 
-function checkDelete(options: Given): void {
+function checkDelete(options: ToolOptions): void {
   if (!options.has("group") && !options.has("all-groups"))
     throw withUsage("Option [delete] takes the options [group] or [all-groups]");
   if (options.has("topic")) throw withUsage("Option [delete] does not take the option: [topic]");
 }
 
-function checkReset(options: Given): void {
+function checkReset(options: ToolOptions): void {
   if (options.has("dry-run") && options.has("execute"))
     throw withUsage("Option [reset-offsets] only accepts one of [execute] and [dry-run]");
   if (!options.has("dry-run") && !options.has("execute"))
@@ -45,5 +45,5 @@ function checkReset(options: Given): void {
     throw oneOf("reset-offsets", "[all-topics], [topic]");
   const [first, second] = selectors.filter((selector) => options.has(selector));
   if (first === undefined) throw oneOf("reset-offsets", `[${selectors.join("], [")}]`);
-  if (second !== undefined) throw clash(first, second);
+  if (second !== undefined) throw conflictError(first, second);
 }

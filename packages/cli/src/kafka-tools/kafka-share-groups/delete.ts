@@ -3,11 +3,11 @@ import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
 import { javaException, javaMessage } from "../framework/java-exception.ts";
 import { printDeletions } from "../kafka-consumer-groups/delete.ts";
-import type { Given } from "../kafka-consumer-groups/flags.ts";
+import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
 import { selectedGroups } from "./describe.ts";
 
 /** Runs --delete. It never deletes a group of another type. */
-export async function deleteGroups(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+export async function deleteGroups(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
   const shareGroups = await admin.listGroups({ types: ["share"] });
   const deletions = (await selectedGroups(admin, options)).map(async (name) => ({
     name,
@@ -32,7 +32,7 @@ async function deleteGroup(
 }
 
 /** Runs --delete-offsets, and prints the outcome for each topic. */
-export async function deleteOffsets(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
   const rows = [["TOPIC", "STATUS"]];
   let groupFailure: string[] = [];
   for (const topic of [...new Set(options.all("topic"))].sort()) {

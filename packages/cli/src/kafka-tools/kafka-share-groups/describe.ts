@@ -3,8 +3,8 @@ import { partitionCount } from "../../group/group-lag.ts";
 import type { Io } from "../../io.ts";
 import { columns } from "../framework/columns.ts";
 import { assignmentText } from "../kafka-consumer-groups/describe.ts";
-import type { Given } from "../kafka-consumer-groups/flags.ts";
-import { named } from "../kafka-consumer-groups/list.ts";
+import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
+import { parseNames } from "../kafka-consumer-groups/list.ts";
 
 type Column<Row> = readonly [
   title: string,
@@ -13,8 +13,8 @@ type Column<Row> = readonly [
 ];
 
 /** Runs --list. */
-export async function list(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
-  const states = named(options.text("state"), ["Stable", "Dead", "Empty"], {
+export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
+  const states = parseNames(options.text("state"), ["Stable", "Dead", "Empty"], {
     list: "state list",
     all: "states",
   });
@@ -27,7 +27,7 @@ export async function list(admin: ToolAdmin, options: Given, io: Io): Promise<vo
 }
 
 /** Returns the sorted group IDs that --group or --all-groups selects. */
-export async function selectedGroups(admin: ToolAdmin, options: Given): Promise<string[]> {
+export async function selectedGroups(admin: ToolAdmin, options: ToolOptions): Promise<string[]> {
   const groupIds = options.has("all-groups")
     ? (await admin.listGroups({ types: ["share"] })).map(({ groupId }) => groupId)
     : options.all("group");
@@ -35,7 +35,7 @@ export async function selectedGroups(admin: ToolAdmin, options: Given): Promise<
 }
 
 /** Runs --describe, which prints the offsets, --members or --state of each group. */
-export async function describe(admin: ToolAdmin, options: Given, io: Io): Promise<void> {
+export async function describe(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
   const groupIds = await selectedGroups(admin, options);
   for (const group of await Promise.all(groupIds.map((id) => admin.describeShareGroup(id)))) {
     const view = options.has("members")
@@ -50,7 +50,11 @@ export async function describe(admin: ToolAdmin, options: Given, io: Io): Promis
   }
 }
 
-async function offsetLines(admin: ToolAdmin, groupId: string, options: Given): Promise<string[]> {
+async function offsetLines(
+  admin: ToolAdmin,
+  groupId: string,
+  options: ToolOptions,
+): Promise<string[]> {
   const offsets = await admin.listShareGroupOffsets(groupId);
   if (offsets.length === 0) return [`Share group '${groupId}' has no offset information.`];
   return table(offsets, options, [
@@ -63,7 +67,7 @@ async function offsetLines(admin: ToolAdmin, groupId: string, options: Given): P
   ]);
 }
 
-function memberLines({ groupId, members }: ShareGroupDescription, options: Given): string[] {
+function memberLines({ groupId, members }: ShareGroupDescription, options: ToolOptions): string[] {
   if (members.length === 0) return [];
   const sorted = members.toSorted((a, b) => (a.memberId < b.memberId ? -1 : 1));
   return table(sorted, options, [
@@ -81,7 +85,7 @@ function memberLines({ groupId, members }: ShareGroupDescription, options: Given
   ]);
 }
 
-function stateLines(group: ShareGroupDescription, options: Given): string[] {
+function stateLines(group: ShareGroupDescription, options: ToolOptions): string[] {
   const { host, port, nodeId } = group.coordinator;
   return table([group], options, [
     ["GROUP", 15, ({ groupId }) => groupId],
@@ -94,7 +98,11 @@ function stateLines(group: ShareGroupDescription, options: Given): string[] {
 }
 
 /** Formats a table. Epochs are printed only with --verbose, and unknown numbers as a dash. */
-function table<Row>(rows: readonly Row[], options: Given, all: readonly Column<Row>[]): string[] {
+function table<Row>(
+  rows: readonly Row[],
+  options: ToolOptions,
+  all: readonly Column<Row>[],
+): string[] {
   const visibleColumns = all.filter(
     ([title]) => options.has("verbose") || !title.endsWith("-EPOCH"),
   );

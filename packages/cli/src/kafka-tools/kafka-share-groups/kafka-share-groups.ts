@@ -1,10 +1,10 @@
 import { ToolAdmin, ItemError, planOffsetReset, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import type { Services } from "../../services.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError } from "../framework/parsed-flags.ts";
 import { javaException } from "../framework/java-exception.ts";
 import { bareFailure, runTool, settingsOf } from "../framework/tool.ts";
-import type { Given } from "../kafka-consumer-groups/flags.ts";
+import type { ToolOptions } from "../kafka-consumer-groups/flags.ts";
 import { tableLines } from "../kafka-consumer-groups/reset-offsets.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
 import { namedPartitions } from "../kafka-consumer-groups/topic-argument.ts";
@@ -14,7 +14,7 @@ import { describe, list } from "./describe.ts";
 import { flags } from "./flags.ts";
 
 const description = "Lists, describes, resets and deletes share groups.";
-const tool = { flags, about: description, aboutWithoutArguments: description };
+const tool = { flags, description, descriptionWithoutArguments: description };
 const actions = { list, describe, delete: deleteGroups, "delete-offsets": deleteOffsets };
 
 /**
@@ -26,7 +26,7 @@ export function kafkaShareGroups(
   services: Services,
   io: Io,
 ): Promise<number> {
-  return runTool(tool, { words: args, io }, async (options) => {
+  return runTool(tool, { args, io }, async (options) => {
     try {
       await run(options, services, io);
     } catch (error) {
@@ -42,7 +42,7 @@ export function kafkaShareGroups(
   });
 }
 
-async function run(options: Given, services: Services, io: Io): Promise<void> {
+async function run(options: ToolOptions, services: Services, io: Io): Promise<void> {
   const action = checkFlags(options);
   const timeoutMs = options.integer("timeout");
   const cluster = await services.connect(options.text("bootstrap-server")!, {
@@ -57,7 +57,7 @@ async function run(options: Given, services: Services, io: Io): Promise<void> {
   }
 }
 
-async function resetOffsets(cluster: Cluster, options: Given, io: Io): Promise<void> {
+async function resetOffsets(cluster: Cluster, options: ToolOptions, io: Io): Promise<void> {
   const admin = new ToolAdmin(cluster);
   const groupId = options.text("group")!;
   const group = await admin.findShareGroup(groupId);

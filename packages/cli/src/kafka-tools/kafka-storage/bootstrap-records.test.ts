@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { featuresOf } from "./bootstrap-records.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 function levelsOf(release: string | undefined, ...features: string[]): (number | undefined)[] {
-  const options = { text: () => release, all: () => features } as unknown as Given;
+  const options = { text: () => release, all: () => features } as unknown as ToolOptions;
   const levels = featuresOf(options);
   return ["metadata.version", "share.version"].map(
     (feature) => levels.find(({ name }) => name === feature)?.level,

@@ -1,7 +1,7 @@
 import { METADATA_VERSION, metadataVersions } from "@naru/broker/tools";
 import type { ScramUpsertion } from "@naru/broker/tools";
 import type { Runtime } from "@naru/runtime";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 /** The default level of each feature in a new log directory, by metadata.version. */
 const featureDefaults = [
@@ -20,7 +20,7 @@ const mechanisms = [
 const scramKeys: readonly string[] = ["name", "password", "iterations", "salt", "saltedpassword"];
 
 /** Returns the feature levels for --release-version and --feature, with metadata.version first. */
-export function featuresOf(options: Given): { name: string; level: number }[] {
+export function featuresOf(options: ToolOptions): { name: string; level: number }[] {
   const release = options.text("release-version") ?? "4.3";
   const short = release.split(".").slice(0, 2).join(".");
   const known = Object.entries(metadataVersions).findLast(

@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-storage.
 import { helpAndVersion, type Flag } from "../framework/flag.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 export const flags = {
   config: { value: "CONFIG", doc: "-c: the server.properties of the node. For format and info." },
@@ -40,4 +40,4 @@ export const shortFlags: Readonly<Record<string, keyof typeof flags>> = {
   "-h": "help",
 };
 
-export type Given = GivenFlags<keyof typeof flags>;
+export type ToolOptions = ParsedFlags<keyof typeof flags>;

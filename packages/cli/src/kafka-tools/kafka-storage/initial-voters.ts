@@ -1,7 +1,7 @@
 import type { Voter } from "@naru/broker/tools";
 import type { ConfigEntry } from "@naru/config";
 import { listenersOf, listOf } from "../../secure/secure-entries.ts";
-import type { Given } from "./flags.ts";
+import type { ToolOptions } from "./flags.ts";
 
 const quorumFlags = ["standalone", "initial-controllers", "no-initial-controllers"] as const;
 const FLAGS_TEXT = "--standalone, --initial-controllers, or --no-initial-controllers";
@@ -10,7 +10,7 @@ const FLAGS_TEXT = "--standalone, --initial-controllers, or --no-initial-control
  * Returns the initial voters of a new directory (KIP-853). A static or existing quorum has none.
  */
 export function initialVoters(
-  options: Given,
+  options: ToolOptions,
   entries: readonly ConfigEntry[],
   localVoter: Omit<Voter, "endpoints">,
 ): Voter[] {
@@ -27,7 +27,7 @@ export function initialVoters(
   return [{ ...localVoter, endpoints: [{ ...listener, host }] }];
 }
 
-function checkFlags(options: Given, entries: readonly ConfigEntry[]): void {
+function checkFlags(options: ToolOptions, entries: readonly ConfigEntry[]): void {
   const [flag, second] = quorumFlags.filter((each) => options.has(each));
   if (second !== undefined)
     throw new Error(

@@ -15,7 +15,7 @@ import { listOf } from "../../secure/secure-entries.ts";
 import type { Services } from "../../services.ts";
 import { featuresOf, scramUserOf } from "./bootstrap-records.ts";
 import { initialVoters } from "./initial-voters.ts";
-import { flags, shortFlags, type Given } from "./flags.ts";
+import { flags, shortFlags, type ToolOptions } from "./flags.ts";
 
 const description = "usage: kafka-storage {info,format,random-uuid} ...";
 /** Kafka's default for `log.dir`. */
@@ -36,8 +36,8 @@ export function kafkaStorage(args: readonly string[], services: Services, io: Io
     Object.hasOwn(shortFlags, arg) ? `--${shortFlags[arg]}` : arg,
   );
   return runTool(
-    { flags, about: description, aboutWithoutArguments: description },
-    { words: spelled, io },
+    { flags, description, descriptionWithoutArguments: description },
+    { args: spelled, io },
     (options) =>
       orFailure(io, async () => {
         const { runtime } = services;
@@ -51,13 +51,13 @@ export function kafkaStorage(args: readonly string[], services: Services, io: Io
   );
 }
 
-function requireFlag(options: Given, name: "config" | "cluster-id"): string {
+function requireFlag(options: ToolOptions, name: "config" | "cluster-id"): string {
   const value = options.text(name);
   if (value === undefined) throw new Error(`kafka-storage: error: argument --${name} is required`);
   return value;
 }
 
-async function configOf(options: Given, services: Services): Promise<StorageConfig> {
+async function configOf(options: ToolOptions, services: Services): Promise<StorageConfig> {
   const source = requireFlag(options, "config");
   const entries = Array.from(await fileProperties(source, services), ([key, value]) => ({
     key,
@@ -111,7 +111,7 @@ function info({ directories }: StorageConfig, runtime: Runtime, io: Io): number 
 }
 
 async function format(
-  options: Given,
+  options: ToolOptions,
   config: StorageConfig,
   runtime: Runtime,
   io: Io,
@@ -147,7 +147,7 @@ async function format(
  * Returns whether a directory is unformatted. Throws if it is formatted, unless it belongs to this
  * cluster and --ignore-formatted is set.
  */
-function isNew(directory: string, options: Given, runtime: Runtime): boolean {
+function isNew(directory: string, options: ToolOptions, runtime: Runtime): boolean {
   const present = readIdentity(runtime, directory);
   if (present === undefined) return true;
   const clusterId = requireFlag(options, "cluster-id");

@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-streams-application-reset.
 import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 /** The mutually exclusive flags that select the reset target of input topics. */
 export const targets = [
@@ -51,4 +51,4 @@ export const flags = {
   ...helpAndVersion,
 } as const satisfies Record<string, Flag>;
 
-export type Given = GivenFlags<keyof typeof flags>;
+export type ToolOptions = ParsedFlags<keyof typeof flags>;

@@ -9,7 +9,7 @@ import {
 import type { Io } from "../../io.ts";
 import { parseOffsets } from "../kafka-consumer-groups/offsets-csv.ts";
 import { targetOf } from "../kafka-consumer-groups/reset-target.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 import { clientConfigFile, orFailure, runTool, withUsage } from "../framework/tool.ts";
 import { withKafka, type Services } from "../../services.ts";
 import {
@@ -17,14 +17,14 @@ import {
   stoppedApplication,
   type StoppedApplication,
 } from "../../streams/stopped-application.ts";
-import { flags, targets, type Given } from "./flags.ts";
+import { flags, targets, type ToolOptions } from "./flags.ts";
 
 const description =
   "This tool resets a stopped application: it moves the offsets of its input topics, and " +
   "deletes its internal topics.";
 
 interface Call {
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly groupId: string;
   readonly admin: Admin;
   readonly cluster: Cluster;
@@ -39,8 +39,8 @@ export function kafkaStreamsApplicationReset(
   io: Io,
 ): Promise<number> {
   return runTool(
-    { flags, about: description, aboutWithoutArguments: description },
-    { words: args, io },
+    { flags, description, descriptionWithoutArguments: description },
+    { args, io },
     (options) => {
       const [groupId] = options.all("application-id");
       if (groupId === undefined) throw withUsage("Missing required option(s) [application-id]");
@@ -51,7 +51,7 @@ export function kafkaStreamsApplicationReset(
       return orFailure(failures, () =>
         withKafka(services, clusterOf(options), (kafka) =>
           reset({
-            given: options,
+            options,
             groupId,
             admin: kafka.admin(),
             cluster: clusterBehind(kafka),
@@ -65,18 +65,18 @@ export function kafkaStreamsApplicationReset(
 }
 
 async function reset(call: Call): Promise<number> {
-  const { given, groupId, admin, io } = call;
-  const dryRun = given.has("dry-run");
-  const inputs = listOf(given, "input");
-  const intermediates = listOf(given, "intermediate");
+  const { options, groupId, admin, io } = call;
+  const dryRun = options.has("dry-run");
+  const inputs = listOf(options, "input");
+  const intermediates = listOf(options, "intermediate");
   const topicNames = [...inputs, ...intermediates];
   const stopped = await stoppedApplication(admin, groupId, {
-    force: given.has("force"),
+    force: options.has("force"),
     inputs: topicNames,
   });
   const { topics, ownersOf } = stopped;
   const internalTopics = topics.filter((topic) => ownersOf(topic).length > 0);
-  const chosen = listOf(given, "internal");
+  const chosen = listOf(options, "internal");
   if (chosen.length === 0) rejectContested(stopped, groupId);
   if (!dryRun) await stopped.removeMembers();
 
@@ -117,12 +117,12 @@ function rejectContested(stopped: StoppedApplication, groupId: string): void {
 }
 
 async function moveOffsets(call: Call, existing: readonly string[]): Promise<void> {
-  const { given, groupId, admin, io } = call;
+  const { options, groupId, admin, io } = call;
   const found = (kind: "input" | "intermediate"): string[] => {
-    const missing = listOf(given, kind).filter((topic) => !existing.includes(topic));
+    const missing = listOf(options, kind).filter((topic) => !existing.includes(topic));
     if (missing.length > 0) io.out(`Following ${kind} topics are not found, skipping them`);
     for (const topic of missing) io.out(`Topic: ${topic}`);
-    return listOf(given, kind).filter((topic) => existing.includes(topic));
+    return listOf(options, kind).filter((topic) => existing.includes(topic));
   };
   const inputs = found("input");
   const intermediates = found("intermediate");
@@ -138,7 +138,8 @@ async function moveOffsets(call: Call, existing: readonly string[]): Promise<voi
       `Following intermediate topics offsets will be reset to end (for consumer group ${groupId})`,
     );
   for (const { topic } of ends) io.out(`Topic: ${topic}`);
-  if (!given.has("dry-run")) await admin.alterConsumerGroupOffsets(groupId, [...offsets, ...ends]);
+  if (!options.has("dry-run"))
+    await admin.alterConsumerGroupOffsets(groupId, [...offsets, ...ends]);
   io.out("Done.");
 }
 
@@ -156,11 +157,11 @@ async function plan(
   return offsets.filter(({ topic }) => topics.includes(topic));
 }
 
-async function inputTarget({ given, groupId, services }: Call): Promise<ResetTarget> {
-  const file = given.text("from-file");
+async function inputTarget({ options, groupId, services }: Call): Promise<ResetTarget> {
+  const file = options.text("from-file");
   if (file === undefined)
     return (
-      targetOf(given as GivenFlags<string>, services.runtime.clock.nowMs()) ?? { to: "earliest" }
+      targetOf(options as ParsedFlags<string>, services.runtime.clock.nowMs()) ?? { to: "earliest" }
     );
   return {
     to: "offsets",
@@ -170,11 +171,11 @@ async function inputTarget({ given, groupId, services }: Call): Promise<ResetTar
   };
 }
 
-function listOf(options: Given, kind: "input" | "intermediate" | "internal"): string[] {
+function listOf(options: ToolOptions, kind: "input" | "intermediate" | "internal"): string[] {
   return options.all(`${kind}-topics`).flatMap((text) => text.split(","));
 }
 
-function clusterOf(options: Given): Parameters<typeof withKafka>[1] {
+function clusterOf(options: ToolOptions): Parameters<typeof withKafka>[1] {
   return {
     bootstrapServer: options.text("bootstrap-server"),
     commandConfig: clientConfigFile(options.text("command-config") ?? options.text("config-file")),

@@ -3,10 +3,10 @@ import {
   flags,
   type Action,
   type FlagName,
-  type GivenTopicFlags,
+  type TopicToolOptions,
   type TopicFlag,
 } from "./flags.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError } from "../framework/parsed-flags.ts";
 import { withUsage } from "../framework/tool.ts";
 
 const actions: readonly Action[] = ["create", "list", "describe", "alter", "delete"];
@@ -21,7 +21,7 @@ const reports = [
  * Returns the requested action, and prints warnings about the flags. Throws Kafka's message for
  * conflicting flags.
  */
-export function checkFlags(options: GivenTopicFlags, io: Pick<Io, "out" | "err">): Action {
+export function checkFlags(options: TopicToolOptions, io: Pick<Io, "out" | "err">): Action {
   const selected = actions.filter((action) => options.has(action));
   const [action] = selected;
   if (action === undefined || selected.length > 1) {
@@ -49,7 +49,7 @@ export function checkFlags(options: GivenTopicFlags, io: Pick<Io, "out" | "err">
   return action;
 }
 
-function checkRequired(options: GivenTopicFlags, action: Action): void {
+function checkRequired(options: TopicToolOptions, action: Action): void {
   if (!options.has("bootstrap-server")) {
     throw new UsageError("--bootstrap-server must be specified", { showsUsage: false });
   }
@@ -68,11 +68,11 @@ function checkRequired(options: GivenTopicFlags, action: Action): void {
   if (!options.has("partitions")) throw missingFlagError("partitions");
 }
 
-function isDescribedIfExists(options: GivenTopicFlags, action: Action): boolean {
+function isDescribedIfExists(options: TopicToolOptions, action: Action): boolean {
   return action === "describe" && options.has("if-exists");
 }
 
-function checkCombinations(options: GivenTopicFlags, action: Action): void {
+function checkCombinations(options: TopicToolOptions, action: Action): void {
   if (action === "create" && options.has("replica-assignment")) {
     for (const other of ["partitions", "replication-factor"] as const) {
       if (options.has(other)) throw conflictError("replica-assignment", other);

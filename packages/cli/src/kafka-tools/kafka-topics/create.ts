@@ -1,11 +1,11 @@
 import type { ToolAdmin, NewTopic } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
 import { outcomeError } from "./outcome-error.ts";
-import type { GivenTopicFlags } from "./flags.ts";
+import type { TopicToolOptions } from "./flags.ts";
 import { replicaAssignment } from "./replica-assignment.ts";
 
 /** Runs --create for one topic. */
-export async function create(admin: ToolAdmin, options: GivenTopicFlags, io: Io): Promise<void> {
+export async function create(admin: ToolAdmin, options: TopicToolOptions, io: Io): Promise<void> {
   const topic = newTopic(options);
   const problem = problemOf(topic);
   const [outcome] = problem === undefined ? await admin.createTopics([topic]) : [];
@@ -27,7 +27,7 @@ function problemOf({ numPartitions, replicationFactor }: NewTopic): string | und
   return undefined;
 }
 
-function newTopic(options: GivenTopicFlags): NewTopic {
+function newTopic(options: TopicToolOptions): NewTopic {
   const name = options.text("topic") ?? "";
   const numPartitions = options.integer("partitions");
   const replicationFactor = options.integer("replication-factor");
@@ -41,7 +41,7 @@ function newTopic(options: GivenTopicFlags): NewTopic {
   };
 }
 
-function configsOf(options: GivenTopicFlags): Record<string, string> {
+function configsOf(options: TopicToolOptions): Record<string, string> {
   const configs: Record<string, string> = {};
   for (const arg of options.all("config")) {
     const equals = arg.indexOf("=");

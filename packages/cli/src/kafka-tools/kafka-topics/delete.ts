@@ -1,10 +1,10 @@
 import type { ToolAdmin } from "@naru/client/tools";
 import { outcomeError } from "./outcome-error.ts";
-import type { GivenTopicFlags } from "./flags.ts";
+import type { TopicToolOptions } from "./flags.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
 /** Runs --delete for every matching topic. Prints nothing on success. */
-export async function deleteMatching(admin: ToolAdmin, options: GivenTopicFlags): Promise<void> {
+export async function deleteMatching(admin: ToolAdmin, options: TopicToolOptions): Promise<void> {
   const topics = await matchingTopics(admin, options);
   mustExist(topics, options);
   if (topics.length === 0) return;

@@ -8,7 +8,7 @@ import {
 } from "@naru/client/tools";
 import { isUuid, ZERO_UUID } from "@naru/protocol";
 import type { Io } from "../../io.ts";
-import type { GivenTopicFlags } from "./flags.ts";
+import type { TopicToolOptions } from "./flags.ts";
 import { matchingTopics, mustExist } from "./topic-filter.ts";
 
 /** The DescribeConfigs source of a default value. */
@@ -27,7 +27,7 @@ interface DescribedTopic {
 
 /** The inputs for describing a topic. */
 interface DescribeContext {
-  readonly given: GivenTopicFlags;
+  readonly options: TopicToolOptions;
   readonly liveBrokers: ReadonlySet<number>;
   readonly reassignments: readonly PartitionReassignment[];
   readonly io: Io;
@@ -35,7 +35,7 @@ interface DescribeContext {
 
 /** The inputs for describing a partition. */
 interface PartitionContext {
-  readonly given: GivenTopicFlags;
+  readonly options: TopicToolOptions;
   readonly liveBrokers: ReadonlySet<number>;
   readonly minIsr: number;
   readonly reassignment: PartitionReassignment | undefined;
@@ -44,7 +44,7 @@ interface PartitionContext {
 /** Runs --describe. Prints a line for each topic, followed by a line for each partition. */
 export async function describe(
   { admin, cluster }: { admin: ToolAdmin; cluster: Cluster },
-  options: GivenTopicFlags,
+  options: TopicToolOptions,
   io: Io,
 ): Promise<void> {
   const topics = await describedTopics({ admin, cluster }, options);
@@ -58,35 +58,35 @@ export async function describe(
   const liveBrokers = new Set(view.brokers.keys());
   for (const topic of topics) {
     const entries = configs.find(({ name }) => name === topic.name)?.configs ?? [];
-    describeTopic(topic, entries, { given: options, liveBrokers, reassignments, io });
+    describeTopic(topic, entries, { options, liveBrokers, reassignments, io });
   }
 }
 
 function describeTopic(
   topic: DescribedTopic,
   entries: ResourceConfigs["configs"],
-  { given, liveBrokers, reassignments, io }: DescribeContext,
+  { options, liveBrokers, reassignments, io }: DescribeContext,
 ): void {
   const overrides = entries.filter(({ configSource }) => configSource !== DEFAULT_CONFIG);
   const minIsr = Number(entries.find(({ name }) => name === "min.insync.replicas")?.value ?? 1);
   const reassignmentOf = (index: number): PartitionReassignment | undefined =>
     reassignments.find((each) => each.topic === topic.name && each.partition === index);
-  const isOverviewOnly = given.has("topics-with-overrides");
-  if (!isReport(given) && (!isOverviewOnly || overrides.length > 0)) {
+  const isOverviewOnly = options.has("topics-with-overrides");
+  if (!isReport(options) && (!isOverviewOnly || overrides.length > 0)) {
     const configText = overrides.map(({ name, value }) => `${name}=${value ?? "null"}`).join(",");
     io.out(topicLine(topic, reassignmentOf(0), configText));
   }
   if (isOverviewOnly) return;
   for (const partition of topic.partitions) {
     const reassignment = reassignmentOf(partition.index);
-    if (!isShown(partition, { given, liveBrokers, minIsr, reassignment })) continue;
+    if (!isShown(partition, { options, liveBrokers, minIsr, reassignment })) continue;
     io.out(partitionLine(topic.name, partition, reassignment));
   }
 }
 
 async function describedTopics(
   { admin, cluster }: { admin: ToolAdmin; cluster: Cluster },
-  options: GivenTopicFlags,
+  options: TopicToolOptions,
 ): Promise<readonly DescribedTopic[]> {
   const topicId = options.text("topic-id");
   if (topicId !== undefined && topicId !== ZERO_UUID) return topicOfId(cluster, topicId, options);
@@ -103,7 +103,7 @@ async function describedTopics(
 async function topicOfId(
   cluster: Cluster,
   topicId: string,
-  options: GivenTopicFlags,
+  options: TopicToolOptions,
 ): Promise<readonly DescribedTopic[]> {
   if (!isUuid(topicId)) {
     const bytes = Buffer.from(topicId, "base64url").length;
@@ -119,7 +119,7 @@ async function topicOfId(
   return found;
 }
 
-function isReport(options: GivenTopicFlags): boolean {
+function isReport(options: TopicToolOptions): boolean {
   return (
     options.has("under-replicated-partitions") ||
     options.has("unavailable-partitions") ||
@@ -129,16 +129,16 @@ function isReport(options: GivenTopicFlags): boolean {
 }
 
 function isShown(partition: DescribedTopic["partitions"][number], now: PartitionContext): boolean {
-  const { given, liveBrokers, minIsr, reassignment } = now;
+  const { options, liveBrokers, minIsr, reassignment } = now;
   const { leaderId, isr } = partition;
-  if (!isReport(given)) return true;
+  if (!isReport(options)) return true;
   const isUnavailable = leaderId < 0 || !liveBrokers.has(leaderId);
   return (
-    (given.has("under-replicated-partitions") &&
+    (options.has("under-replicated-partitions") &&
       replicaCount(partition, reassignment) > isr.length) ||
-    (given.has("unavailable-partitions") && isUnavailable) ||
-    (given.has("under-min-isr-partitions") && (leaderId < 0 || isr.length < minIsr)) ||
-    (given.has("at-min-isr-partitions") && isr.length === minIsr)
+    (options.has("unavailable-partitions") && isUnavailable) ||
+    (options.has("under-min-isr-partitions") && (leaderId < 0 || isr.length < minIsr)) ||
+    (options.has("at-min-isr-partitions") && isr.length === minIsr)
   );
 }
 

@@ -1,6 +1,6 @@
 // The flags of Kafka 4.3's kafka-topics. Parsing, validation and help are derived from this table.
 import { commandConfig, helpAndVersion, type Flag } from "../framework/flag.ts";
-import type { GivenFlags } from "../framework/given-flags.ts";
+import type { ParsedFlags } from "../framework/parsed-flags.ts";
 
 export type Action = "create" | "list" | "describe" | "alter" | "delete";
 
@@ -80,4 +80,4 @@ export const flags = {
 } as const satisfies Record<string, TopicFlag>;
 
 export type FlagName = keyof typeof flags;
-export type GivenTopicFlags = GivenFlags<FlagName>;
+export type TopicToolOptions = ParsedFlags<FlagName>;

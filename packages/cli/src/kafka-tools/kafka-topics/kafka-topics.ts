@@ -7,13 +7,13 @@ import { checkFlags } from "./check-flags.ts";
 import { create } from "./create.ts";
 import { deleteMatching } from "./delete.ts";
 import { describe } from "./describe.ts";
-import { flags, type Action, type GivenTopicFlags } from "./flags.ts";
+import { flags, type Action, type TopicToolOptions } from "./flags.ts";
 import { matchingTopics } from "./topic-filter.ts";
 
 const tool = {
   flags,
-  about: "This tool helps to create, delete, describe, or change a topic.",
-  aboutWithoutArguments: "Create, delete, describe, or change a topic.",
+  description: "This tool helps to create, delete, describe, or change a topic.",
+  descriptionWithoutArguments: "Create, delete, describe, or change a topic.",
 };
 
 /**
@@ -21,15 +21,15 @@ const tool = {
  * to standard output and usage errors to standard error.
  */
 export function kafkaTopics(args: readonly string[], services: Services, io: Io): Promise<number> {
-  return runTool(tool, { words: args, io }, (options) => run(options, services, io));
+  return runTool(tool, { args, io }, (options) => run(options, services, io));
 }
 
-async function run(options: GivenTopicFlags, services: Services, io: Io): Promise<number> {
+async function run(options: TopicToolOptions, services: Services, io: Io): Promise<number> {
   const action = checkFlags(options, io);
   const settings = await settingsOf(options.text("command-config"), { services, io });
   try {
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
-    await act(action, { given: options, cluster, io });
+    await act(action, { options, cluster, io });
     return 0;
   } catch (error) {
     io.out(`Error while executing topic command : ${bareFailure(error)}`);
@@ -39,28 +39,28 @@ async function run(options: GivenTopicFlags, services: Services, io: Io): Promis
 
 async function act(
   action: Action,
-  { given, cluster, io }: { given: GivenTopicFlags; cluster: Cluster; io: Io },
+  { options, cluster, io }: { options: TopicToolOptions; cluster: Cluster; io: Io },
 ): Promise<void> {
   const admin = new ToolAdmin(cluster);
   try {
     switch (action) {
       case "create":
-        return await create(admin, given, io);
+        return await create(admin, options, io);
       case "list":
-        return await list(admin, given, io);
+        return await list(admin, options, io);
       case "describe":
-        return await describe({ admin, cluster }, given, io);
+        return await describe({ admin, cluster }, options, io);
       case "alter":
-        return await alter(admin, given);
+        return await alter(admin, options);
       case "delete":
-        return await deleteMatching(admin, given);
+        return await deleteMatching(admin, options);
     }
   } finally {
     cluster.close();
   }
 }
 
-async function list(admin: ToolAdmin, options: GivenTopicFlags, io: Io): Promise<void> {
+async function list(admin: ToolAdmin, options: TopicToolOptions, io: Io): Promise<void> {
   const topics = await matchingTopics(admin, options);
   // As in Kafka's tool, this prints an empty line if no topic matches.
   printText(io, topics.map(({ name }) => name).join("\n"));

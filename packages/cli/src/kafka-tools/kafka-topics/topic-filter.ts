@@ -1,10 +1,10 @@
 import type { ToolAdmin, TopicView } from "@naru/client/tools";
-import type { GivenTopicFlags } from "./flags.ts";
+import type { TopicToolOptions } from "./flags.ts";
 
 /** Returns the sorted topics that --topic names or matches, or all topics without it. */
 export async function matchingTopics(
   admin: ToolAdmin,
-  options: GivenTopicFlags,
+  options: TopicToolOptions,
 ): Promise<TopicView[]> {
   const pattern = options.text("topic");
   const isWanted = pattern === undefined ? () => true : topicFilter(pattern);
@@ -30,7 +30,7 @@ export function topicFilter(pattern: string): (name: string) => boolean {
 }
 
 /** Throws Kafka's error if a named topic was not found. */
-export function mustExist(found: readonly unknown[], options: GivenTopicFlags): void {
+export function mustExist(found: readonly unknown[], options: TopicToolOptions): void {
   const name = options.text("topic");
   if (found.length === 0 && name !== undefined && !options.has("if-exists")) {
     throw new Error(`Topic '${name}' does not exist as expected`);

@@ -1,11 +1,11 @@
 import type { AbortTransactionSpec, PublicAdmin, TopicPartition } from "@naru/client/tools";
 import type { ProtocolError } from "@naru/protocol";
 import { nameOf } from "../../name-of.ts";
-import type { Given } from "./parse.ts";
+import type { ToolOptions } from "./parse.ts";
 import { Failure, orFail } from "./report.ts";
 
 /** Runs `abort`. Prints nothing on success. */
-export async function abort(admin: PublicAdmin, options: Given): Promise<void> {
+export async function abort(admin: PublicAdmin, options: ToolOptions): Promise<void> {
   const topicPartition = {
     topic: options.text("topic") ?? "",
     partition: options.number("partition") ?? 0,
@@ -25,7 +25,7 @@ export async function abort(admin: PublicAdmin, options: Given): Promise<void> {
   );
 }
 
-function specOfFlags(topicPartition: TopicPartition, options: Given): AbortTransactionSpec {
+function specOfFlags(topicPartition: TopicPartition, options: ToolOptions): AbortTransactionSpec {
   const producerId = options.number("producer-id");
   if (producerId === undefined) {
     throw new Failure(

@@ -2,13 +2,13 @@ import type { PublicAdmin, TopicPartition } from "@naru/client/tools";
 import { hashMapOrder, javaStringHash } from "@naru/protocol";
 import type { Io } from "../../io.ts";
 import { nameOf } from "../../name-of.ts";
-import type { Given } from "./parse.ts";
+import type { ToolOptions } from "./parse.ts";
 import { orFail, printRows } from "./report.ts";
 
 /** Runs `describe`: prints the state of one transactional ID. */
 export async function describe(
   admin: PublicAdmin,
-  options: Given,
+  options: ToolOptions,
   { io, nowMs }: { readonly io: Io; readonly nowMs: number },
 ): Promise<void> {
   const id = options.text("transactional-id") ?? "";
@@ -56,7 +56,11 @@ function javaHash({ topic, partition }: TopicPartition): number {
 }
 
 /** Runs `describe-producers`: prints a replica's producer state for a partition. */
-export async function describeProducers(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+export async function describeProducers(
+  admin: PublicAdmin,
+  options: ToolOptions,
+  io: Io,
+): Promise<void> {
   const topicPartition = {
     topic: options.text("topic") ?? "",
     partition: options.number("partition") ?? 0,

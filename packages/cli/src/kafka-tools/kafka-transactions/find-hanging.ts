@@ -1,6 +1,6 @@
 import { findHangingTransactions, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import type { Given } from "./parse.ts";
+import type { ToolOptions } from "./parse.ts";
 import { Failure, orFail, printRows } from "./report.ts";
 
 const DEFAULT_MINUTES = 15;
@@ -9,7 +9,7 @@ const MINUTE_MS = 60_000;
 /** Runs `find-hanging`: lists open transactions that no coordinator will complete. */
 export async function findHanging(
   cluster: Cluster,
-  options: Given,
+  options: ToolOptions,
   { io, nowMs }: { readonly io: Io; readonly nowMs: number },
 ): Promise<void> {
   const topic = options.text("topic");

@@ -11,7 +11,7 @@ const HANGING =
   "Topic\tPartition\tProducerId\tProducerEpoch\tCoordinatorEpoch\tStartOffset\t" +
   "LastTimestamp\tDuration(min)\t\n";
 
-const cases: readonly (readonly [words: string, code: number, out: string, err?: string])[] = [
+const cases: readonly (readonly [argLine: string, code: number, out: string, err?: string])[] = [
   [`${AT} describe-producers --topic t --partition 0`, 0, PRODUCERS],
   [`${AT} find-hanging --topic t --max-transaction-timeout 0`, 0, HANGING],
   [`${AT} find-hanging --broker-id=7`, 0, HANGING],
@@ -63,7 +63,7 @@ for (const [argLine, code, out, err = ""] of cases) {
   });
 }
 
-const invalidArgs: readonly (readonly [words: string, message: string])[] = [
+const invalidArgs: readonly (readonly [argLine: string, message: string])[] = [
   ["", "too few arguments"],
   [AT, "too few arguments"],
   ["list", "argument --bootstrap-server is required"],

@@ -1,13 +1,13 @@
 import { PublicAdmin, type Cluster } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import { UsageError } from "../framework/given-flags.ts";
+import { UsageError } from "../framework/parsed-flags.ts";
 import { bareFailure, KAFKA_VERSION, settingsOf } from "../framework/tool.ts";
 import type { Services } from "../../services.ts";
 import { abort } from "./abort.ts";
 import { describe, describeProducers } from "./describe.ts";
 import { findHanging } from "./find-hanging.ts";
 import { list } from "./list.ts";
-import { parse, type Given } from "./parse.ts";
+import { parse, type ToolOptions } from "./parse.ts";
 import { Failure, orFail, failureMessage } from "./report.ts";
 import type { SubcommandName } from "./subcommands.ts";
 
@@ -45,14 +45,14 @@ interface Context {
 
 async function run(
   name: SubcommandName,
-  options: Given,
+  options: ToolOptions,
   { services, io }: Context,
 ): Promise<number> {
   try {
     const settings = await settingsOf(options.text("command-config"), { services, io });
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
-      await act(name, cluster, { given: options, io, nowMs: services.runtime.clock.nowMs() });
+      await act(name, cluster, { options, io, nowMs: services.runtime.clock.nowMs() });
     } finally {
       cluster.close();
     }
@@ -66,7 +66,7 @@ async function run(
 }
 
 interface Call {
-  readonly given: Given;
+  readonly options: ToolOptions;
   readonly io: Io;
   readonly nowMs: number;
 }
@@ -74,22 +74,22 @@ interface Call {
 async function act(
   name: SubcommandName,
   cluster: Cluster,
-  { given, io, nowMs }: Call,
+  { options, io, nowMs }: Call,
 ): Promise<void> {
   const admin = new PublicAdmin(cluster);
   switch (name) {
     case "list":
-      return list(admin, given, io);
+      return list(admin, options, io);
     case "describe":
-      return describe(admin, given, { io, nowMs });
+      return describe(admin, options, { io, nowMs });
     case "describe-producers":
-      return describeProducers(admin, given, io);
+      return describeProducers(admin, options, io);
     case "abort":
-      return abort(admin, given);
+      return abort(admin, options);
     case "find-hanging":
-      return findHanging(cluster, given, { io, nowMs });
+      return findHanging(cluster, options, { io, nowMs });
     case "forceTerminateTransaction": {
-      const id = given.text("transactionalId") ?? "";
+      const id = options.text("transactionalId") ?? "";
       return orFail(
         `Failed to force terminate transactionalId \`${id}\``,
         () => admin.forceTerminateTransaction(id),

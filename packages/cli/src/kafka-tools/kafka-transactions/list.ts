@@ -1,10 +1,10 @@
 import type { PublicAdmin } from "@naru/client/tools";
 import type { Io } from "../../io.ts";
-import type { Given } from "./parse.ts";
+import type { ToolOptions } from "./parse.ts";
 import { orFail, printRows } from "./report.ts";
 
 /** Runs `list`: prints the transactional IDs of all coordinators. */
-export async function list(admin: PublicAdmin, options: Given, io: Io): Promise<void> {
+export async function list(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<void> {
   const durationMs = options.number("duration-filter");
   const transactionalIdPattern = options.text("transactional-id-pattern");
   const listed = await orFail(

@@ -9,13 +9,13 @@ type Values = ReadonlyMap<string, string | number>;
 
 /** The parsed command line. An error includes the usage of the parser that found it. */
 export type Invocation =
-  | { readonly kind: "run"; readonly name: SubcommandName; readonly values: Given }
+  | { readonly kind: "run"; readonly name: SubcommandName; readonly values: ToolOptions }
   | { readonly kind: "help"; readonly lines: readonly string[] }
   | { readonly kind: "version" }
   | { readonly kind: "wrong"; readonly usage: string; readonly message: string };
 
 /** The parsed flag values, including global flags. */
-export class Given {
+export class ToolOptions {
   readonly #values: Values;
 
   constructor(values: Values) {
@@ -76,7 +76,7 @@ function parseSubcommand(
     );
     if (missing !== undefined) return usageError(usageText, `argument --${missing[0]} is required`);
   }
-  return { kind: "run", name, values: new Given(values) };
+  return { kind: "run", name, values: new ToolOptions(values) };
 }
 
 /** Consumes leading flags. Returns a string for an error, or for a help or version request. */

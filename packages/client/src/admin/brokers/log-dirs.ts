@@ -42,8 +42,8 @@ export function describeLogDirsOf(
 ): BatchedCall<{ readonly brokerId: number }, BrokerLogDirs> {
   return {
     failed: "brokers did not describe their log.dirs",
-    place: namedBroker,
-    async ask(brokerId, requested) {
+    route: namedBroker,
+    async send(brokerId, requested) {
       const response = await cluster.requestNode(brokerId, describeLogDirsCall, { topics: null });
       // Before Kafka 3.2, the response has no error code, and is empty if authorization fails.
       const isDenied = response.errorCode === 0 && response.results.length === 0;

@@ -64,7 +64,7 @@ export function describeMetadataQuorum(
   cluster: Cluster,
   options: AdminCallOptions,
 ): Promise<QuorumInfo> {
-  const call = { failed: "the quorum was not described", place: quorumLeader };
+  const call = { failed: "the quorum was not described", route: quorumLeader };
   return callAt(cluster, call, options, async () => {
     const response = await cluster.requestAny(describeQuorumCall, {
       topics: [{ topicName: METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }],
@@ -101,7 +101,7 @@ export function addRaftVoter(
   options: RaftVoterOptions,
 ): Promise<void> {
   const subject = `controller ${voter.voterId}`;
-  const call = { failed: `${subject} was not added`, place: quorumLeader };
+  const call = { failed: `${subject} was not added`, route: quorumLeader };
   return callAt(cluster, call, options, async () => {
     const response = await cluster.requestAny(addRaftVoterCall, {
       clusterId: options.clusterId ?? null,
@@ -120,7 +120,7 @@ export function removeRaftVoter(
   options: RaftVoterOptions,
 ): Promise<void> {
   const subject = `controller ${voter.voterId}`;
-  const call = { failed: `${subject} was not removed`, place: quorumLeader };
+  const call = { failed: `${subject} was not removed`, route: quorumLeader };
   return callAt(cluster, call, options, async () => {
     const response = await cluster.requestAny(removeRaftVoterCall, {
       clusterId: options.clusterId ?? null,

@@ -30,8 +30,8 @@ export interface ReplicaLogDirInfo extends TopicPartitionReplica {
 export function alterReplicaLogDirsOf(cluster: Cluster): BatchedCall<ReplicaLogDir, void> {
   return {
     failed: "replicas were not moved",
-    place: namedBroker,
-    async ask(brokerId, replicas) {
+    route: namedBroker,
+    async send(brokerId, replicas) {
       const dirs = Array.from(
         groupBy(replicas, ({ logDir }) => logDir),
         ([path, directoryReplicas]) => ({
@@ -44,8 +44,8 @@ export function alterReplicaLogDirsOf(cluster: Cluster): BatchedCall<ReplicaLogD
         return { name: topicName, ...topic };
       });
       return valuesOrErrors(replicas, {
-        what: (replica) => `${nameOfPartition(replica)} on broker ${brokerId}`,
-        answerTo: partitionsIn(topics),
+        describe: (replica) => `${nameOfPartition(replica)} on broker ${brokerId}`,
+        resultFor: partitionsIn(topics),
         valueOf: () => undefined,
       });
     },
@@ -55,12 +55,12 @@ export function alterReplicaLogDirsOf(cluster: Cluster): BatchedCall<ReplicaLogD
 export function describeReplicaLogDirsOf(
   cluster: Cluster,
 ): BatchedCall<TopicPartitionReplica, ReplicaLogDirInfo> {
-  const { ask } = describeLogDirsOf(cluster);
+  const { send } = describeLogDirsOf(cluster);
   return {
     failed: "replicas were not described",
-    place: namedBroker,
-    async ask(brokerId, replicas) {
-      const [result] = await ask(brokerId, [{ brokerId }]);
+    route: namedBroker,
+    async send(brokerId, replicas) {
+      const [result] = await send(brokerId, [{ brokerId }]);
       const { logDirs } = result as { readonly logDirs: readonly LogDirDescription[] };
       return replicas.map((replica) => infoOf(replica, logDirs));
     },

@@ -12,7 +12,7 @@ export function unregisterBroker(
   options: AdminCallOptions,
 ): Promise<void> {
   const subject = `broker ${brokerId}`;
-  const call = { failed: `${subject} was not unregistered`, place: quorumLeader };
+  const call = { failed: `${subject} was not unregistered`, route: quorumLeader };
   return callAt(cluster, call, options, async () => {
     throwErrorOf(subject, await cluster.requestAny(unregisterBrokerCall, { brokerId }));
   });

@@ -12,7 +12,7 @@ export function unregisterController(
   options: AdminCallOptions,
 ): Promise<void> {
   const subject = `controller ${controllerId}`;
-  const call = { failed: `${subject} was not unregistered`, place: quorumLeader };
+  const call = { failed: `${subject} was not unregistered`, route: quorumLeader };
   return callAt(cluster, call, options, async () => {
     throwErrorOf(subject, await cluster.requestAny(unregisterControllerCall, { controllerId }));
   });

@@ -10,9 +10,9 @@ import { isRetriableAt, type Route } from "./routing.ts";
 export interface BatchedCall<Item, Value> {
   /** Describes the failure, as in "topics were not created". */
   readonly failed: string;
-  readonly place: Route<Item>;
+  readonly route: Route<Item>;
   /** Sends the request to one broker. Returns a value or an error for each item, in order. */
-  readonly ask: (nodeId: number, items: readonly Item[]) => Promise<readonly (Value | Error)[]>;
+  readonly send: (nodeId: number, items: readonly Item[]) => Promise<readonly (Value | Error)[]>;
 }
 
 /**
@@ -44,12 +44,12 @@ export async function callForOne<Item, Value>(
 /** Sends a request that succeeds or fails as a whole, and retries it as its route defines. */
 export function callAt<Value>(
   cluster: Cluster,
-  call: Pick<BatchedCall<unknown, Value>, "failed" | "place">,
+  call: Pick<BatchedCall<unknown, Value>, "failed" | "route">,
   options: AdminCallOptions,
   send: (nodeId: number) => Promise<Value>,
 ): Promise<Value> {
   const sendRequest = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
-  return callForOne(cluster, undefined, { ...call, ask: sendRequest }, options);
+  return callForOne(cluster, undefined, { ...call, send: sendRequest }, options);
 }
 
 export function valuesOf<Value>(failed: string, outcomes: readonly (Value | Error)[]): Value[] {
@@ -103,7 +103,7 @@ export async function settleEach<Item, Value>(
       outcomes[index] = outcome;
       const isOpen =
         isError(outcome) &&
-        isRetriableAt(cluster, call.place, { item: batch[at]!, error: outcome, attempt: attempts });
+        isRetriableAt(cluster, call.route, { item: batch[at]!, error: outcome, attempt: attempts });
       if (!isOpen) open.delete(index);
     };
     const lastError = outcomes[indexes[0]!];
@@ -111,7 +111,7 @@ export async function settleEach<Item, Value>(
       items: batch,
       attempt: attempts,
       lastError,
-      answered: onOutcome,
+      onOutcome,
     });
     const [first] = open;
     if (first === undefined) return;
@@ -133,26 +133,26 @@ interface Round<Item, Value> {
   readonly items: readonly Item[];
   readonly attempt: number;
   readonly lastError: unknown;
-  readonly answered: (at: number, outcome: Value | Error) => void;
+  readonly onOutcome: (at: number, outcome: Value | Error) => void;
 }
 
 async function sendToBrokers<Item, Value>(
   cluster: Cluster,
-  { place, ask }: BatchedCall<Item, Value>,
-  { items, attempt, lastError, answered }: Round<Item, Value>,
+  { route, send }: BatchedCall<Item, Value>,
+  { items, attempt, lastError, onOutcome }: Round<Item, Value>,
 ): Promise<void> {
-  const nodes = await place.find(cluster, items, attempt, lastError);
+  const nodes = await route.find(cluster, items, attempt, lastError);
   const byNode = groupBy(items.keys(), (index) => nodes[index]!);
   const requests = Array.from(byNode, async ([node, indexes]) => {
     const results = isError(node) ? indexes.map(() => node) : await answersOf(node, indexes);
-    for (const [at, index] of indexes.entries()) answered(index, results[at]!);
+    for (const [at, index] of indexes.entries()) onOutcome(index, results[at]!);
   });
   await Promise.all(requests);
 
   /** If the whole request fails, every item gets its error. */
   async function answersOf(nodeId: number, indexes: readonly number[]) {
     try {
-      return await ask(
+      return await send(
         nodeId,
         indexes.map((index) => items[index]!),
       );

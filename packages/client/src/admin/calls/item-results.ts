@@ -35,22 +35,22 @@ export function throwErrorOf(description: string, result: ItemResult): void {
 /** How the items of a request are matched to those of its response. */
 interface ItemMatcher<Item, Found extends ItemResult, Value> {
   /** Names an item, as in "topic orders". */
-  readonly what: (item: Item) => string;
-  readonly answerTo: (item: Item) => Found | undefined;
+  readonly describe: (item: Item) => string;
+  readonly resultFor: (item: Item) => Found | undefined;
   readonly valueOf: (result: Found, item: Item) => Value;
 }
 
 /** Returns the value or error of each item, in the order of the items. */
 export function valuesOrErrors<Item, Found extends ItemResult, Value>(
   items: readonly Item[],
-  { what, answerTo, valueOf }: ItemMatcher<Item, Found, Value>,
+  { describe, resultFor, valueOf }: ItemMatcher<Item, Found, Value>,
 ): (Value | Error)[] {
   return items.map((item) => {
-    const result = answerTo(item);
-    if (result !== undefined) return errorOf(what(item), result) ?? valueOf(result, item);
+    const result = resultFor(item);
+    if (result !== undefined) return errorOf(describe(item), result) ?? valueOf(result, item);
     return new ProtocolError(
       "UNKNOWN_SERVER_ERROR",
-      `${what(item)}: missing from the broker's response.`,
+      `${describe(item)}: missing from the broker's response.`,
     );
   });
 }

@@ -32,7 +32,10 @@ export interface Route<Item> {
 }
 
 /** Returns a route that also retries these errors. */
-export function alsoRetrying<Item>(route: Route<Item>, ...extraErrors: ErrorName[]): Route<Item> {
+export function withRetriableErrors<Item>(
+  route: Route<Item>,
+  ...extraErrors: ErrorName[]
+): Route<Item> {
   return { ...route, retriableErrors: new Set([...route.retriableErrors, ...extraErrors]) };
 }
 

@@ -10,9 +10,9 @@ import { anyBroker } from "./routing.ts";
 export function settleViaController<Item, Value>(
   cluster: Cluster,
   items: readonly Item[],
-  call: Omit<BatchedCall<Item, Value>, "place">,
+  call: Omit<BatchedCall<Item, Value>, "route">,
 ): Promise<(Value | Error)[]> {
-  return settleEach(cluster, items, { ...call, place: anyBroker }, (attempt) =>
+  return settleEach(cluster, items, { ...call, route: anyBroker }, (attempt) =>
     cluster.withRetries(call.failed, attempt, {
       mayRetry: ({ code }) => code === "NOT_CONTROLLER",
     }),
@@ -26,7 +26,7 @@ export async function viaController<Value>(
   send: (nodeId: number) => Promise<Value>,
 ): Promise<Value> {
   const sendRequest = async (nodeId: number): Promise<Value[]> => [await send(nodeId)];
-  const [outcome] = await settleViaController(cluster, [undefined], { failed, ask: sendRequest });
+  const [outcome] = await settleViaController(cluster, [undefined], { failed, send: sendRequest });
   if (isError(outcome)) throw outcome;
   return outcome as Value;
 }

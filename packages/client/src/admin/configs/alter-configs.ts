@@ -31,8 +31,8 @@ export function alterConfigsOf(
 ): BatchedCall<ConfigAlteration, void> {
   return {
     failed: "configurations were not altered",
-    place: configOwner,
-    async ask(nodeId, alterations) {
+    route: configOwner,
+    async send(nodeId, alterations) {
       const response = await requestAt(cluster, nodeId, incrementalAlterConfigsCall, {
         resources: alterations.map((alteration) => ({
           resourceType: resourceTypes[alteration.type],
@@ -42,8 +42,8 @@ export function alterConfigsOf(
         validateOnly: options.validateOnly ?? false,
       });
       return valuesOrErrors(alterations, {
-        what: nameOfResource,
-        answerTo: ({ type, name }) =>
+        describe: nameOfResource,
+        resultFor: ({ type, name }) =>
           response.responses.find(
             (each) => each.resourceType === resourceTypes[type] && each.resourceName === name,
           ),

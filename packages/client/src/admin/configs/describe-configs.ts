@@ -100,12 +100,12 @@ export function describeConfigsOf(
 ): BatchedCall<ConfigResource, Config> {
   return {
     failed: "configurations were not described",
-    place: configOwner,
-    async ask(nodeId, resources) {
+    route: configOwner,
+    async send(nodeId, resources) {
       const response = await requestConfigs(cluster, nodeId, resources, options);
       return valuesOrErrors(resources, {
-        what: nameOfResource,
-        answerTo: ({ type, name }) =>
+        describe: nameOfResource,
+        resultFor: ({ type, name }) =>
           response.results.find(
             (each) => each.resourceType === resourceTypes[type] && each.resourceName === name,
           ),

@@ -8,7 +8,12 @@ import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { alsoRetrying, coordinatorOf, isKnownPartition, type Route } from "../calls/routing.ts";
+import {
+  withRetriableErrors,
+  coordinatorOf,
+  isKnownPartition,
+  type Route,
+} from "../calls/routing.ts";
 import { groupKey } from "./consumer-groups.ts";
 import { requestGroupOffsets, type FetchedGroup, type GroupOffsetsSpec } from "./offset-fetch.ts";
 
@@ -47,12 +52,12 @@ export function listConsumerGroupOffsetsOf(
   return {
     failed: "groups did not return their offsets",
     // An offset is unstable until the transaction that commits it has completed.
-    place: alsoRetrying(route, "UNSTABLE_OFFSET_COMMIT"),
-    async ask(nodeId, specs) {
+    route: withRetriableErrors(route, "UNSTABLE_OFFSET_COMMIT"),
+    async send(nodeId, specs) {
       const groups = await requestGroupOffsets(cluster, nodeId, { groups: specs, requireStable });
       return valuesOrErrors(specs, {
-        what: ({ groupId }) => `group ${groupId}`,
-        answerTo: ({ groupId }) => {
+        describe: ({ groupId }) => `group ${groupId}`,
+        resultFor: ({ groupId }) => {
           const group = groups.get(groupId);
           const partitions = group?.topics.flatMap((topic) => topic.partitions) ?? [];
           const failed = partitions.find(({ errorCode }) => errorCode !== 0);
@@ -121,8 +126,8 @@ export function alterConsumerGroupOffsetsOf(
   return {
     failed: `offsets of group ${groupId} were not altered`,
     // A member's generation ends with the rebalance, so its commit is not retried.
-    place: member === undefined ? alsoRetrying(route, "REBALANCE_IN_PROGRESS") : route,
-    async ask(nodeId, offsets) {
+    route: member === undefined ? withRetriableErrors(route, "REBALANCE_IN_PROGRESS") : route,
+    async send(nodeId, offsets) {
       const response = await cluster.requestNode(nodeId, commitCall, {
         groupId,
         // A commit without a member id is accepted only while the group is empty.
@@ -144,8 +149,8 @@ export function alterConsumerGroupOffsetsOf(
       // Fresh metadata distinguishes a missing topic from one that the coordinator has yet to load.
       if (unknown.length > 0) await cluster.refresh(unknown.map(({ name }) => name));
       return valuesOrErrors(offsets, {
-        what: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
-        answerTo: partitionsIn(response.topics),
+        describe: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
+        resultFor: partitionsIn(response.topics),
         valueOf: () => undefined,
       });
     },
@@ -158,16 +163,16 @@ export function deleteConsumerGroupOffsetsOf(
 ): BatchedCall<TopicPartition, void> {
   return {
     failed: `offsets of group ${groupId} were not deleted`,
-    place: inGroup(groupId),
-    async ask(nodeId, partitions) {
+    route: inGroup(groupId),
+    async send(nodeId, partitions) {
       const response = await cluster.requestNode(nodeId, offsetDeleteCall, {
         groupId,
         topics: byTopic(partitions, ({ partition }) => ({ partitionIndex: partition })),
       });
       throwErrorOf(`group ${groupId}`, response);
       return valuesOrErrors(partitions, {
-        what: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
-        answerTo: partitionsIn(response.topics),
+        describe: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
+        resultFor: partitionsIn(response.topics),
         valueOf: () => undefined,
       });
     },

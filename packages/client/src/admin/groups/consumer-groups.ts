@@ -84,8 +84,8 @@ function describeWith<Description>(
 ): BatchedCall<string, Description> {
   return {
     failed: "groups were not described",
-    place: groupCoordinator,
-    ask: (_, groupIds) =>
+    route: groupCoordinator,
+    send: (_, groupIds) =>
       Promise.all(
         groupIds.map(async (groupId) => {
           try {

@@ -20,7 +20,7 @@ export async function deleteGroups(
 async function deleteOne(cluster: Cluster, groupId: string): Promise<Outcome> {
   try {
     await withCoordinator(cluster, groupId, async ({ nodeId }) => {
-      const [error] = await deleteConsumerGroupsOf(cluster).ask(nodeId, [groupId]);
+      const [error] = await deleteConsumerGroupsOf(cluster).send(nodeId, [groupId]);
       if (error !== undefined) throw error;
     });
     return { name: groupId, error: "NONE", message: null };
@@ -33,13 +33,13 @@ async function deleteOne(cluster: Cluster, groupId: string): Promise<Outcome> {
 export function deleteConsumerGroupsOf(cluster: Cluster): BatchedCall<string, void> {
   return {
     failed: "groups were not deleted",
-    place: groupCoordinator,
-    async ask(nodeId, groupIds) {
+    route: groupCoordinator,
+    async send(nodeId, groupIds) {
       const request = { groupsNames: groupIds };
       const response = await cluster.requestNode(nodeId, deleteGroupsCall, request);
       return valuesOrErrors(groupIds, {
-        what: (groupId) => `group ${groupId}`,
-        answerTo: (groupId) => response.results.find((each) => each.groupId === groupId),
+        describe: (groupId) => `group ${groupId}`,
+        resultFor: (groupId) => response.results.find((each) => each.groupId === groupId),
         valueOf: () => undefined,
       });
     },

@@ -44,16 +44,16 @@ export function describeShareGroupsOf(
 ): BatchedCall<string, ShareGroupDescription> {
   return {
     failed: "share groups were not described",
-    place: groupCoordinator,
-    async ask(_, groupIds) {
+    route: groupCoordinator,
+    async send(_, groupIds) {
       const coordinator = await cluster.coordinators.find(groupKey(groupIds[0]!));
       const { groups } = await cluster.requestNode(coordinator.nodeId, shareGroupDescribeCall, {
         groupIds,
         includeAuthorizedOperations,
       });
       return valuesOrErrors(groupIds, {
-        what: (groupId) => `share group ${groupId}`,
-        answerTo: (groupId) => groups.find((each) => each.groupId === groupId),
+        describe: (groupId) => `share group ${groupId}`,
+        resultFor: (groupId) => groups.find((each) => each.groupId === groupId),
         valueOf: (group) => ({
           groupId: group.groupId,
           groupState: group.groupState,

@@ -52,10 +52,10 @@ export function partitionOutcomes<Item extends TopicPartition>(
   cluster: Cluster,
   groupId: string,
   items: readonly Item[],
-  { ask }: BatchedCall<Item, void>,
+  { send }: BatchedCall<Item, void>,
 ): Promise<PartitionOutcome[]> {
   return withCoordinator(cluster, groupId, async ({ nodeId }) => {
-    const results = await ask(nodeId, items);
+    const results = await send(nodeId, items);
     return items.map(({ topic, partition }, index) => {
       const result = results[index];
       if (!isProtocolError(result)) return { topic, partition, error: "NONE" };

@@ -19,7 +19,7 @@ const member = { groupId: "g", memberId: "m", generationId: 3, groupInstanceId: 
 interface Commits {
   readonly cluster: ScriptedCluster;
   readonly admin: Admin;
-  readonly asked: { readonly request: OffsetCommitRequest; readonly version: number }[];
+  readonly requests: { readonly request: OffsetCommitRequest; readonly version: number }[];
 }
 
 async function start(): Promise<Commits> {
@@ -31,7 +31,7 @@ async function start(): Promise<Commits> {
       coordinators: [{ key: "g", ...endpoint, errorCode: 0, errorMessage: null }],
     })),
   );
-  const requests: Commits["asked"] = [];
+  const requests: Commits["requests"] = [];
   cluster.on(
     apis.OffsetCommit,
     script(decodeOffsetCommitRequest, encodeOffsetCommitResponse, (request, version) => {
@@ -39,15 +39,15 @@ async function start(): Promise<Commits> {
       return { topics: [{ name: "t", partitions: [{ partitionIndex: 0, errorCode: 0 }] }] };
     }),
   );
-  return { cluster, admin: new Admin(cluster.client()), asked: requests };
+  return { cluster, admin: new Admin(cluster.client()), requests };
 }
 
 test("retentionMs is sent with OffsetCommit version 4, the last version that has the field", async () => {
-  const { cluster, admin, asked } = await start();
+  const { cluster, admin, requests } = await start();
   const options = { member, retentionMs: 1_000 };
   await cluster.run(admin.alterConsumerGroupOffsets("g", offsets, options));
   await cluster.run(admin.alterConsumerGroupOffsets("g", offsets, { member }));
-  const found = asked.map(({ version, request }) => {
+  const found = requests.map(({ version, request }) => {
     const { retentionTimeMs, memberId, generationIdOrMemberEpoch, groupInstanceId } = request;
     return [version, retentionTimeMs, memberId, generationIdOrMemberEpoch, groupInstanceId];
   });
@@ -58,9 +58,9 @@ test("retentionMs is sent with OffsetCommit version 4, the last version that has
 });
 
 test("retentionMs fails with UNSUPPORTED_VERSION if the broker does not support version 4", async () => {
-  const { cluster, admin, asked } = await start();
+  const { cluster, admin, requests } = await start();
   cluster.versions.set(apis.OffsetCommit.key, { min: 5, max: 10 });
   const commit = admin.alterConsumerGroupOffsets("g", offsets, { retentionMs: 1_000 });
   await assert.rejects(cluster.run(commit), { code: "UNSUPPORTED_VERSION" });
-  assert.equal(asked.length, 0);
+  assert.equal(requests.length, 0);
 });

@@ -43,8 +43,8 @@ function leaveGroupOf(
 ): BatchedCall<MemberToRemove, void> {
   return {
     failed: `members of group ${groupId} were not removed`,
-    place: coordinatorOf(() => groupKey(groupId)),
-    async ask(nodeId, members) {
+    route: coordinatorOf(() => groupKey(groupId)),
+    async send(nodeId, members) {
       const response = await cluster.requestNode(nodeId, leaveGroupCall, {
         groupId,
         members: members.map(({ memberId, groupInstanceId }) => ({
@@ -56,8 +56,8 @@ function leaveGroupOf(
       });
       throwErrorOf(`group ${groupId}`, response);
       return valuesOrErrors(members, {
-        what: ({ memberId, groupInstanceId }) => `member ${groupInstanceId ?? memberId}`,
-        answerTo: ({ memberId, groupInstanceId }) =>
+        describe: ({ memberId, groupInstanceId }) => `member ${groupInstanceId ?? memberId}`,
+        resultFor: ({ memberId, groupInstanceId }) =>
           response.members.find((each) =>
             groupInstanceId === null
               ? each.memberId === memberId

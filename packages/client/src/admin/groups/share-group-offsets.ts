@@ -10,7 +10,12 @@ import type { TopicPartition } from "../../consumer/topic-partition.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
 import { byTopic, comparePartitions, nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import { throwErrorOf, valuesOrErrors } from "../calls/item-results.ts";
-import { alsoRetrying, coordinatorOf, transientErrors, type Route } from "../calls/routing.ts";
+import {
+  withRetriableErrors,
+  coordinatorOf,
+  transientErrors,
+  type Route,
+} from "../calls/routing.ts";
 import type { GroupOffsetsSpec } from "./offset-fetch.ts";
 import { groupKey } from "./consumer-groups.ts";
 import { missingGroupError } from "./coordinator.ts";
@@ -43,8 +48,8 @@ export function listShareGroupOffsetsOf(
   return {
     failed: "share groups did not return their offsets",
     // The coordinator passes on the errors of the leaders that it queries for the lag.
-    place: { find, retriableErrors: transientErrors },
-    ask: (nodeId, specs) => Promise.all(specs.map((spec) => list(nodeId, spec).catch(toError))),
+    route: { find, retriableErrors: transientErrors },
+    send: (nodeId, specs) => Promise.all(specs.map((spec) => list(nodeId, spec).catch(toError))),
   };
 }
 
@@ -79,8 +84,8 @@ export function alterShareGroupOffsetsOf(
 ): BatchedCall<ShareStartOffset, void> {
   return {
     failed: `offsets of share group ${groupId} were not altered`,
-    place: { ...inGroup(groupId), isFollower: true },
-    async ask(nodeId, offsets) {
+    route: { ...inGroup(groupId), isFollower: true },
+    async send(nodeId, offsets) {
       const topics = byTopicName(offsets, ({ partition, startOffset }) => ({
         partitionIndex: partition,
         startOffset,
@@ -91,8 +96,8 @@ export function alterShareGroupOffsetsOf(
       });
       throwErrorOf(`share group ${groupId}`, response);
       return valuesOrErrors(offsets, {
-        what: (offset) => `share group ${groupId}, ${nameOfPartition(offset)}`,
-        answerTo: partitionsIn(
+        describe: (offset) => `share group ${groupId}, ${nameOfPartition(offset)}`,
+        resultFor: partitionsIn(
           response.responses.map(({ topicName, partitions }) => ({ name: topicName, partitions })),
         ),
         valueOf: () => undefined,
@@ -108,8 +113,8 @@ export function deleteShareGroupOffsetsOf(
 ): BatchedCall<string, void> {
   return {
     failed: `offsets of share group ${groupId} were not deleted`,
-    place: inGroup(groupId),
-    async ask(nodeId, names) {
+    route: inGroup(groupId),
+    async send(nodeId, names) {
       const topics = names.map((topicName) => ({ topicName }));
       const response = await cluster.requestNode(nodeId, deleteShareGroupOffsetsCall, {
         groupId,
@@ -117,8 +122,8 @@ export function deleteShareGroupOffsetsOf(
       });
       throwErrorOf(`share group ${groupId}`, response);
       return valuesOrErrors(names, {
-        what: (name) => `share group ${groupId}, topic ${name}`,
-        answerTo: (name) => response.responses.find(({ topicName }) => topicName === name),
+        describe: (name) => `share group ${groupId}, topic ${name}`,
+        resultFor: (name) => response.responses.find(({ topicName }) => topicName === name),
         valueOf: () => undefined,
       });
     },
@@ -126,7 +131,7 @@ export function deleteShareGroupOffsetsOf(
 }
 
 function inGroup(groupId: string): Route<unknown> {
-  return alsoRetrying(
+  return withRetriableErrors(
     coordinatorOf(() => groupKey(groupId)),
     "REBALANCE_IN_PROGRESS",
   );

@@ -25,8 +25,8 @@ export function deleteRecordsOf(
 ): BatchedCall<RecordsToDelete, DeletedRecords> {
   return {
     failed: "partitions did not have their records deleted",
-    place: leader,
-    async ask(nodeId, partitions) {
+    route: leader,
+    async send(nodeId, partitions) {
       const response = await cluster.requestNode(nodeId, deleteRecordsCall, {
         topics: byTopic(partitions, ({ partition, beforeOffset }) => ({
           partitionIndex: partition,
@@ -36,8 +36,8 @@ export function deleteRecordsOf(
       });
       const resultFor = partitionsIn(response.topics);
       return valuesOrErrors(partitions, {
-        what: nameOfPartition,
-        answerTo: resultFor,
+        describe: nameOfPartition,
+        resultFor,
         valueOf: ({ lowWatermark }, { topic, partition }) => ({ topic, partition, lowWatermark }),
       });
     },

@@ -37,8 +37,8 @@ export async function electLeaders(
   options: AdminCallOptions,
 ): Promise<ElectedLeader[]> {
   const failed = "partitions did not elect a leader";
-  const results = await callAt(cluster, { failed, place: controller }, options, (nodeId) =>
-    askForElections(cluster, nodeId, request, options),
+  const results = await callAt(cluster, { failed, route: controller }, options, (nodeId) =>
+    requestElections(cluster, nodeId, request, options),
   );
   const partitions = request.partitions ?? [];
   const inOrder =
@@ -52,7 +52,7 @@ export async function electLeaders(
 }
 
 /** Sends ElectLeaders and returns the results, keyed by partition names such as `orders-0`. */
-export async function askForElections(
+export async function requestElections(
   cluster: Cluster,
   nodeId: number,
   { type, partitions }: ElectionRequest,

@@ -83,8 +83,8 @@ export function listOffsetsOf(
 ): BatchedCall<OffsetQuery, ListedOffset> {
   return {
     failed: "partitions did not return offsets",
-    place: leader,
-    async ask(nodeId, queries) {
+    route: leader,
+    async send(nodeId, queries) {
       const offsets: (ListedOffset | Error)[] = [];
       for (const indexes of eachPartitionOnce(queries)) {
         const batch = indexes.map((index) => queries[index]!);
@@ -126,8 +126,8 @@ async function queryOnce(
     timeoutMs: requestTimeoutMs(cluster, options),
   });
   return valuesOrErrors(partitions, {
-    what: nameOfPartition,
-    answerTo: resultFor,
+    describe: nameOfPartition,
+    resultFor,
     valueOf: ({ offset, timestamp, leaderEpoch }, { topic, partition }) => ({
       topic,
       partition,

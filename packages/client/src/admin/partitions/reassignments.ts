@@ -34,8 +34,8 @@ export function alterReassignmentsOf(
 ): BatchedCall<NewPartitionReassignment, void> {
   return {
     failed: "partitions were not reassigned",
-    place: controller,
-    async ask(nodeId, partitions) {
+    route: controller,
+    async send(nodeId, partitions) {
       const response = await requestAt(cluster, nodeId, alterPartitionReassignmentsCall, {
         timeoutMs: requestTimeoutMs(cluster, options),
         allowReplicationFactorChange: options.allowReplicationFactorChange ?? true,
@@ -46,8 +46,8 @@ export function alterReassignmentsOf(
       });
       throwErrorOf("reassignments", response);
       return valuesOrErrors(partitions, {
-        what: nameOfPartition,
-        answerTo: partitionsIn(response.responses),
+        describe: nameOfPartition,
+        resultFor: partitionsIn(response.responses),
         valueOf: () => undefined,
       });
     },
@@ -60,13 +60,13 @@ export function listPartitionReassignments(
   partitions: readonly TopicPartition[] | undefined,
   options: AdminCallOptions,
 ): Promise<PartitionReassignment[]> {
-  const call = { failed: "reassignments were not listed", place: controller };
+  const call = { failed: "reassignments were not listed", route: controller };
   return callAt(cluster, call, options, (nodeId) =>
-    askForReassignments(cluster, nodeId, partitions),
+    requestReassignments(cluster, nodeId, partitions),
   );
 }
 
-export async function askForReassignments(
+export async function requestReassignments(
   cluster: Cluster,
   nodeId: number,
   partitions?: readonly TopicPartition[],

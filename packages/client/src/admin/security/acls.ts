@@ -58,8 +58,8 @@ export interface AclBindingFilter {
 export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
   return {
     failed: "ACLs were not created",
-    place: anyBroker,
-    async ask(nodeId, bindings) {
+    route: anyBroker,
+    async send(nodeId, bindings) {
       const response = await requestAt(cluster, nodeId, createAclsCall, {
         creations: bindings.map(({ resourceName, principal, host, ...binding }) => ({
           resourceType: resourceTypes[binding.resourceType],
@@ -73,8 +73,8 @@ export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
       });
       const results = new Map(bindings.map((binding, at) => [binding, response.results[at]]));
       return valuesOrErrors(bindings, {
-        what: ({ resourceType, resourceName }) => `ACL of ${resourceType} ${resourceName}`,
-        answerTo: (binding) => results.get(binding),
+        describe: ({ resourceType, resourceName }) => `ACL of ${resourceType} ${resourceName}`,
+        resultFor: (binding) => results.get(binding),
         valueOf: () => undefined,
       });
     },
@@ -85,8 +85,8 @@ export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
 export function deleteAclsOf(cluster: Cluster): BatchedCall<AclBindingFilter, AclBinding[]> {
   return {
     failed: "filters did not delete their ACLs",
-    place: anyBroker,
-    async ask(nodeId, filters) {
+    route: anyBroker,
+    async send(nodeId, filters) {
       const response = await requestAt(cluster, nodeId, deleteAclsCall, {
         filters: filters.map(draftOf),
       });

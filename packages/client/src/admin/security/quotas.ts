@@ -71,8 +71,8 @@ export function alterClientQuotasOf(
 ): BatchedCall<ClientQuotaAlteration, void> {
   return {
     failed: "quotas were not altered",
-    place: anyBroker,
-    async ask(nodeId, alterations) {
+    route: anyBroker,
+    async send(nodeId, alterations) {
       const response = await requestAt(cluster, nodeId, alterClientQuotasCall, {
         entries: alterations.map(({ entity, quotas }) => ({
           entity: partsOf(entity),
@@ -86,8 +86,8 @@ export function alterClientQuotasOf(
       });
       const results = new Map(response.entries.map((entry) => [keyOf(entry.entity), entry]));
       return valuesOrErrors(alterations, {
-        what: ({ entity }) => `quotas of ${JSON.stringify(entity)}`,
-        answerTo: ({ entity }) => results.get(keyOf(partsOf(entity))),
+        describe: ({ entity }) => `quotas of ${JSON.stringify(entity)}`,
+        resultFor: ({ entity }) => results.get(keyOf(partsOf(entity))),
         valueOf: () => undefined,
       });
     },

@@ -47,13 +47,13 @@ export async function describeUserScramCredentials(
   options: AdminCallOptions,
 ): Promise<UserScramCredentials[]> {
   const failed = "users were not described";
-  const results = await callAt(cluster, { failed, place: controller }, options, (nodeId) =>
-    askForCredentials(cluster, nodeId, users),
+  const results = await callAt(cluster, { failed, route: controller }, options, (nodeId) =>
+    requestCredentials(cluster, nodeId, users),
   );
   return valuesOf(failed, results);
 }
 
-export async function askForCredentials(
+export async function requestCredentials(
   cluster: Cluster,
   nodeId: number,
   users: readonly string[] | undefined,
@@ -64,8 +64,8 @@ export async function askForCredentials(
   });
   throwErrorOf("SCRAM credentials", response);
   return valuesOrErrors(users ?? response.results.map(({ user }) => user), {
-    what: (user) => `user ${user}`,
-    answerTo: (user) => response.results.find((each) => each.user === user),
+    describe: (user) => `user ${user}`,
+    resultFor: (user) => response.results.find((each) => each.user === user),
     valueOf: ({ user, credentialInfos }) => ({
       user,
       credentials: credentialInfos.map(({ mechanism, iterations }) => {
@@ -80,8 +80,8 @@ export function alterUserScramCredentialsOf(
 ): BatchedCall<UserScramCredentialAlteration, void> {
   return {
     failed: "credentials were not altered",
-    place: controller,
-    async ask(nodeId, alterations) {
+    route: controller,
+    async send(nodeId, alterations) {
       const hashed = alterations.map((alteration) => credentialOf(cluster, alteration));
       const upsertions = (await Promise.all(hashed)).flat();
       const deletions = alterations
@@ -92,8 +92,8 @@ export function alterUserScramCredentialsOf(
         upsertions,
       });
       return valuesOrErrors(alterations, {
-        what: ({ user }) => `user ${user}`,
-        answerTo: ({ user }) => response.results.find((each) => each.user === user),
+        describe: ({ user }) => `user ${user}`,
+        resultFor: ({ user }) => response.results.find((each) => each.user === user),
         valueOf: () => undefined,
       });
     },

@@ -22,8 +22,8 @@ export function createPartitionsOf(
 ): BatchedCall<NewPartitions, void> {
   return {
     failed: "topics did not get new partitions",
-    place: controller,
-    async ask(nodeId, topics) {
+    route: controller,
+    async send(nodeId, topics) {
       const response = await requestAt(cluster, nodeId, createPartitionsCall, {
         topics: topics.map(({ name, totalCount, newAssignments }) => ({
           name,
@@ -34,8 +34,8 @@ export function createPartitionsOf(
         validateOnly: options.validateOnly ?? false,
       });
       return valuesOrErrors(topics, {
-        what: ({ name }) => `topic ${name}`,
-        answerTo: ({ name }) => response.results.find((each) => each.name === name),
+        describe: ({ name }) => `topic ${name}`,
+        resultFor: ({ name }) => response.results.find((each) => each.name === name),
         valueOf: () => undefined,
       });
     },

@@ -64,8 +64,8 @@ export function createTopicsOf(
 
     const results = new Map(response.topics.map((topic) => [topic.name, topic]));
     return valuesOrErrors(topics, {
-      what: ({ name }) => `topic ${name}`,
-      answerTo: ({ name }) => results.get(name),
+      describe: ({ name }) => `topic ${name}`,
+      resultFor: ({ name }) => results.get(name),
       valueOf: ({ name, topicId, numPartitions, replicationFactor }, draft) => ({
         name,
         topicId,
@@ -78,8 +78,8 @@ export function createTopicsOf(
 
   return {
     failed: "topics were not created",
-    place: controller,
-    ask(nodeId, topics) {
+    route: controller,
+    send(nodeId, topics) {
       const drafts = topics.map(draftOf);
       return withFallback(create(nodeId, drafts), async (error) =>
         create(nodeId, await withBrokerDefaults(cluster, drafts, error)),
@@ -112,7 +112,7 @@ async function withBrokerDefaults(
   const [nodeId] = await controller.find(cluster, [undefined], 1);
   if (isError(nodeId)) throw nodeId;
   const broker = { type: "broker", name: String(nodeId) } as const;
-  const [config] = await describeConfigsOf(cluster, {}).ask(nodeId!, [broker]);
+  const [config] = await describeConfigsOf(cluster, {}).send(nodeId!, [broker]);
 
   const resolve = (requested: number, key: string): number => {
     if (requested !== -1) return requested;

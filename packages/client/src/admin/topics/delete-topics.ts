@@ -34,16 +34,16 @@ export function deleteTopicsOf(
 ): BatchedCall<TopicRef, void> {
   return {
     failed: "topics were not deleted",
-    place: controller,
-    async ask(nodeId, topics) {
+    route: controller,
+    async send(nodeId, topics) {
       const call = fromVersion(deleteTopicsCall, hasTopicId(topics) ? TOPIC_ID_VERSION : 0);
       const response = await requestAt(cluster, nodeId, call, {
         topics,
         timeoutMs: requestTimeoutMs(cluster, options),
       });
       return valuesOrErrors(topics, {
-        what: nameOfTopic,
-        answerTo: (topic) =>
+        describe: nameOfTopic,
+        resultFor: (topic) =>
           response.responses.find(({ name, topicId }) =>
             typeof topic === "string" ? name === topic : topicId === topic.topicId,
           ),

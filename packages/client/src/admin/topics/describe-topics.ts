@@ -47,8 +47,8 @@ export function describeTopicsOf(
 ): BatchedCall<TopicRef, TopicDescription> {
   return {
     failed: "topics were not described",
-    place: { ...anyBroker, retriableErrors: new Set(["LEADER_NOT_AVAILABLE"]), isFollower: true },
-    async ask(nodeId, topics) {
+    route: { ...anyBroker, retriableErrors: new Set(["LEADER_NOT_AVAILABLE"]), isFollower: true },
+    async send(nodeId, topics) {
       // Versions 10 and 11 have a field for the topic id, but brokers ignore it.
       const call = hasTopicId(topics) ? fromVersion(metadataCall, 12) : metadataCall;
       const response = await requestAt(cluster, nodeId, call, {
@@ -59,8 +59,8 @@ export function describeTopicsOf(
         includeTopicAuthorizedOperations: options.includeAuthorizedOperations ?? false,
       });
       return valuesOrErrors(topics, {
-        what: nameOfTopic,
-        answerTo: (topic) =>
+        describe: nameOfTopic,
+        resultFor: (topic) =>
           response.topics.find(({ name, topicId }) =>
             typeof topic === "string" ? name === topic : topicId === topic.topicId,
           ),

@@ -6,7 +6,7 @@ import { valuesOrErrors } from "../calls/item-results.ts";
 import { callForOne, type BatchedCall } from "../calls/batched-call.ts";
 import { nameOfPartition, partitionsIn } from "../calls/by-topic.ts";
 import type { AdminCallOptions } from "../calls/call-options.ts";
-import { alsoRetrying, leader } from "../calls/routing.ts";
+import { withRetriableErrors, leader } from "../calls/routing.ts";
 
 /** Identifies an open transaction in one partition by its producer. */
 export interface AbortTransactionSpec extends TopicPartition {
@@ -28,8 +28,8 @@ export function abortTransaction(
 ): Promise<void> {
   const call: BatchedCall<AbortTransactionSpec, void> = {
     failed: "the transaction was not aborted",
-    place: alsoRetrying(leader, "BROKER_NOT_AVAILABLE"),
-    async ask(nodeId, [topicPartition]) {
+    route: withRetriableErrors(leader, "BROKER_NOT_AVAILABLE"),
+    async send(nodeId, [topicPartition]) {
       const { topic, partition, ...producer } = topicPartition!;
       const marker = {
         ...producer,
@@ -41,8 +41,8 @@ export function abortTransaction(
         markers: [marker],
       });
       return valuesOrErrors([topicPartition!], {
-        what: nameOfPartition,
-        answerTo: partitionsIn(response.markers.flatMap(({ topics }) => topics)),
+        describe: nameOfPartition,
+        resultFor: partitionsIn(response.markers.flatMap(({ topics }) => topics)),
         valueOf: () => undefined,
       });
     },

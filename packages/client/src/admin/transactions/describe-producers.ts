@@ -41,15 +41,15 @@ export function describeProducersOf(
   return {
     failed: "partitions did not return their producers",
     // A named broker without the replica would return NOT_LEADER_OR_FOLLOWER until the timeout.
-    place: brokerId === undefined ? leader : { ...leader, find, retriableErrors: new Set() },
-    async ask(nodeId, partitions) {
+    route: brokerId === undefined ? leader : { ...leader, find, retriableErrors: new Set() },
+    async send(nodeId, partitions) {
       const response = await cluster.requestNode(nodeId, describeProducersCall, {
         topics: indexesByTopic(partitions),
       });
       const resultFor = partitionsIn(response.topics);
       return valuesOrErrors(partitions, {
-        what: nameOfPartition,
-        answerTo: resultFor,
+        describe: nameOfPartition,
+        resultFor,
         valueOf: ({ activeProducers }, { topic, partition }) => ({
           topic,
           partition,

@@ -27,13 +27,13 @@ export function describeTransactionsOf(
 ): BatchedCall<string, TransactionDescription> {
   return {
     failed: "transactional ids were not described",
-    place: transactionCoordinator,
-    async ask(nodeId, transactionalIds) {
+    route: transactionCoordinator,
+    async send(nodeId, transactionalIds) {
       const request = { transactionalIds };
       const response = await cluster.requestNode(nodeId, describeTransactionsCall, request);
       return valuesOrErrors(transactionalIds, {
-        what: (id) => `transactional id ${id}`,
-        answerTo: (id) => response.transactionStates.find((each) => each.transactionalId === id),
+        describe: (id) => `transactional id ${id}`,
+        resultFor: (id) => response.transactionStates.find((each) => each.transactionalId === id),
         valueOf: (result, transactionalId) => ({
           transactionalId,
           coordinatorId: nodeId,

@@ -3,7 +3,7 @@ import { initProducerIdCall } from "@naru/protocol/messages/init-producer-id";
 import type { Cluster } from "../../cluster/cluster.ts";
 import { errorOf } from "../calls/item-results.ts";
 import type { BatchedCall } from "../calls/batched-call.ts";
-import { alsoRetrying, transactionCoordinator } from "../calls/routing.ts";
+import { withRetriableErrors, transactionCoordinator } from "../calls/routing.ts";
 
 /** Becomes the id's transaction timeout. The Java admin client sends its `request.timeout.ms`. */
 const TRANSACTION_TIMEOUT_MS = 30_000;
@@ -25,8 +25,8 @@ export function fenceProducersOf(cluster: Cluster): BatchedCall<string, FencedPr
   return {
     failed: "producers were not fenced",
     // The previous transaction of this transactional id may still be completing.
-    place: alsoRetrying(transactionCoordinator, "CONCURRENT_TRANSACTIONS"),
-    ask: (nodeId, transactionalIds) =>
+    route: withRetriableErrors(transactionCoordinator, "CONCURRENT_TRANSACTIONS"),
+    send: (nodeId, transactionalIds) =>
       Promise.all(
         transactionalIds.map(async (transactionalId) => {
           const request = { transactionalId, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS };

@@ -172,7 +172,7 @@ test("describeTransaction queries the coordinator of the transactional id", asyn
     startMs: undefined,
     partitions: [{ topic: "t", partition: 1 }],
   });
-  assert.deepEqual(cluster.asked.at(-1), "DescribeTransactions@2");
+  assert.deepEqual(cluster.requests.at(-1), "DescribeTransactions@2");
   await assert.rejects(cluster.run(admin.describeTransaction("b")), {
     code: "TRANSACTIONAL_ID_NOT_FOUND",
   });
@@ -201,9 +201,9 @@ test("describeProducers queries the partition leaders, or the given broker", asy
       [1, 14],
     ],
   );
-  assert.deepEqual(cluster.asked.slice(-2), ["DescribeProducers@1", "DescribeProducers@2"]);
+  assert.deepEqual(cluster.requests.slice(-2), ["DescribeProducers@1", "DescribeProducers@2"]);
   await cluster.run(admin.describeProducers(where, { brokerId: 1 }));
-  assert.deepEqual(cluster.asked.at(-1), "DescribeProducers@1");
+  assert.deepEqual(cluster.requests.at(-1), "DescribeProducers@1");
 });
 
 test("abortTransaction writes an ABORT marker on the leader and retries transient errors", async () => {
@@ -211,7 +211,7 @@ test("abortTransaction writes an ABORT marker on the leader and retries transien
   const [cluster, admin, world] = await start({ errors });
   const spec = { topic: "t", partition: 1, producerId: 7, producerEpoch: 2, coordinatorEpoch: 0 };
   await cluster.run(admin.abortTransaction(spec));
-  assert.equal(cluster.asked.filter((each) => each === "WriteTxnMarkers@2").length, 2);
+  assert.equal(cluster.requests.filter((each) => each === "WriteTxnMarkers@2").length, 2);
   const [marker] = world.written.at(-1)?.markers ?? [];
   assert.deepEqual(
     [marker?.producerId, marker?.producerEpoch, marker?.transactionResult],

@@ -6,7 +6,7 @@ import { isRetriable } from "../../retry.ts";
 import type { AssignedPartition } from "../assigned-partition.ts";
 import { loggerOf, type ConsumerSettings } from "../consumer-settings.ts";
 import { actionFor, errorRules } from "../error-rules.ts";
-import { noLeaderError, ofPartition } from "../partition-error.ts";
+import { noLeaderError, withPartition } from "../partition-error.ts";
 
 export interface PartitionErrorsOptions {
   readonly cluster: Cluster;
@@ -42,7 +42,7 @@ export class PartitionErrors {
     const error = new ProtocolError(code, text, cluster.metadata.placeOf(partition));
 
     this.#backOff(partition);
-    if (action === "fail") onError(ofPartition(error, partition));
+    if (action === "fail") onError(withPartition(error, partition));
     else this.#reporter.failed(error, partition.name);
     if (action === "refresh") void cluster.updates.update();
   }
@@ -117,7 +117,7 @@ export class PartitionErrors {
         "OFFSET_OUT_OF_RANGE",
         `${description}. Seek to a valid offset to continue.`,
       );
-      onError(ofPartition(error, partition));
+      onError(withPartition(error, partition));
       return;
     }
 

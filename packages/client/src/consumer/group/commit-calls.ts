@@ -92,7 +92,7 @@ export class CommitCalls {
       })),
     };
     const call = [...topicIds.values()].includes(undefined) ? commitByNameCall : offsetCommitCall;
-    const response = await this.#options.coordinator.askFor(call, request, {
+    const response = await this.#options.coordinator.requestWithErrorCodes(call, request, {
       signal,
       timeoutMs,
       rules: errorRules.offsetCommit,

@@ -45,19 +45,19 @@ export class GroupCoordinator {
   }
 
   /** Sends a request and retries transient errors. Any other error is returned in the response. */
-  ask<Draft, Response extends { readonly errorCode: number }>(
+  request<Draft, Response extends { readonly errorCode: number }>(
     call: ApiCall<Draft, Response>,
     request: Draft,
     options: CoordinatorRequestOptions = {},
   ): Promise<Response> {
-    return this.askFor(call, request, {
+    return this.requestWithErrorCodes(call, request, {
       ...options,
       errorsOf: ({ errorCode }) => [errorCode],
     });
   }
 
-  /** Like `ask`, for responses whose error codes are not at the top level. */
-  async askFor<Draft, Response>(
+  /** Like `request`, for responses whose error codes are not at the top level. */
+  async requestWithErrorCodes<Draft, Response>(
     call: ApiCall<Draft, Response>,
     request: Draft,
     options: CoordinatorRequestOptions & {
@@ -95,7 +95,7 @@ export class GroupCoordinator {
   }
 
   /** Sends a request without retrying it or reporting its failure. */
-  async askOnce<Draft, Response>(
+  async requestOnce<Draft, Response>(
     call: ApiCall<Draft, Response>,
     request: Draft,
   ): Promise<Response> {

@@ -113,7 +113,7 @@ export class StandaloneMember implements GroupMember {
       .without(current)
       .filter(({ topic }) => !this.#watch.isHidden(topic));
     if (revoked.length > 0) return { kind: "lose", partitions: revoked };
-    if (!this.#isLookedUp || !this.#watch.isAnswered) return { kind: "wait" };
+    if (!this.#isLookedUp || !this.#watch.isResolved) return { kind: "wait" };
     const added = current.filter((each) => !this.#owned.has(each));
     const hasChanged = added.length > 0 || !this.#isAssigned;
     return hasChanged ? { kind: "assign", partitions: added } : { kind: "wait" };

@@ -72,7 +72,7 @@ export class TopicWatch implements MetadataFollower {
   }
 
   /** Whether the metadata shows which of the subscribed topics exist. */
-  get isAnswered(): boolean {
+  get isResolved(): boolean {
     const { metadata } = this.#options.cluster;
     if (this.#subscription.kind !== "topics") return metadata.brokers.size > 0;
     return this.#subscription.topics.every(
@@ -148,7 +148,7 @@ export class TopicWatch implements MetadataFollower {
     this.#warnOfMissing(
       new Set(missing.filter((name) => metadata.errorOf(name) === "UNKNOWN_TOPIC_OR_PARTITION")),
     );
-    if (missing.length > 0 || !this.isAnswered) {
+    if (missing.length > 0 || !this.isResolved) {
       this.#missing = runtime.clock.schedule(MISSING_TOPIC_MS, () => void this.#refresh());
     }
   }

@@ -1,4 +1,4 @@
-import { Comparison, problem, under, type Problems } from "../comparison.ts";
+import { Comparison, problem, withPathPrefix, type Problems } from "../comparison.ts";
 import { quoted } from "../invalid-schema-error.ts";
 import {
   elementKeys,
@@ -34,7 +34,7 @@ export class AvroCompatibility {
     }
     if ("name" in reader) return this.#compareNamed(reader, writer as NamedType);
     if (!("element" in reader && "element" in writer)) return [];
-    return under(elementKeys[reader.kind], this.problems(reader.element, writer.element));
+    return withPathPrefix(elementKeys[reader.kind], this.problems(reader.element, writer.element));
   }
 
   #union(branches: readonly AvroType[], writer: AvroType): Problems {
@@ -59,7 +59,7 @@ export class AvroCompatibility {
       );
     if (reader.kind === "record")
       return [...reader.fields.values()].flatMap((field) =>
-        under(field.name, this.#field(field, writer as AvroRecord)),
+        withPathPrefix(field.name, this.#field(field, writer as AvroRecord)),
       );
     if (reader.kind === "enum") return this.#enum(reader, writer as AvroEnum);
     const { size } = writer as typeof reader;

@@ -25,7 +25,7 @@ interface Scope {
   /** The namespace by avsc's rules, where the attribute overrides a dotted name, even if null. */
   readonly dialectNamespace?: string;
   /** The enclosing type or field, for error messages. */
-  readonly place: string;
+  readonly location: string;
 }
 
 /**
@@ -75,7 +75,7 @@ export class AvroParser {
     this.imported = imported;
     this.#purpose = purpose;
     this.#allowsDialect = purpose === "serde" || purpose === "scan";
-    const root = this.#type(parseJson(text), { namespace: "", place: "" });
+    const root = this.#type(parseJson(text), { namespace: "", location: "" });
     this.root = root;
     this.rootName =
       "name" in root ? root.name : [...this.#dialectNamed].find(([, type]) => type === root)?.[0];
@@ -144,7 +144,7 @@ export class AvroParser {
     const scope = {
       namespace: namespaceOf(record.name),
       dialectNamespace: dialectNamespaceOf(json, outer),
-      place: record.name,
+      location: record.name,
     };
     const fieldsJson = json.get("fields");
     if (!Array.isArray(fieldsJson) || !fieldsJson.every((field) => field instanceof Map))
@@ -161,7 +161,7 @@ export class AvroParser {
   #field(json: JsonObject, record: Scope): AvroField {
     const name = requiredText(json, "name", record);
     this.#checkNames([name], record);
-    const scope = { ...record, place: `${record.place}.${name}` };
+    const scope = { ...record, location: `${record.location}.${name}` };
     const order = json.has("order")
       ? requiredText(json, "order", scope).toLowerCase()
       : "ascending";
@@ -184,7 +184,7 @@ export class AvroParser {
 
   #enum(json: JsonObject, outer: Scope): AvroEnum {
     const namedType = this.#parseName(json, outer);
-    const scope = { ...outer, place: namedType.name };
+    const scope = { ...outer, location: namedType.name };
     const symbols = json.get("symbols");
     if (!isStringArray(symbols)) fail(scope, '"symbols" must be an array of strings');
     this.#checkNames(symbols, scope);
@@ -206,7 +206,7 @@ export class AvroParser {
     const size = json.get("size");
     const syntax = this.#allowsDialect ? /^\d{1,9}(?:\.0+)?$/ : /^\d{1,9}$/;
     if (!(size instanceof JsonNumber && syntax.test(size.text)))
-      fail({ place: namedType.name }, '"size" must be a number of bytes');
+      fail({ location: namedType.name }, '"size" must be a number of bytes');
     return this.#define({ ...namedType, kind: "fixed", size: Number(size.text) });
   }
 
@@ -231,7 +231,10 @@ export class AvroParser {
 
   #define<Type extends NamedType>(type: Type): Type {
     if (this.defined.has(type.name) || primitives.some((name) => name === type.name))
-      fail({ place: type.name }, "the type is already defined. Refer to it by name, or rename it");
+      fail(
+        { location: type.name },
+        "the type is already defined. Refer to it by name, or rename it",
+      );
     this.defined.set(type.name, type);
     return type;
   }
@@ -246,8 +249,10 @@ export class AvroParser {
   }
 }
 
-function fail({ place }: Pick<Scope, "place">, problem: string): never {
-  throw new InvalidSchemaError(`At ${place === "" ? "the top level" : quoted(place)}: ${problem}.`);
+function fail({ location }: Pick<Scope, "location">, problem: string): never {
+  throw new InvalidSchemaError(
+    `At ${location === "" ? "the top level" : quoted(location)}: ${problem}.`,
+  );
 }
 
 function dialectNamespaceOf(json: JsonObject, scope: Scope): string {

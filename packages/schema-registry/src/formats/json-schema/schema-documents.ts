@@ -22,7 +22,7 @@ export class SchemaDocuments {
   readonly root: Json;
   /** The schema that each `$ref` points to, by the schema that contains the `$ref`. */
   readonly targets = new Map<JsonObject, Json>();
-  readonly places = new Map<JsonObject, SchemaLocation>();
+  readonly locations = new Map<JsonObject, SchemaLocation>();
   /** The references that have no target, by the schema that contains them. */
   readonly unresolved = new Map<JsonObject, string>();
   /** The first error. A serde can still use a schema if the error is in an unused definition. */
@@ -38,7 +38,7 @@ export class SchemaDocuments {
       if (!this.#byName.has(name)) this.#byName.set(name, parseJson(text));
     this.#visitDocuments();
     // Resolving can add schemas under unknown keywords, and this loop then reaches them too.
-    for (const [schema, location] of this.places) {
+    for (const [schema, location] of this.locations) {
       const ref = referenceKeywords
         .map((name) => schema.get(name))
         .find((value) => typeof value === "string");
@@ -66,7 +66,7 @@ export class SchemaDocuments {
       });
     }
     // The name of a reference may also be relative to the `$id` of the root.
-    const root = this.places.get(this.root as JsonObject) ?? { base: DEFAULT_BASE };
+    const root = this.locations.get(this.root as JsonObject) ?? { base: DEFAULT_BASE };
     for (const [name, document] of this.#byName) {
       const uri = resolveUri(name, root);
       if (!this.#byUri.has(uri)) this.#byUri.set(uri, document);
@@ -77,9 +77,9 @@ export class SchemaDocuments {
     if (typeof schema === "boolean") return;
     if (!(schema instanceof Map))
       return this.#report(outer, "a schema must be an object or a boolean");
-    if (this.places.has(schema)) return;
+    if (this.locations.has(schema)) return;
     const location = this.#identify(schema, outer);
-    this.places.set(schema, location);
+    this.locations.set(schema, location);
     for (const [keyword, value] of schema) this.#visitKeyword(keyword, value, location);
   }
 
@@ -111,7 +111,8 @@ export class SchemaDocuments {
     const [name = "", fragment = ""] = ref.split("#");
     const uri = name === "" ? location.base : resolveUri(name, location);
     // A URI is not always unique, so the enclosing resource and the literal name come first.
-    const isLocal = name === "" || uri === this.places.get(location.resource as JsonObject)?.base;
+    const isLocal =
+      name === "" || uri === this.locations.get(location.resource as JsonObject)?.base;
     const documents = [
       isLocal ? location.resource : undefined,
       uri === documentUri(name) ? this.#byName.get(name) : undefined,
@@ -127,7 +128,7 @@ export class SchemaDocuments {
   }
 
   #find(document: Json, fragment: string): Json | undefined {
-    const location = this.places.get(document as JsonObject);
+    const location = this.locations.get(document as JsonObject);
     if (location === undefined) return fragment === "" ? document : undefined;
     const target = /^[^/]/.test(fragment) ? undefined : followPointer(document, fragment);
     if (!isSchema(target))

@@ -1,4 +1,4 @@
-import { problem, under, type Problems } from "../comparison.ts";
+import { problem, withPathPrefix, type Problems } from "../comparison.ts";
 import type { Json, JsonObject } from "../exact-json.ts";
 import { InvalidSchemaError, quoted } from "../invalid-schema-error.ts";
 import { narrowed } from "./value-rules.ts";
@@ -20,7 +20,7 @@ export function objectProblems(pair: SchemaPair): Problems {
     [reader, writer].flatMap((schema) => [...membersOf(schema, "properties").keys()]),
   );
   return [
-    ...[...names].flatMap((name) => under(name, propertyProblems(name, pair))),
+    ...[...names].flatMap((name) => withPathPrefix(name, propertyProblems(name, pair))),
     ...(pair.isLenient && restOf(writer) === true ? [] : undeclaredProblems(pair)),
     ...requiredProblems(pair),
     ...dependencyProblems(pair),
@@ -35,12 +35,12 @@ export function arrayProblems(pair: SchemaPair): Problems {
   const countsMatches = pair.reader.has("maxContains");
   return [
     ...Array.from({ length }, (_, index) =>
-      under(
+      withPathPrefix(
         index,
         pair.compare(read.tuple[index] ?? read.rest, written.tuple[index] ?? written.rest),
       ),
     ).flat(),
-    ...under("items", pair.compare(read.rest, written.rest)),
+    ...withPathPrefix("items", pair.compare(read.rest, written.rest)),
     ...(countsMatches && !isEquivalent("contains", pair)
       ? narrowed("contains", pair.writer)
       : subschemaProblems("contains", pair)),
@@ -105,7 +105,7 @@ function undeclaredProblems({ reader, writer, compare }: SchemaPair): Problems {
   if (compare(restOf(reader), restOf(writer)).length > 0)
     return narrowed("additionalProperties", writer);
   return [...new Set([...read.keys(), ...written.keys()])].flatMap((pattern) =>
-    under(
+    withPathPrefix(
       pattern,
       compare(read.get(pattern) ?? restOf(reader), written.get(pattern) ?? restOf(writer)),
     ),
@@ -117,7 +117,7 @@ function requiredProblems({ reader, writer }: SchemaPair): Problems {
   return ((reader.get("required") ?? []) as string[]).flatMap((name) => {
     const property = membersOf(reader, "properties").get(name);
     if (written.has(name) || (property instanceof Map && property.has("default"))) return [];
-    return under(
+    return withPathPrefix(
       name,
       problem(
         "REQUIRED_ATTRIBUTE_ADDED",
@@ -142,7 +142,7 @@ function dependencyProblems({ reader, writer, compare }: SchemaPair): Problems {
 }
 
 function subschemaProblems(keyword: string, { reader, writer, compare }: SchemaPair): Problems {
-  return under(keyword, compare(reader.get(keyword) ?? true, writer.get(keyword) ?? true));
+  return withPathPrefix(keyword, compare(reader.get(keyword) ?? true, writer.get(keyword) ?? true));
 }
 
 function isEquivalent(keyword: string, pair: SchemaPair): boolean {

@@ -5,7 +5,7 @@ import {
   type FieldDescriptorProto,
 } from "@bufbuild/protobuf/wkt";
 import { groupBy } from "@naru/runtime";
-import { Comparison, problem, under, type Problems } from "../comparison.ts";
+import { Comparison, problem, withPathPrefix, type Problems } from "../comparison.ts";
 import { encodingOf, keywordOf, oneofOf } from "./proto-fields.ts";
 import type { ProtoSymbols } from "./proto-symbols.ts";
 
@@ -36,7 +36,7 @@ export class ProtobufCompatibility {
     return this.#writer.own().flatMap((symbol) => {
       if (symbol.kind !== "message" || symbol.proto.options?.mapEntry) return [];
       const reader = this.#reader.get(symbol.fullName);
-      return under(
+      return withPathPrefix(
         symbol.fullName.slice(1),
         reader?.kind === "message" && reader.file === this.#reader.file
           ? this.#messages.compare(reader.proto, symbol.proto)
@@ -60,14 +60,14 @@ export class ProtobufCompatibility {
     return [
       ...writer.field.flatMap((field) => {
         const match = read.get(field.number);
-        return under(
+        return withPathPrefix(
           field.name,
           match ? this.#field(match, field) : required(field, "REQUIRED_FIELD_REMOVED"),
         );
       }),
       ...reader.field
         .filter(({ number }) => !written.has(number))
-        .flatMap((field) => under(field.name, required(field, "REQUIRED_FIELD_ADDED"))),
+        .flatMap((field) => withPathPrefix(field.name, required(field, "REQUIRED_FIELD_ADDED"))),
       ...removedFromOneofs(reader, writer),
       ...movedIntoOneofs(reader, writer),
     ];
@@ -112,7 +112,7 @@ function removedFromOneofs(reader: DescriptorProto, writer: DescriptorProto): Pr
     const removed = fields.filter(({ number }) => !read.has(number));
     if (removed.length === fields.length && !readerOneofs.has(name)) return [];
     return removed.flatMap((field) =>
-      under(
+      withPathPrefix(
         name,
         problem(
           "ONEOF_FIELD_REMOVED",
@@ -134,7 +134,7 @@ function movedIntoOneofs(reader: DescriptorProto, writer: DescriptorProto): Prob
       .map((field) => oneofOf(writer, field) ?? field);
     if (new Set(origins).size < 2) return [];
     const movedCount = origins.filter((origin) => typeof origin !== "string").length;
-    return under(
+    return withPathPrefix(
       name,
       problem(
         movedCount > 1 ? "MULTIPLE_FIELDS_MOVED_TO_ONEOF" : "FIELD_MOVED_TO_EXISTING_ONEOF",

@@ -30,7 +30,7 @@ export const avroFormat: SerdeFormat = {
       encoder(schema) {
         const target = schema === source ? localType! : parse(schema);
         if (localType !== undefined)
-          warnIfRenamed({ target: target.root, own: localType.root }, logger);
+          warnIfRenamed({ target: target.root, localType: localType.root }, logger);
         return avroEncoder(target, (localType ?? target).root);
       },
       decoder: (writer) => avroDecoder(writer, { reader: localType?.root, rejectsTrailingData }),
@@ -63,7 +63,7 @@ export function avroDecoder(
   { reader, rejectsTrailingData }: { reader?: AvroType | undefined; rejectsTrailingData: boolean },
 ): Decode {
   const writer = parse(source).root;
-  const read = datumReader({ writer, reader: reader ?? writer, place: "" });
+  const read = datumReader({ writer, reader: reader ?? writer, location: "" });
   const Input = writer.kind === "bytes" ? RawDecoder : BinaryDecoder;
   return (bytes, header) => {
     const input = new Input(bytes, header === undefined ? schemaIdEnd(bytes) : 0);
@@ -90,13 +90,16 @@ function avroEncoder({ root, rootName }: AvroParser, localType: AvroType): Encod
   };
 }
 
-function warnIfRenamed({ target, own }: { target: AvroType; own: AvroType }, logger: Logger): void {
-  if (target.kind !== "record" || own.kind !== "record") return;
-  if (counterpartsOf({ target, own }).length > 0) return;
+function warnIfRenamed(
+  { target, localType }: { target: AvroType; localType: AvroType },
+  logger: Logger,
+): void {
+  if (target.kind !== "record" || localType.kind !== "record") return;
+  if (counterpartsOf({ target, localType }).length > 0) return;
   advise(
     { logger },
     "NARU_AVRO_RECORD_RENAMED",
-    `Values of ${own.name} are written as ${target.name}, which useLatestVersion or useSchemaId selects. ` +
+    `Values of ${localType.name} are written as ${target.name}, which useLatestVersion or useSchemaId selects. ` +
       "Check the subject, or add an alias if the record was renamed.",
   );
 }

@@ -24,7 +24,7 @@ interface Pair<Type = AvroType> {
   readonly writer: Type;
   readonly reader: Type;
   /** The enclosing field, for error messages. */
-  readonly place: string;
+  readonly location: string;
 }
 
 const primitiveReaders = {
@@ -85,7 +85,7 @@ function convertingReader(pair: Pair): Read {
 }
 
 function underlyingReader(pair: Pair): Read {
-  const { writer, reader, place } = pair;
+  const { writer, reader, location } = pair;
   switch (reader.kind) {
     case "record":
       return recordReader(writer as AvroRecord, reader);
@@ -93,7 +93,11 @@ function underlyingReader(pair: Pair): Read {
       return enumReader(pair as Pair<AvroEnum>);
     case "array":
     case "map": {
-      const elements = { writer: (writer as typeof reader).element, reader: reader.element, place };
+      const elements = {
+        writer: (writer as typeof reader).element,
+        reader: reader.element,
+        location,
+      };
       return reader.kind === "array" ? arrayReader(elements) : mapReader(elements);
     }
     case "fixed": {
@@ -152,9 +156,9 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
   const members = Array.from(reader.fields.values(), (field, index) => {
     const location = `${reader.name}.${field.name}`;
     const key = field.name === "__proto__" ? '["__proto__"]' : literal(field.name);
-    const source = sourceOf(field, { writer, reader, place: location });
+    const source = sourceOf(field, { writer, reader, location });
     if (source === undefined) return `${key}: ${call(defaultOf(field))}`;
-    const read = datumReader({ writer: source.type, reader: field.type, place: location });
+    const read = datumReader({ writer: source.type, reader: field.type, location });
     uses.set(source, [...(uses.get(source) ?? []), `const field${index} = ${call(read)};`]);
     return `${key}: field${index}`;
   });
@@ -162,7 +166,7 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
     const { type, name: location } = field;
     const statements = uses.get(field);
     if (statements === undefined)
-      return `${call(datumReader({ writer: type, reader: type, place: location }))};`;
+      return `${call(datumReader({ writer: type, reader: type, location }))};`;
     // Through aliases, several of the reader's fields can have the same source.
     return `start = input.position; ${statements.join("input.position = start;")}`;
   });
@@ -173,7 +177,7 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
 });
 
 /** Returns the writer's field, or undefined if the reader's default applies. */
-function sourceOf(field: AvroField, { writer, place }: Pair<AvroRecord>): AvroField | undefined {
+function sourceOf(field: AvroField, { writer, location }: Pair<AvroRecord>): AvroField | undefined {
   const namesake = writer.fields.get(field.name);
   // Aliases that the writer also has are from an earlier rename, and may now name other fields.
   if (namesake?.aliases.join() === field.aliases.join()) return namesake;
@@ -181,12 +185,15 @@ function sourceOf(field: AvroField, { writer, place }: Pair<AvroRecord>): AvroFi
     [field.name, ...field.aliases].flatMap((name) => writer.fields.get(name) ?? []),
   );
   if (other !== undefined)
-    throw mismatch({ place }, `the writer has both ${source!.name} and ${other.name}`);
+    throw mismatch({ location }, `the writer has both ${source!.name} and ${other.name}`);
   if (source === undefined && field.default === undefined)
-    throw mismatch({ place }, "the writer lacks the field, and the reader has no default for it");
+    throw mismatch(
+      { location },
+      "the writer lacks the field, and the reader has no default for it",
+    );
   return source;
 }
 
-function mismatch({ place }: Pick<Pair, "place">, problem: string): TypeError {
-  return new TypeError(place === "" ? problem : `at ${place}, ${problem}`);
+function mismatch({ location }: Pick<Pair, "location">, problem: string): TypeError {
+  return new TypeError(location === "" ? problem : `at ${location}, ${problem}`);
 }

@@ -26,47 +26,47 @@ type Write = (output: BinaryEncoder, value: unknown) => void;
 
 interface Pair {
   readonly target: AvroType;
-  readonly own: AvroType;
+  readonly localType: AvroType;
 }
 
 /** Compiles the function that writes one value. Branches and elements are compiled on first use. */
 export const datumWriter: (target: AvroType, localType: AvroType) => Write = oncePerPair(
   (target, localType): Write => {
-    if (target.kind === "union" && haveSameBranches({ target, own: localType }))
-      return unionWriter({ target, own: localType });
+    if (target.kind === "union" && haveSameBranches({ target, localType }))
+      return unionWriter({ target, localType });
     if (target.kind === "union" || localType.kind === "union")
-      return mappingWriter({ target, own: localType });
+      return mappingWriter({ target, localType });
     if (target.kind === "record")
       return recordWriter(target, localType.kind === "record" ? localType : target);
-    if (!("element" in target)) return scalarWriter({ target, own: localType });
+    if (!("element" in target)) return scalarWriter({ target, localType });
     const elements = {
       target: target.element,
-      own: ("element" in localType ? localType : target).element,
+      localType: ("element" in localType ? localType : target).element,
     };
     return target.kind === "array" ? arrayWriter(elements) : mapWriter(elements);
   },
 );
 
 /** Returns the branches of the target that correspond to the own type, by the aliases of either. */
-export function counterpartsOf({ target, own }: Pair): AvroType[] {
+export function counterpartsOf({ target, localType }: Pair): AvroType[] {
   const requiresName = true;
-  const matches = matchingBranches(own, { target, requiresName });
+  const matches = matchingBranches(localType, { target, requiresName });
   if (matches.length > 0) return matches;
   return branchesOf(target).filter(
-    (branch) => matchingBranches(branch, { target: own, requiresName }).length > 0,
+    (branch) => matchingBranches(branch, { target: localType, requiresName }).length > 0,
   );
 }
 
 /** An optional value has only one possible branch, so it needs no mapping. */
-function haveSameBranches({ target, own }: Pair): boolean {
-  const [first, second] = [target, own].map((type) => branchesOf(type).map(labelOf));
+function haveSameBranches({ target, localType }: Pair): boolean {
+  const [first, second] = [target, localType].map((type) => branchesOf(type).map(labelOf));
   return (
-    target === own ||
+    target === localType ||
     (first!.length === 2 && first!.includes("null") && first!.join() === second!.join())
   );
 }
 
-function unionWriter({ target, own }: Pair): Write {
+function unionWriter({ target, localType }: Pair): Write {
   const branches = branchesOf(target);
   const writes: Write[] = [];
   return (output, input) => {
@@ -76,18 +76,18 @@ function unionWriter({ target, own }: Pair): Write {
     if (branch === undefined) throw new InvalidValue(value, target);
     const index = branches.indexOf(branch);
     output.int(index);
-    (writes[index] ??= datumWriter(branch, branchesOf(own)[index]!))(output, value ?? null);
+    (writes[index] ??= datumWriter(branch, branchesOf(localType)[index]!))(output, value ?? null);
   };
 }
 
 /** Finds the branch of a value in the own type, and writes the target's corresponding branch. */
-function mappingWriter({ target, own }: Pair): Write {
-  const requiresName = selectsByName(target) || selectsByName(own);
+function mappingWriter({ target, localType }: Pair): Write {
+  const requiresName = selectsByName(target) || selectsByName(localType);
   const counterparts = new Map(
-    branchesOf(own).map((from) => [from, counterpartsOf({ target, own: from })]),
+    branchesOf(localType).map((from) => [from, counterpartsOf({ target, localType: from })]),
   );
   return (output, value = null) => {
-    const from = ownBranchOf({ target, own }, value);
+    const from = ownBranchOf({ target, localType }, value);
     if (from === undefined) return datumWriter(target, target)(output, value);
     const matches = counterparts.get(from)!;
     if (matches.length === 0 && from.kind === "record" && requiresName)
@@ -100,8 +100,8 @@ function mappingWriter({ target, own }: Pair): Write {
 }
 
 /** Returns undefined for a value that the own type does not describe. */
-function ownBranchOf({ target, own }: Pair, value: unknown): AvroType | undefined {
-  const branch = selectBranch(branchesOf(own), value);
+function ownBranchOf({ target, localType }: Pair, value: unknown): AvroType | undefined {
+  const branch = selectBranch(branchesOf(localType), value);
   if (branch === undefined) return undefined;
   if (branch.kind === "array") return Array.isArray(value) ? branch : undefined;
   if (branch.kind !== "record" && branch.kind !== "map")
@@ -128,34 +128,34 @@ function targetBranchOf(
   return other !== undefined && fits(other, value) ? other : (matches[0] ?? other);
 }
 
-function scalarWriter({ target, own }: Pair): Write {
+function scalarWriter({ target, localType }: Pair): Write {
   const { accepts, write } = scalarOf(target)!;
   const conversion = conversionOf(target);
-  const isAmbiguous = differInMeaning(own, target);
+  const isAmbiguous = differInMeaning(localType, target);
   return (output, value) => {
     if (isAmbiguous && (typeof value === "number" || typeof value === "bigint"))
       throw new InvalidValue(
         value,
-        `but cannot write ${logicalTypeOf(own)} as ${logicalTypeOf(target)}`,
+        `but cannot write ${logicalTypeOf(localType)} as ${logicalTypeOf(target)}`,
       );
     const stored = conversion === undefined ? value : conversion.write(value);
     if (accepts(stored)) return write(output, stored as never);
     const adapted =
-      conversion === undefined && !isAmbiguous ? adapt({ target, own }, value) : undefined;
+      conversion === undefined && !isAmbiguous ? adapt({ target, localType }, value) : undefined;
     if (!accepts(adapted)) throw new InvalidValue(value, target);
     write(output, adapted as never);
   };
 }
 
 /** Converts a value to the target's representation, if that loses nothing. */
-function adapt({ target, own }: Pair, value: unknown): unknown {
+function adapt({ target, localType }: Pair, value: unknown): unknown {
   // An instance of an enum class is converted to its symbol with `toString`.
   if (target.kind === "enum") return (value as { toString?(): string } | null)?.toString?.();
-  if (!fits(own, value)) return undefined;
-  const stored = storedValue(own, value);
-  if (own.kind === target.kind) return stored;
+  if (!fits(localType, value)) return undefined;
+  const stored = storedValue(localType, value);
+  if (localType.kind === target.kind) return stored;
   if (typeof stored === "bigint") return exactNumber(target, stored);
-  if (!isPromotion({ from: own, to: target })) return undefined;
+  if (!isPromotion({ from: localType, to: target })) return undefined;
   if (typeof stored === "number") return exactNumber(target, BigInt(stored));
   if (typeof stored === "string") return Buffer.from(stored);
   const text = Buffer.from(stored as Uint8Array).toString();
@@ -167,23 +167,23 @@ function exactNumber({ kind }: AvroType, integer: bigint): number | undefined {
   return BigInt(rounded) === integer ? rounded : undefined;
 }
 
-function arrayWriter({ target, own }: Pair): Write {
+function arrayWriter({ target, localType }: Pair): Write {
   let write: Write | undefined;
   return (output, items) => {
     if (!Array.isArray(items)) throw new InvalidValue(items, "expected array");
     if (items.length > 0) output.int(items.length);
     for (let index = 0; index < items.length; index += 1) {
       try {
-        (write ??= datumWriter(target, own))(output, items[index]);
+        (write ??= datumWriter(target, localType))(output, items[index]);
       } catch (error) {
-        throw InvalidValue.under(index, error);
+        throw InvalidValue.prependPath(index, error);
       }
     }
     output.int(0);
   };
 }
 
-function mapWriter({ target, own }: Pair): Write {
+function mapWriter({ target, localType }: Pair): Write {
   let write: Write | undefined;
   return (output, map) => {
     if (!isRecord(map)) throw new InvalidValue(map, "expected map");
@@ -192,9 +192,9 @@ function mapWriter({ target, own }: Pair): Write {
     for (const key of keys) {
       output.string(key);
       try {
-        (write ??= datumWriter(target, own))(output, map[key]);
+        (write ??= datumWriter(target, localType))(output, map[key]);
       } catch (error) {
-        throw InvalidValue.under(key, error);
+        throw InvalidValue.prependPath(key, error);
       }
     }
     output.int(0);
@@ -218,7 +218,7 @@ function recordWriter(target: AvroRecord, localType: AvroRecord): Write {
     `(output, value) => {
       if (!isRecord(value)) throw new InvalidValue(value, target);
       let name, item;
-      try { ${steps.join("\n")} } catch (error) { throw InvalidValue.under(name, error); }
+      try { ${steps.join("\n")} } catch (error) { throw InvalidValue.prependPath(name, error); }
     }`,
     { writes, target, isRecord, propertyOf, InvalidValue },
   );

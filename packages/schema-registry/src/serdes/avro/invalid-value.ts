@@ -16,7 +16,7 @@ export class InvalidValue extends TypeError {
   }
 
   /** Prepends a step to the path of an InvalidValue, and returns the error. */
-  static under(step: string | number, error: unknown): unknown {
+  static prependPath(step: string | number, error: unknown): unknown {
     if (!(error instanceof InvalidValue)) return error;
     error.#path.unshift(String(step));
     error.message = fieldProblem(error.#path, error.#value, error.#expectation);

@@ -47,7 +47,7 @@ export class SchemaBundle {
   constructor(documents: SchemaDocuments, { defaulted }: BundleOptions = {}) {
     this.#documents = documents;
     this.#defaulted = defaulted;
-    for (const [schema, { resource }] of documents.places) {
+    for (const [schema, { resource }] of documents.locations) {
       const anchor = anchorOf(schema);
       if (anchor)
         this.#anchorsByResource.set(
@@ -72,7 +72,7 @@ export class SchemaBundle {
 
   #translate(schema: Json, outer: Scope): unknown {
     if (!(schema instanceof Map)) return toPlainValue(schema);
-    const { draft, resource } = this.#documents.places.get(schema)!;
+    const { draft, resource } = this.#documents.locations.get(schema)!;
     const scope = this.#enter(resource, outer);
     const result = annotationsOf(schema);
     for (const [keyword, value] of schema)

@@ -13,7 +13,7 @@ export class InvalidField extends TypeError {
   }
 
   /** Adds the enclosing property or index to the path of an error, and returns the error. */
-  static under(step: string | number, error: unknown): unknown {
+  static prependPath(step: string | number, error: unknown): unknown {
     if (error instanceof InvalidField) {
       error.#path.unshift(String(step));
       error.message = fieldProblem(error.#path, error.#value, error.#expectation);

@@ -97,9 +97,9 @@ export class MessageWriter {
         if (values[slot] !== undefined) this.#writes[slot]!(writer, values[slot]);
     } catch (error) {
       const { source } = this.#mappings[slot]!;
-      throw InvalidField.under(
+      throw InvalidField.prependPath(
         propertyOf(source),
-        source.oneof ? InvalidField.under("value", error) : error,
+        source.oneof ? InvalidField.prependPath("value", error) : error,
       );
     }
     const unknown = message["$unknown"] as UnknownField[] | undefined;
@@ -123,7 +123,7 @@ export class MessageWriter {
       else {
         const expected = this.#takeSpecialProperty(key, value, values);
         if (expected !== undefined)
-          throw InvalidField.under(key, new InvalidField(value, expected));
+          throw InvalidField.prependPath(key, new InvalidField(value, expected));
       }
     }
     return values;
@@ -153,13 +153,13 @@ export class MessageWriter {
     );
     if (second !== undefined) {
       const expected = `no value, because ${nameOf(first!)} sets the same field or oneof of the selected schema`;
-      throw InvalidField.under(nameOf(second), new InvalidField(values[second], expected));
+      throw InvalidField.prependPath(nameOf(second), new InvalidField(values[second], expected));
     }
     if (
       first === undefined &&
       this.#mappings[slots[0]!]!.target.presence === Presence.LEGACY_REQUIRED
     )
-      throw InvalidField.under(
+      throw InvalidField.prependPath(
         nameOf(slots[0]!),
         new InvalidField(undefined, "a value for the required field"),
       );
@@ -205,7 +205,7 @@ function listWriter(mapping: FieldMapping): Write {
     try {
       for (; index < items.length; index += 1) write(writer, items[index]);
     } catch (error) {
-      throw InvalidField.under(index, error);
+      throw InvalidField.prependPath(index, error);
     }
     if (isPacked) writer.join();
   };
@@ -228,7 +228,7 @@ function mapWriter(mapping: FieldMapping, keyType: ScalarType): Write {
       try {
         writeValue(writer, entries[name]);
       } catch (error) {
-        throw InvalidField.under(name, error);
+        throw InvalidField.prependPath(name, error);
       }
       writer.join();
     }

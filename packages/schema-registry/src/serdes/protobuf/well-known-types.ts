@@ -33,7 +33,7 @@ function toValue(value: unknown, step: string | number): object {
   try {
     return { kind: kindOf(hasJsonForm(value) ? value.toJSON() : value) };
   } catch (error) {
-    throw InvalidField.under(step, error);
+    throw InvalidField.prependPath(step, error);
   }
 }
 

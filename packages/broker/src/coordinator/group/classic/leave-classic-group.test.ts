@@ -10,7 +10,7 @@ test("the logged reason of a rebalance counts only the members that have left", 
     rig.join(client, { groupId: "g", memberId: "", instanceId: client }, () => {});
   await rig.clock.advance(10_000);
   const leavers = ["a", "unknown"].map((groupInstanceId) => ({ memberId: "", groupInstanceId }));
-  rig.ask<LeaveGroupResponseDraft>(
+  rig.submit<LeaveGroupResponseDraft>(
     (context, to) => leaveClassicGroup(context, rig.classicGroup("g")!, leavers, to),
     { failed: (error) => assert.fail(error), done() {} },
   );

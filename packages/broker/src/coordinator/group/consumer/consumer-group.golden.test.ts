@@ -27,10 +27,10 @@ class GoldenScript {
   #state = "";
 
   async perform(line: string): Promise<void> {
-    const { name, words, options } = commandIn(line);
+    const { name, args, options } = commandIn(line);
     const before = this.rig.log.batches.length;
     assert.ok(Object.hasOwn(this.#commands, name), `unknown command: ${name}`);
-    await this.#commands[name]!(words, options);
+    await this.#commands[name]!(args, options);
     const state = groupText(this.rig.state.groups.get(GROUP));
     if (state !== this.#state) this.output.push(`group: ${state}`);
     this.#state = state;
@@ -75,7 +75,7 @@ class GoldenScript {
     },
     "delete-offset": ([topic = "", index]) => this.#deleteOffset(topic, Number(index)),
     delete: () =>
-      this.rig.ask<{ error: string }>(
+      this.rig.submit<{ error: string }>(
         (context, to) => context.step.reply(to, { error: deleteGroup(context, GROUP) }),
         { failed: (error) => ({ error }), done: ({ error }) => this.output.push(`-> ${error}`) },
       ),
@@ -136,7 +136,7 @@ class GoldenScript {
   #deleteOffset(topic: string, partitionIndex: number): void {
     const topics = [{ name: topic, partitions: [{ partitionIndex, ...untagged }], ...untagged }];
     const request = { groupId: GROUP, topics, ...untagged };
-    this.rig.ask((context, to) => deleteOffsets(context, request, to), {
+    this.rig.submit((context, to) => deleteOffsets(context, request, to), {
       failed: failedOffsetDelete,
       done: (response) => {
         const code = response.topics[0]?.partitions[0]?.errorCode ?? response.errorCode;

@@ -24,7 +24,7 @@ const noTarget: PartitionsByTopic = new Map();
  *   Stable       all members have reached their targets
  *
  * The state is durable and changes only by replay. The exceptions are `isMetadataStale`,
- * `askedToJoin`, `isResolving` and `search`, which are reset when the group is loaded.
+ * `rejoinRequested`, `isResolving` and `search`, which are reset when the group is loaded.
  *
  * Invariants (the first two are asserted for each record):
  *   memberEpoch <= assignmentEpoch <= groupEpoch
@@ -56,7 +56,7 @@ export class ConsumerGroup {
   /** True when a subscribed topic may have changed since the hash was computed. */
   isMetadataStale = true;
   /** Classic members that have been asked to rejoin and have not done so yet. */
-  readonly askedToJoin = new Set<string>();
+  readonly rejoinRequested = new Set<string>();
   /** True while resolution of the regular expressions is scheduled or running. */
   isResolving = false;
   /** The regular expression search in progress, if any. */

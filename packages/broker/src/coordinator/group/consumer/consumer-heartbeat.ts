@@ -17,7 +17,12 @@ import type { TopicFilter } from "./pattern-search.ts";
 import { reconcile } from "./reconcile.ts";
 import { replaceStaticMember, type FoundMember } from "./replace-static-member.ts";
 import { resolvePatternsSoon } from "./resolve-patterns.ts";
-import { patternError, recordSizeError, subscribed, writeSubscription } from "./subscription.ts";
+import {
+  patternError,
+  recordSizeError,
+  withSubscription,
+  writeSubscription,
+} from "./subscription.ts";
 import { updateTarget } from "./update-target.ts";
 
 /** A ConsumerGroupHeartbeat request and the client that sent it. */
@@ -53,7 +58,7 @@ export function checkMember(
   const reported = reportedBy(request);
   const found = findMember(group, { memberId, instanceId, memberEpoch, reported });
   if ("error" in found) return found;
-  const updated = subscribed(found.member, call);
+  const updated = withSubscription(found.member, call);
   const error =
     patternError(group, updated) ?? recordSizeError(step, group, { before: found.member, updated });
   return error ?? { call, found, updated, reported };

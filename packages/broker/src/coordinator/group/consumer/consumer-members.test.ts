@@ -44,7 +44,7 @@ describe("members of a consumer group", () => {
       { memberId: "", groupInstanceId: "i" },
     ];
     const responses: LeaveGroupResponseDraft[] = [];
-    rig.ask<LeaveGroupResponseDraft>(
+    rig.submit<LeaveGroupResponseDraft>(
       (context, to) => leaveGroup(context, { groupId: GROUP, leavers, to }),
       { failed: () => ({ errorCode: -1 }), done: (response) => responses.push(response) },
     );

@@ -30,21 +30,21 @@ export function armRevocation(
 /** Starts the rebalance timeout for a classic member to rejoin, unless it is already running. */
 export function armRejoin(
   step: GroupStep,
-  { groupId, askedToJoin }: ConsumerGroup,
+  { groupId, rejoinRequested }: ConsumerGroup,
   { memberId, rebalanceTimeoutMs }: ConsumerMember,
 ): void {
-  if (askedToJoin.has(memberId)) return;
-  askedToJoin.add(memberId);
+  if (rejoinRequested.has(memberId)) return;
+  rejoinRequested.add(memberId);
   const event = { kind: "member-join", groupId, memberId } as const;
   step.arm(timerKeys.memberJoin(groupId, memberId), rebalanceTimeoutMs, event);
 }
 
 export function cancelRejoin(
   step: GroupStep,
-  { groupId, askedToJoin }: ConsumerGroup,
+  { groupId, rejoinRequested }: ConsumerGroup,
   memberId: string,
 ): void {
-  askedToJoin.delete(memberId);
+  rejoinRequested.delete(memberId);
   step.cancel(timerKeys.memberJoin(groupId, memberId));
 }
 

@@ -110,7 +110,7 @@ export class ConsumerClient {
     const { consumerAssignors: assignors } = this.#rig.config;
     const wrong = checkHeartbeat(request, { apiVersion: 1, assignors });
     if (wrong !== undefined) return done(failedHeartbeat(wrong));
-    this.#rig.ask<Response>(
+    this.#rig.submit<Response>(
       (context, to) => consumerGroupHeartbeat(context, { request, ...who }, to),
       {
         failed: (error) => failedHeartbeat({ error, message: "" }),
@@ -145,7 +145,7 @@ export class ConsumerClient {
       ...untagged,
     };
     const call = { request, apiVersion: 9 };
-    this.#rig.ask<OffsetCommitResponseDraft>(
+    this.#rig.submit<OffsetCommitResponseDraft>(
       (context, to) => commitOffsets(context, { ...call, to }),
       { failed: (error) => failedCommit(request, error), done },
     );

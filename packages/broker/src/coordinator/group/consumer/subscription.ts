@@ -7,7 +7,7 @@ import type { ConsumerGroup } from "./consumer-group.ts";
 import { patternOf, type ConsumerMember } from "./consumer-member.ts";
 
 /** Returns the member updated from a heartbeat. Omitted fields keep their values. */
-export function subscribed(
+export function withSubscription(
   member: ConsumerMember,
   call: {
     readonly request: ConsumerGroupHeartbeatRequest;

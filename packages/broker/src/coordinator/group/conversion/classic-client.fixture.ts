@@ -35,7 +35,7 @@ export class ClassicClient {
     if (this.#isWaiting) return;
     if (this.#generationId < 0) return this.#join();
     const request = { ...this.#who(), ...untagged };
-    this.#rig.ask<{ errorCode: number }>((context, to) => heartbeat(context, { request, to }), {
+    this.#rig.submit<{ errorCode: number }>((context, to) => heartbeat(context, { request, to }), {
       failed: () => ({ errorCode: 0 }),
       done: (response) => this.#onResponse(errorOf(response)),
     });
@@ -44,7 +44,7 @@ export class ClassicClient {
   leave(): void {
     const leavers = [{ memberId: this.#memberId, groupInstanceId: null }];
     const call = { groupId: this.#groupId, leavers };
-    this.#rig.ask<{ errorCode: number }>((context, to) => leaveGroup(context, { ...call, to }), {
+    this.#rig.submit<{ errorCode: number }>((context, to) => leaveGroup(context, { ...call, to }), {
       failed: () => ({ errorCode: 0 }),
       done: () => {},
     });
@@ -73,7 +73,7 @@ export class ClassicClient {
       ...untagged,
     };
     const call = { request, apiVersion: 9, clientId: "classic", clientHost: "/127.0.0.1" };
-    this.#rig.ask<JoinGroupResponseDraft>((context, to) => joinGroup(context, { ...call, to }), {
+    this.#rig.submit<JoinGroupResponseDraft>((context, to) => joinGroup(context, { ...call, to }), {
       failed: () => failedJoin("", "NOT_COORDINATOR"),
       done: (response) => this.#joined(response),
     });
@@ -102,7 +102,7 @@ export class ClassicClient {
     });
     const who = { ...this.#who(), protocolType: "consumer", protocolName: protocolName ?? null };
     const request = { ...who, assignments, ...untagged };
-    this.#rig.ask<ReturnType<typeof failedSync>>(
+    this.#rig.submit<ReturnType<typeof failedSync>>(
       (context, to) => syncGroup(context, { request, to }),
       {
         failed: failedSync,

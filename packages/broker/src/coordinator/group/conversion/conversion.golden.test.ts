@@ -35,11 +35,11 @@ class GoldenScript {
   #state = "";
 
   async perform(line: string): Promise<void> {
-    const { name: command, words, options } = commandIn(line);
+    const { name: command, args, options } = commandIn(line);
     const before = this.rig.log.batches.length;
     const commands = this.#commands;
     assert.ok(Object.hasOwn(commands, command), `unknown command: ${command}`);
-    await commands[command]!(words[0] ?? "", options);
+    await commands[command]!(args[0] ?? "", options);
     // Fire timers that are already due, such as an initial rebalance delay of 0.
     await this.rig.clock.advance(0);
     const state = groupText(this.rig.state.groups.get(GROUP));
@@ -89,7 +89,7 @@ class GoldenScript {
       ...untagged,
     };
     const call = { request, apiVersion: 9, clientId: name, ...host };
-    this.rig.ask<ReturnType<typeof failedJoin>>(
+    this.rig.submit<ReturnType<typeof failedJoin>>(
       (context, to) => joinGroup(context, { ...call, to }),
       {
         failed: (error) => failedJoin("", error),
@@ -124,7 +124,7 @@ class GoldenScript {
       assignments,
       ...untagged,
     };
-    this.rig.ask<ReturnType<typeof failedSync>>(
+    this.rig.submit<ReturnType<typeof failedSync>>(
       (context, to) => syncGroup(context, { request, to }),
       {
         failed: failedSync,
@@ -157,7 +157,7 @@ class GoldenScript {
       topicPartitions: joins || options["has"] !== undefined ? owned : null,
       ...untagged,
     };
-    this.rig.ask<ConsumerGroupHeartbeatResponseDraft>(
+    this.rig.submit<ConsumerGroupHeartbeatResponseDraft>(
       (context, to) => consumerGroupHeartbeat(context, { request, clientId: name, ...host }, to),
       {
         failed: (error) => failedHeartbeat({ error, message: "" }),
@@ -181,8 +181,8 @@ class GoldenScript {
     return { memberId: this.#ids.get(name) ?? name, generationId };
   }
 
-  #coded(name: string, run: Parameters<typeof this.rig.ask<{ errorCode: number }>>[0]): void {
-    this.rig.ask<{ errorCode: number }>(run, {
+  #coded(name: string, run: Parameters<typeof this.rig.submit<{ errorCode: number }>>[0]): void {
+    this.rig.submit<{ errorCode: number }>(run, {
       failed: (error) => ({ errorCode: codeOf(error) }),
       done: (response) => this.#onResponse(name, errorOf(response)),
     });

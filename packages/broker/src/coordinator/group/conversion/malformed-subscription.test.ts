@@ -25,7 +25,7 @@ function join(rig: GroupRig, memberId: string, protocols: Protocols): string {
     ...untagged,
   };
   const who = { clientId: memberId, clientHost: "/127.0.0.1" };
-  rig.ask<JoinGroupResponseDraft>(
+  rig.submit<JoinGroupResponseDraft>(
     (context, to) => joinGroup(context, { request, apiVersion: 9, ...who, to }),
     {
       failed: (failure) => failedJoin(memberId, failure),

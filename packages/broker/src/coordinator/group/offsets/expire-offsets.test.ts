@@ -28,7 +28,7 @@ function commit(rig: GroupRig, partitionIndex: number, groupId = "g"): void {
     ...untagged,
   };
   const call = { request, apiVersion: 9 };
-  rig.ask<OffsetCommitResponseDraft>((context, to) => commitOffsets(context, { ...call, to }), {
+  rig.submit<OffsetCommitResponseDraft>((context, to) => commitOffsets(context, { ...call, to }), {
     failed: (error) => failedCommit(request, error),
     done: () => {},
   });
@@ -44,7 +44,7 @@ test("offsets expire even if their tombstones exceed one batch", async () => {
 
 test("offsets are deleted with their topic even if their tombstones exceed one batch", () => {
   const rig = rigWithOffsets();
-  rig.ask<string>(
+  rig.submit<string>(
     (context, to) => {
       deleteOffsetsOfTopics(context, new Set(["orders"]));
       context.step.reply(to, "done");

@@ -61,7 +61,7 @@ class World {
         this.#commitOutside(act.partition);
         break;
       case "delete":
-        this.rig.ask<void>(
+        this.rig.submit<void>(
           ({ step }, to) => {
             step.write(offsetTombstone(GROUP, TOPIC, act.partition));
             step.reply(to, undefined);
@@ -107,7 +107,7 @@ class World {
   #commitOutside(index: number): void {
     const key = { group: GROUP, topic: TOPIC, partition: index };
     const value = { offset: this.#offset, metadata: "", commitTimestamp: 0 };
-    this.rig.ask<void>(
+    this.rig.submit<void>(
       ({ step }, to) => {
         step.write({ type: "OffsetCommit", key, version: 4, value });
         step.reply(to, undefined);

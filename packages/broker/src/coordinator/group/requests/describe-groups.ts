@@ -15,21 +15,25 @@ export function describeGroup(
 ): DescribedGroup {
   const group = state.groups.get(groupId);
   if (group?.type !== "classic") {
-    if (apiVersion < NOT_FOUND_SINCE_VERSION) return undescribed(groupId, "NONE", "Dead");
+    if (apiVersion < NOT_FOUND_SINCE_VERSION) return errorDescription(groupId, "NONE", "Dead");
     const problem = group === undefined ? "not found" : "is not a classic group";
     const errorMessage = `Group ${groupId} ${problem}.`;
-    return { ...undescribed(groupId, "GROUP_ID_NOT_FOUND", "Dead"), errorMessage };
+    return { ...errorDescription(groupId, "GROUP_ID_NOT_FOUND", "Dead"), errorMessage };
   }
   const isStable = group.state === "Stable";
   return {
-    ...undescribed(groupId, "NONE", group.state),
+    ...errorDescription(groupId, "NONE", group.state),
     protocolType: group.protocolType ?? "",
     protocolData: (isStable ? group.protocolName : null) ?? "",
     members: membersOf(group, isStable),
   };
 }
 
-export function undescribed(groupId: string, error: ErrorName, groupState = ""): DescribedGroup {
+export function errorDescription(
+  groupId: string,
+  error: ErrorName,
+  groupState = "",
+): DescribedGroup {
   return {
     errorCode: codeOf(error),
     groupId,

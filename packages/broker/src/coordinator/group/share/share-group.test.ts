@@ -34,7 +34,7 @@ class Rig extends GroupRig {
       ...untagged,
     };
     this.responses.delete(memberId);
-    this.ask<Response>(
+    this.submit<Response>(
       (context, to) => shareGroupHeartbeat(context, { request, clientId: "", clientHost: "" }, to),
       {
         failed: (error) => failedHeartbeat({ error, message: null }),
@@ -61,7 +61,7 @@ class Rig extends GroupRig {
       error: errors[each.partition] ?? "NONE",
       message: null,
     }));
-    this.ask((context) => completeOperation(context, operation, results), {
+    this.submit((context) => completeOperation(context, operation, results), {
       failed: () => {},
       done: () => {},
     });
@@ -69,7 +69,7 @@ class Rig extends GroupRig {
   }
 
   deleteGroup(): string | undefined {
-    this.ask<OperationOutcome>((context, to) => deleteShareGroup(context, groupId, to), {
+    this.submit<OperationOutcome>((context, to) => deleteShareGroup(context, groupId, to), {
       failed: (error) => ({ error, message: null }),
       done: (outcome) => {
         this.deletion = [outcome]
@@ -255,7 +255,7 @@ test("a deleted topic is hidden immediately, and then removed from the group's s
   rig.topics.delete("jobs");
   assert.deepEqual(initializedPartitions(rig.state, groupId), []);
 
-  rig.ask((context) => removeDeletedTopics(context, rig.state.shareGroupOf(groupId)), {
+  rig.submit((context) => removeDeletedTopics(context, rig.state.shareGroupOf(groupId)), {
     failed: () => {},
     done: () => {},
   });

@@ -54,7 +54,7 @@ function assignTogether(group: readonly TopicDivision[], first: TopicDivision): 
       group.every((each) => each.isNear(reader, partition) && each.remainingQuota(reader) > 0),
     );
     if (member === undefined) continue;
-    for (const division of group) division.give(member, [partition]);
+    for (const division of group) division.assign(member, [partition]);
   }
 }
 
@@ -104,7 +104,7 @@ class TopicDivision {
     return Math.max(0, this.#minQuota + (this.#larger > 0 ? 1 : 0) - count);
   }
 
-  give({ memberId }: SubscribedMember, partitions: readonly number[]): void {
+  assign({ memberId }: SubscribedMember, partitions: readonly number[]): void {
     const assigned = [...(this.#assigned.get(memberId) ?? []), ...partitions];
     this.#assigned.set(memberId, assigned);
     if (assigned.length > this.#minQuota) this.#larger -= 1;
@@ -116,7 +116,7 @@ class TopicDivision {
     for (const reader of this.readers) {
       const allowed = [...this.#free].filter((partition) => isAllowed(reader, partition));
       const taken = allowed.slice(0, this.remainingQuota(reader));
-      if (taken.length > 0) this.give(reader, taken);
+      if (taken.length > 0) this.assign(reader, taken);
     }
   }
 

@@ -24,11 +24,11 @@ test("a JoinGroup response that arrives after the member has left does not start
   member.enforceRebalance();
   await pass(1_000);
   await brokers.run(member.leave({ timeoutMs: 100, reason: "a test" }));
-  brokers.asked.length = 0;
+  brokers.requests.length = 0;
   found.resolve();
   await pass(10_000);
-  assert.ok(brokers.asked.includes("JoinGroup@1"));
-  assert.ok(!brokers.asked.includes("Heartbeat@1"));
+  assert.ok(brokers.requests.includes("JoinGroup@1"));
+  assert.ok(!brokers.requests.includes("Heartbeat@1"));
 });
 
 test("a static member sends LeaveGroup only when it leaves permanently", async () => {
@@ -48,9 +48,9 @@ test("heartbeats continue while a revocation waits for a record to be processed"
     release = resolve;
   });
   member.enforceRebalance();
-  brokers.asked.length = 0;
+  brokers.requests.length = 0;
   await pass(10_000);
-  assert.deepEqual(brokers.asked, ["Heartbeat@1", "Heartbeat@1", "Heartbeat@1"]);
+  assert.deepEqual(brokers.requests, ["Heartbeat@1", "Heartbeat@1", "Heartbeat@1"]);
   release();
   await pass(100);
   assert.deepEqual(owner.events, ["revoked t-0 t-1", "assigned t-0 t-1"]);
@@ -62,7 +62,7 @@ test("a member rediscovers its coordinator after NOT_COORDINATOR", async () => {
   coordinator.nodeId = 2;
   coordinator.fail(apis.Heartbeat, "NOT_COORDINATOR");
   await pass(10_000);
-  assert.ok(brokers.asked.includes("Heartbeat@2"));
+  assert.ok(brokers.requests.includes("Heartbeat@2"));
   assert.deepEqual(owner.events, []);
 });
 

@@ -196,7 +196,7 @@ export class ClassicMember implements GroupMember {
       const userData = assignor.userData?.(lastAssignment) ?? null;
       return { name: assignor.name, metadata: subscriptionBytes({ ...subscription, userData }) };
     });
-    const response = await this.#coordinator.ask(
+    const response = await this.#coordinator.request(
       joinGroupCall,
       {
         groupId,
@@ -244,7 +244,7 @@ export class ClassicMember implements GroupMember {
     const isLeader = joined.leader === memberId;
     if (!isLeader) this.#leader.resign();
     const sentMs = this.#options.cluster.runtime.clock.monotonicMs();
-    const response = await this.#coordinator.ask(
+    const response = await this.#coordinator.request(
       syncGroupCall,
       {
         groupId,
@@ -280,7 +280,7 @@ export class ClassicMember implements GroupMember {
     const { cluster, owner } = this.#options;
     const sentMs = cluster.runtime.clock.monotonicMs();
     try {
-      const response = await this.#coordinator.ask(heartbeatCall, request, {
+      const response = await this.#coordinator.request(heartbeatCall, request, {
         timeoutMs,
         rules: errorRules.heartbeat,
       });

@@ -32,7 +32,7 @@ export async function leaveGroup(
   const { groupId, groupInstanceId } = group;
   const request = { groupId, members: [{ ...member, groupInstanceId }] };
   try {
-    const { errorCode } = await coordinator.ask(leaveCall, request, { timeoutMs: LEAVE_MS });
+    const { errorCode } = await coordinator.request(leaveCall, request, { timeoutMs: LEAVE_MS });
     return errorCode !== codeOf("GROUP_AUTHORIZATION_FAILED");
   } catch {
     // The coordinator removes the member when its session expires.

@@ -189,7 +189,7 @@ export class ConsumerProtocolMember implements GroupMember {
     const { cluster, owner } = this.#options;
     const sentMs = cluster.runtime.clock.monotonicMs();
     try {
-      const response = await this.#coordinator.ask(consumerGroupHeartbeatCall, request, {
+      const response = await this.#coordinator.request(consumerGroupHeartbeatCall, request, {
         timeoutMs: HEARTBEAT_TIMEOUT_MS,
       });
       // The member left while the request was in flight.
@@ -200,7 +200,7 @@ export class ConsumerProtocolMember implements GroupMember {
         this.#renewLease(sentMs, response.heartbeatIntervalMs);
         this.#errorReporter.recovered();
         if (request.memberEpoch === 0) this.#watchSlowJoin();
-        this.#rules.answered(response, snapshot, cluster.runtime.clock.monotonicMs());
+        this.#rules.onResponse(response, snapshot, cluster.runtime.clock.monotonicMs());
         const { isAwaitingAssignment } = this.#rules;
         const intervalMs = response.heartbeatIntervalMs;
         this.#heartbeats.start(
@@ -294,7 +294,7 @@ export class ConsumerProtocolMember implements GroupMember {
   async #requestLeave(memberEpoch: number): Promise<void> {
     const { groupId, groupInstanceId: instanceId } = this.#options.settings;
     const request = { groupId, memberId: this.#memberId, instanceId, memberEpoch };
-    await this.#coordinator.ask(consumerGroupHeartbeatCall, request, {
+    await this.#coordinator.request(consumerGroupHeartbeatCall, request, {
       timeoutMs: HEARTBEAT_TIMEOUT_MS,
     });
   }

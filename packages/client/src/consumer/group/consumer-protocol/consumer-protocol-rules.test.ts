@@ -44,7 +44,7 @@ class MemberDriver {
       return { topicId, partitions: partitions.split(",").map(Number) };
     });
     const response = { throttleTimeMs: 0, errorCode: 0, errorMessage: null, memberId: "m" };
-    this.rules.answered(
+    this.rules.onResponse(
       {
         ...response,
         memberEpoch,

@@ -186,7 +186,7 @@ export class ConsumerProtocolRules {
     if (kind === "lose") this.#isLost = false;
   }
 
-  /** Returns the next heartbeat, and the state that must be passed back to `answered`. */
+  /** Returns the next heartbeat, and the state that must be passed back to `onResponse`. */
   heartbeat(): {
     readonly request: ConsumerGroupHeartbeatRequestDraft;
     readonly snapshot: HeartbeatState;
@@ -213,7 +213,7 @@ export class ConsumerProtocolRules {
     };
   }
 
-  answered(
+  onResponse(
     response: ConsumerGroupHeartbeatResponse,
     snapshot: HeartbeatState,
     nowMs: number,

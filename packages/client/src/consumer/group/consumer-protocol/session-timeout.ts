@@ -49,7 +49,7 @@ export class SessionTimeout {
     this.#isReadDue = false;
 
     try {
-      const { results } = await coordinator.askOnce(describeConfigsCall, request);
+      const { results } = await coordinator.requestOnce(describeConfigsCall, request);
       // Without the DescribeConfigs ACL, the result has no entries and the assumption stays.
       const timeoutMs = Number(results[0]?.configs.find(({ name }) => name === KEY)?.value);
       if (timeoutMs > 0) this.#timeoutMs = timeoutMs;

@@ -11,7 +11,7 @@ export class UsageError extends Error {
 }
 
 /** The parsed flags. As in Kafka's tools, a value is converted only when it is read. */
-export class GivenFlags<Name extends string> {
+export class ParsedFlags<Name extends string> {
   readonly #values = new Map<string, string[]>();
   readonly #order: string[] = [];
 

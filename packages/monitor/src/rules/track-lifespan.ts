@@ -1,6 +1,6 @@
 import type { GroupSummary } from "../findings.ts";
 import type { GroupState } from "../state/group-state.ts";
-import { isService, type Life } from "../state/life.ts";
+import { isService, type Lifespan } from "../state/lifespan.ts";
 import type { Position } from "../state/position.ts";
 import { HOUR_MS, MINUTE_MS } from "../time-units.ts";
 import type { EvaluationContext } from "./evaluation-context.ts";
@@ -12,17 +12,17 @@ const CONSOLE_CLIENT_IDS = new Set(["console-consumer", "console-share-consumer"
 const KEPT_UP_AFTER_MS = 4 * MINUTE_MS;
 
 /** Updates the group's active period and its kind after a poll. */
-export function trackLife(
+export function trackLifespan(
   group: GroupState,
   positions: readonly Position[],
   context: EvaluationContext,
 ): void {
-  const before = group.life;
+  const before = group.lifespan;
   noteActivity(group, positions, context);
-  if (group.life === undefined) return;
+  if (group.lifespan === undefined) return;
 
   const kind = kindOf(group, before, context);
-  if (kind !== group.life.kind) group.life = { ...group.life, kind };
+  if (kind !== group.lifespan.kind) group.lifespan = { ...group.lifespan, kind };
 }
 
 /** Records that a group has been both active and `ok` for several minutes. */
@@ -31,11 +31,11 @@ export function trackKeepingUp(
   { health, sinceMs }: GroupSummary,
   { lateAfterMs }: EvaluationContext,
 ): void {
-  const { life } = group;
-  if (life === undefined || life.hasKeptUp || health !== "ok") return;
+  const { lifespan } = group;
+  if (lifespan === undefined || lifespan.hasKeptUp || health !== "ok") return;
 
-  const okMs = life.untilMs - Math.max(sinceMs, life.fromMs);
-  if (okMs >= lateAfterMs + KEPT_UP_AFTER_MS) group.life = { ...life, hasKeptUp: true };
+  const okMs = lifespan.untilMs - Math.max(sinceMs, lifespan.fromMs);
+  if (okMs >= lateAfterMs + KEPT_UP_AFTER_MS) group.lifespan = { ...lifespan, hasKeptUp: true };
 }
 
 function noteActivity(
@@ -43,7 +43,7 @@ function noteActivity(
   positions: readonly Position[],
   { nowMs, intervalMs }: EvaluationContext,
 ): void {
-  if (group.isAnswered && group.hasMembers) group.wasAlive(nowMs, 3 * intervalMs);
+  if (group.hasFetchedOffsets && group.hasMembers) group.wasAlive(nowMs, 3 * intervalMs);
   if (group.rejoinedMs > 0) group.wasAlive(group.rejoinedMs, 0);
   if (group.startsMs.length > 0) group.wasAlive(group.startsMs.at(-1)!, 0);
   for (const position of positions) {
@@ -54,18 +54,18 @@ function noteActivity(
 }
 
 function kindOf(
-  { members, life, summary: previous }: GroupState,
-  before: Life | undefined,
+  { members, lifespan, summary: previous }: GroupState,
+  before: Lifespan | undefined,
   { isFirstPoll }: EvaluationContext,
-): Life["kind"] {
+): Lifespan["kind"] {
   // Records that waited this long for the first observed run show a pause between two runs.
   if (before === undefined && (previous?.waitingMs ?? 0) >= HOUR_MS) return "job";
-  if (members.length === 0) return life!.kind;
+  if (members.length === 0) return lifespan!.kind;
 
   if (members.every(({ clientId }) => CONSOLE_CLIENT_IDS.has(clientId)))
-    return isService(life) ? life!.kind : "consoleConsumer";
+    return isService(lifespan) ? lifespan!.kind : "consoleConsumer";
   if (before?.kind === "consoleConsumer") return "new";
-  if (!isFirstPoll) return life!.kind;
+  if (!isFirstPoll) return lifespan!.kind;
 
   // The time without a monitor is no evidence that the group has paused.
   return before === undefined ? "preexisting" : before.kind;

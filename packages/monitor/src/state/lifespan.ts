@@ -23,7 +23,7 @@ const serviceAfterMs = {
 } as const;
 
 /** A period in which a group had members or committed offsets. */
-export interface Life {
+export interface Lifespan {
   readonly fromMs: number;
   readonly untilMs: number;
   /** When the group first became active again after its last period of an hour or more. */
@@ -35,7 +35,7 @@ export interface Life {
 }
 
 /** Returns whether a group has run long enough that it should always run. */
-export function isService(lifespan: Life | undefined): boolean {
+export function isService(lifespan: Lifespan | undefined): boolean {
   if (lifespan === undefined) return false;
   return (
     isLongLived(lifespan) ||
@@ -44,14 +44,18 @@ export function isService(lifespan: Life | undefined): boolean {
 }
 
 /** Returns whether a group was active for at least an hour, in this period or before an outage. */
-function isLongLived(lifespan: Life): boolean {
+function isLongLived(lifespan: Lifespan): boolean {
   return (
     lastedAnHour(lifespan) || lifespan.fromMs - (lifespan.recoveredMs ?? -Infinity) < REQUALIFY_MS
   );
 }
 
 /** Extends an active period, or starts a new one if the pause was too long. */
-export function extendLife(lifespan: Life | undefined, timeMs: number, pauseMs = 0): Life {
+export function extendLifespan(
+  lifespan: Lifespan | undefined,
+  timeMs: number,
+  pauseMs = 0,
+): Lifespan {
   if (lifespan === undefined) return { fromMs: timeMs, untilMs: timeMs, kind: "new" };
   if (timeMs <= lifespan.untilMs) return lifespan;
 
@@ -71,16 +75,16 @@ export function extendLife(lifespan: Life | undefined, timeMs: number, pauseMs =
   };
 }
 
-function pauseMsMax(lifespan: Life): number {
+function pauseMsMax(lifespan: Lifespan): number {
   const hasReturned = lifespan.kind === "returned" || lifespan.kind === "returnedService";
   const isEarly = (isFirstRun(lifespan) || hasReturned) && !isLongLived(lifespan);
   return isEarly ? EARLY_PAUSE_MS_MAX : PAUSE_MS_MAX;
 }
 
-function isFirstRun({ kind }: Life): boolean {
+function isFirstRun({ kind }: Lifespan): boolean {
   return kind === "preexisting" || kind === "new";
 }
 
-function lastedAnHour({ fromMs, untilMs }: Life): boolean {
+function lastedAnHour({ fromMs, untilMs }: Lifespan): boolean {
   return untilMs - fromMs >= HOUR_MS;
 }

@@ -12,16 +12,16 @@ const BUILD_LIMIT_MS = 900_000;
 export const cardDirectory = path.join(import.meta.dirname, "..", "..", "report-card");
 
 /** A dependency that is downloaded or built once into a cache directory. */
-export interface Brought extends Need {
+export interface Download extends Need {
   readonly directory: string;
 }
 
 /** Defines a cached dependency. `name` is the cache key, so it must include the version. */
-export function brought(
+export function cachedDownload(
   name: string,
   tool: string,
   download: (directory: string) => Promise<void>,
-): Brought {
+): Download {
   const directory = path.join(cacheDirectory, "report-card", name);
   const complete = path.join(directory, "complete");
   const need = once(async () => {
@@ -62,7 +62,7 @@ export function pythonIn(directory: string): string {
 }
 
 /** Defines the jars listed by the pom.xml in a subdirectory of the report card. */
-export function broughtJars(name: string): Brought {
+export function downloadedJars(name: string): Download {
   const libraries = path.join(cacheDirectory, "report-card", name, "libs");
   const pom = path.join(cardDirectory, name, "pom.xml");
   return { directory: libraries, ...once(() => downloadJars({ name, pom, libraries })) };
