@@ -46,20 +46,20 @@ public final class Tools {
         throw new Exited();
     }
 
-    private static String run(String[] words) throws Exception {
+    private static String run(String[] fields) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        String[] arguments = new String[words.length - 2];
-        for (int i = 0; i < arguments.length; i += 1) arguments[i] = text(words[i + 2]);
+        String[] arguments = new String[fields.length - 2];
+        for (int i = 0; i < arguments.length; i += 1) arguments[i] = text(fields[i + 2]);
         PrintStream outBefore = System.out;
         PrintStream errBefore = System.err;
         System.setOut(new PrintStream(out, true));
         System.setErr(new PrintStream(err, true));
-        System.setIn(new ByteArrayInputStream(bytes(words[1])));
+        System.setIn(new ByteArrayInputStream(bytes(fields[1])));
         int code = 0;
         exitCode = null;
         try {
-            Class.forName(text(words[0])).getMethod("main", String[].class).invoke(null, (Object) arguments);
+            Class.forName(text(fields[0])).getMethod("main", String[].class).invoke(null, (Object) arguments);
         } catch (InvocationTargetException thrown) {
             code = 1;
             if (exitCode == null) thrown.getCause().printStackTrace();
@@ -75,12 +75,12 @@ public final class Tools {
         return code + " " + encoded(out) + " " + encoded(err);
     }
 
-    private static byte[] bytes(String word) {
-        return Base64.getDecoder().decode(word.substring(1));
+    private static byte[] bytes(String field) {
+        return Base64.getDecoder().decode(field.substring(1));
     }
 
-    private static String text(String word) {
-        return new String(bytes(word), StandardCharsets.UTF_8);
+    private static String text(String field) {
+        return new String(bytes(field), StandardCharsets.UTF_8);
     }
 
     private static String encoded(ByteArrayOutputStream bytes) {

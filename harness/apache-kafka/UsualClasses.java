@@ -17,17 +17,17 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * <p>Arguments: an empty directory, the client port and the controller port.
  */
 public class UsualClasses {
-  public static void main(String[] words) throws Exception {
-    String broker = "127.0.0.1:" + words[1];
-    String controller = "127.0.0.1:" + words[2];
-    Path file = Path.of(words[0], "server.properties");
+  public static void main(String[] args) throws Exception {
+    String broker = "127.0.0.1:" + args[1];
+    String controller = "127.0.0.1:" + args[2];
+    Path file = Path.of(args[0], "server.properties");
     Files.write(file, List.of(
         "process.roles=broker,controller",
         "node.id=1",
         "listeners=PLAINTEXT://" + broker + ",CONTROLLER://" + controller,
         "controller.listener.names=CONTROLLER",
         "controller.quorum.bootstrap.servers=" + controller,
-        "log.dirs=" + Path.of(words[0], "data"),
+        "log.dirs=" + Path.of(args[0], "data"),
         "group.initial.rebalance.delay.ms=0",
         "offsets.topic.num.partitions=1",
         "offsets.topic.replication.factor=1"));

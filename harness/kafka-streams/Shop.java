@@ -9,11 +9,11 @@ import org.apache.kafka.streams.*;
 import org.apache.kafka.streams.kstream.*;
 
 public class Shop {
-  public static void main(String[] words) throws Exception {
+  public static void main(String[] args) throws Exception {
     var settings = new Properties();
     settings.put("default.key.serde", Serdes.StringSerde.class);
     settings.put("default.value.serde", Serdes.StringSerde.class);
-    for (var word : Arrays.copyOfRange(words, 1, words.length)) settings.put(word.split("=")[0], word.split("=")[1]);
+    for (var arg : Arrays.copyOfRange(args, 1, args.length)) settings.put(arg.split("=")[0], arg.split("=")[1]);
     var builder = new StreamsBuilder();
     builder.<String, String>stream("lines")
         .flatMapValues(line -> List.of(line.toLowerCase().split(" ")))
@@ -21,7 +21,7 @@ public class Shop {
         .count(Materialized.as("counts"))
         .toStream()
         .to("word-counts");
-    if (words[0].equals("all")) addWindowsAndJoins(builder);
+    if (args[0].equals("all")) addWindowsAndJoins(builder);
     try (var streams = new KafkaStreams(builder.build(), settings)) {
       streams.setUncaughtExceptionHandler(error -> {
         error.printStackTrace();

@@ -8,13 +8,13 @@ import org.apache.kafka.streams.*;
 import org.apache.kafka.streams.kstream.*;
 
 public class Stateful {
-  public static void main(String[] words) throws Exception {
+  public static void main(String[] args) throws Exception {
     var settings = new Properties();
     settings.put("default.key.serde", Serdes.StringSerde.class);
     settings.put("default.value.serde", Serdes.StringSerde.class);
-    settings.put("bootstrap.servers", words[0]);
-    settings.put("application.id", words[1]);
-    settings.put("state.dir", words[2]);
+    settings.put("bootstrap.servers", args[0]);
+    settings.put("application.id", args[1]);
+    settings.put("state.dir", args[2]);
 
     var builder = new StreamsBuilder();
     var left = builder.<String, String>stream("left").peek((key, value) -> {

@@ -27,13 +27,13 @@ public class Topologies {
     }
   }
 
-  public static void main(String[] words) throws IOException {
+  public static void main(String[] args) throws IOException {
     var json = new ObjectMapper();
     var lines = new BufferedReader(new InputStreamReader(System.in));
     for (String line; (line = lines.readLine()) != null; ) {
       Object result;
       try {
-        result = run(json.readTree(line), words[0]);
+        result = run(json.readTree(line), args[0]);
       } catch (RuntimeException error) {
         result = Map.of("error", error + " " + error.getCause());
       }

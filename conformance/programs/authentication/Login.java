@@ -34,8 +34,8 @@ public final class Login {
 
         public void handle(Callback[] callbacks) {
             long now = System.currentTimeMillis();
-            if (callbacks[0] instanceof OAuthBearerTokenCallback asked) {
-                asked.token(new Token(value, Set.of(), now + 3_600_000, "user", now));
+            if (callbacks[0] instanceof OAuthBearerTokenCallback tokenCallback) {
+                tokenCallback.token(new Token(value, Set.of(), now + 3_600_000, "user", now));
             }
         }
 
@@ -53,10 +53,10 @@ public final class Login {
         });
     }
 
-    private static void trial(String[] words) throws Exception {
-        String name = words[0];
-        int count = Integer.parseInt(words[7]);
-        Map<String, Object> config = configOf(words);
+    private static void trial(String[] args) throws Exception {
+        String name = args[0];
+        int count = Integer.parseInt(args[7]);
+        Map<String, Object> config = configOf(args);
         StringSerializer text = new StringSerializer();
         try (var producer = new KafkaProducer<>(config, text, text)) {
             for (int sent = 0; sent < count; sent++) {
@@ -78,18 +78,18 @@ public final class Login {
         }
     }
 
-    private static Map<String, Object> configOf(String[] words) {
-        String mechanism = words[2];
-        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", words[1],
-            "ssl.truststore.type", "PEM", "ssl.truststore.location", words[5]));
+    private static Map<String, Object> configOf(String[] args) {
+        String mechanism = args[2];
+        Map<String, Object> config = new HashMap<>(Map.of("bootstrap.servers", args[1],
+            "ssl.truststore.type", "PEM", "ssl.truststore.location", args[5]));
         if (mechanism.equals("SSL")) {
-            config.putAll(Map.of("security.protocol", "SSL", "ssl.keystore.type", "PEM", "ssl.keystore.location", words[6]));
+            config.putAll(Map.of("security.protocol", "SSL", "ssl.keystore.type", "PEM", "ssl.keystore.location", args[6]));
             return config;
         }
         String module = Map.of("PLAIN", "plain.Plain", "OAUTHBEARER", "oauthbearer.OAuthBearer").getOrDefault(mechanism, "scram.Scram");
         String login = "org.apache.kafka.common.security.%sLoginModule required username=\"%s\" password=\"%s\";";
         config.putAll(Map.of("security.protocol", "SASL_SSL", "sasl.mechanism", mechanism,
-            "sasl.jaas.config", login.formatted(module, words[3], words[4])));
+            "sasl.jaas.config", login.formatted(module, args[3], args[4])));
         if (mechanism.equals("OAUTHBEARER")) config.put("sasl.login.callback.handler.class", GivenToken.class);
         return config;
     }

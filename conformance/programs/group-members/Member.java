@@ -27,9 +27,9 @@ public final class Member implements Runnable, ConsumerRebalanceListener {
         this.name = name;
     }
 
-    public static void main(String[] words) throws Exception {
+    public static void main(String[] args) throws Exception {
         Map<String, String> options = new HashMap<>();
-        for (String word : words) options.put(word.split("=", 2)[0], word.split("=", 2)[1]);
+        for (String arg : args) options.put(arg.split("=", 2)[0], arg.split("=", 2)[1]);
         List<Thread> members = new ArrayList<>();
         for (int i = 0; i < Integer.parseInt(options.get("members")); i += 1) {
             Thread member = new Thread(new Member(options, options.get("name") + "-" + i));

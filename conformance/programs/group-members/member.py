@@ -7,7 +7,7 @@ import time
 
 from confluent_kafka import Consumer, KafkaException, TopicPartition
 
-options = dict(word.split("=", 1) for word in sys.argv[1:])
+options = dict(arg.split("=", 1) for arg in sys.argv[1:])
 is_over = threading.Event()
 # Keeps the output lines of different threads from interleaving.
 output = threading.Lock()

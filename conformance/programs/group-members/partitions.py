@@ -8,14 +8,14 @@ import sys
 from confluent_kafka import Producer
 
 keys = [bytes.fromhex(line.strip()) for line in sys.stdin]
-places = [-1] * len(keys)
+partitions = [-1] * len(keys)
 
 
 def placed(index):
     def delivered(error, message):
         if error is not None:
             raise RuntimeError(error)
-        places[index] = message.partition()
+        partitions[index] = message.partition()
 
     return delivered
 
@@ -30,4 +30,4 @@ for index, key in enumerate(keys):
             producer.poll(0.1)
     producer.poll(0)
 producer.flush()
-print("\n".join(str(place) for place in places))
+print("\n".join(str(partition) for partition in partitions))

@@ -10,12 +10,12 @@ import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 public final class Partitions {
     private static int state = 1;
 
-    public static void main(String[] words) throws Exception {
-        int keyCount = Integer.parseInt(words[0]);
+    public static void main(String[] args) throws Exception {
+        int keyCount = Integer.parseInt(args[0]);
         byte[][] keys = new byte[keyCount][];
         for (int index = 0; index < keyCount; index++) keys[index] = nextKey();
-        for (int at = 1; at < words.length; at++) {
-            int partitionCount = Integer.parseInt(words[at]);
+        for (int at = 1; at < args.length; at++) {
+            int partitionCount = Integer.parseInt(args[at]);
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (byte[] key : keys) {
                 digest.update((byte) BuiltInPartitioner.partitionForKey(key, partitionCount));

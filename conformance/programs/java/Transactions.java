@@ -8,21 +8,21 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * commit:5 or abort:3. A final step such as open:2 sends records and leaves the transaction open.
  */
 public final class Transactions {
-    public static void main(String[] words) throws Exception {
+    public static void main(String[] args) throws Exception {
         Map<String, Object> settings = Map.of(
-            "bootstrap.servers", words[0],
+            "bootstrap.servers", args[0],
             "transactional.id", "golden-till",
             "compression.type", "lz4");
         StringSerializer text = new StringSerializer();
         KafkaProducer<String, String> producer = new KafkaProducer<>(settings, text, text);
         producer.initTransactions();
-        for (int i = 2; i < words.length; i += 1) {
-            String end = words[i].split(":")[0];
-            int count = Integer.parseInt(words[i].split(":")[1]);
+        for (int i = 2; i < args.length; i += 1) {
+            String end = args[i].split(":")[0];
+            int count = Integer.parseInt(args[i].split(":")[1]);
             producer.beginTransaction();
             for (int j = 0; j < count; j += 1) {
                 String value = end + " " + i + "." + j;
-                producer.send(new ProducerRecord<>(words[1], 0, 1_700_000_000_000L + j, end, value)).get();
+                producer.send(new ProducerRecord<>(args[1], 0, 1_700_000_000_000L + j, end, value)).get();
             }
             if (end.equals("commit")) producer.commitTransaction();
             if (end.equals("abort")) producer.abortTransaction();

@@ -15,7 +15,7 @@ def consume(consumer, spec, stopped):
         if record is None or record.error():
             continue
 
-        place = TopicPartition(record.topic(), record.partition(), record.offset())
+        position = TopicPartition(record.topic(), record.partition(), record.offset())
         fails = "onBad" in spec and record.value() == b"bad"
         if stopped.wait(spec["badMs" if fails else "handlerMs"] / 1000):
             return
@@ -23,10 +23,10 @@ def consume(consumer, spec, stopped):
             return
 
         if fails:
-            consumer.seek(place)
+            consumer.seek(position)
         elif "commitPlus" in spec:
-            place.offset += spec["commitPlus"]
-            consumer.commit(offsets=[place])
+            position.offset += spec["commitPlus"]
+            consumer.commit(offsets=[position])
 
 
 def run(spec, stopped):

@@ -10,22 +10,22 @@ public class ShareConsumers {
 
   public static void main(String[] args) {
     for (var input = new Scanner(System.in); input.hasNextLine(); ) {
-      var words = List.of(input.nextLine().split(" "));
+      var fields = List.of(input.nextLine().split(" "));
       try {
-        System.out.println(run(words.get(0), words.get(1), words.subList(2, words.size())));
+        System.out.println(run(fields.get(0), fields.get(1), fields.subList(2, fields.size())));
       } catch (RuntimeException error) {
         System.out.println(error);
       }
     }
   }
 
-  static String run(String id, String command, List<String> words) {
+  static String run(String id, String command, List<String> fields) {
     var consumer = consumers.get(id);
     var result = new StringJoiner(" ").setEmptyValue("ok");
     switch (command) {
       case "open" -> {
         var config = new HashMap<String, Object>();
-        for (var word : words) config.put(word.split("=")[0], word.split("=")[1]);
+        for (var field : fields) config.put(field.split("=")[0], field.split("=")[1]);
         var text = new StringDeserializer();
         consumers.put(id, new KafkaShareConsumer<>(config, text, text));
         consumers.get(id).subscribe(List.of((String) config.get("group.id")));
@@ -37,7 +37,7 @@ public class ShareConsumers {
       }
       case "commit" -> {
         var records = polled.get(id).iterator();
-        for (var word : words) consumer.acknowledge(records.next(), AcknowledgeType.valueOf(word));
+        for (var field : fields) consumer.acknowledge(records.next(), AcknowledgeType.valueOf(field));
         for (var error : consumer.commitSync().values()) {
           error.map(org.apache.kafka.common.protocol.Errors::forException)
               .ifPresent(each -> result.add(each.name()));

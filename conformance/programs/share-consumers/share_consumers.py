@@ -9,10 +9,10 @@ consumers = {}
 polled = {}
 
 
-def run(name, command, *words):
+def run(name, command, *args):
     consumer = consumers.get(name)
     if command == "open":
-        config = dict(word.split("=") for word in words)
+        config = dict(arg.split("=") for arg in args)
         consumers[name] = ShareConsumer(config)
         consumers[name].subscribe([config["group.id"]])
     elif command == "poll":
@@ -22,8 +22,8 @@ def run(name, command, *words):
             polled[name] = list(consumer.poll(1))
         return [f"{each.value().decode()}/{each.delivery_count()}" for each in polled[name]]
     elif command == "commit":
-        for record, word in zip(polled[name], words):
-            consumer.acknowledge(record, AcknowledgeType[word])
+        for record, arg in zip(polled[name], args):
+            consumer.acknowledge(record, AcknowledgeType[arg])
         return [error.args[0].name() for error in consumer.commit_sync().values() if error]
     elif command == "close":
         consumer.close()

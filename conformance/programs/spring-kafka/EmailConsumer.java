@@ -25,10 +25,10 @@ public class EmailConsumer {
   @Import(EmailConsumer.class)
   static class Application {}
 
-  public static void main(String[] words) {
+  public static void main(String[] args) {
     SpringApplication application = new SpringApplication(Application.class);
     application.setBannerMode(Banner.Mode.OFF);
-    application.run(words);
+    application.run(args);
   }
 
   @KafkaListener(topics = "email.send", groupId = "email-send-group")

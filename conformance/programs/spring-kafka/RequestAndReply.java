@@ -22,12 +22,12 @@ import org.springframework.messaging.handler.annotation.SendTo;
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class RequestAndReply {
-  public static void main(String[] words) throws Exception {
+  public static void main(String[] args) throws Exception {
     SpringApplication application = new SpringApplication(RequestAndReply.class);
     application.setBannerMode(Banner.Mode.OFF);
     try (var context =
             application.run(
-                "--spring.kafka.bootstrap-servers=" + words[0],
+                "--spring.kafka.bootstrap-servers=" + args[0],
                 "--spring.kafka.consumer.auto-offset-reset=earliest",
                 "--logging.level.root=error");
         var questions = new Scanner(System.in)) {

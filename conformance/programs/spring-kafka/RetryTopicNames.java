@@ -21,7 +21,7 @@ import org.springframework.kafka.retrytopic.TopicSuffixingStrategy;
  * Spring Kafka 3 and 4 use different backoff classes, so they are loaded by reflection.
  */
 public class RetryTopicNames {
-  public static void main(String[] words) throws Exception {
+  public static void main(String[] args) throws Exception {
     // Redirect loggers, which would otherwise write to standard output.
     var output = System.out;
     System.setOut(System.err);

@@ -10,22 +10,22 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Runs transactions with Kafka's Java producer. session.py describes the arguments. */
 public final class Session {
-    public static void main(String[] words) {
-        String topic = words[1];
-        String group = words[2];
-        String transactionalId = words[3];
+    public static void main(String[] args) {
+        String topic = args[1];
+        String group = args[2];
+        String transactionalId = args[3];
         Map<String, Object> settings = Map.of(
-            "bootstrap.servers", words[0],
+            "bootstrap.servers", args[0],
             "transactional.id", transactionalId,
-            "transaction.timeout.ms", Integer.parseInt(words[4]),
+            "transaction.timeout.ms", Integer.parseInt(args[4]),
             // All records sent before a flush form one batch.
             "linger.ms", 1_000);
         StringSerializer text = new StringSerializer();
         KafkaProducer<String, String> producer = new KafkaProducer<>(settings, text, text);
         producer.initTransactions();
-        for (String word : List.of(words).subList(5, words.length)) {
-            String end = word.split(":")[0];
-            int count = Integer.parseInt(word.split(":")[1]);
+        for (String arg : List.of(args).subList(5, args.length)) {
+            String end = arg.split(":")[0];
+            int count = Integer.parseInt(arg.split(":")[1]);
             producer.beginTransaction();
             List<Long> offsets = new ArrayList<>();
             for (int i = 0; i < count; i += 1) {

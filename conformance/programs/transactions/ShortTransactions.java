@@ -8,9 +8,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * the topic, and steps such as commit:500 or abort:100. An abort does not wait for the send.
  */
 public final class ShortTransactions {
-    public static void main(String[] words) {
+    public static void main(String[] args) {
         try {
-            run(words);
+            run(args);
         } catch (RuntimeException error) {
             // Java 17's source launcher loses an exception without a stack trace, such as Kafka's.
             throw new IllegalStateException(error);
@@ -26,24 +26,24 @@ public final class ShortTransactions {
         producer.commitTransaction();
     }
 
-    private static void run(String[] words) {
+    private static void run(String[] args) {
         Map<String, Object> settings =
-            Map.of("bootstrap.servers", words[0], "transactional.id", "short");
+            Map.of("bootstrap.servers", args[0], "transactional.id", "short");
         StringSerializer text = new StringSerializer();
         KafkaProducer<String, String> producer = new KafkaProducer<>(settings, text, text);
         producer.initTransactions();
-        for (int i = 2; i < words.length; i += 1) {
-            String end = words[i].split(":")[0];
-            int count = Integer.parseInt(words[i].split(":")[1]);
+        for (int i = 2; i < args.length; i += 1) {
+            String end = args[i].split(":")[0];
+            int count = Integer.parseInt(args[i].split(":")[1]);
             long start = System.nanoTime();
             for (int j = 0; j < count; j += 1) {
                 producer.beginTransaction();
-                producer.send(new ProducerRecord<>(words[1], 0, null, end + " " + j));
+                producer.send(new ProducerRecord<>(args[1], 0, null, end + " " + j));
                 if (end.equals("abort")) producer.abortTransaction();
                 else commit(producer);
             }
             double seconds = (System.nanoTime() - start) / 1e9;
-            System.out.printf("%s: %.0f a second%n", words[i], count / seconds);
+            System.out.printf("%s: %.0f a second%n", args[i], count / seconds);
         }
         producer.close();
     }

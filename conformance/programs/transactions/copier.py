@@ -14,7 +14,7 @@ import sys
 from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
 
 servers, source, target, group, transactional_id, size, timeout, seed = sys.argv[1:]
-dice = random.Random(int(seed))
+rng = random.Random(int(seed))
 CALL_SECONDS = 30
 # librdkafka 2.16 can ignore its timeout and hang in send_offsets_to_transaction if the broker stops.
 # An alarm then terminates the program, and the suite restarts it.
@@ -63,7 +63,7 @@ def copy(messages):
     for message in messages:
         producer.produce(target, partition=message.partition(), value=message.value())
         producer.poll(0)
-    if dice.random() < 0.1:
+    if rng.random() < 0.1:
         again(producer.flush, CALL_SECONDS)
         again(producer.abort_transaction, CALL_SECONDS)
         return False

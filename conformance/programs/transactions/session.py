@@ -11,7 +11,7 @@ import sys
 
 from confluent_kafka import Consumer, Producer, TopicPartition
 
-servers, topic, group, transactional_id, timeout, *words = sys.argv[1:]
+servers, topic, group, transactional_id, timeout, *steps = sys.argv[1:]
 CALL_SECONDS = 30
 
 producer = Producer(
@@ -23,8 +23,8 @@ producer = Producer(
 )
 consumer = Consumer({"bootstrap.servers": servers, "group.id": group})
 producer.init_transactions(CALL_SECONDS)
-for word in words:
-    end, count = word.split(":")
+for step in steps:
+    end, count = step.split(":")
     producer.begin_transaction()
     for number in range(int(count)):
         producer.produce(topic, partition=0, key=transactional_id, value=f"{end} {number}")

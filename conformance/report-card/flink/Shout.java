@@ -22,15 +22,15 @@ public class Shout {
     return line.toUpperCase();
   }
 
-  public static void main(String[] words) throws Exception {
+  public static void main(String[] args) throws Exception {
     var settings = new Configuration().set(CheckpointingOptions.CHECKPOINTING_INTERVAL, Duration.ofSeconds(1));
     var flink = StreamExecutionEnvironment.createLocalEnvironment(2, settings);
     var source = KafkaSource.<String>builder()
-        .setBootstrapServers(words[0]).setTopics("lines").setGroupId("shout")
+        .setBootstrapServers(args[0]).setTopics("lines").setGroupId("shout")
         .setStartingOffsets(OffsetsInitializer.earliest())
         .setValueOnlyDeserializer(new SimpleStringSchema()).build();
     var sink = KafkaSink.<String>builder()
-        .setBootstrapServers(words[0]).setTransactionalIdPrefix("shout")
+        .setBootstrapServers(args[0]).setTransactionalIdPrefix("shout")
         .setDeliveryGuarantee(DeliveryGuarantee.EXACTLY_ONCE)
         .setProperty("transaction.timeout.ms", "120000")
         .setRecordSerializer(KafkaRecordSerializationSchema.builder()

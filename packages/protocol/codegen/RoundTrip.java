@@ -24,18 +24,18 @@ public class RoundTrip {
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in));
         int checked = 0;
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            String[] words = line.split(" ", -1);
-            String name = classes.getOrDefault(words[0] + "Data", classes.get(words[0]));
-            String finding = name == null ? "Kafka has no such class" : check(name, words);
-            if (finding != null) System.out.println(words[0] + " v" + words[1] + ": " + finding + ": " + words[2]);
+            String[] fields = line.split(" ", -1);
+            String name = classes.getOrDefault(fields[0] + "Data", classes.get(fields[0]));
+            String finding = name == null ? "Kafka has no such class" : check(name, fields);
+            if (finding != null) System.out.println(fields[0] + " v" + fields[1] + ": " + finding + ": " + fields[2]);
             checked += 1;
         }
         System.out.println("checked " + checked);
     }
 
-    private static String check(String className, String[] words) {
-        short version = Short.parseShort(words[1]);
-        byte[] bytes = HexFormat.of().parseHex(words[2]);
+    private static String check(String className, String[] fields) {
+        short version = Short.parseShort(fields[1]);
+        byte[] bytes = HexFormat.of().parseHex(fields[2]);
         try {
             Message message = (Message) Class.forName(className).getDeclaredConstructor().newInstance();
             ByteBuffer in = ByteBuffer.wrap(bytes);

@@ -24,8 +24,8 @@ var oneLine sync.Mutex
 
 func main() {
 	options := map[string]string{}
-	for _, word := range os.Args[1:] {
-		key, value, _ := strings.Cut(word, "=")
+	for _, arg := range os.Args[1:] {
+		key, value, _ := strings.Cut(arg, "=")
 		options[key] = value
 	}
 	over, end := context.WithCancel(context.Background())
@@ -110,13 +110,13 @@ func (m member) changed(event string) func(context.Context, *kgo.Client, map[str
 	}
 }
 
-func (m member) say(event string, said map[string]any) {
-	said["at"] = float64(time.Now().UnixMicro()) / 1000
-	said["member"] = m.name
-	said["event"] = event
+func (m member) say(event string, fields map[string]any) {
+	fields["at"] = float64(time.Now().UnixMicro()) / 1000
+	fields["member"] = m.name
+	fields["event"] = event
 	oneLine.Lock()
 	defer oneLine.Unlock()
-	output.Encode(said)
+	output.Encode(fields)
 }
 
 func number(text string) int {

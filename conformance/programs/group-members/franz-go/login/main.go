@@ -26,22 +26,22 @@ func main() {
 	}
 }
 
-func trial(words []string) (outcome any) {
+func trial(args []string) (outcome any) {
 	defer func() {
 		if failure := recover(); failure != nil {
 			outcome = failure
 		}
 	}()
-	ctx, name := context.Background(), words[0]
-	count := must(strconv.Atoi(words[7]))
-	producer := must(kgo.NewClient(options(words)...))
+	ctx, name := context.Background(), args[0]
+	count := must(strconv.Atoi(args[7]))
+	producer := must(kgo.NewClient(options(args)...))
 	defer producer.Close()
 	check(producer.Ping(ctx))
 	for sent := range count {
 		time.Sleep(time.Duration(min(sent, 1)) * 100 * time.Millisecond)
 		check(producer.ProduceSync(ctx, kgo.StringRecord("plain")).FirstErr())
 	}
-	client := must(kgo.NewClient(append(options(words), kgo.TransactionalID(name), kgo.ConsumerGroup(name),
+	client := must(kgo.NewClient(append(options(args), kgo.TransactionalID(name), kgo.ConsumerGroup(name),
 		kgo.ConsumeTopics(name), kgo.FetchIsolationLevel(kgo.ReadCommitted()))...))
 	defer client.Close()
 	check(client.BeginTransaction())
@@ -55,21 +55,21 @@ func trial(words []string) (outcome any) {
 	return "ok"
 }
 
-func options(words []string) []kgo.Opt {
+func options(args []string) []kgo.Opt {
 	config := &tls.Config{RootCAs: x509.NewCertPool()}
-	config.RootCAs.AppendCertsFromPEM(must(os.ReadFile(words[5])))
-	all := []kgo.Opt{kgo.SeedBrokers(words[1]), kgo.DefaultProduceTopic(words[0]), kgo.DialTLSConfig(config)}
-	if words[2] == "SSL" {
-		config.Certificates = []tls.Certificate{must(tls.LoadX509KeyPair(words[6], words[6]))}
+	config.RootCAs.AppendCertsFromPEM(must(os.ReadFile(args[5])))
+	all := []kgo.Opt{kgo.SeedBrokers(args[1]), kgo.DefaultProduceTopic(args[0]), kgo.DialTLSConfig(config)}
+	if args[2] == "SSL" {
+		config.Certificates = []tls.Certificate{must(tls.LoadX509KeyPair(args[6], args[6]))}
 		return all
 	}
-	user, secret := words[3], words[4]
+	user, secret := args[3], args[4]
 	return append(all, kgo.SASL(map[string]sasl.Mechanism{
 		"PLAIN":         plain.Auth{User: user, Pass: secret}.AsMechanism(),
 		"SCRAM-SHA-256": scram.Auth{User: user, Pass: secret}.AsSha256Mechanism(),
 		"SCRAM-SHA-512": scram.Auth{User: user, Pass: secret}.AsSha512Mechanism(),
 		"OAUTHBEARER":   oauth.Auth{Token: secret}.AsMechanism(),
-	}[words[2]]))
+	}[args[2]]))
 }
 
 func check(err error) {
