@@ -90,21 +90,25 @@ export async function settleEach<Item, Value>(
     throw new TypeError(`admin: ${call.failed}: found ${typeof items}, expected an array.`);
   }
   const outcomes: (Value | Error)[] = [];
-  const open = new Set(items.keys());
+  const pending = new Set(items.keys());
   let attempts = 0;
   const attempt = async (): Promise<void> => {
     attempts += 1;
-    const indexes = [...open];
+    const indexes = [...pending];
     const batch = indexes.map((index) => items[index]!);
     // Record each outcome as it arrives, because the call may time out before other brokers
     // respond.
-    const onOutcome = (at: number, outcome: Value | Error): void => {
-      const index = indexes[at]!;
+    const onOutcome = (position: number, outcome: Value | Error): void => {
+      const index = indexes[position]!;
       outcomes[index] = outcome;
-      const isOpen =
+      const shouldRetry =
         isError(outcome) &&
-        isRetriableAt(cluster, call.route, { item: batch[at]!, error: outcome, attempt: attempts });
-      if (!isOpen) open.delete(index);
+        isRetriableAt(cluster, call.route, {
+          item: batch[position]!,
+          error: outcome,
+          attempt: attempts,
+        });
+      if (!shouldRetry) pending.delete(index);
     };
     const lastError = outcomes[indexes[0]!];
     await sendToBrokers(cluster, call, {
@@ -113,7 +117,7 @@ export async function settleEach<Item, Value>(
       lastError,
       onOutcome,
     });
-    const [first] = open;
+    const [first] = pending;
     if (first === undefined) return;
 
     // A route may retry an error that is not retriable in general.
@@ -124,7 +128,7 @@ export async function settleEach<Item, Value>(
   try {
     await retry(attempt);
   } catch (error) {
-    for (const index of open) outcomes[index] = toError(error);
+    for (const index of pending) outcomes[index] = toError(error);
   }
   return outcomes;
 }
@@ -133,31 +137,40 @@ interface Round<Item, Value> {
   readonly items: readonly Item[];
   readonly attempt: number;
   readonly lastError: unknown;
-  readonly onOutcome: (at: number, outcome: Value | Error) => void;
+  readonly onOutcome: (position: number, outcome: Value | Error) => void;
 }
 
+/** Groups the items by broker, and sends the requests concurrently. */
 async function sendToBrokers<Item, Value>(
   cluster: Cluster,
-  { route, send }: BatchedCall<Item, Value>,
+  call: BatchedCall<Item, Value>,
   { items, attempt, lastError, onOutcome }: Round<Item, Value>,
 ): Promise<void> {
-  const nodes = await route.find(cluster, items, attempt, lastError);
-  const byNode = groupBy(items.keys(), (index) => nodes[index]!);
-  const requests = Array.from(byNode, async ([node, indexes]) => {
-    const results = isError(node) ? indexes.map(() => node) : await answersOf(node, indexes);
-    for (const [at, index] of indexes.entries()) onOutcome(index, results[at]!);
-  });
-  await Promise.all(requests);
+  // An item's destination is a broker's id, or the error that prevented routing it.
+  const destinations = await call.route.find(cluster, items, attempt, lastError);
+  const byDestination = groupBy(items.keys(), (position) => destinations[position]!);
 
-  /** If the whole request fails, every item gets its error. */
-  async function answersOf(nodeId: number, indexes: readonly number[]) {
-    try {
-      return await send(
-        nodeId,
-        indexes.map((index) => items[index]!),
-      );
-    } catch (error) {
-      return indexes.map(() => toError(error));
-    }
+  const requests = Array.from(byDestination, async ([destination, positions]) => {
+    const brokerItems = positions.map((position) => items[position]!);
+    const outcomes = isError(destination)
+      ? brokerItems.map(() => destination)
+      : await sendToBroker(call, destination, brokerItems);
+
+    for (const [index, position] of positions.entries()) onOutcome(position, outcomes[index]!);
+  });
+
+  await Promise.all(requests);
+}
+
+/** Returns each item's value or error. If the whole request fails, every item gets its error. */
+async function sendToBroker<Item, Value>(
+  { send }: BatchedCall<Item, Value>,
+  nodeId: number,
+  items: readonly Item[],
+): Promise<readonly (Value | Error)[]> {
+  try {
+    return await send(nodeId, items);
+  } catch (error) {
+    return items.map(() => toError(error));
   }
 }
