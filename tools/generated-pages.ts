@@ -12,23 +12,12 @@ const clientOptions = () => import("../packages/client/src/options/options-sourc
 const streamsOptions = () => import("../packages/streams/src/options/options-source.ts");
 const commandLine = () => import("../packages/cli/src/cli-page.ts");
 const permissions = () => import("../packages/broker/src/apis/permissions-page.ts");
-const compatibility = () => import("../packages/broker/src/apis/compatibility-page.ts");
-const olderBrokers = () => import("../conformance/src/older-brokers/page.ts");
 
-/** All generated pages. `npm run gen` writes them, and tidy fails if one is stale. */
+/** Pages from product code. `npm run gen` writes them, and tidy fails if one is stale. */
 export const generatedPages: readonly GeneratedPage[] = [
   {
     path: "docs/reference/cli.md",
     render: async () => (await commandLine()).cliPage(),
-  },
-  {
-    path: "docs/reference/compatibility.md",
-    render: async () =>
-      [
-        "# Compatibility\n",
-        (await olderBrokers()).librariesSection(),
-        (await compatibility()).compatibilityPage(),
-      ].join("\n"),
   },
   {
     path: "docs/reference/permissions.md",

@@ -77,6 +77,9 @@ export const freeDirectories: readonly string[] = [
   "tools",
 ];
 
+/** Private directories that `tools` may not import, because they depend on it. */
+export const toolsDependents: readonly string[] = ["conformance"];
+
 /** For each directory of `packages/broker/src`, the sibling directories that it may import. */
 export const brokerLayers: Readonly<Record<string, readonly string[]>> = {
   log: [],

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkDependencies, checkNodeImports } from "./dependencies.ts";
-import { checkLayers } from "./layers.ts";
+import { checkLayers, checkToolsImports } from "./layers.ts";
 import { treeOf } from "./tree.ts";
 
 const rootManifest = '{"name":"root","version":"1.0.0","devDependencies":{"fast-check":"4"}}';
@@ -34,6 +34,20 @@ test("detects multi-line imports, re-exports and dynamic imports", () => {
     "packages/runtime/src/c.ts": `const c = await ${dynamicImport};\n`,
   });
   assert.equal(checkLayers(tree).length, 3);
+});
+
+test("reports an import of conformance from tools, but not the reverse", () => {
+  const tree = treeOf({
+    "tools/a.ts": 'import "../conformance/src/b.ts";\nimport "../packages/cli/src/c.ts";\n',
+    "conformance/src/b.ts": 'import "../../tools/a.ts";\n',
+  });
+  assert.deepEqual(checkToolsImports(tree), [
+    {
+      file: "tools/a.ts",
+      line: 1,
+      message: "tools may not import conformance, which depends on it.",
+    },
+  ]);
 });
 
 test("reports a relative import into another package", () => {

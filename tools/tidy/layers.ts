@@ -1,7 +1,7 @@
 import * as path from "node:path";
 import type { Finding } from "./finding.ts";
 import { type Import, importsOf, packageNameOf } from "./imports.ts";
-import { brokerLayers, isInTestDirectory, packageLayers } from "./import-rules.ts";
+import { brokerLayers, isInTestDirectory, packageLayers, toolsDependents } from "./import-rules.ts";
 import { isTest, type Tree, type TreeFile } from "./tree.ts";
 
 const brokerSource = "packages/broker/src/";
@@ -15,6 +15,20 @@ export function checkLayers(tree: Tree): Finding[] {
       ...escapeFinding(file, found),
       ...directoryFinding(file, found),
     ]),
+  );
+}
+
+/** Checks that `tools` does not import a directory that depends on it. */
+export function checkToolsImports(tree: Tree): Finding[] {
+  const sources = tree.filter((file) => /^tools\/.*\.(ts|mjs)$/.test(file.path));
+  return sources.flatMap((file) =>
+    importsOf(file.text).flatMap((found) => {
+      const directory = resolve(file, found).split("/")[0]!;
+      if (!toolsDependents.includes(directory)) return [];
+
+      const message = `tools may not import ${directory}, which depends on it.`;
+      return [{ file: file.path, line: found.line, message }];
+    }),
   );
 }
 

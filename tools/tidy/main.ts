@@ -7,7 +7,7 @@ import { checkDependencies, checkNodeImports } from "./dependencies.ts";
 import { type Finding, formatFinding } from "./finding.ts";
 import { checkFreshDocs } from "./fresh-docs.ts";
 import { checkOptionalPeers, checkReadmeImports } from "./installing.ts";
-import { checkLayers } from "./layers.ts";
+import { checkLayers, checkToolsImports } from "./layers.ts";
 import { checkLinks } from "./links.ts";
 import { checkLock } from "./lock.ts";
 import { formatReport, report } from "./report.ts";
@@ -19,6 +19,7 @@ import { checkWords } from "./words.ts";
 
 const checks: readonly ((tree: Tree) => Finding[])[] = [
   checkLayers,
+  checkToolsImports,
   checkDependencies,
   checkNodeImports,
   checkSizes,

@@ -1,8 +1,15 @@
+import { compatibilityPage } from "../../../packages/broker/src/apis/compatibility-page.ts";
 import { NEWEST, OLDEST, releases } from "./releases.ts";
 import { scenarios } from "./scenarios.ts";
 
-/** Generates the part of `docs/reference/compatibility.md` that covers the libraries. */
-export function librariesSection(): string {
+export const PAGE = "docs/reference/compatibility.md";
+
+/** Generates the page from the libraries' scenarios and the broker's API table. */
+export function renderPage(): string {
+  return ["# Compatibility\n", librariesSection(), compatibilityPage()].join("\n");
+}
+
+function librariesSection(): string {
   return `## Features by broker version
 
 The libraries and the CLI support Apache Kafka ${OLDEST} and later, also during a rolling upgrade.
