@@ -43,6 +43,7 @@ export function cliPage(): string {
     ...kafkaToolPages.flatMap(kafkaToolLines),
     ...kafkaTransactionsLines(),
   ];
+
   return `${lines.join("\n")}\n`;
 }
 
@@ -53,6 +54,7 @@ function anchor({ name }: CommandDeclaration): string {
 function commandLines({ declaration }: Command): string[] {
   const { name, summary, details, options, examples } = declaration;
   const argumentTexts = declaration.arguments.map((argument) => ` ${argumentText(argument)}`);
+
   return [
     `## naru ${name}`,
     "",
@@ -81,6 +83,7 @@ function optionLine({ name, value, choices, doc, ...option }: OptionDeclaration)
 
 function kafkaTopicsLines(): string[] {
   const sorted = Object.entries<TopicFlag>(flags).toSorted(([a], [b]) => (a < b ? -1 : 1));
+
   return [
     "## kafka-topics.sh",
     "",
@@ -294,6 +297,7 @@ const kafkaToolPages: readonly KafkaToolPage[] = [
 
 function kafkaTransactionsLines(): string[] {
   const all = { "": { doc: "", flags: globalFlags }, ...subcommands };
+
   return [
     "",
     "## kafka-transactions.sh",
@@ -320,6 +324,7 @@ function kafkaTransactionsLines(): string[] {
 
 function kafkaToolLines({ name, text, flags: toolFlags, examples }: KafkaToolPage): string[] {
   const sorted = Object.entries(toolFlags).toSorted(([a], [b]) => (a < b ? -1 : 1));
+
   return [
     "",
     `## ${name}.sh`,

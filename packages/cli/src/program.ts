@@ -39,6 +39,7 @@ export function parseArguments(
     .helpCommand(false)
     .showSuggestionAfterError()
     .addHelpText("after", HELP_FOOTER);
+
   const groups = new Map<string, Program>();
   // Register only the matching commands. Registering all would add 5% to broker startup.
   const matching = commands.filter(({ declaration }) => declaration.name.split(" ")[0] === args[0]);
@@ -56,8 +57,10 @@ export function parseArguments(
       parsed = { command, options };
     });
   }
+
   for (const each of [program, ...groups.values(), ...program.commands]) silence(each, outputs);
   for (const group of groups.values()) for (const each of group.commands) silence(each, outputs);
+
   try {
     program.parse([...args], { from: "user" });
   } catch (error) {
@@ -79,11 +82,13 @@ function subProgram(
     details === undefined ? declaration.summary : `${declaration.summary} ${details}`,
   );
   sub.helpOption("-h, --help", "Print this help.");
+
   for (const argument of declaration.arguments) {
     sub.argument(argumentText(argument), argument.doc);
   }
   for (const option of declaration.options) sub.addOption(optionOf(option));
   if (declaration.takesUnknownArguments) sub.allowUnknownOption().allowExcessArguments();
+
   sub.addHelpText("after", examplesText(declaration.examples));
   return sub;
 }

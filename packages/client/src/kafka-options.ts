@@ -36,6 +36,7 @@ export function clusterOf(
   const { ssl, sasl, logger, runtime, ...rest } = options;
   const { producer: _p, consumer: _c, spring: _s, schemaRegistry: _r, ...keys } = rest;
   const { values, notes } = readOptions(clientConfigs, keys, { place: "Kafka options" });
+
   const cluster = new Cluster({
     ...values,
     endpoints,
@@ -50,6 +51,7 @@ export function clusterOf(
     tls: ssl === true ? {} : ssl === false ? undefined : ssl,
     sasl,
   });
+
   for (const note of notes) advise(cluster, "NARU_CONFIGURATION", note);
   return cluster;
 }

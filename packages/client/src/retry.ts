@@ -40,12 +40,14 @@ export async function withRetries<T>(
 ): Promise<T> {
   const backoff = { initialMs: policy.backoffMs, maxMs: policy.backoffMaxMs };
   const deadlineMs = clock.monotonicMs() + policy.timeoutMs;
+
   for (let attempts = 1; ; attempts += 1) {
     signal?.throwIfAborted();
     try {
       return await attempt();
     } catch (error) {
       if (!isRetriable(error) || mayRetry?.(error, attempts) === false) throw error;
+
       // Full jitter, so that clients that failed together do not retry together.
       const waitMs = random.next() * exponentialBackoffMs(attempts - 1, backoff);
       if (clock.monotonicMs() + waitMs >= deadlineMs) {

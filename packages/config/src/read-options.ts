@@ -49,6 +49,7 @@ export function readOptions<const Table extends ConfigTable>(
     return { problem: { key: name, source: place, problem: unknownOption(name, keys.keys()) } };
   });
   const problems = findings.flatMap(({ problem }) => problem ?? []);
+
   const invalidKeys = new Set(problems.map(({ key }) => key));
   const texts = new Map(
     set.filter(([name]) => !invalidKeys.has(name)).map(([name, value]) => [name, textOf(value)]),
@@ -57,12 +58,14 @@ export function readOptions<const Table extends ConfigTable>(
     table,
     (key) => texts.get(camelCase(key)) ?? table[key]?.default ?? null,
   );
+
   for (const { options: names, broken } of checks) {
     // An invalid value was replaced by its default, so rules that involve it are skipped.
     const problem = names.some((name) => invalidKeys.has(name)) ? undefined : broken(values);
     if (problem !== undefined) problems.push({ key: names[0], source: place, problem });
   }
   if (problems.length > 0) throw new ConfigError(problems);
+
   const configured = new Set(texts.keys()) as ReadonlySet<string>;
   return {
     values,

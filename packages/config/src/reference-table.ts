@@ -41,6 +41,7 @@ export function referenceTable<Definition extends ConfigDefinition>(
     ];
     return `| ${cells.map((cell) => cell.replaceAll("|", "\\|")).join(" | ")} |`;
   });
+
   return [
     `| key | type | default | valid | importance | state | ${column.head} | meaning |`,
     "|---|---|---|---|---|---|---|---|",

@@ -166,6 +166,7 @@ export class BrokerConnection implements Receiver {
     const connection = new BrokerConnection(address, options);
     const { runtime, connectTimeoutMs, logger } = options;
     const tls = options.tls && withCurrentStores(options.tls, logger);
+
     try {
       connection.#connection = await runtime.network.connect(
         { ...address, timeoutMs: connectTimeoutMs, signal, ...(tls === undefined ? {} : { tls }) },
@@ -176,6 +177,7 @@ export class BrokerConnection implements Receiver {
       const expected = "could not connect. Check that a Kafka broker is listening at this address.";
       throw connectionFailure(error, connection.#name, `${expected} ${messageOf(error)}`);
     }
+
     return connection;
   }
 
@@ -222,6 +224,7 @@ export class BrokerConnection implements Receiver {
     if (version === undefined)
       return Promise.reject(unsupportedApiError(this.#name, call.api, this.versions));
     if (this.#error !== undefined) return Promise.reject(this.#error);
+
     const correlationId = this.#correlationId;
     this.#correlationId = (this.#correlationId + 1) & 0x7fff_ffff;
     let chunks: Uint8Array[];
@@ -234,6 +237,7 @@ export class BrokerConnection implements Receiver {
     if (this.#corkedWrites === undefined || options.isLogin === true)
       this.#connection?.write(chunks);
     else this.#corkedWrites.push(chunks);
+
     const response = new Promise<Response>((resolve, reject) => {
       const timeoutMs = options.timeoutMs ?? this.#options.requestTimeoutMs;
       const { clock } = this.#options.runtime;
@@ -272,6 +276,7 @@ export class BrokerConnection implements Receiver {
     const corkedWrites: Uint8Array[][] = [];
     this.#corkedWrites = corkedWrites;
     const beganMs = runtime.clock.monotonicMs();
+
     const onTimeout = (): void =>
       this.#fail(
         new TimeoutError(
@@ -297,6 +302,7 @@ export class BrokerConnection implements Receiver {
     } finally {
       timer.cancel();
     }
+
     this.#hasAuthenticated = true;
     this.#corkedWrites = undefined;
     for (const chunks of corkedWrites) this.#connection?.write(chunks);
@@ -418,6 +424,7 @@ export class BrokerConnection implements Receiver {
       requestHeaderVersion(call.api, version),
     );
     call.encode(writer, request, version);
+
     writer.endFrame(mark);
     return writer.finish();
   }
@@ -436,6 +443,7 @@ export class BrokerConnection implements Receiver {
     this.#waiting.delete(correlationId);
     waiting.timer.cancel();
     this.#hasResponded ||= waiting.name !== apis.ApiVersions.name;
+
     try {
       waiting.onResponse(reader);
     } catch (error) {
@@ -466,6 +474,7 @@ export class BrokerConnection implements Receiver {
       );
       return;
     }
+
     const error = new TimeoutError(
       `${this.#name}: ${waiting.name} timed out after ${timeoutMs} ms. Closing the connection.`,
       { broker: this.#name },

@@ -64,11 +64,13 @@ export class FrameCollector {
         });
       }
       this.#hasBegun = true;
+
       if (size < 0 || size > FRAME_BYTES_MAX) {
         throw new RangeError(
           `a response announces ${size} bytes, expected 0 to ${FRAME_BYTES_MAX}: is this a Kafka broker?`,
         );
       }
+
       this.#sizeBytes = 0;
       const bufferBytes = Math.min(size, this.#trustedBytesMax);
       this.#frame = this.#allocate(bufferBytes) ?? new Uint8Array(bufferBytes);
@@ -76,6 +78,7 @@ export class FrameCollector {
       this.#announcedBytes = size;
       if (size === 0) this.#finish(this.#frame);
     }
+
     return count;
   }
 

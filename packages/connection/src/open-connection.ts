@@ -25,6 +25,7 @@ export async function openConnection(
   const connection = await BrokerConnection.connect(address, options, signal);
   const onAbort = (): void => connection.close();
   signal?.addEventListener("abort", onAbort);
+
   try {
     signal?.throwIfAborted();
     await negotiateVersions(connection);

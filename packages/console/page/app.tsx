@@ -29,11 +29,14 @@ export function App(): VNode {
   useRoute();
   const { data: session, error } = useQuery("session", {});
   if (session === undefined) return <Failure error={error} />;
+
   const { inside, login } = session;
   if (inside === null) return <Login asksForUser={login === "user"} />;
+
   const [path, name] = routeSegments();
   const section = sections.find((each) => each.path === path) ?? sections[0];
   const listed = sections.filter((each) => each.path !== "schemas" || inside.hasRegistry);
+
   return (
     <MayChange.Provider value={!inside.readOnly}>
       <header class="side">

@@ -18,12 +18,14 @@ async function request(
     ...(session === null ? {} : { authorization: `Bearer ${session}` }),
   };
   const sent = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
+
   const response = await fetch(`api/${path}`, { headers, signal, ...sent }).catch(
     (cause: unknown) => {
       throw new Error(t("The console server is not responding."), { cause });
     },
   );
   if (response.ok) return response;
+
   const text = await response.text();
   throw new Error(
     text.startsWith("{") ? (JSON.parse(text) as { error: string }).error : text.slice(0, 300),
@@ -95,6 +97,7 @@ export function useQuery<Name extends keyof Queries>(
     const left = new AbortController();
     let timer = 0;
     let latest = 0;
+
     const refresh = async (): Promise<void> => {
       window.clearTimeout(timer);
       const requestId = (latest += 1);
@@ -103,10 +106,12 @@ export function useQuery<Name extends keyof Queries>(
         (error: Error) => ({ error: error.message }),
       );
       if (left.signal.aborted || requestId !== latest) return;
+
       setQuery((before) => ("data" in next ? next : { ...before, ...next }));
       if (!document.hidden && (!once || "error" in next))
         timer = window.setTimeout(() => void refresh(), POLL_INTERVAL_MS);
     };
+
     for (const event of [CHANGED, "visibilitychange"])
       document.addEventListener(event, () => void refresh(), { signal: left.signal });
     void refresh();
@@ -115,5 +120,6 @@ export function useQuery<Name extends keyof Queries>(
       window.clearTimeout(timer);
     };
   }, [name, JSON.stringify(input)]);
+
   return query;
 }

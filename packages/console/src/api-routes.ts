@@ -82,6 +82,7 @@ export function apiRoutes(parts: ApiParts): Hono {
     (c, next) => (parts.logins.callerOf(c) === undefined ? Promise.reject(noLogin()) : next()),
     limitTo(RECORD_BYTES_MAX),
   );
+
   for (const [name, [handle, requiredAcl]] of Object.entries(queries)) {
     app.get(`/${name}`, async (c) => respond(c, await callOf(c, parts), requiredAcl, handle));
   }
@@ -98,6 +99,7 @@ export function apiRoutes(parts: ApiParts): Hono {
       });
     });
   }
+
   addSearch(app, parts);
   return app;
 }
@@ -107,6 +109,7 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
   app.get("/session", (c) => {
     const caller = logins.callerOf(c);
     if (caller === undefined) return c.json<Session>({ login: logins.kind, inside: null });
+
     const { user } = caller;
     const nowMs = monitor.clock.nowMs();
     // Hide notices from Kafka users, who may not be authorized to see the topics and files named.
@@ -117,6 +120,7 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
     ) {
       refreshing ??= monitor.refresh().finally(() => (refreshing = undefined));
     }
+
     return c.json<Session>({
       login: logins.kind,
       inside: {
@@ -129,6 +133,7 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
       },
     });
   });
+
   app.post("/logIn", limitTo(LOGIN_BYTES_MAX), async (c) => {
     const input = await inputOf(c);
     const id = await logins.logIn({ user: input.text("user"), password: input.text("password") });
@@ -141,6 +146,7 @@ function addSessions(app: Hono, { logins, monitor, readOnly, registry }: ApiPart
 function addSearch(app: Hono, parts: ApiParts): void {
   let searchCount = 0;
   const lineOf = (event: SearchEvent): Buffer => Buffer.from(`${JSON.stringify(event)}\n`);
+
   async function* linesOf(call: HandlerContext): AsyncGenerator<Buffer> {
     searchCount += 1;
     try {
@@ -157,6 +163,7 @@ function addSearch(app: Hono, parts: ApiParts): void {
       searchCount -= 1;
     }
   }
+
   app.post("/records", async (c) => {
     const call = await callOf(c, parts);
     const lines = linesOf(call);

@@ -55,6 +55,7 @@ export class BrokerScraper {
   async read(nodeId: number, url: string): Promise<BrokerMetrics> {
     const last = this.#last.get(nodeId);
     if (last !== undefined && this.#clock.monotonicMs() - last.atMs < CACHE_MS) return last.metrics;
+
     const text = await download(`${url}?${QUERY}`, LIMITS).catch((cause: unknown) => {
       throw new HTTPException(502, {
         message: `Cannot read the broker's metrics at ${url}: ${messageOf(cause)}.`,
@@ -68,6 +69,7 @@ export class BrokerScraper {
       ]),
     );
     const scrape = { atMs: this.#clock.monotonicMs(), values };
+
     const isComparable =
       last !== undefined &&
       scrape.atMs - last.atMs < RATE_WINDOW_MS_MAX &&
@@ -84,6 +86,7 @@ function metricsOf({ atMs, values }: Scrape, before: Scrape | undefined): Broker
     const increase = (values.get(series) ?? 0) - (before.values.get(series) ?? 0);
     return (1_000 * increase) / (atMs - before.atMs);
   };
+
   const requests = [...values.keys()].flatMap((series) => {
     const request = /_count_total\{request="(\w+)"\}$/.exec(series)?.[1];
     // FetchConsumer and FetchFollower add up to Fetch.
@@ -96,6 +99,7 @@ function metricsOf({ atMs, values }: Scrape, before: Scrape | undefined): Broker
     (file) => values.get(`${names.syncSeconds}{file="${file}",quantile="0.99"}`) ?? [],
   );
   const [free, size] = [values.get(names.freeBytes), values.get(names.sizeBytes)];
+
   return {
     bytesInPerSecond: rate(names.bytesIn),
     bytesOutPerSecond: rate(names.bytesOut),

@@ -25,12 +25,14 @@ export function pageRoutes(): Hono {
         etag,
       };
       if (c.req.header("if-none-match") === etag) return c.body(null, 304, headers);
+
       const acceptsGzip = /\bgzip\b/.test(c.req.header("accept-encoding") ?? "");
       return acceptsGzip
         ? c.body(zipped, 200, { ...headers, "content-encoding": "gzip" })
         : c.body(plain, 200, headers);
     });
   }
+
   return app;
 }
 

@@ -94,6 +94,7 @@ export class Sessions {
     if (user === "" || password === "") return undefined;
     if (this.#loginCount >= LOGINS_AT_ONCE_MAX)
       throw httpError(429, "Too many logins are in progress. Try again in a moment.");
+
     const { runtime, logger } = this.#defaultCaller.kafka;
     const caller = new Caller(
       new Kafka({
@@ -104,6 +105,7 @@ export class Sessions {
       }),
       user,
     );
+
     this.#loginCount += 1;
     try {
       await caller.sight();

@@ -73,11 +73,13 @@ export async function startConsole(
     ...registryProblemsOf(typeof schemaRegistry === "string" ? schemaRegistry : undefined),
   ];
   if (problems.length > 0) throw new ConfigError(problems);
+
   // Do not retry, because a user is waiting and the page retries failed queries itself.
   const registry =
     connection && new SchemaLookups(new RestClient({ maxRetries: 0, ...connection }));
   const kafka = "admin" in client ? client : new Kafka({ clientId: "naru-console", ...client });
   const logins = new Sessions(kafka, { token, logIn });
+
   const started: { close(): Promise<void> }[] = kafka === client ? [logins] : [kafka, logins];
   const close = async (): Promise<void> => {
     while (started.length > 0) await started.pop()!.close();
@@ -87,6 +89,7 @@ export async function startConsole(
     (loading ??= import("./records/filter-workers.ts").then(
       (loaded) => new loaded.FilterWorkers(kafka.runtime, registry),
     ));
+
   try {
     const monitor = await startMonitor(kafka, watching);
     started.push(monitor, { close: async () => (await loading)?.close() });

@@ -22,6 +22,7 @@ export function rootLogger(
         const log = { timestamp, logger: "kafkajs", message, ...extra };
         write({ namespace: namespace as string, level, label, log });
       };
+
     return {
       debug: method("DEBUG"),
       info: method("INFO"),

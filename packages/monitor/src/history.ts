@@ -55,6 +55,7 @@ export function historyRows(
   return [{ ...summary, topic: "" }, ...summary.topics].flatMap(
     ({ topic, health, lag, waitingMs }) => {
       if (lag === null || health === "unknown") return [];
+
       const sums = topic === "" ? [...progress.values()] : [progress.get(topic) ?? []].flat();
       return {
         groupId,

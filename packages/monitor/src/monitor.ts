@@ -63,6 +63,7 @@ export class Monitor implements AsyncDisposable {
     this.logger = settings.logger ?? cluster.logger;
     this.#outages = new OutageLog(this.logger);
     const agesMs = settings.certainAboveMs === undefined ? [] : [settings.certainAboveMs];
+
     this.#collector = new Collector({
       ...settings,
       agesMs,
@@ -76,6 +77,7 @@ export class Monitor implements AsyncDisposable {
       watched: this.#watched,
       signal: this.#closing.signal,
     });
+
     this.#alerting = new Alerting({ ...options, clock: this.clock, logger: this.logger });
     this.#running = this.#run();
   }
@@ -164,6 +166,7 @@ export class Monitor implements AsyncDisposable {
       await this.#poll(beganMs).catch((error: unknown) => this.#onFailed(error));
       if (signal.aborted) break;
       this.#alerting.review(this.#watched, this.#status);
+
       this.#pause = new AbortController();
       this.#polled.resolve();
       this.#polled = deferred();
@@ -171,6 +174,7 @@ export class Monitor implements AsyncDisposable {
       await this.clock.after(Math.max(0, leftMs), this.#pause.signal).catch(() => {});
       this.#pause = undefined;
     }
+
     this.#polled.resolve();
     if (this.#status.isUp) this.#alerting.storeGroups(this.#watched);
     await this.#alerting.close();
@@ -182,6 +186,7 @@ export class Monitor implements AsyncDisposable {
     const poll = await this.#collector.poll();
     const updatedMs = await this.#evaluate(poll);
     this.#outages.recovered("cluster", "the cluster is reachable again.");
+
     const notices = [
       ...poll.notices,
       ...this.#collector.notices,
@@ -197,6 +202,7 @@ export class Monitor implements AsyncDisposable {
       skippedGroupCount: this.#watched.skipped.size,
       ...(groupLimit && { groupLimit }),
     };
+
     this.#logNotices(this.#status);
     this.#parts.afterLook(this.view(), this.#closing.signal);
   }
@@ -206,6 +212,7 @@ export class Monitor implements AsyncDisposable {
     const isDeclaredService = matchingAny(this.settings.alwaysAlert ?? []);
     const { nowMs } = context;
     const spanMs = Math.max(0, nowMs - (this.#status.updatedMs ?? nowMs));
+
     const rows: HistoryRow[] = [];
     for (const group of this.#watched.groups.values()) {
       group.isDeclaredService = isDeclaredService(group.groupId);
@@ -218,6 +225,7 @@ export class Monitor implements AsyncDisposable {
       if (rows.length >= HISTORY_ROWS_PER_TURN) await this.#record(poll, nowMs, rows.splice(0));
       await poll.yieldIfBusy(group.positions.size);
     }
+
     await this.#record(poll, nowMs, rows);
     while (this.#history?.trim(nowMs) === true) await poll.yieldIfBusy(Infinity);
     return nowMs;

@@ -58,6 +58,7 @@ export function listenerContextCreators(
             .map((each) => wrapEnhancer(each, kind, options));
     return [kind.field, Object.assign(Object.create(creator), { getGlobalMetadata })];
   });
+
   return Object.fromEntries(entries) as ContextCreators;
 }
 

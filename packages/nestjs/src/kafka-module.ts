@@ -80,6 +80,7 @@ Inject(Kafka)(KafkaModule, undefined, 0);
 function withProviders(definition: DynamicModule, extras: KafkaModuleExtras): DynamicModule {
   const inject = [Kafka];
   const { lossyJson, boundSendsOnly } = extras;
+
   return {
     ...definition,
     global: true,

@@ -19,6 +19,7 @@ export function crc32cInJavaScript(bytes: Uint8Array, seed = 0): number {
   const slicedEnd = end - (end % SLICES);
   let crc = ~seed;
   let at = 0;
+
   // Entry b of table k is at k * 256 + b. A single array keeps the bounds checks cheap.
   for (; at < slicedEnd; at += SLICES) {
     crc =
@@ -39,6 +40,7 @@ export function crc32cInJavaScript(bytes: Uint8Array, seed = 0): number {
       t[256 + bytes[at + 14]!]! ^
       t[bytes[at + 15]!]!;
   }
+
   for (; at < end; at += 1) crc = t[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8);
   return ~crc >>> 0;
 }

@@ -81,6 +81,7 @@ function moduleOf(offsets: readonly number[]): Uint8Array {
     [id].concat(withSizePrefix([items.length, ...items.flat()]));
   const name = (text: string): number[] => withSizePrefix([...new TextEncoder().encode(text)]);
   const none = withSizePrefix([]);
+
   return Uint8Array.from(
     [
       MAGIC_AND_VERSION,

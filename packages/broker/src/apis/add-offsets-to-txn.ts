@@ -45,6 +45,7 @@ function handleAddOffsetsToTxn(
   apiVersion: number,
 ): AddOffsetsToTxnResponseDraft | DeferredResponse<AddOffsetsToTxnResponseDraft> {
   if (transactionalId === "") return response("INVALID_REQUEST");
+
   // The offsets topic may not exist yet. It is created by the first FindCoordinator for a group.
   const partition =
     broker.groups.shards.partitionFor(groupId) ??
@@ -56,6 +57,7 @@ function handleAddOffsetsToTxn(
     partitions: [{ topic: OFFSETS_TOPIC, partition }],
     clientTransactionVersion: 0,
   };
+
   return sendTransactionRequest<AddOffsetsToTxnResponseDraft>(broker, transactionalId, {
     run: (context, to) => {
       const error = addPartitions(context, call);

@@ -86,6 +86,7 @@ async function handleBrokers(
   if (!isAuthorized(caller, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME)) {
     return { throttleTimeMs: 0, errorCode: codeOf("CLUSTER_AUTHORIZATION_FAILED") };
   }
+
   const results = transactions.map(async (transaction) => {
     const call = {
       ...transaction,
@@ -95,6 +96,7 @@ async function handleBrokers(
     const topicResults = await addOrVerify(broker, call);
     return { transactionalId: transaction.transactionalId, topicResults };
   });
+
   const resultsByTransaction = await Promise.all(results);
   // Kafka fails the whole request when one of its results cannot be encoded.
   const isFailed = resultsByTransaction.some(({ topicResults }) => topicResults.some(isUnwritable));
@@ -131,6 +133,7 @@ async function addOrVerify(
   if (client !== undefined && !isAuthorized(client, "WRITE", "TRANSACTIONAL_ID", transactionalId)) {
     return resultsOf(addCall.topics, () => "TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
   }
+
   const topics = verifyOnly ? withoutRepetition(addCall.topics) : addCall.topics;
   const partitions = partitionsIn(topics);
   const refusals = partitions.map((partition) => refusalOf(broker, addCall, partition));
@@ -138,6 +141,7 @@ async function addOrVerify(
     return resultsOf(topics, (_partition, index) => refusals[index] ?? "OPERATION_NOT_ATTEMPTED");
   }
   if (transactionalId === "") return resultsOf(topics, () => "INVALID_REQUEST");
+
   const call = { ...addCall, partitions };
   const all = (error: ErrorName): readonly ErrorName[] => partitions.map(() => mapError(error));
   const errors = await sendTransactionRequest<readonly ErrorName[]>(broker, transactionalId, {
@@ -150,6 +154,7 @@ async function addOrVerify(
     isAhead: (state) => isProducerAhead(state, call),
     failed: all,
   });
+
   return resultsOf(topics, (_partition, index) => errors?.[index] ?? "UNKNOWN_SERVER_ERROR");
 }
 

@@ -47,6 +47,7 @@ export function addWrittenPartitions(
   const { isEnabled, retryBackoffMs, retryMaxMs } = broker.verificationSettings();
   const isAdding = producer.operation === "add";
   if (!isAdding && !isEnabled) return done(writes.map(() => unverified));
+
   const { clock } = broker;
   const { transactionalId } = producer;
   const startMs = clock.monotonicMs();
@@ -58,6 +59,7 @@ export function addWrittenPartitions(
       if (isEnding && mayRetry()) retry(broker, { transactionalId, retryBackoffMs }, attempt);
       else done(isEnabled ? verifications : verifications.map(withoutGuard));
     });
+
   attempt();
 }
 
@@ -87,11 +89,13 @@ function addOrVerify(
   const verifications = writes.map((write) => beginVerification(producer, write));
   const unknown = verifications.flatMap(({ guard = 0 }, index) => (guard > 0 ? [index] : []));
   if (unknown.length === 0) return done(verifications);
+
   const partitions = unknown.map((index) => {
     const { topic, index: partition } = writes[index]!.partition;
     return { topic, partition };
   });
   const verifyOnly = operation !== "add";
+
   transactions.addOrVerifyPartitions(
     { transactionalId, producerId, producerEpoch, partitions, verifyOnly },
     (errors) => {

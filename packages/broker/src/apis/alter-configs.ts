@@ -41,6 +41,7 @@ export function alterConfigsApi(
           forwarded,
           context,
         );
+
         return response.responses;
       });
     },

@@ -66,6 +66,7 @@ function responseOf(
       for (const partition of partitions) errors.set(partition, errorOf(path, name, partition));
     }
   }
+
   const results = [...byTopic].map(([topicName, errors]) => ({
     topicName,
     partitions: [...errors].map(([partitionIndex, error]) => ({

@@ -121,6 +121,7 @@ function storeRefusal(
     if (value === null) values.delete(name);
     else values.set(name, value);
   }
+
   for (const { name } of configs) {
     if (!values.has(name) || !isStoreKey(listenerConfigBase(name) ?? "")) continue;
     const listener = name.split(".")[2]!;
@@ -130,6 +131,7 @@ function storeRefusal(
         : `${name}: found capitals, expected ${name.toLowerCase()}.`;
     if (message !== undefined) return { error: "INVALID_REQUEST", message };
   }
+
   return undefined;
 }
 

@@ -80,12 +80,14 @@ function handleApiVersions(
   }
   const error = identityError(request, { broker, role });
   if (error !== undefined) return failed(request, error);
+
   const { features, offset } = broker.image();
   const finalized = servedFinalizedFeatures(features);
   if (role === "controller")
     for (const [name, level] of features.levels) finalized.set(name, level);
   const kraftVersion = broker.kraftVersion();
   if (kraftVersion > 0) finalized.set(KRAFT_VERSION, kraftVersion);
+
   return {
     errorCode: 0,
     apiKeys: rowsOf(apis()),

@@ -79,6 +79,7 @@ export class AutoTopicCreation {
       isOnAddedLoopback,
       clientId,
     });
+
     const { errorCode = 0, errorMessage = null } = response.topics[0] ?? {};
     const error = errorByCode(errorCode);
     if (error === "NONE" || error === "TOPIC_ALREADY_EXISTS") return;

@@ -25,6 +25,7 @@ export function describeLoggers(
   if (Number(resourceName) !== nodeId) {
     return invalid(`Unexpected broker id, expected ${nodeId} but received ${resourceName}`);
   }
+
   return [
     {
       name: ROOT,
@@ -55,12 +56,14 @@ export function alterLoggers(
   if (new Set(configs.map(({ name }) => name)).size < configs.length) {
     return invalid("Error due to duplicate config keys");
   }
+
   let level: KafkaLogLevel = logger.kafkaLevel;
   for (const change of configs) {
     const outcome = levelOf(change);
     if (typeof outcome !== "string") return outcome;
     level = outcome;
   }
+
   if (!validateOnly) logger.kafkaLevel = level;
   return { error: "NONE", message: null };
 }

@@ -38,9 +38,11 @@ export function consumerGroupDescribeApi(
     decode: decodeConsumerGroupDescribeRequest,
     handle: async ({ groupIds, includeAuthorizedOperations }, context) => {
       if (!isConsumerProtocolServed(broker)) return errorResponse(groupIds, "UNSUPPORTED_VERSION");
+
       const groups = await Promise.all(
         groupIds.map((groupId) => describeOne(broker, groupId, context)),
       );
+
       return {
         throttleTimeMs: 0,
         groups: groups.map((group) => ({
@@ -66,12 +68,14 @@ async function describeOne(
     return undescribedConsumerGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
   }
   if (groupId === "") return undescribedConsumerGroup(groupId, "INVALID_GROUP_ID");
+
   const failed = (error: ErrorName): DescribedGroup => undescribedConsumerGroup(groupId, error);
   const response = await sendGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeConsumerGroup(state, groupId)),
     failed,
   });
   if (response === undefined) return failed("UNKNOWN_SERVER_ERROR");
+
   const topics = response.members.flatMap(({ assignment, targetAssignment }) => [
     ...assignment.topicPartitions,
     ...targetAssignment.topicPartitions,

@@ -36,6 +36,7 @@ export function createDelegationTokenApi(): Api<
         tokenRequesterPrincipalType: requesterType,
         tokenRequesterPrincipalName: requesterName,
       };
+
       return {
         throttleTimeMs: 0,
         errorCode: codeOf("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"),

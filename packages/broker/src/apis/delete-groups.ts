@@ -53,6 +53,7 @@ async function deleteOne(
   if (!isAuthorized(caller, "DELETE", "GROUP", groupId)) {
     return { error: "GROUP_AUTHORIZATION_FAILED", message: null };
   }
+
   const outcome = await runGroupRequest<OperationOutcome>(broker, groupId, {
     run: (context, to) => {
       if (context.state.groups.get(groupId)?.type === "share")
@@ -63,6 +64,7 @@ async function deleteOne(
   });
   const results = "error" in outcome ? [outcome] : outcome;
   for (const result of results) if (result.error !== "NONE") return result;
+
   caller.guard.changed(caller, [{ what: "group", name: groupId, before: "Empty", after: null }]);
   return { error: "NONE", message: null };
 }

@@ -44,6 +44,7 @@ export function deleteRecordsApi(
         );
         return { name, partitions: await Promise.all(deleted) };
       });
+
       return { throttleTimeMs: 0, topics: await Promise.all(topics) };
     },
     encode: encodeDeleteRecordsResponse,
@@ -59,14 +60,17 @@ async function deleteFrom(
   if (!isAuthorized(caller, "DELETE", "TOPIC", topic))
     return partitionError(requested, "TOPIC_AUTHORIZATION_FAILED");
   if (isInternalTopic(topic)) return partitionError(requested, "INVALID_TOPIC_EXCEPTION");
+
   const found = findLeader(broker, { name: topic }, requested.partitionIndex);
   if (found.partition === undefined) return partitionError(requested, found.error);
   const { partition } = found;
   if (!partition.log.config.cleanupDelete) return partitionError(requested, "POLICY_VIOLATION");
+
   const offset =
     requested.offset === UP_TO_HIGH_WATERMARK ? partition.highWatermark : requested.offset;
   if (offset < 0 || offset > partition.highWatermark)
     return partitionError(requested, "OFFSET_OUT_OF_RANGE");
+
   const before = partition.log.logStartOffset;
   partition.log.raiseLogStartOffset(offset);
   const change = {
@@ -75,6 +79,7 @@ async function deleteFrom(
     after: partition.log.logStartOffset,
   };
   caller.guard.changed(caller, [{ what: "log start offset", ...change }]);
+
   // The error can be ignored here, because a disk failure already stops the broker.
   const isDurable = await partition.log.syncLogStartOffset().catch(() => false);
   if (!isDurable && partition.isLeader) return partitionError(requested, "KAFKA_STORAGE_ERROR");

@@ -31,11 +31,13 @@ export function describeAclsApi(
     handle: (filter, { guard }) => {
       if (!guard.hasAuthorizer)
         return errorResponse("SECURITY_DISABLED", "No Authorizer is configured on the broker");
+
       const byPattern = groupBy(filterAcls(broker.image().acls, filter), patternKey);
       const resources = Array.from(byPattern.values(), (acls) => {
         const { resourceType, resourceName, patternType } = acls[0]!;
         return { resourceType, resourceName, patternType, acls };
       });
+
       return { throttleTimeMs: 0, errorCode: 0, errorMessage: "", resources };
     },
     encode: encodeDescribeAclsResponse,

@@ -32,6 +32,7 @@ export function describeClientQuotasApi(
     decode: decodeDescribeClientQuotasRequest,
     handle: ({ components, strict }) => {
       checkFilter(components);
+
       const found = broker
         .image()
         .clientQuotas.entities()
@@ -45,6 +46,7 @@ export function describeClientQuotasApi(
           })),
         }),
       );
+
       return { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: "", entries };
     },
     encode: encodeDescribeClientQuotasResponse,
@@ -101,6 +103,7 @@ function checkFilter(components: readonly Component[]): void {
     checkMatch(component);
     types.add(entityType);
   }
+
   if (types.has("ip") && types.size > 1) {
     throw invalid(
       "Invalid entity filter component combination. IP filter component should not be used with " +

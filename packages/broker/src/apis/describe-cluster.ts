@@ -52,8 +52,10 @@ function handleDescribeCluster(
     const message = `Unsupported endpoint type ${endpointType}`;
     return failed(request, "UNSUPPORTED_ENDPOINT_TYPE", message);
   }
+
   const view = new ClusterView(broker.image(), context.listenerName);
   const withFenced = request.includeFencedBrokers;
+
   return {
     throttleTimeMs: 0,
     errorCode: 0,

@@ -84,6 +84,7 @@ function describeResource(
   found: DescribedConfig[] | ApiError,
 ): ResourceResponse {
   if (!Array.isArray(found)) return resourceError(resource, found);
+
   return {
     errorCode: 0,
     errorMessage: "",

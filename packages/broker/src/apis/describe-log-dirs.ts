@@ -67,6 +67,7 @@ function describeDir(dir: LogDirView, isRequested: PartitionFilter): DirResponse
       isFutureKey: false,
     });
   }
+
   return {
     errorCode: codeOf(dir.error),
     logDir: dir.path,

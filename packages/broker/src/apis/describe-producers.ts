@@ -60,6 +60,7 @@ function describeTopic(
     const failure = { error: "UNKNOWN_TOPIC_OR_PARTITION", message } as const;
     return partitionIndexes.map((index) => partitionError(index, failure));
   }
+
   return partitionIndexes.map((index) => describeOne(broker, topic, index));
 }
 

@@ -56,6 +56,7 @@ function handleDescribeTopicPartitions(
   );
   let left = Math.max(limit, 1);
   const topics: TopicResponse[] = [];
+
   const { access } = context;
   const names = namesOf(request, view);
   // Unauthorized topics are omitted when listing all topics. If named, they come last with an
@@ -68,9 +69,11 @@ function handleDescribeTopicPartitions(
     topics: [...topics, ...refused],
     nextCursor,
   });
+
   for (const name of names) {
     if (!access.allows("DESCRIBE", "TOPIC", name)) continue;
     if (left === 0) return response({ topicName: name, partitionIndex: 0 });
+
     const start = name === request.cursor?.topicName ? request.cursor.partitionIndex : 0;
     const { topic, next } = describe(view, name, { start, limit: left });
     topics.push({
@@ -80,6 +83,7 @@ function handleDescribeTopicPartitions(
     if (next !== undefined) return response({ topicName: name, partitionIndex: next });
     left -= topic.partitions.length;
   }
+
   return response(null);
 }
 
@@ -126,6 +130,7 @@ function describe(
         : "INVALID_TOPIC_EXCEPTION";
     return { topic: { ...emptyTopic(name), errorCode: codeOf(error) }, next: undefined };
   }
+
   const partitions: PartitionResponse[] = [];
   for (const [index, partition] of found.partitions.from(start)) {
     if (partitions.length === limit) {
@@ -133,6 +138,7 @@ function describe(
     }
     partitions.push(describePartition(view, index, partition));
   }
+
   return { topic: { ...emptyTopic(name), topicId: found.id, partitions }, next: undefined };
 }
 

@@ -55,11 +55,13 @@ async function describeOne(
     return failed("TRANSACTIONAL_ID_AUTHORIZATION_FAILED");
   }
   if (transactionalId === "") return failed("INVALID_REQUEST");
+
   const described = await sendTransactionRequest<Described>(broker, transactionalId, {
     run: ({ state, step }, to) => step.reply(to, describeTransaction(state, transactionalId)),
     failed,
   });
   if (described === undefined) return failed("UNKNOWN_SERVER_ERROR");
+
   const topics = described.topics.filter(({ topic }) =>
     caller.access.allows("DESCRIBE", "TOPIC", topic),
   );

@@ -35,6 +35,7 @@ export function describeUserScramCredentialsApi(
         const isRepeated = userNames.indexOf(user) !== userNames.lastIndexOf(user);
         return isRepeated ? duplicateUserError(user) : describeUser(user, scramCredentials);
       });
+
       return { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: "", results };
     },
     encode: encodeDescribeUserScramCredentialsResponse,

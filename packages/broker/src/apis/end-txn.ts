@@ -51,6 +51,7 @@ async function end(
   { apiVersion }: RequestContext,
 ): Promise<ProducerIdentity> {
   if (transactionalId === "") return noIdentity("INVALID_REQUEST");
+
   const bumpsEpoch = apiVersion >= EPOCH_BUMP_SINCE_VERSION;
   // If the epoch is exhausted, the bump needs a new producer id.
   if (bumpsEpoch) await broker.untilProducerIdAvailable();
@@ -59,6 +60,7 @@ async function end(
   // An abort with an epoch bump is written even if no transaction is open. That write fails on a
   // deposed coordinator, so only the producer id and epoch need checking.
   const isAhead = bumpsEpoch && !committed ? isProducerAhead : isEndAhead;
+
   const identity = await sendTransactionRequest<ProducerIdentity>(broker, transactionalId, {
     run: (context, to) => {
       const call = { ...sender, outcome, to } as const;

@@ -114,6 +114,7 @@ export function partitionsOf(request: FetchRequest): Map<string, FetchedPartitio
       });
     }
   }
+
   return partitions;
 }
 

@@ -62,6 +62,7 @@ export function findCoordinatorApi(
   broker: Broker,
 ): Api<FindCoordinatorRequest, FindCoordinatorResponseDraft> {
   const byKeyType = coordinations(broker);
+
   return {
     key: 10,
     name: "FindCoordinator",
@@ -83,9 +84,12 @@ export function findCoordinatorApi(
           coordinatorError(key, "INVALID_REQUEST", MALFORMED_REQUEST);
         return inVersion(request, context, refused);
       }
+
       const find = (): FindCoordinatorResponseDraft => response(broker, kind, { request, context });
       if (request.keyType === SHARE && !isShareVersionFinalized(broker)) return find();
+
       const isMissing = broker.advertisedImage().topics.byName(kind.topic) === undefined;
+
       const keys =
         context.apiVersion < KEYS_SINCE_VERSION ? [request.key] : request.coordinatorKeys;
       const isAllowed = (key: string): boolean =>

@@ -41,9 +41,11 @@ export function incrementalAlterConfigsApi(
         broker: alterBroker,
         logger: (resource) => alterLoggers(broker, resource, request),
       });
+
       const after = broker.logger.kafkaLevel;
       if (after !== before)
         context.guard.changed(context, [{ what: "logger", name: "root", before, after }]);
+
       return forwardAltered(request.resources, refusals, async (resources) => {
         const forwarded = { ...request, resources };
         const response = await broker.controller.request(

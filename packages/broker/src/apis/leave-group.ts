@@ -31,12 +31,14 @@ export function leaveGroupApi(
     decode: decodeLeaveGroupRequest,
     handle: ({ groupId, memberId, members }, caller) => {
       if (groupId === "") return errorResponse("INVALID_GROUP_ID");
+
       const leavers =
         caller.apiVersion < MEMBERS_SINCE_VERSION ? [{ memberId, groupInstanceId: null }] : members;
       const left = sendGroupRequest<LeaveGroupResponseDraft>(broker, groupId, {
         run: (context, to) => leaveGroup(context, { groupId, leavers, to }),
         failed: errorResponse,
       });
+
       if (!caller.guard.hasAuditFile || !members.some(isNamedByAdmin)) return left;
       return left.then((response) => {
         caller.guard.changed(caller, removedMembers(groupId, response?.members ?? []));

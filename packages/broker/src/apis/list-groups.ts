@@ -37,12 +37,14 @@ export function listGroupsApi(
       const isSeen = ({ groupId }: ListedGroup): boolean =>
         canDescribeAll || access.allows("DESCRIBE", "GROUP", groupId);
       const filter = { states: lowerCase(statesFilter), types: lowerCase(typesFilter) };
+
       const response = new DeferredResponse<ListGroupsResponseDraft>();
       broker.groups.shards.runOnAll<ListedGroup[] | ErrorName>({
         run: ({ state }) => listGroups(state, filter).filter(isSeen),
         failed: (error) => error,
         done: (shards) => response.resolve(mergeShards(shards)),
       });
+
       return response;
     },
     encode: encodeListGroupsResponse,

@@ -82,6 +82,7 @@ async function respondToAll(
       topics.push({ name, partitions: refused });
       continue;
     }
+
     const responses: PartitionResponse[] = [];
     for (const requested of partitions) {
       const isDuplicate = duplicates.has(`${name}/${requested.partitionIndex}`);
@@ -98,6 +99,7 @@ async function respondToAll(
     }
     topics.push({ name, partitions: responses });
   }
+
   return { throttleTimeMs: 0, topics };
 }
 
@@ -114,11 +116,14 @@ async function respondToOne(broker: Broker, query: OffsetQuery): Promise<Partiti
   if (!isKnown || version < (SINCE.get(requested.timestamp) ?? 0)) {
     return partitionError(requested, "UNSUPPORTED_VERSION");
   }
+
   const found = findReplica(broker, query);
   if (found.partition === undefined) return partitionError(requested, found.error);
   const { partition } = found;
+
   const epochError = checkLeaderEpoch(partition, requested.currentLeaderEpoch);
   if (epochError !== "NONE") return partitionError(requested, epochError);
+
   // As in Kafka, only consumers are limited to the high watermark. Followers, debugging tools and
   // clients that leave the replica id at 0 can see the whole log.
   const end =
@@ -128,6 +133,7 @@ async function respondToOne(broker: Broker, query: OffsetQuery): Promise<Partiti
         )
       : partition.log.logEndOffset;
   const endError = endErrorOf(partition, query);
+
   try {
     const { timestamp, offset, leaderEpoch } = await findOffset(
       partition,

@@ -47,6 +47,7 @@ function handleListTransactions(
   const pattern = request.transactionalIdPattern ?? "";
   const ids = pattern === "" ? undefined : compilePattern(pattern);
   if (ids !== undefined && "problem" in ids) return errorResponse("INVALID_REGULAR_EXPRESSION");
+
   const filter: TransactionFilter = {
     producerIds: new Set(request.producerIdFilters),
     states: new Set(request.stateFilters),
@@ -54,6 +55,7 @@ function handleListTransactions(
     ids,
   };
   const unknownStateFilters = request.stateFilters.filter((name) => !isTransactionState(name));
+
   const response = new DeferredResponse<ListTransactionsResponseDraft>();
   broker.transactions.shards.runOnAll<ListedTransaction[] | ErrorName>({
     run: ({ state, step }) =>

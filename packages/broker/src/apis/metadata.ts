@@ -55,6 +55,7 @@ const REFUSED = codeOf("TOPIC_AUTHORIZATION_FAILED");
 /** Lists the brokers with their addresses, and topics with the leaders of their partitions. */
 export function metadataApi(broker: Broker): Api<MetadataRequest, MetadataResponseDraft> {
   const autoCreation = new AutoTopicCreation(broker);
+
   return {
     key: 3,
     name: "Metadata",
@@ -83,10 +84,12 @@ function handleMetadata(
 ): MetadataResponseDraft {
   const version = context.apiVersion;
   checkTopics(request, version);
+
   const view = new ClusterView(broker.advertisedImage(), context.listenerName);
   const creates = request.allowAutoTopicCreation && broker.config().autoCreateTopicsEnable;
   const responses = new TopicResponses(view, context, creates ? autoCreation : undefined);
   const withOperations = version >= OPERATIONS_SINCE_VERSION;
+
   return {
     throttleTimeMs: 0,
     brokers: view.brokers({ withFenced: false }).map(({ broker: { id, rack }, endpoint }) => ({
@@ -211,8 +214,10 @@ class TopicResponses {
     const isrNodes = partition.isr.filter(isVisible);
     const hasAllReplicas =
       replicaNodes.length === partition.replicas.length && isrNodes.length === partition.isr.length;
+
     const hasLeader = view.isReachable(partition.leader);
     const error = hasLeader ? "NONE" : this.#leaderError(partition.leader);
+
     return {
       errorCode: codeOf(hasLeader && !hasAllReplicas ? "REPLICA_NOT_AVAILABLE" : error),
       partitionIndex,

@@ -54,6 +54,7 @@ function handleOffsetCommit(
   const found = request.topics.map((topic) => find(broker, topic, caller));
   const known = { ...request, topics: knownTopics(found) };
   if (known.topics.length === 0) return responseOf(found, []);
+
   const deferredResponse = new DeferredResponse<OffsetCommitResponseDraft>();
   // Admin tools reset offsets with a commit that has no member id.
   const isAudited = request.memberId === "" && caller.guard.hasAuditFile;
@@ -71,6 +72,7 @@ function handleOffsetCommit(
     isAhead: (state) => isMemberAhead(state, request.groupId, request.generationIdOrMemberEpoch),
     onlyWrites: true,
   });
+
   return deferredResponse;
 }
 

@@ -36,11 +36,13 @@ export function offsetDeleteApi(
         name,
         partitions: partitions.filter(({ partitionIndex }) => exists(name, partitionIndex)),
       }));
+
       const requested = {
         ...request,
         topics: known.filter(({ partitions }) => partitions.length > 0),
       };
       let audited: AuditedOffsets | undefined;
+
       const response = await sendGroupRequest<OffsetDeleteResponseDraft>(broker, request.groupId, {
         run: (context, to) => {
           audited = new AuditedOffsets(context.state, requested);
@@ -49,6 +51,7 @@ export function offsetDeleteApi(
         failed: failedOffsetDelete,
       });
       if (response === undefined || response.errorCode !== 0) return response;
+
       caller.guard.changed(caller, audited?.changes(response.topics) ?? []);
       const results = request.topics.map((topic) =>
         responseOf(

@@ -62,6 +62,7 @@ async function handleOffsetFetch(
     );
     return { groups };
   }
+
   const topics =
     request.topics?.map(({ name, partitionIndexes }) => ({
       name,
@@ -101,10 +102,12 @@ async function fetchGroup(
   const { caller, requireStable } = options;
   if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId))
     return failedGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
+
   const isById = caller.apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const { topics: images } = broker.image();
   const nameOf = (topic: { name: string; topicId: string }): string | undefined =>
     isById ? images.byId(topic.topicId)?.name : topic.name;
+
   const failed: TopicResponse[] = [];
   const requested =
     requestedGroup.topics?.flatMap((topic) => {
@@ -117,6 +120,7 @@ async function fetchGroup(
       );
       return [];
     }) ?? null;
+
   const response = await sendGroupRequest<GroupResponse>(broker, groupId, {
     run: ({ state, step }, to) => {
       const error = fetchError(state, requestedGroup);
@@ -129,6 +133,7 @@ async function fetchGroup(
   });
   const fetched = response ?? failedGroup(groupId, "UNKNOWN_SERVER_ERROR");
   if (fetched.errorCode !== 0) return fetched;
+
   const visibleTopics = fetched.topics.flatMap((topic): TopicResponse[] => {
     if (!caller.access.allows("DESCRIBE", "TOPIC", topic.name ?? "")) return [];
     if (!isById) return [topic];

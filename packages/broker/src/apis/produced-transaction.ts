@@ -34,6 +34,7 @@ export function transactionOf(
       // Authorize based on the batch's flag, so that omitting the transactional id is no bypass.
       if (!mayUse(request, caller)) return NOT_ALLOWED;
       if (!isInTransaction(records)) continue;
+
       const { producerId, producerEpoch } = RecordBatch.at(records);
       if (found === undefined) found = { producerId, producerEpoch };
       else if (found.producerId !== producerId || found.producerEpoch !== producerEpoch) {
@@ -42,6 +43,7 @@ export function transactionOf(
       }
     }
   }
+
   return found;
 }
 

@@ -37,12 +37,15 @@ async function handleShareAcknowledge(
 ): Promise<ShareAcknowledgeResponseDraft> {
   const member = memberOf(broker, request);
   if ("error" in member) return failedShareRequest(member);
+
   const { sessions } = broker.sharePartitions;
   const session = sessions.resume(member, request.shareSessionEpoch);
   if (typeof session === "string") return failedShareRequest({ error: session, message: null });
+
   const call = { broker, context, member };
   const results = acknowledgeAll(call, request);
   if (request.shareSessionEpoch === CLOSE_EPOCH) sessions.close(session);
+
   const response = new ShareResponse<PartitionData>(call);
   for (const each of await results) {
     response.add(each.topicId, {

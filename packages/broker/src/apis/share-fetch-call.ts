@@ -44,6 +44,7 @@ export class ShareFetchCall {
     const { broker, context } = call;
     this.#call = call;
     this.#session = session;
+
     this.#deadlineMs = broker.clock.monotonicMs() + request.maxWaitMs;
     const quotaBytes = Math.max(1, context.guard.quotas.fetchBytesMax(context));
     const maxBytes = Math.min(request.maxBytes, broker.fetchMaxBytes(), quotaBytes);
@@ -56,10 +57,12 @@ export class ShareFetchCall {
       // As in Kafka, and unlike with Fetch, a limit of 0 returns no records.
       minOneBatch: request.maxBytes > 0,
     };
+
     if (request.maxRecords <= 0) {
       this.#isFinished = true;
       return;
     }
+
     session.fetch?.finish();
     session.fetch = this;
     context.onClosed(() => this.finish());
@@ -125,6 +128,7 @@ export class ShareFetchCall {
           fetch.fail(found);
           return false;
         }
+
         const { minBytes } = this.#budget;
         const bytes = Math.min(availableBytes, minBytes);
         this.#availableBytes += bytes - countedBytes;
@@ -144,6 +148,7 @@ export class ShareFetchCall {
         if (error.error === "NOT_LEADER_OR_FOLLOWER") this.#respond();
       },
     };
+
     return fetch;
   }
 

@@ -55,6 +55,7 @@ async function handleShareFetch(
 ): Promise<ShareFetchResponseDraft> {
   const member = checkRequest(request) ?? memberOf(broker, request);
   if ("error" in member) return failedShareRequest(member);
+
   const call = { broker, context, member };
   const { sessions } = broker.sharePartitions;
   const epoch = request.shareSessionEpoch;
@@ -63,16 +64,19 @@ async function handleShareFetch(
   // Clients retry at once, so the response is delayed.
   if (session === "SHARE_SESSION_LIMIT_REACHED") await delay(call, request.maxWaitMs);
   if (typeof session === "string") return failedShareRequest({ error: session, message: null });
+
   if (!updatePartitions(broker, session, request)) {
     sessions.close(session);
     const message = `The share session has more than ${UNKNOWN_PARTITIONS_MAX} unknown partitions.`;
     return failedShareRequest({ error: "SHARE_SESSION_NOT_FOUND", message });
   }
+
   const fetch = new ShareFetchCall(call, session, request);
   const acknowledging = acknowledgeAll(call, request);
   if (epoch === CLOSE_EPOCH) sessions.close(session);
   // The response must wait for the write anyway, and acquiring afterwards can use the freed locks.
   const acknowledged = await acknowledging;
+
   return responseOf(call, acknowledged, await fetch.run());
 }
 
@@ -89,6 +93,7 @@ function checkRequest(request: ShareFetchRequest): ApiError | undefined {
   if (acquireModes[shareAcquireMode] === undefined) {
     return invalidRequest(`Unknown share acquire mode ${shareAcquireMode}.`);
   }
+
   const acknowledgesTooEarly =
     request.shareSessionEpoch === OPEN_EPOCH &&
     topics.some(({ partitions }) =>
@@ -124,6 +129,7 @@ function updatePartitions(
     for (const index of partitions) session.partitions.delete(keyOf({ topicId, index }));
   }
   if (!hasAdded) return true;
+
   const unknown = [...session.partitions.values()].filter(
     (id) => topicImageOf(broker, id)?.partitions.has(id.index) !== true,
   );
@@ -148,6 +154,7 @@ function responseOf(
       records: delivery?.records ?? [],
       acquiredRecords: delivery?.acquired ?? [],
     });
+
   const rest = new Map(acknowledged.map((each) => [keyOf(each), each]));
   for (const each of fetched) {
     const key = keyOf(each.id);
@@ -155,5 +162,6 @@ function responseOf(
     rest.delete(key);
   }
   for (const each of rest.values()) add({ id: each, result: noError }, each.result);
+
   return response.build();
 }

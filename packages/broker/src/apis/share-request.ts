@@ -104,6 +104,7 @@ export function acknowledgeAll(
       requested.set(key, entry);
     }
   }
+
   return Promise.all(
     Array.from(requested.values(), async (entry) => ({
       topicId: entry.topicId,

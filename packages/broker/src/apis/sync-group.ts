@@ -37,6 +37,7 @@ export function syncGroupApi(
         return failedSync("INCONSISTENT_GROUP_PROTOCOL");
       }
       if (groupId === "") return failedSync("INVALID_GROUP_ID");
+
       return sendGroupRequest<SyncGroupResponseDraft>(broker, groupId, {
         run: (context, to) => syncGroup(context, { request, to }),
         // A loading coordinator does not know the generation yet, so make the member rejoin.

@@ -70,17 +70,20 @@ function handleTxnOffsetCommit(
   const allowed = new Set(
     resolvedTopics.filter(({ name }) => isAuthorized(caller, "READ", "TOPIC", name)),
   );
+
   const known = { ...request, topics: knownTopics(broker, [...allowed]) };
   const refused = failedTxnOffsetCommit(
     { ...request, topics: resolvedTopics.filter((topic) => !allowed.has(topic)) },
     "TOPIC_AUTHORIZATION_FAILED",
   );
+
   const deferredResponse = new DeferredResponse<TxnOffsetCommitResponseDraft>();
   const done = (response: TxnOffsetCommitResponseDraft): void =>
     deferredResponse.resolve(
       responseOf(request, [...response.topics, ...refused.topics], apiVersion),
     );
   const failed = (error: ErrorName): void => done(failedTxnOffsetCommit(known, error));
+
   if (known.topics.length === 0) done({ throttleTimeMs: 0, topics: [] });
   else if (request.groupId === "") failed("INVALID_GROUP_ID");
   else {
@@ -142,6 +145,7 @@ function commit(
     producerId < 0 ? undefined : { producerId, producerEpoch, verificationGuard: options.guard };
   const failed = (error: ErrorName): TxnOffsetCommitResponseDraft =>
     failedTxnOffsetCommit(request, error);
+
   broker.groups.shards.run<TxnOffsetCommitResponseDraft>(request.groupId, {
     run: (context, to) =>
       commitTransactionalOffsets(context, { request, apiVersion: options.apiVersion, to }),
@@ -183,9 +187,11 @@ function responseOf(
     apiVersion < KNOWS_LOADING_SINCE_VERSION && errorCode === loading
       ? codeOf("COORDINATOR_NOT_AVAILABLE")
       : errorCode;
+
   const isById = apiVersion >= TOPIC_IDS_SINCE_VERSION;
   const unknown = (name: string): number =>
     codeOf(isById && name === "" ? "UNKNOWN_TOPIC_ID" : "UNKNOWN_TOPIC_OR_PARTITION");
+
   return {
     throttleTimeMs: 0,
     topics: topics.map(({ name, topicId, partitions }) => ({

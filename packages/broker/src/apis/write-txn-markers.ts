@@ -38,6 +38,7 @@ export function writeTxnMarkersApi(
         context.access.allows("ALTER", "CLUSTER", CLUSTER_NAME) ||
         isAuthorized(context, "CLUSTER_ACTION", "CLUSTER", CLUSTER_NAME);
       if (!isAllowed) return failedMarkers(request, "CLUSTER_AUTHORIZATION_FAILED");
+
       const hasInvalidProducer = request.markers.some(
         (marker) => marker.producerId < 0 || marker.producerEpoch < 0,
       );
@@ -91,6 +92,7 @@ class MarkersCall {
     for (const { marker, partitions } of this.requested) {
       for (const each of partitions) this.setResult(marker.producerId, each, "NONE");
     }
+
     for (const { marker, partitions } of this.requested) {
       for (const partition of partitions) {
         this.#open += 1;
@@ -101,6 +103,7 @@ class MarkersCall {
         });
       }
     }
+
     close();
     return deferredResponse;
   }

@@ -51,6 +51,7 @@ export function applyChanges(
 ): ChangedConfigs {
   const refusal = requestError(changes);
   if (refusal !== undefined) return refusal;
+
   const configs = new Map(current);
   for (const { name, operation, value } of changes) {
     if (operation === "DELETE") {
@@ -66,6 +67,7 @@ export function applyChanges(
       configs.set(name, changeList(before, operation, value ?? ""));
     }
   }
+
   return overlongValue(configs) ?? { configs };
 }
 

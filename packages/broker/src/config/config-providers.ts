@@ -48,11 +48,13 @@ export function resolveConfigProviders(
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
   const list = byKey.get(KEY);
   if (list === undefined) return entries;
+
   const take = (key: string): string | undefined => {
     const value = byKey.get(key)?.value.trim();
     byKey.delete(key);
     return value;
   };
+
   const problems: ConfigProblem[] = [];
   const providers = new Map<string, (path: string, key: string) => string>();
   for (const name of new Set(list.value.match(/[^,\s]+/g))) {
@@ -66,6 +68,7 @@ export function resolveConfigProviders(
     const allowed = take(`${KEY}.${name}.param.${found.parameter}`) || undefined;
     providers.set(name, (path, key) => found.read({ ...sources, path, key, allowed }));
   }
+
   const resolved = Array.from(byKey.values(), ({ key, value, source }) => {
     const replace = (
       text: string,
@@ -86,6 +89,7 @@ export function resolveConfigProviders(
     };
     return { key, source, value: value.replaceAll(PLACEHOLDER, replace) };
   });
+
   if (problems.length > 0) throw new ConfigError(problems);
   return resolved;
 }

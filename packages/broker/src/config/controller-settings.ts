@@ -63,6 +63,7 @@ export function checkReplacement(replacement: ControllerReplacement): string | u
       "may not be authorized, and new topics may have fewer replicas."
     );
   }
+
   const inheritedEntries = Object.entries(inherited).filter(([key]) => !Object.hasOwn(own, key));
   if (inheritedEntries.length === 0) return undefined;
   const list = inheritedEntries.map(([key, value]) => `${key}=${value}`).join(", ");

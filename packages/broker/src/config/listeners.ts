@@ -66,22 +66,27 @@ export function resolveListeners(
   if (!mapIsSet) {
     for (const name of controllerNames) if (!protocols.has(name)) protocols.set(name, "PLAINTEXT");
   }
+
   const reader = { protocols, problems };
   const all = readEndpoints("listeners", config.listeners, reader);
   checkPorts(config.listeners, all, problems);
+
   const isController = (endpoint: Endpoint): boolean =>
     controllerNames.includes(endpoint.listenerName);
   const listeners = all.filter((endpoint) => !isController(endpoint));
+
   const allAdvertised = config.advertisedListeners
     ? readEndpoints("advertised.listeners", config.advertisedListeners, reader)
     : all;
   const advertised = allAdvertised.filter((endpoint) => !isController(endpoint));
   const controllerListeners = all.filter(isController);
   const [first] = controllerListeners;
+
   checkRoles(config.processRoles, { listeners, controllerListeners }, problems);
   // A controller-only node has no client listeners to advertise.
   const isBroker = config.processRoles.includes("broker");
   if (isBroker) checkAdvertised(listeners, advertised, problems);
+
   return {
     listeners,
     advertised,
@@ -198,6 +203,7 @@ function checkAdvertised(
     const problem = `${key} cannot use the nonroutable meta-address 0.0.0.0. Use a routable IP address.`;
     problems.push({ key, problem });
   }
+
   const names = new Set(listeners.map(({ listenerName }) => listenerName));
   const others = advertised.filter(({ listenerName }) => !names.has(listenerName));
   if (others.length > 0) {
@@ -208,6 +214,7 @@ function checkAdvertised(
       `Found ${found}. The valid options based on the current configuration are ${options}`;
     problems.push({ key, problem });
   }
+
   if (advertised.length === 0 && problems.length === 0) {
     const problem = "There must be at least one broker advertised listener.";
     problems.push({ key: "listeners", problem });

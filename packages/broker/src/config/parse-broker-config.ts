@@ -148,6 +148,7 @@ function validateOtherEntry(entry: ConfigEntry): Finding {
       unknown: { key, source, problem: `${found}.${hint}` },
     };
   }
+
   const isSupported = isListenerKey(base ?? "") || definition.state === "does-not-apply";
   if (isSupported && key === key.toLowerCase()) return judgeSetting(entry, definition);
   // Kafka silently ignores an upper-case prefix, which can leave the listener unprotected.

@@ -28,6 +28,7 @@ export function effectiveShareGroupConfig(
 ): ShareGroupConfig {
   const number = boundedGroupValue.bind(undefined, overrides, layers);
   const text = effectiveGroupText.bind(undefined, overrides, layers);
+
   return {
     sessionTimeoutMs: number("share.session.timeout.ms"),
     heartbeatIntervalMs: number("share.heartbeat.interval.ms"),

@@ -83,26 +83,31 @@ export function validateTopicConfigs(
   if (withoutValue.length > 0) {
     return [`Null value not supported for topic configs: ${withoutValue.join(",")}`];
   }
+
   const isChanged = new Set(changed);
   const unknown = [...configs.keys()].filter((key) => !definitions.has(key));
   const errors = unknown.map((key) => `Unknown topic config name: ${key}`);
+
   const numbers = new Map<string, bigint>();
   const notYet: string[] = [];
   for (const key of validationOrder) {
     const definition = definitions.get(key);
     const text = configs.get(key);
     if (definition === undefined || text === undefined || text === null) continue;
+
     const parsed = parseConfigValue(key, definition, text);
     if (parsed.problem !== undefined) {
       errors.push(parsed.problem);
       continue;
     }
     if (definition.type === "long") numbers.set(key, BigInt(parsed.text));
+
     const unsupported = isChanged.has(key)
       ? unsupportedError(key, definition, parsed.text)
       : undefined;
     if (unsupported !== undefined) notYet.push(unsupported);
   }
+
   const conflict = compactionLagConflict(numbers);
   return conflict === undefined ? [...errors, ...notYet] : [...errors, conflict, ...notYet];
 }

@@ -34,8 +34,10 @@ export function allocateProducerIds(
   if (image.brokers.get(brokerId)?.epoch !== brokerEpoch) {
     return { records: [], response: { ...none, errorCode: codeOf("STALE_BROKER_EPOCH") } };
   }
+
   const producerIdStart = image.nextProducerId;
   const nextProducerId = producerIdStart + PRODUCER_IDS_PER_BLOCK;
+
   return {
     records: [draftRecord("ProducerIdsRecord", 0, { brokerId, brokerEpoch, nextProducerId })],
     response: {

@@ -37,12 +37,14 @@ export function createAcls(
     patternType: resourcePatternType,
   }));
   const sharedError = caller.hasAuthorizer ? requestError(acls) : disabled;
+
   const records: MetadataRecordDraft[] = [];
   const entriesByPattern = new Map<string, Set<string>>();
   const results = acls.map((acl) => {
     const error =
       sharedError ?? aclError(acl) ?? hostError(acl.host, image.features.metadataVersion);
     if (error !== undefined) return resultOf(error);
+
     const entries =
       entriesByPattern.get(patternKey(acl)) ?? new Set(Array.from(image.acls.of(acl), entryKey));
     if (!entries.has(entryKey(acl))) {
@@ -51,6 +53,7 @@ export function createAcls(
     entriesByPattern.set(patternKey(acl), entries.add(entryKey(acl)));
     return { errorCode: 0, errorMessage: "" };
   });
+
   return { records, response: { throttleTimeMs: 0, results } };
 }
 

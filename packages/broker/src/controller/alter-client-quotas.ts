@@ -44,6 +44,7 @@ export function alterClientQuotas(
     const outcome = isRepeated
       ? invalidRequest(`Ignoring duplicate entity ClientQuotaEntity(entries={${name}})`)
       : changesOf(view, entity, change.ops);
+
     if ("error" in outcome) {
       outcomes.set(name, { entity, error: outcome });
       continue;
@@ -51,6 +52,7 @@ export function alterClientQuotas(
     outcomes.set(name, { entity, error: { error: "NONE", message: null } });
     if (!validateOnly) records.push(...outcome);
   }
+
   const response = {
     throttleTimeMs: 0,
     entries: [...outcomes.values()].map(({ entity, error: { error, message } }) => ({

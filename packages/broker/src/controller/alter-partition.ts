@@ -46,6 +46,7 @@ export function alterPartition(
     const errorCode = codeOf("STALE_BROKER_EPOCH");
     return { records: [], response: { throttleTimeMs: 0, errorCode, topics: [] } };
   }
+
   const records: MetadataRecordDraft[] = [];
   const responses = request.topics.map(({ topicId, partitions }) => {
     const topic = topics.byId(topicId);
@@ -58,6 +59,7 @@ export function alterPartition(
       ),
     };
   });
+
   const response = { throttleTimeMs: 0, errorCode: codeOf("NONE"), topics: responses };
   return { records, response };
 }
@@ -74,9 +76,11 @@ function alterOne(
   const { topic, requested, records } = at;
   const partition = topic.partitions.get(requested.partitionIndex);
   if (partition === undefined) return partitionError(requested, "UNKNOWN_TOPIC_OR_PARTITION");
+
   const isr = wantedIsr(requested);
   const error = errorOf(view, leaderId, { partition, requested, isr });
   if (error !== undefined) return partitionError(requested, error);
+
   const leaderRecoveryState = recoveryStateOf(requested.leaderRecoveryState ?? 0);
   const change = partitionChange(
     partition,
@@ -87,6 +91,7 @@ function alterOne(
     const at = { topicId: topic.id, partitionId: requested.partitionIndex };
     records.push(partitionChangeRecord(at, change));
   }
+
   // The new ISR has completed a reassignment that removes the leader.
   const leader = change?.leader ?? leaderId;
   if (leader !== leaderId) return partitionError(requested, "NEW_LEADER_ELECTED");
@@ -129,6 +134,7 @@ function errorOf(
     requested.partitionEpoch > partition.partitionEpoch;
   // The leader has seen metadata from a newer controller.
   if (isAhead) return "NOT_CONTROLLER";
+
   if (requested.leaderEpoch < partition.leaderEpoch) return "FENCED_LEADER_EPOCH";
   if (leaderId !== partition.leader) return "INVALID_REQUEST";
   if (requested.partitionEpoch < partition.partitionEpoch) return "INVALID_UPDATE_VERSION";
@@ -155,6 +161,7 @@ function isrError(
   if (isRecovering && (ids.length > 1 || partition.leaderRecoveryState === "RECOVERED")) {
     return "INVALID_REQUEST";
   }
+
   const isIneligible = isr.some(({ brokerId, brokerEpoch }) => {
     const broker = image.brokers.get(brokerId);
     if (broker === undefined || broker.fenced || broker.inControlledShutdown) return true;

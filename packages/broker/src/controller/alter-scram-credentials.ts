@@ -39,9 +39,11 @@ export function alterScramCredentials(
     if (before === undefined) outcomes.set(user, outcome());
     else if (!("error" in before)) outcomes.set(user, duplicateError);
   };
+
   for (const deletion of deletions) add(deletion.name, () => deleteCredential(view, deletion));
   for (const upsertion of upsertions)
     add(upsertion.name, () => upsertCredential(view.crypto, upsertion));
+
   const response = {
     throttleTimeMs: 0,
     results: [...outcomes].map(([user, outcome]) => {

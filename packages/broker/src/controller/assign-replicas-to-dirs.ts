@@ -25,6 +25,7 @@ export function assignReplicasToDirs(
       response: { throttleTimeMs: 0, errorCode: codeOf("STALE_BROKER_EPOCH"), directories: [] },
     };
   }
+
   const records: MetadataRecordDraft[] = [];
   const assign = (directory: string, at: { topicId: string; partitionId: number }): ErrorName => {
     const topic = view.image.topics.byId(at.topicId);
@@ -32,6 +33,7 @@ export function assignReplicasToDirs(
     const partition = topic.partitions.get(at.partitionId);
     if (partition === undefined) return "UNKNOWN_TOPIC_OR_PARTITION";
     if (!partition.replicas.includes(brokerId)) return "NOT_LEADER_OR_FOLLOWER";
+
     const placement = {
       ...partition,
       directories: partition.directories.with(partition.replicas.indexOf(brokerId), directory),
@@ -47,6 +49,7 @@ export function assignReplicasToDirs(
     if (change !== undefined) records.push(partitionChangeRecord(at, change));
     return "NONE";
   };
+
   const results = directories.map(({ id, topics }) => ({
     id,
     topics: topics.map(({ topicId, partitions }) => ({

@@ -126,6 +126,7 @@ function* partitionRecords(
       if (!isTouched(partition, transition)) continue;
       const removed = transition.without ?? transition.unclean;
       const isr = partition.isr.filter((replica) => replica !== removed);
+
       const change = partitionChange(
         partition,
         {

@@ -54,14 +54,18 @@ export function brokerHeartbeat(
   if (broker === undefined || broker.epoch !== request.brokerEpoch) {
     return { records: [], response: response("STALE_BROKER_EPOCH", "FENCED", false) };
   }
+
   const registeredAt = sessions.registeredAtOffset(brokerId) ?? broker.epoch;
   const isCaughtUp = currentMetadataOffset >= registeredAt;
+
   const state = stateOf(broker);
   const next = nextState(view, request, { state, isCaughtUp });
   const allowed: readonly string[] = enteredFrom[next];
   assert(allowed.includes(state), `broker ${brokerId} cannot go from ${state} to ${next}`);
+
   const records = next === state ? [] : recordsFor(view, brokerId, next);
   records.push(...cordonRecords(image, broker, request.cordonedLogDirs));
+
   sessions.recordHeartbeat(brokerId, { metadataOffset: currentMetadataOffset, nowMs });
   if (next === "CONTROLLED_SHUTDOWN") {
     sessions.beginControlledShutdown(brokerId, view.nextOffset + records.length - 1);

@@ -88,10 +88,12 @@ export class CommitQueue {
     if (this.#broken !== undefined) return Promise.reject(this.#broken);
     const isFirst = this.#queue.length === 0 && !this.#isWriting;
     if (step.records.length === 0 && isFirst) return Promise.resolve(step.response);
+
     const values = step.records.map((record) => encodeMetadataRecord(record));
     const bytes = values.reduce((sum, value) => sum + recordBytesAtMost(value), 0);
     // All records of an operation are in one batch, so that a crash keeps all of them or none.
     if (bytes > OPERATION_BYTES_MAX) return Promise.resolve(failed("RECORD_LIST_TOO_LARGE"));
+
     const delta = this.#stage(values);
     return new Promise((resolve, reject) => {
       this.#queue.push({

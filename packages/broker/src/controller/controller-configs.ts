@@ -69,6 +69,7 @@ export function incrementalAlterConfigs(
     };
     return { resource, outcome };
   });
+
   return alterAll(view, changes, { validateOnly: request.validateOnly });
 }
 
@@ -110,6 +111,7 @@ function alterAll(
       ...resourceKey,
     };
   });
+
   return { records: validateOnly ? [] : records, response: { throttleTimeMs: 0, responses } };
 }
 
@@ -137,13 +139,16 @@ function alterResource(
     return alter.group({ groupId: name, current, layers: layersOf(view) });
   }
   if (type !== configResourceTypes.BROKER) return resourceTypeError(type);
+
   // Use the named broker's dynamic configuration. It may not be the controller's own node.
   const layers = { ...layersOf(view), broker: image.configs.of(type, name) };
   const result = alter.broker(layers, name === "" ? "clusterDefault" : "broker");
   if (result.error !== undefined) return result;
+
   const refusal =
     minIsrError(view, name, result.updates) ?? cordonedDirsError(image, result.updates);
   if (refusal !== undefined) return refusal;
+
   if (name === "" || image.brokers.has(Number(name))) return result;
   return { error: "BROKER_ID_NOT_REGISTERED", message: `No broker with id ${name} found.` };
 }

@@ -37,6 +37,7 @@ export function createPartitions(
     const errorMessage = error?.message ?? null;
     results.push({ name, errorCode: codeOf(error?.error ?? "NONE"), errorMessage });
   };
+
   for (const name of repeated) {
     result(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." });
   }
@@ -46,21 +47,25 @@ export function createPartitions(
       result(requested.name, { error: "TOPIC_AUTHORIZATION_FAILED", message: null });
       continue;
     }
+
     const topic = view.image.topics.byName(requested.name);
     const assignment = topic === undefined ? unknownTopic : assignmentFor(view, topic, requested);
     if ("error" in assignment) {
       result(requested.name, assignment);
       continue;
     }
+
     const isTooLarge = records.length + assignment.length > RECORDS_PER_REQUEST_MAX;
     const error = isTooLarge
       ? tooManyPartitions
       : view.caller.mutate(assignment.length, view.nowMs);
     result(requested.name, error);
     if (error !== undefined) continue;
+
     const first = topic!.partitions.size;
     records.push(...newPartitionRecords(view.image, topic!.id, { first, assignment }));
   }
+
   return {
     records: request.validateOnly ? [] : records,
     response: { throttleTimeMs: view.caller.throttleTimeMs, results },
@@ -101,12 +106,14 @@ function assignmentFor(
       "are mapped to its partitions by their number, so coordinators would no longer find their state.";
     return { error: "INVALID_TOPIC_EXCEPTION", message };
   }
+
   const replicationFactor = topic.partitions.get(0)?.replicas.length ?? 1;
   const { assignments } = requested;
   if (assignments === null) {
     if (additional > RECORDS_PER_REQUEST_MAX) return tooManyPartitions;
     return automaticAssignment(view, { partitions: additional, replicationFactor });
   }
+
   if (assignments.length !== additional) {
     const message =
       `Attempted to add ${additional} additional partition(s), but only ` +

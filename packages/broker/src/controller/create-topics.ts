@@ -66,6 +66,7 @@ export function createTopics(
   );
   const single = once.filter((topic) => !unauthorized.has(topic));
   const partitions = single.reduce((sum, topic) => sum + partitionCount(view, topic), 0);
+
   const records: MetadataRecordDraft[] = [];
   const accepted: AcceptedTopics = { records, names: new Map(), descriptions: new Map() };
   const topics: TopicResult[] = [];
@@ -81,6 +82,7 @@ export function createTopics(
     if ("error" in assignment) topics.push(failedResult(topic.name, assignment));
     else topics.push(createdResult(view, topic, assignment, accepted));
   }
+
   for (const name of repeated) {
     topics.push(failedResult(name, { error: "INVALID_REQUEST", message: "Duplicate topic name." }));
   }
@@ -89,6 +91,7 @@ export function createTopics(
       failedResult(name, { error: "TOPIC_AUTHORIZATION_FAILED", message: "Authorization failed." }),
     );
   }
+
   if (records.length > RECORDS_PER_REQUEST_MAX) {
     const names = request.topics.map(({ name }) => name);
     return { records: [], response: { throttleTimeMs: 0, topics: names.map(tooManyRecords) } };
@@ -120,6 +123,7 @@ function topicError({ image }: ControllerView, topic: TopicDraft): ApiError | un
   if (image.topics.byName(name) !== undefined) {
     return { error: "TOPIC_ALREADY_EXISTS", message: `Topic '${name}' already exists.` };
   }
+
   const invalid = invalidTopicName(name);
   if (invalid !== undefined) return { error: "INVALID_TOPIC_EXCEPTION", message: invalid };
   const other = collidingTopic(name, image.topics);
@@ -127,6 +131,7 @@ function topicError({ image }: ControllerView, topic: TopicDraft): ApiError | un
     const message = `Topic '${name}' collides with existing topic: ${other}`;
     return { error: "INVALID_TOPIC_EXCEPTION", message };
   }
+
   const withoutValue = topic.configs.filter((config) => config.value === null);
   const message =
     withoutValue.length > 0
@@ -198,6 +203,7 @@ function manualAssignment({ image }: ControllerView, topic: TopicDraft): Assignm
   if (topic.numPartitions !== -1) {
     return { error: "INVALID_REQUEST", message: `${but} numPartitions was not set to -1.` };
   }
+
   const assigned = new Map<number, readonly number[]>();
   let replicationFactor: number | undefined;
   for (const { partitionIndex: partition, brokerIds } of topic.assignments) {
@@ -210,6 +216,7 @@ function manualAssignment({ image }: ControllerView, topic: TopicDraft): Assignm
     replicationFactor = brokerIds.length;
     assigned.set(partition, brokerIds);
   }
+
   const assignment = Array.from(assigned.keys(), (_, partition) => assigned.get(partition));
   if (assignment.every((replicas) => replicas !== undefined)) return assignment;
   const message = "partitions should be a consecutive 0-based integer sequence";
@@ -228,6 +235,7 @@ function createdResult(
     ? undefined
     : view.caller.mutate(assignment.length, view.nowMs);
   if (throttled !== undefined) return failedResult(name, throttled);
+
   names.set(name.toLowerCase(), name);
   const topicId = randomUuid(view.random);
   const configs = configsOf(topic);
@@ -240,6 +248,7 @@ function createdResult(
   for (const record of newPartitionRecords(view.image, topicId, { first: 0, assignment })) {
     records.push(record);
   }
+
   if (!view.caller.access.allows("DESCRIBE_CONFIGS", "TOPIC", name)) {
     const topicConfigErrorCode = codeOf("TOPIC_AUTHORIZATION_FAILED");
     return {
@@ -248,6 +257,7 @@ function createdResult(
       topicConfigErrorCode,
     };
   }
+
   const overrides = JSON.stringify([...configs]);
   const described = descriptions.get(overrides) ?? describeConfigs(view, configs);
   descriptions.set(overrides, described);

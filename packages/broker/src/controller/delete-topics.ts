@@ -31,10 +31,12 @@ export function deleteTopics(
   const repeatedNames = repeatedIn(requested.flatMap(({ name }) => name ?? []));
   const ids = requested.filter(({ name, topicId }) => name === null && topicId !== ZERO_UUID);
   const repeatedIds = repeatedIn(ids.map(({ topicId }) => topicId));
+
   const records: MetadataRecordDraft[] = [];
   const responses: DeleteTopicsResponseDeletableTopicResult[] = [];
   const reported = new Set<string>();
   const deleted = new Set<string>();
+
   for (const topic of requested) {
     // A topic that is listed twice gets a single error result.
     const key = topic.name === null ? `id ${topic.topicId}` : `name ${topic.name}`;
@@ -42,18 +44,21 @@ export function deleteTopics(
       topic.name === null ? repeatedIds.has(topic.topicId) : repeatedNames.has(topic.name);
     if (isRepeated && reported.has(key)) continue;
     reported.add(key);
+
     const found = isRepeated ? duplicate(topic) : find(view, topic);
     if ("error" in found) {
       const { error, message, ...identifiers } = found;
       responses.push({ ...topic, ...identifiers, errorCode: codeOf(error), errorMessage: message });
       continue;
     }
+
     responses.push({ ...found, errorCode: codeOf("NONE"), errorMessage: null });
     // A topic that is listed by both name and id is deleted once.
     if (deleted.has(found.topicId)) continue;
     deleted.add(found.topicId);
     records.push(draftRecord("RemoveTopicRecord", 0, { topicId: found.topicId }));
   }
+
   return { records, response: { throttleTimeMs: view.caller.throttleTimeMs, responses } };
 }
 
@@ -77,6 +82,7 @@ type Finding = { readonly name: string; readonly topicId: string } | (ApiError &
 function find(view: ControllerView, topicRef: TopicRef): Finding {
   const malformed = requestError(view, topicRef);
   if (malformed !== undefined) return malformed;
+
   const { image, caller, nowMs } = view;
   const topic =
     topicRef.name === null
@@ -85,6 +91,7 @@ function find(view: ControllerView, topicRef: TopicRef): Finding {
   const name = topic?.name ?? topicRef.name;
   if (name === null)
     return { error: "UNKNOWN_TOPIC_ID", message: "This server does not host this topic ID." };
+
   const isAllowed = mayOnClusterOrTopic(caller, "DELETE", name);
   // Without DESCRIBE permission, reveal neither the name for an id nor whether a name exists.
   if (!isAllowed && !caller.access.allows("DESCRIBE", "TOPIC", name))

@@ -40,6 +40,7 @@ export function describeQuorum(
         ]
       : [],
   };
+
   return { records: [], response };
 }
 
@@ -113,6 +114,7 @@ export function listPartitionReassignments(
   for (const topic of image.topics.all()) {
     const requestedTopic = requested?.find(({ name }) => name === topic.name);
     if (requested !== null && requestedTopic === undefined) continue;
+
     const partitions = [...topic.partitions]
       .filter(([index, { adding, removing }]) => {
         const isRequested =
@@ -127,6 +129,7 @@ export function listPartitionReassignments(
       }));
     if (partitions.length > 0) topics.push({ name: topic.name, partitions });
   }
+
   const response = { throttleTimeMs: 0, errorCode: codeOf("NONE"), errorMessage: null, topics };
   return { records: [], response };
 }

@@ -29,6 +29,7 @@ export function electLeaders(
   const { electionType = 0, topicPartitions } = request;
   const type = electionTypes[electionType];
   if (type === undefined) return unknownType(electionType, request);
+
   const records: MetadataRecordDraft[] = [];
   const elect = (topic: string, partitionId: number): ElectLeadersResponsePartitionResult => {
     const { error, message } = electLeader(view, { topic, partitionId, type, records });
@@ -47,6 +48,7 @@ export function electLeaders(
           topic,
           partitionResult: partitions.map((partition) => elect(topic, partition)),
         }));
+
   const errorCode = codeOf("NONE");
   return { records, response: { throttleTimeMs: 0, errorCode, replicaElectionResults } };
 }
@@ -66,10 +68,12 @@ export function electLeader(
     error: "UNKNOWN_TOPIC_OR_PARTITION",
     message,
   });
+
   const topic = view.image.topics.byName(at.topic);
   if (topic === undefined) return unknown(`No such topic as ${at.topic}`);
   const partition = topic.partitions.get(partitionId);
   if (partition === undefined) return unknown(`No such partition as ${at.topic}-${partitionId}`);
+
   const isPreferred = type === "PREFERRED";
   const hasWantedLeader = isPreferred
     ? partition.leader === partition.replicas[0]
@@ -78,6 +82,7 @@ export function electLeader(
     const message = "Leader election not needed for topic partition.";
     return { error: "ELECTION_NOT_NEEDED", message };
   }
+
   const change = isPreferred
     ? partitionChange(
         partition,
@@ -89,6 +94,7 @@ export function electLeader(
     records.push(partitionChangeRecord({ topicId: topic.id, partitionId }, change));
     return { error: "NONE", message: null };
   }
+
   return isPreferred
     ? {
         error: "PREFERRED_LEADER_NOT_AVAILABLE",

@@ -79,8 +79,10 @@ export class EmbeddedController implements ControllerChannel {
     this.#config = { ...options.config, kraftVersion: log.quorum.kraftVersion };
     // A simulated fork would repeat its topic IDs after a restart.
     this.#random = runtime.random;
+
     this.#sessions = new BrokerSessions(options.config.sessionTimeoutMs);
     this.#sessions.begin(log.image, runtime.clock.monotonicMs(), options.config.nodeId);
+
     this.#commits = new CommitQueue({
       clock: runtime.clock,
       log,
@@ -131,6 +133,7 @@ export class EmbeddedController implements ControllerChannel {
     origin?: RequestOrigin,
   ): Promise<Response> {
     if (this.#isClosed) return Promise.reject(new Error("the controller has been closed."));
+
     const { guard = openGuard } = this.#options;
     const { needs, rule, notCommitted, isPublished } = controllerApiOf(call);
     const apiName = call.api.name;
@@ -140,11 +143,13 @@ export class EmbeddedController implements ControllerChannel {
       const failure = { errorCode: codeOf(refusal.error), errorMessage: refusal.message ?? "" };
       return Promise.resolve(notCommitted(draft, failure));
     }
+
     const step = rule(view, draft);
     const committed = this.#commits.commit(step, (error) =>
       notCommitted(draft, commitFailure(error)),
     );
     this.#armExpiry();
+
     if (origin === undefined || !isPublished) return committed;
     const author = { principal: origin.principal, clientHost: origin.clientHost, apiName };
     const images = { before: view.image, after: this.#commits.workingImage };
@@ -254,6 +259,7 @@ export class EmbeddedController implements ControllerChannel {
       .catch(() => {
         // A log failure has already been reported through `onFailure`.
       });
+
     this.#armExpiry();
   }
 

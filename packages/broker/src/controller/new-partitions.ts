@@ -70,6 +70,7 @@ export function manualAssignmentError(
 ): ApiError | undefined {
   const error = manualReplicasError(image, replicas);
   if (error !== undefined) return error;
+
   const expected = at.replicationFactor ?? replicas.length;
   if (replicas.length !== expected) {
     return invalidAssignment(
@@ -77,6 +78,7 @@ export function manualAssignmentError(
         `previous partitions, which have ${expected} replica(s).`,
     );
   }
+
   if (hasActive(image, replicas)) return undefined;
   return invalidAssignment(
     "All brokers specified in the manual partition assignment for partition " +

@@ -59,17 +59,21 @@ export function partitionChange(
   const { next, isr: wantedIsr } = afterReassignment(partition, target, rules);
   const elected = afterElection(next, { ...target, isr: wantedIsr }, rules);
   const { isr, elr, leader, isUnclean } = elected;
+
   const change = placementChange(partition, next);
   if (leader !== partition.leader) change.leader = leader;
   if (!areEqual(elr, partition.elr)) change.eligibleLeaderReplicas = elr;
   const mayBeIsr = isr.length > 0 || rules.elrEnabled;
   if (mayBeIsr && (isUnclean || !areEqual(isr, partition.isr))) change.isr = isr;
+
   const lastKnown = lastKnownLeader(partition, change, rules);
   if (lastKnown !== undefined) change.lastKnownElr = lastKnown;
+
   const recovery = isUnclean ? "RECOVERING" : target.leaderRecoveryState;
   if (recovery !== undefined && recovery !== partition.leaderRecoveryState) {
     change.leaderRecoveryState = recoveryStateNumber(recovery);
   }
+
   return Object.keys(change).length === 0 ? undefined : change;
 }
 
@@ -162,6 +166,7 @@ function elect(
   const preferred = target.prefersFirst === true ? partition.replicas.slice(0, 1) : [];
   const clean = [...preferred, partition.leader, ...partition.replicas].find(isClean);
   if (clean !== undefined) return { leader: clean, isUnclean: false };
+
   const [lastKnown, ...rest] = partition.lastKnownElr;
   const hasNoOtherCandidate = isr.length === 0 && elr.length === 0 && rest.length === 0;
   if (
@@ -172,6 +177,7 @@ function elect(
   ) {
     return { leader: lastKnown, isUnclean: true };
   }
+
   const unclean = rules.uncleanElection ? partition.replicas.find(rules.isAcceptable) : undefined;
   return unclean === undefined
     ? { leader: NO_LEADER, isUnclean: false }

@@ -36,9 +36,11 @@ export function placeReplicas(
       "cordoned."
     );
   }
+
   const unfenced = rackOrder(usable.filter((broker) => !broker.fenced));
   const fenced = rackOrder(usable.filter((broker) => broker.fenced));
   const start = random.integer(unfenced.length);
+
   return Array.from({ length: partitions }, (_, partition) => {
     const from = (start + partition) % unfenced.length;
     // Rotate the followers in each round. Otherwise, all leaderships of a failed broker would move

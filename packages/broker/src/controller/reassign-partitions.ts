@@ -43,6 +43,7 @@ export function reassignPartitions(
     records.push(...step.records);
     return { error: "NONE", message: null };
   };
+
   const responses = topics.map(({ name, partitions }) => ({
     name,
     partitions: partitions.map(({ partitionIndex, replicas = null }) => {
@@ -52,6 +53,7 @@ export function reassignPartitions(
       return { partitionIndex, errorCode: codeOf(error), errorMessage: message };
     }),
   }));
+
   const response = {
     throttleTimeMs: 0,
     allowReplicationFactorChange,
@@ -70,20 +72,24 @@ function reassignOne(
     error: "UNKNOWN_TOPIC_OR_PARTITION",
     message,
   });
+
   const topic = view.image.topics.byName(requested.topic);
   if (topic === undefined) return unknown(`Unable to find a topic named ${requested.topic}.`);
   const partition = topic.partitions.get(requested.partitionId);
   if (partition === undefined) {
     return unknown(`Unable to find partition ${requested.topic}:${requested.partitionId}.`);
   }
+
   const target =
     requested.replicas === null
       ? targetOfCancel(view, { topic, partition, requested })
       : targetOfReassignment(view, partition, { ...requested, replicas: requested.replicas });
   if ("error" in target) return target;
+
   const rules = electionRules(view, { topic, partition });
   const change = partitionChange(partition, target, rules);
   if (change === undefined) return { records: [] };
+
   const at = { topicId: topic.id, partitionId: requested.partitionId };
   return { records: [partitionChangeRecord(at, change)] };
 }
@@ -123,6 +129,7 @@ function targetOfCancel(
   },
 ): PartitionTarget | ApiError {
   if (!isReassigning(partition)) return { error: "NO_REASSIGNMENT_IN_PROGRESS", message: null };
+
   const replicas = originalReplicas(partition);
   const isr = partition.isr.filter((id) => replicas.includes(id));
   const mayLose = electionRules(view, { topic, partition }).uncleanElection;
@@ -132,6 +139,7 @@ function targetOfCancel(
       "it would require an unclean leader election.";
     return { error: "INVALID_REPLICA_ASSIGNMENT", message };
   }
+
   const directories = directoriesOf(view, partition, replicas);
   return {
     isr: isr.length === 0 ? replicas.slice(0, 1) : isr,

@@ -53,12 +53,14 @@ export function maybeCompleteReassignment(
   const isRetained = (id: number): boolean => !removing.includes(id);
   const isrLeft = isr.filter(isRetained);
   const replicasLeft = replicas.filter(isRetained);
+
   const awaited = adding.length < removing.length ? replicasLeft : adding;
   const isComplete =
     isReassigning(placement) &&
     isrLeft.length >= Math.min(minIsr, replicasLeft.length) &&
     awaited.every((id) => isrLeft.includes(id));
   if (!isComplete) return { placement, isr };
+
   return {
     isr: isrLeft,
     placement: {

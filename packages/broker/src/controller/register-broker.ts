@@ -42,15 +42,19 @@ export function registerBroker(
   const { image, nextOffset, nowMs, sessions } = view;
   const { brokerId, incarnationId } = request;
   const existing = image.brokers.get(brokerId);
+
   const failure = registrationError(view, request);
   if (failure !== undefined) return rejectRegistration(failure);
+
   const same = existing?.incarnationId === incarnationId ? existing : undefined;
   const wasClean = !elrEnabled(image.features) || request.previousBrokerEpoch === existing?.epoch;
   // A broker that was unregistered may still be in an ELR, and may return with an empty disk.
   const before = same === undefined ? newIncarnationRecords(view, brokerId, { wasClean }) : [];
+
   const brokerEpoch = same?.epoch ?? nextOffset;
   const registration = registrationRecord(image, request, { brokerEpoch, same });
   sessions.registered(brokerId, { atOffset: nextOffset + before.length, nowMs, incarnationId });
+
   return {
     records: [...before, registration],
     response: { throttleTimeMs: 0, errorCode: codeOf("NONE"), brokerEpoch },

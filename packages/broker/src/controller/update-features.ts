@@ -59,6 +59,7 @@ export function updateFeatures(
     const errorCode = codeOf("INVALID_UPDATE_VERSION");
     return { records: [], response: { throttleTimeMs: 0, errorCode, errorMessage, results: [] } };
   }
+
   const results = request.featureUpdates.map(({ feature }) => ({
     feature,
     errorCode: codeOf("NONE"),
@@ -76,12 +77,15 @@ function problemOf(view: ControllerView, update: FeatureUpdate): string | undefi
   const { feature, maxVersionLevel: level, upgradeType = UPGRADE } = update;
   const because = (reason: string): string =>
     `Invalid update version ${level} for feature ${feature}. ${reason}`;
+
   if (upgradeType < UPGRADE || upgradeType > UNSAFE_DOWNGRADE) {
     return because("The controller does not support the given upgrade type.");
   }
   if (level < 0) return because("A feature version cannot be less than 0.");
+
   const unsupported = notSupported(view, feature, level);
   if (unsupported !== undefined) return because(unsupported);
+
   const current = currentLevel(view, feature);
   if (level < current && upgradeType === UPGRADE) {
     return because(
@@ -92,6 +96,7 @@ function problemOf(view: ControllerView, update: FeatureUpdate): string | undefi
   if (level > current && upgradeType !== UPGRADE) {
     return because("Can't downgrade to a newer version.");
   }
+
   if (!kafkaFeatures.has(feature)) return because(`Feature ${feature} not found.`);
   return stepProblem(update, current, because);
 }

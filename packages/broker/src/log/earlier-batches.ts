@@ -73,9 +73,11 @@ async function lastBatches(
         if (isSameProducer && !batch.isControl) found.push(recentBatchOf(batch));
       }
     }
+
     read.release();
     if (read.bytes === 0) break;
     budget.bytes -= read.bytes;
   }
+
   return found.slice(-RECENT_BATCHES_MAX);
 }

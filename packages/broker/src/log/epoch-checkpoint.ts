@@ -71,6 +71,7 @@ export class EpochCheckpoint {
       const { version } = this.#cache;
       const lines = this.#cache.entries.map(({ epoch, startOffset }) => [epoch, startOffset]);
       const bytes = Buffer.from(formatCheckpoint(lines));
+
       try {
         await this.#fileLimits.shortSyncs.run(() => replaceFile(this.#disk, this.#path, bytes));
       } catch (error) {
@@ -82,6 +83,7 @@ export class EpochCheckpoint {
         this.#isPostponed = true;
         return;
       }
+
       this.#writtenVersion = version;
       this.#isPostponed = false;
     }

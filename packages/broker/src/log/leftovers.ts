@@ -77,6 +77,7 @@ function replacedFiles(disk: Disk, directory: string, swaps: readonly string[]):
     const base = offsetOf(swap);
     // An empty `.swap` log still replaces the segment with the same base offset.
     let lastOffset = base;
+
     walkHeaders(file, { from: 0, to: file.bytes }, (bytes, position) => {
       lastOffset = Math.max(
         lastOffset,
@@ -86,6 +87,7 @@ function replacedFiles(disk: Disk, directory: string, swaps: readonly string[]):
       return false;
     });
     file.close();
+
     for (const name of names(disk, directory)) {
       const parsed = parseOffsetFileName(name);
       if (parsed === undefined || !isSegmentFile(name)) continue;
@@ -93,6 +95,7 @@ function replacedFiles(disk: Disk, directory: string, swaps: readonly string[]):
         removed.push(name);
     }
   }
+
   return removed;
 }
 

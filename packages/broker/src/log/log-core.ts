@@ -106,13 +106,16 @@ export class LogCore {
     this.config = start.config;
     this.wasComplete = loaded.isComplete;
     this.isCreationDurable = !loaded.isNew;
+
     this.segments = new SegmentList(loaded.segments);
     this.logStartOffset = loaded.logStartOffset;
     this.logEndOffset = loaded.logEndOffset;
     this.writtenEndOffset = loaded.logEndOffset;
     this.highWatermark = loaded.logStartOffset;
     const { recoveryPoint } = start;
+
     this.flusher = new Flusher(this, { syncedEndOffset: loaded.logEndOffset, recoveryPoint });
+
     const { journal, runtime, directory, topicId } = parts;
     const { flusher } = this;
     this.journaled = new JournaledLog({

@@ -137,6 +137,7 @@ class LogLoader {
       const at = this.#found.findLastIndex(({ segment }) => segment.baseOffset <= offset);
       verifyFrom = Math.max(0, at);
     }
+
     for (let index = 0; index < verifyFrom; index += 1) {
       const { segment, files } = this.#found[index]!;
       const damage = segment.loadIndexes(files);
@@ -147,6 +148,7 @@ class LogLoader {
         segment.rolled();
         this.#indexesRebuilt += 1;
       }
+
       const transactionDamage = segment.transactionIndex.check();
       if (transactionDamage !== undefined) {
         // A damaged transaction index is rebuilt by replaying the log from this segment on.
@@ -156,6 +158,7 @@ class LogLoader {
         return index;
       }
     }
+
     // A clean shutdown leaves only complete batches. If the last one is partial, verify the
     // segment.
     const last = this.#found.at(-1)?.segment;
@@ -192,26 +195,31 @@ class LogLoader {
       : this.#options.recoveryPoint;
     const { acceptsGaps = false, recoveryWorkers, saveRest } = this.#options;
     let endOffset = trustedEnd;
+
     for (let index = from; index < this.#found.length; index += 1) {
       const { segment } = this.#found[index]!;
       if (this.#isHole(endOffset, segment.baseOffset)) return await this.#endAt(endOffset, index);
       if (endOffset < segment.baseOffset) await this.#skipProducersTo(segment.baseOffset);
+
       const startOffset = Math.max(endOffset, segment.baseOffset);
       const nextBaseOffset = this.#found[index + 1]?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
       const limits = { startOffset, nextBaseOffset, recoveryPoint, acceptsGaps, saveRest };
       const verified = await verifySegment(segment, state, limits, recoveryWorkers);
+
       endOffset = verified.endOffset;
       this.#segmentsVerified += 1;
       this.#bytesVerified += verified.bytesVerified;
       this.#bytesTruncated += verified.bytesTruncated;
       // There may be thousands of segments. `#makeDurable` reopens each one to sync it.
       segment.closeFiles();
+
       if (verified.bytesTruncated === 0) continue;
       if (endOffset >= recoveryPoint && !this.#continuesAt(nextBaseOffset)) {
         return await this.#endAt(endOffset, index + 1);
       }
       this.#truncatedFrom = endOffset;
     }
+
     return endOffset;
   }
 

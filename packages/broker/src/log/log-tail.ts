@@ -122,6 +122,7 @@ export class LogTail {
     const read = { views: [] as Uint8Array[], chunks: [] as TailChunk[], bytes: 0 };
     let index = this.#chunks.findLastIndex((chunk) => chunk.startOffset <= options.startOffset);
     let start = this.#chunks[index]!.positionOf(options.startOffset);
+
     for (; index < this.#chunks.length; index += 1, start = 0) {
       const chunk = this.#chunks[index]!;
       const limits = { bytes: options.maxBytes - read.bytes, maxOffset: options.maxOffset };
@@ -129,6 +130,7 @@ export class LogTail {
       if (end === start && read.bytes === 0 && options.minOneBatch) {
         end = start + chunk.batchBytesAt(start, options.maxOffset);
       }
+
       if (end > start) {
         read.views.push(chunk.buffer.subarray(start, end));
         read.chunks.push(chunk);
@@ -137,6 +139,7 @@ export class LogTail {
       }
       if (end < chunk.writtenBytes || chunk.writtenBytes < chunk.usedBytes) break;
     }
+
     return read;
   }
 

@@ -51,15 +51,19 @@ export function decodeProducerSnapshot(input: Uint8Array): ProducerEntry[] | str
   const bytes = Buffer.from(input.buffer, input.byteOffset, input.byteLength);
   if (bytes.length < HEADER_BYTES)
     return `has ${bytes.length} bytes, expected at least ${HEADER_BYTES}`;
+
   const version = bytes.readInt16BE(0);
   if (version !== VERSION) return `has version ${version}, expected ${VERSION}`;
+
   const found = bytes.readUInt32BE(CRC_AT);
   const expected = crc32c(bytes.subarray(COUNT_AT));
   if (found !== expected)
     return `has CRC 0x${found.toString(16)}, expected 0x${expected.toString(16)}`;
+
   const count = bytes.readInt32BE(COUNT_AT);
   if (bytes.length !== HEADER_BYTES + count * ENTRY_BYTES)
     return `has ${bytes.length} bytes for ${count} entries`;
+
   const reader = new Reader(bytes.subarray(HEADER_BYTES));
   try {
     return Array.from({ length: count }, () => readEntry(reader));

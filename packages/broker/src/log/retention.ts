@@ -21,6 +21,7 @@ export async function retain(core: LogCore, nowMs: number, roll: () => boolean):
     await deleteOldest(core, count, { reason });
     deleted += count;
   };
+
   if (core.config.cleanupDelete) {
     warnOfEarlyExpiry(core, nowMs);
     await deleteFirst(
@@ -30,6 +31,7 @@ export async function retain(core: LogCore, nowMs: number, roll: () => boolean):
     await deleteFirst(surplusCount(core), "the log exceeds the retention size");
   }
   await deleteFirst(belowStartCount(core), "they are below the log start offset");
+
   return deleted;
 }
 
@@ -148,11 +150,13 @@ export async function deleteOldest(
       `${removed[0]!.baseOffset} because ${reason}. The log start offset is now ` +
       `${core.logStartOffset}.`,
   );
+
   // Make a newly rolled segment's name durable first. If a crash persisted the deletions but not
   // that name, offsets would be reused for other records.
   await core.syncFolder();
   await core.syncLogStart();
   await core.journaled.leave();
+
   for (const segment of removed) {
     const paths = await segment.markDeleted(() => core.syncFolder());
     // Delete the oldest first and sync after each, so that a crash cannot leave a gap.

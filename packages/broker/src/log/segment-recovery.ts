@@ -84,9 +84,11 @@ export async function verifySegment(
   segment.startIndexes();
   segment.transactionIndex.clear();
   const fileBytes = segment.file.bytes;
+
   const take: BatchVisitor = (bytes, position, filePosition) => {
     problem = problemWith(segment, { bytes, position }, { endOffset, ...limits });
     if (problem !== undefined) return true;
+
     segment.indexBatch(bytes, position, filePosition);
     const batch = RecordBatch.at(bytes, position);
     const aborted = replayBatch(batch, state);
@@ -94,6 +96,7 @@ export async function verifySegment(
     endOffset = batch.nextOffset;
     return false;
   };
+
   const usesThread = workers !== undefined && fileBytes >= THREAD_BYTES_MIN;
   const from = usesThread ? await takeFromThread(workers, segment.path, take) : 0;
   // The worker stops at an invalid batch without a diagnosis, so scan the rest here.
@@ -105,6 +108,7 @@ export async function verifySegment(
       return problem !== undefined || take(bytes, position, filePosition);
     },
   );
+
   const bytesTruncated = fileBytes - end.position;
   if (end.found !== "end") {
     checkTruncation(segment, { ...end, problem, endOffset }, limits);
@@ -112,6 +116,7 @@ export async function verifySegment(
     if (rest !== undefined) await limits.saveRest?.(rest);
     segment.file.truncate(end.position);
   }
+
   segment.sizeBytes = end.position;
   await rewriteFile(segment.file, segment.locate(limits.recoveryPoint)?.position ?? end.position);
   return { endOffset, bytesVerified: end.position, bytesTruncated };

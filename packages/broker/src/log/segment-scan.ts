@@ -43,6 +43,7 @@ export async function scanBatches(
 ): Promise<ScanEnd> {
   const { to, pool } = options;
   let buffer = pool.take(CHUNK_BYTES);
+
   try {
     for (let at = options.from; at < to;) {
       const readBytes = Math.min(buffer.length, to - at);
@@ -50,12 +51,14 @@ export async function scanBatches(
       const bytes = await segment.file.readCold(buffer.subarray(0, readBytes), at);
       const end = walkChunk(buffer, { bytes, filePosition: at }, visit);
       if (end.isStopped) return { position: at + end.position, found: "stopped" };
+
       const found = batchFrameAt(buffer, end.position, bytes);
       const isCut = found === "truncated" && at + bytes < to && bytes === readBytes;
       if (!isCut) {
         const isEnd = end.position === bytes && at + bytes >= to;
         return { position: at + end.position, found: isEnd || found === "whole" ? "end" : found };
       }
+
       if (end.position === 0) {
         // The batch is larger than the buffer.
         const needed = Math.min(batchLengthBytes(buffer, 0), BATCH_BYTES_MAX, to - at);
@@ -115,10 +118,12 @@ export function walkHeaders(
       windowBytes = file.readAt(walkBuffer.subarray(0, Math.min(WALK_BYTES, range.to - at)), at);
       if (windowBytes < BATCH_HEADER_BYTES) return;
     }
+
     const position = at - windowStart;
     const frame = batchFrameAt(walkBuffer, position, windowBytes);
     const bytes = batchLengthBytes(walkBuffer, position);
     if ((frame !== "whole" && frame !== "truncated") || at + bytes > range.to) return;
+
     if (visit(walkBuffer, position, at)) return;
     at += bytes;
   }
@@ -134,6 +139,7 @@ export function findBatch(
   walkHeaders(file, range, (bytes, position, filePosition) => {
     const lastOffset = batchLastOffset(bytes, position);
     if (lastOffset < offset) return false;
+
     const baseOffset = batchBaseOffset(bytes, position);
     found = {
       position: filePosition,
@@ -143,6 +149,7 @@ export function findBatch(
     };
     return true;
   });
+
   return found;
 }
 

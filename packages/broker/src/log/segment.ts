@@ -129,6 +129,7 @@ export class Segment {
       this.wasLonger = true;
       return `${this.offsetIndex.file.path} ends with position ${this.offsetIndex.lastEntry.position}`;
     }
+
     const largest = this.timeIndex.lastEntry;
     // An empty or all-zero time index is valid only if the records have no later timestamp.
     if (largest.timestamp <= 0 && largest.timestamp < this.firstTimestamp) {
@@ -327,6 +328,7 @@ export class Segment {
     this.timeIndex.truncateTo(end);
     this.transactionIndex.truncateTo(end);
     this.reopen();
+
     this.largest = this.timeIndex.lastEntry;
     const from = this.offsetIndex.lookup(this.largest.offset).position;
     const range = { from, to: this.sizeBytes, pool: this.#context.pool };

@@ -56,6 +56,7 @@ async function findInSegment(
     segment.searchStart(from.timestamp),
     segment.locate(from.startOffset)?.position ?? 0,
   );
+
   let found: TimestampedOffset | undefined;
   const range = { from: position, to: segment.sizeBytes, pool: core.pool };
   await scanBatches(segment, range, (bytes, at) => {

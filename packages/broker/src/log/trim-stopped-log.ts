@@ -18,6 +18,7 @@ export async function trimStoppedLog(
   const startOffset = baseOffset ?? (await startEmptySegment(disk, directory));
   const marker = new LogStartMarker(disk, directory);
   const isMarked = await unlessDiskFull(() => marker.raise(startOffset));
+
   // Delete the snapshots first, since they may list transactions that ended in the deleted
   // segments.
   const old = disk
@@ -29,6 +30,7 @@ export async function trimStoppedLog(
     for (const name of names) await disk.unlink(`${directory}/${name}`);
     await disk.syncFolder(directory);
   }
+
   if (!isMarked) await marker.raise(startOffset);
   return startOffset;
 }

@@ -21,15 +21,19 @@ export async function truncateLog(core: LogCore, offset: number): Promise<void> 
     await restartLog(core, offset);
     return;
   }
+
   core.beforeChange();
   await core.journaled.leave();
+
   const removed = core.segments.takeFrom(offset + 1);
   setEnd(core, offset);
   await removeNewestFirst(core, removed);
+
   const active = core.segments.active;
   const end = await active.truncateTo(offset);
   await active.file.sync();
   setEnd(core, end);
+
   core.parts.epochs.truncateFromEnd(end);
   await reloadProducers(core, end);
   await core.writeEpochs();
@@ -41,9 +45,11 @@ export type SaveSegment = (segment: Pick<Segment, "path" | "baseOffset">) => Pro
 /** Removes all records and restarts the log at `offset`. */
 export async function restartLog(core: LogCore, offset: number, save?: SaveSegment): Promise<void> {
   const { context, epochs, producers, snapshots } = core.parts;
+
   core.beforeChange();
   await core.journaled.leave();
   await core.parts.startMarker.remove();
+
   const removed = core.segments.takeFrom(0);
   core.tail.clear();
   core.logStartOffset = offset;
@@ -51,9 +57,11 @@ export async function restartLog(core: LogCore, offset: number, save?: SaveSegme
   core.flusher.restarted(offset);
   core.cleanedOffset = undefined;
   core.truncationCount += 1;
+
   await removeNewestFirst(core, removed, save);
   core.segments.add(Segment.create(context, offset));
   await core.syncFolder();
+
   epochs.clear();
   producers.reset(offset);
   await snapshots.remove(() => true);

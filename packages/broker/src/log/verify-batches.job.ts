@@ -33,6 +33,7 @@ export async function verifyBatches({ path, from }: VerifyInput): Promise<Uint8A
     file.readAt(target, at);
   const heads = new Uint8Array(HEADS_BYTES_MAX);
   let length = 0;
+
   try {
     await scanBatches({ file: { readCold } }, { from, to: file.bytes, pool }, (bytes, position) => {
       const batch = RecordBatch.at(bytes, position);
@@ -45,6 +46,7 @@ export async function verifyBatches({ path, from }: VerifyInput): Promise<Uint8A
   } finally {
     file.close();
   }
+
   return heads.slice(0, length);
 }
 

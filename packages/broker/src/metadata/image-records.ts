@@ -20,6 +20,7 @@ export function* recordsOf(image: MetadataImage): Generator<MetadataRecordDraft>
   yield* topicRecords(image.topics);
   yield* configRecords(image.configs, kept);
   yield* image.clientQuotas.records();
+
   if (image.nextProducerId > 0) {
     // A snapshot does not need to record which broker received the last block.
     yield draftRecord("ProducerIdsRecord", 0, {
@@ -29,6 +30,7 @@ export function* recordsOf(image: MetadataImage): Generator<MetadataRecordDraft>
       unknownTaggedFields: tagsOf(kept, { of: "producer ids" }),
     });
   }
+
   yield* image.acls.records();
   yield* image.scramCredentials.records();
   yield* kept.delegationTokens.values();

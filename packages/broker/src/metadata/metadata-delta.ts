@@ -113,9 +113,11 @@ export class MetadataChanges implements TouchedMetadata {
       } else if (before === undefined) created.push(topic);
       else changed.push({ topic, partitions: [...partitions] });
     }
+
     const configs = [...this.#configs.values()].filter(
       ({ type, name }) => previous.configs.of(type, name) !== image.configs.of(type, name),
     );
+
     return {
       previous,
       image,

@@ -74,6 +74,7 @@ export function partitionAfter(
 ): PartitionImage {
   const replicas = change.replicas ?? before.replicas;
   const changesLeader = change.leader !== NO_LEADER_CHANGE;
+
   return {
     replicas,
     isr: change.isr ?? before.isr,

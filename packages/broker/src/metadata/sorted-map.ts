@@ -143,6 +143,7 @@ function balance<Key, Value>(
     }
     return node(inner, node(left, left.left, inner.left), node(entry, inner.right, right));
   }
+
   if (lean < -1 && right !== undefined) {
     const inner = right.left;
     if (inner === undefined || heightOf(right.right) >= inner.height) {
@@ -150,6 +151,7 @@ function balance<Key, Value>(
     }
     return node(inner, node(entry, left, inner.left), node(right, inner.right, right.right));
   }
+
   return node(entry, left, right);
 }
 

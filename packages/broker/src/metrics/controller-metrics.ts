@@ -23,6 +23,7 @@ export class ControllerMetrics {
     const { controller, log, nodeId } = this.#options;
     const { brokers, topics, offset } = controller.image;
     const fencedCount = [...brokers.values()].filter(({ fenced }) => fenced).length;
+
     yield* families("kafka_controller_kafkacontroller_", {
       activecontrollercount: ["1 on the active controller.", () => Number(controller.isActive)],
       activebrokercount: [
@@ -38,12 +39,14 @@ export class ControllerMetrics {
         () => this.#partitions.imbalanced,
       ],
     });
+
     yield* families("kafka_controller_controllerstats_", {
       uncleanleaderelections_total: [
         "Unclean leader elections.",
         () => this.#partitions.uncleanElections,
       ],
     });
+
     yield* families("kafka_server_raftmetrics_", {
       current_leader: ["Node ID of the quorum leader.", () => (controller.isActive ? nodeId : -1)],
       current_epoch: ["Epoch of the quorum.", () => log.epoch],

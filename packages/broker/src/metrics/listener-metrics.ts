@@ -21,6 +21,7 @@ export class ListenerMetrics {
           valueOf(name, server) ?? 0,
         ]),
       );
+
     return families("kafka_server_socket_server_metrics_", {
       connection_count: ["Open connections.", each((name, server) => server.connectionCount(name))],
       successful_authentication_total: [

@@ -28,6 +28,7 @@ export class ProcessMetrics {
   *families(): Iterable<Family> {
     const usage = processUsage();
     const { descriptorsMax } = this.#runtime.network;
+
     yield* families("process_", {
       start_time_seconds: ["Unix time of the process start.", () => usage.startTimeMs / 1_000],
       cpu_seconds_total: ["User and system CPU time.", () => usage.cpuSeconds],
@@ -41,6 +42,7 @@ export class ProcessMetrics {
     yield* families("nodejs_", {
       heap_size_used_bytes: ["Used JavaScript heap.", () => usage.heapUsedBytes],
     });
+
     const idle = (): number => this.#idleFraction();
     yield* families("kafka_", {
       server_kafkaserver_linux_disk_read_bytes: [

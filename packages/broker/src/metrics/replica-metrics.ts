@@ -43,6 +43,7 @@ export class ReplicaMetrics {
     // A copy, because replicas can be added and removed between the chunks of a scrape.
     const all = [...replicas.all()];
     const count = (matches: (partition: Partition) => boolean) => () => all.filter(matches).length;
+
     yield* families("kafka_server_replicamanager_", {
       partitioncount: ["Replicas on this broker.", () => all.length],
       leadercount: ["Partitions that this broker leads.", count((each) => each.isLeader)],
@@ -63,6 +64,7 @@ export class ReplicaMetrics {
       isrshrinks_total: ["ISR shrinks of led partitions.", () => this.#isrShrinkCount],
       isrexpands_total: ["ISR expansions of led partitions.", () => this.#isrExpandCount],
     });
+
     yield* families("kafka_server_", {
       replicafetchermanager_maxlag: [
         "Largest follower lag in records, as of the last fetch.",
@@ -77,6 +79,7 @@ export class ReplicaMetrics {
         () => image().offset,
       ],
     });
+
     yield* partitionFamilies(all);
   }
 
@@ -107,6 +110,7 @@ function partitionFamilies(all: readonly Partition[]): Family[] {
         yield [labels, Number(valueOf(partition))];
       }
     };
+
   return families("kafka_", {
     cluster_partition_underminisr: ["1 on a leader below the minimum ISR.", each(isUnderMinIsr)],
     cluster_partition_atminisr: ["1 on a leader at the minimum ISR.", each(isAtMinIsr)],

@@ -21,6 +21,7 @@ export function shareCoordinatorFamilies(coordinators: {
       labels({ state }),
       shareCoordinator.shards.countIn(state),
     ]);
+
   return families("kafka_server_", {
     group_coordinator_metrics_share_group_count: [
       "Share groups that this broker coordinates.",

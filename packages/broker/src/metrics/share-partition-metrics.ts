@@ -17,6 +17,7 @@ export function sharePartitionFamilies(partitions: SharePartitions): Family[] {
       const { topic, index } = each.partition;
       return [labels({ group: each.key.groupId, topic, partition: index }), read(each)];
     });
+
   const kafkaFamilies = families("kafka_server_", {
     sharegroupmetrics_recordacknowledgements_total: [
       "Records that share consumers have acknowledged.",
@@ -48,11 +49,13 @@ export function sharePartitionFamilies(partitions: SharePartitions): Family[] {
       perPartition(({ lockTimeoutCount }) => lockTimeoutCount),
     ],
   });
+
   const naruFamilies = families("naru_", {
     share_delivery_limit_archived_records_total: [
       "Unprocessed records that share groups archived at the delivery limit.",
       () => partitions.exhaustedCount,
     ],
   });
+
   return [...kafkaFamilies, ...naruFamilies];
 }

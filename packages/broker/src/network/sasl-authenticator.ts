@@ -152,6 +152,7 @@ export class SaslAuthenticator {
   async authenticate(message: Uint8Array): Promise<SaslReply | undefined> {
     const exchange = this.#exchange;
     if (exchange === undefined) return undefined;
+
     this.#exchange = undefined;
     const step = await exchange(new TextDecoder().decode(message));
     if (step.kind === "failure") return this.#fail(step);
@@ -159,15 +160,18 @@ export class SaslAuthenticator {
       this.#exchange = step.next;
       return replyOf(step.reply);
     }
+
     const { user, expiresAtMs = Number.POSITIVE_INFINITY } = step.identity;
     const before = this.#identity?.user ?? user;
     if (before !== user) {
       const message = `Cannot change principals during re-authentication from User.${before}: User.${user}`;
       return this.#fail({ kind: "failure", message, reason: "another user", user });
     }
+
     const { sessionMaxMs } = this.#security.mechanisms!.get(this.#mechanism!)!;
     const sessionMs = Math.max(1, Math.min(sessionMaxMs, expiresAtMs - this.#clock.nowMs()));
     this.#sessionEndsMs = this.#clock.monotonicMs() + sessionMs;
+
     this.#completeAuthentication(step.identity);
     return { ...replyOf(step.reply), sessionMs: Number.isSafeInteger(sessionMs) ? sessionMs : 0 };
   }

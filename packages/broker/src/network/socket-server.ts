@@ -112,6 +112,7 @@ export class SocketServer {
     const logger = componentLogger(options.logger, "network");
     if (options.isHeld === true) this.#deferredStarts = [];
     this.#onEnded = options.onEnded && ((connectionId) => options.onEnded?.(connectionId));
+
     this.#runtime = runtime;
     this.#refusals = new RejectionLog(runtime.clock, logger);
     this.#descriptors = new DescriptorBudget(runtime.network.descriptorsMax);
@@ -121,9 +122,11 @@ export class SocketServer {
       void this.#resolveHosts();
     });
     const guard = options.security ?? openGuard;
+
     this.#hosts = new HostNames(runtime.network, logger);
     this.#counts = new ConnectionCounts(this.#hosts);
     this.#rates = new ConnectionRates(guard.quotas, this.#hosts);
+
     this.#shared = {
       guard,
       unauthenticatedMemory: new UnauthenticatedMemory(),

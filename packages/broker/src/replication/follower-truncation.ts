@@ -32,8 +32,10 @@ export class FollowerTruncation {
       await log.truncateTo(offset);
       return undefined;
     }
+
     const refusal = this.#refusal(partition, offset);
     if (refusal !== undefined) return refusal;
+
     let problem: string | undefined;
     const diskProblem = await this.#shorten(
       partition,

@@ -97,6 +97,7 @@ export class IsrChanges {
 
   #changeOf(partition: Partition): Proposal | undefined {
     if (!partition.isLeader) return undefined;
+
     const { clock, identity, brokers, config } = this.#options;
     const image = brokers();
     const wanted = partition.inSync.evaluate({
@@ -111,6 +112,7 @@ export class IsrChanges {
         return broker && { epoch: broker.epoch, isActive: isOnline };
       },
     });
+
     if (wanted !== undefined) partition.inSync.setProposal(wanted);
     partition.isrEvaluated();
     if (wanted === undefined) return undefined;
@@ -139,6 +141,7 @@ export class IsrChanges {
           ],
         })),
       });
+
       if (response.errorCode !== codeOf("NONE")) throw new Error(errorByCode(response.errorCode));
       for (const [index, { partitions }] of response.topics.entries()) {
         this.#onResponse(proposals[index]!, partitions[0]!);

@@ -32,6 +32,7 @@ export async function requestLogEnd(
     replicaId: DEBUGGING_REPLICA_ID,
     topics: [{ name: topic, partitions: [query] }],
   });
+
   const result = topics[0]!.partitions[0]!;
   const error = errorByCode(result.errorCode);
   if (error !== "NONE") {
@@ -43,5 +44,6 @@ export async function requestLogEnd(
       `Broker ${brokerId} ends at offset ${result.offset}, but does not report the epoch of its last record.`,
     );
   }
+
   return { brokerId, epoch: result.leaderEpoch, offset: result.offset };
 }

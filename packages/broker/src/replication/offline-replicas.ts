@@ -237,12 +237,14 @@ export class OfflineReplicas {
     const { brokerId } = identity();
     const { brokers } = image();
     if (!isActive(brokers, brokerId)) return "wait";
+
     const absent = partition.replicas.filter((id) => brokers.has(id) && !isActive(brokers, id));
     const mayIgnoreAbsent =
       topicConfig(localReplica.topic).uncleanLeaderElectionEnable && !isRebuilt(partition);
     if (absent.length > 0 && !mayIgnoreAbsent) {
       throw new Error(`Start broker ${absent.join(" and ")}, which may have more records.`);
     }
+
     const offset = localReplica.log.logEndOffset;
     const ownEnd = { brokerId, offset, epoch: localReplica.log.epochAt(offset - 1) };
     const ends = partition.replicas

@@ -54,12 +54,14 @@ export function offlineStep(
       ? "go-online"
       : "wait";
   }
+
   // A broker with a corrupt log registers as unclean, which removes it from the ELR. Without ELR,
   // the last ISR member stays in the ISR even if it has lost records.
   const isEligible =
     elr.includes(localReplica.brokerId) ||
     (localReplica.hasResigned && isr.includes(localReplica.brokerId));
   if (isLost && isEligible) return "go-online";
+
   const isStuck =
     needsReview(partition) && elr.length === 0 && isr.every((id) => lost.includes(id));
   return isStuck ? "compare" : "wait";
@@ -95,10 +97,12 @@ export function afterComparison(
   const best = [...online, ...volunteers, ...ends].reduce((leading, other) =>
     isAhead(other, leading) ? other : leading,
   );
+
   if (best.brokerId === brokerId) {
     if (lost.includes(brokerId)) return "go-online";
     return online[0] === best ? "elect" : "wait";
   }
+
   const before = ends.slice(0, ends.indexOf(best)).filter((end) => online.includes(end));
   return before.some((end) => end.brokerId === brokerId) ? "go-offline" : "wait";
 }

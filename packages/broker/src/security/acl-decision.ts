@@ -68,6 +68,7 @@ export function decidingAcl<Entry extends AclEntry>(
       finding = acl;
     }
   }
+
   return finding;
 }
 

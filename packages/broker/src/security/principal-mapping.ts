@@ -43,6 +43,7 @@ function replaceAll(name: string, pattern: RE2JS, replacement: string): string {
     }
     return escaped ?? match;
   };
+
   let result = "";
   let end = 0;
   while (matcher.find()) {
@@ -51,5 +52,6 @@ function replaceAll(name: string, pattern: RE2JS, replacement: string): string {
       replacement.replaceAll(/\\(.)|\$\{(\w+)\}|\$(\d+)/g, expand);
     end = matcher.end();
   }
+
   return result + name.slice(end);
 }

@@ -21,6 +21,7 @@ export async function addPartitionsRemotely(
   const topic = image.topics.byName(TRANSACTION_TOPIC);
   const leader = topic?.partitions.get(coordinatorPartition)?.leader ?? -1;
   if (leader < 0) return partitions.map(() => "COORDINATOR_NOT_AVAILABLE");
+
   try {
     const { transactionalId, producerId, producerEpoch, verifyOnly } = written;
     const topics = partitions.map(({ topic: name, partition }) => ({
@@ -31,6 +32,7 @@ export async function addPartitionsRemotely(
     const response = await others.request(leader, addPartitionsCall, {
       transactions: [transaction],
     });
+
     const results = new Map(
       (response.resultsByTransaction[0]?.topicResults ?? []).flatMap(
         ({ name, resultsByPartition }) =>

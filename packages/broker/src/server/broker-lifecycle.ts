@@ -159,6 +159,7 @@ export class BrokerLifecycle {
         listeners: this.#listeners,
         previousBrokerEpoch: this.#previousBrokerEpoch,
       };
+
       let response: BrokerRegistrationResponse;
       try {
         response = await controller.request(controllerCalls.registerBroker, request);
@@ -168,11 +169,13 @@ export class BrokerLifecycle {
         await clock.after(heartbeatIntervalMs);
         continue;
       }
+
       const error = errorByCode(response.errorCode);
       if (error === "NONE") {
         this.#brokerEpoch = response.brokerEpoch;
         return;
       }
+
       const refusal = refusalOf(identity.brokerId, error);
       if (!isTransient(error) || this.#isStopped || clock.monotonicMs() >= deadlineMs)
         throw refusal;
@@ -241,6 +244,7 @@ export class BrokerLifecycle {
     this.#isCordoned = this.#options.isCordoned();
     const cordoned = this.#isCordoned ? identity.logDirs : [];
     const hasCordons = controller.image.features.metadataVersion >= METADATA_VERSION_CORDONS;
+
     try {
       const response = await controller.request(controllerCalls.heartbeat, {
         brokerId: identity.brokerId,
@@ -250,6 +254,7 @@ export class BrokerLifecycle {
         wantShutDown: this.#wantsShutDown,
         cordonedLogDirs: hasCordons ? cordoned : null,
       });
+
       const error = errorByCode(response.errorCode);
       if (error === "NONE") {
         this.#problem = undefined;

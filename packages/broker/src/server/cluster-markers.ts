@@ -53,6 +53,7 @@ export class ClusterMarkers implements MarkerWriter {
   async #send(leader: number): Promise<void> {
     const waiting = this.#waiting.get(leader) ?? [];
     this.#waiting.delete(leader);
+
     let errorOf: (each: PendingMarker) => ErrorName;
     try {
       const { markers } = await this.#options.others.request(leader, writeTxnMarkersCall, {
@@ -62,6 +63,7 @@ export class ClusterMarkers implements MarkerWriter {
           topics: [{ name: topic, partitionIndexes: [partition] }],
         })),
       });
+
       const errors = new Map(
         markers.flatMap(({ producerId, topics }) =>
           topics.flatMap(({ name, partitions }) =>
@@ -78,6 +80,7 @@ export class ClusterMarkers implements MarkerWriter {
       // The broker is unreachable or no longer the leader. The coordinator retries the marker.
       errorOf = () => "NOT_LEADER_OR_FOLLOWER";
     }
+
     for (const each of waiting) each.done(errorOf(each));
   }
 }

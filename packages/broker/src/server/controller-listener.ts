@@ -41,6 +41,7 @@ export async function openControllerListener(
   const endpoint = { ...options.voterEndpoint };
   const ends = config.naruFenceOnLostConnection ? new CrashedBrokerDetector(options) : undefined;
   ends?.begin();
+
   const table = controllerTable({
     recordHeartbeat: (brokerId, connectionId) => ends?.recordHeartbeat(brokerId, connectionId),
     nodeId: config.nodeId,
@@ -54,6 +55,7 @@ export async function openControllerListener(
     configLayers: () => options.security.layers,
     kraftVersion: () => metadataLog.quorum.kraftVersion,
   });
+
   const server = await SocketServer.listen({
     runtime,
     logger,
@@ -67,6 +69,7 @@ export async function openControllerListener(
   });
   options.metrics?.listeners.servers.push(server);
   endpoint.port ||= server.endpoints[0]!.port;
+
   return {
     endpoint,
     close: () => {

@@ -38,6 +38,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
   const random = options.runtime.random.fork("groups");
   const topics = new GroupTopics();
   let known = knownConfig(configs.broker);
+
   const coordinator = new GroupCoordinator({
     clock,
     logger,
@@ -58,6 +59,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
       return known.config;
     },
   });
+
   const { shards } = coordinator;
   const loadBytes = (): number => configs.broker.offsetsLoadBufferSize;
   const commitTimeoutMs = (): number => configs.broker.offsetsCommitTimeoutMs;
@@ -68,6 +70,7 @@ export function groupCoordinatorOf(options: GroupLeadershipOptions): GroupCoordi
     if (deleted.length > 0) coordinator.topicsDeleted(new Set(deleted.map(({ name }) => name)));
     coordinator.topicsChanged(changedTopics(delta));
   });
+
   return coordinator;
 }
 

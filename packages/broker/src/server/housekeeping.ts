@@ -165,6 +165,7 @@ export class Housekeeping {
           if (!this.#isStopped && task.failed(error) === "go on") reschedule();
         });
     });
+
     this.#timers.add(timer);
   }
 }

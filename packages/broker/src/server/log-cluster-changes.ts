@@ -11,10 +11,12 @@ export function logClusterChanges(delta: MetadataDelta, logger: Logger): void {
   const { previous, image, topics } = delta;
   // The first delta holds the existing state.
   if (previous.offset < 0) return;
+
   for (const id of delta.brokers) {
     const state = stateOf(image.brokers.get(id));
     if (state !== stateOf(previous.brokers.get(id))) logger.info(`Broker ${id} is ${state}.`);
   }
+
   for (const { name } of topics.deleted) {
     if (isInternalTopic(name))
       logger.warn(`Deleted internal topic ${name}. The coordinator state that it stored is lost.`);
@@ -22,6 +24,7 @@ export function logClusterChanges(delta: MetadataDelta, logger: Logger): void {
   }
   for (const { name, partitions } of topics.created)
     logger.info(`Created topic ${name} with ${partitions.size} partition(s).`);
+
   for (const resource of delta.configs) {
     const { type, name } = resource;
     if (type === configResourceTypes.TOPIC && image.topics.byName(name) === undefined) continue;

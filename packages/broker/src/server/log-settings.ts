@@ -6,6 +6,7 @@ import type { TopicConfig } from "../config/topic-config.ts";
 /** Derives a log's configuration from the effective configuration of its topic. */
 export function logConfigOf(topic: TopicConfig): LogConfig {
   const cleanupCompact = topic.cleanupPolicy.includes("compact");
+
   return {
     segmentBytes: topic.segmentBytes,
     // The active segment is never compacted, so it must roll within max.compaction.lag.ms.

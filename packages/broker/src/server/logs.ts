@@ -94,6 +94,7 @@ export class Logs {
     const { runtime, directory, recoveryThreads } = options;
     const recovers = !directory.isNew && directory.cleanShutdown === undefined;
     if (recovers) this.#recoveryWorkers = runtime.workers.threads(recoveryThreads);
+
     const { disk, clock, network } = runtime;
     const { path } = directory;
     this.#descriptors = new DescriptorBudget(network.descriptorsMax);
@@ -115,6 +116,7 @@ export class Logs {
     });
     this.rebuilds = new LogMarkers(disk, path, "naru-rebuild");
     this.emptied = new LogMarkers(disk, path, "naru-emptied");
+
     const { journalBytes: bytesMax } = options;
     if (bytesMax >= JOURNAL_BYTES_MIN)
       this.#journal = new Journal({ ...options, dataDir: path, bytesMax });
@@ -173,6 +175,7 @@ export class Logs {
     // A topic may have been deleted since its log was checked.
     for (const name of this.#open.keys()) if (!kept.has(name)) await this.#close(name);
     await this.checkpoints.forget((name) => !kept.has(name));
+
     for (const { reason, ...found } of all) {
       if (found.kind === "delete") {
         await disk.removeFolder(found.path);
@@ -191,6 +194,7 @@ export class Logs {
         );
       }
     }
+
     await disk.syncFolder(directory.path);
   }
 

@@ -31,7 +31,9 @@ export class PartitionMarkers implements MarkerWriter {
       groups.endTransaction(of.partition, marker, (error) => done(withoutCoordinator(error)));
       return;
     }
+
     if (!partition.isLeader) return done("NOT_LEADER_OR_FOLLOWER");
+
     const { outcome, coordinatorEpoch, producerId, producerEpoch, transactionVersion } = marker;
     const end = { type: outcome, coordinatorEpoch };
     partition.append({

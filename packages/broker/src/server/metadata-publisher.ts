@@ -178,6 +178,7 @@ export class MetadataPublisher {
     for (const topic of delta.topics.deleted) {
       for (const partition of topic.partitions.keys()) this.#remove(idOf({ topic, partition }));
     }
+
     const existing: PartitionDelta[] = [];
     for (const change of changedPartitions(delta)) {
       const { topic, partition, before, after } = change;
@@ -189,6 +190,7 @@ export class MetadataPublisher {
     await logs.list(replicatedIds(existing));
     await this.#forEachPartition(existing, (change) => this.#applyPartition(change));
     await fetchers.resize();
+
     this.#applyConfigs(delta);
     this.#publish(delta);
   }
@@ -243,11 +245,13 @@ export class MetadataPublisher {
     await Promise.all(releases);
     if (deleted.length > 0) await logs.delete(deleted);
     logs.checkDescriptors(Array.from(created.values(), idOf));
+
     const opened = new Map<string, Log>();
     await forEachConcurrently(created, logs.opensAtOnce, async ([name, change]) => {
       if (this.#isClosed || !created.has(name)) return;
       const config = logConfigOf(configs.topic(change.topic.name));
       const isReplicated = change.after.replicas.length > 1;
+
       try {
         opened.set(name, await logs.open(idOf(change), config, { isReplicated }));
       } catch (error) {
@@ -255,6 +259,7 @@ export class MetadataPublisher {
         if (created.delete(name)) this.#postpone(change, error);
       }
     });
+
     await logs.list(replicatedIds([...created.values()]));
     return opened;
   }

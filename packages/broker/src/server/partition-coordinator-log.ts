@@ -61,6 +61,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     // The partition sees a leader change before its shard is unloaded. A load must not complete in
     // that window, because it may have read records that the new leader lacks.
     const isNeeded = (): boolean => !isEnded && this.#isElected;
+
     if (logStartOffset >= logEndOffset) {
       if (isNeeded()) listener.end();
     } else {
@@ -73,6 +74,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
           if (isNeeded()) listener.failed(error);
         });
     }
+
     return () => {
       isEnded = true;
     };
@@ -121,6 +123,7 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
     // A previous instance of this shard may have left unsynced appends. Make them durable before
     // loading them.
     if (log.syncedEndOffset < endOffset) await log.sync();
+
     let offset = log.logStartOffset;
     let sliceMs = clock.monotonicMs();
     while (offset < endOffset) {
@@ -145,10 +148,12 @@ export class PartitionCoordinatorLog implements CoordinatorLog {
       } finally {
         read.release();
       }
+
       // The load must start again. Skipping ahead could miss the tombstone of a replayed record.
       if (offset < log.logStartOffset) throw new Error("records were deleted during the load.");
       if (offset === before) break;
     }
+
     // Wait until the loaded records are committed, because they could still be truncated.
     await highWatermarkAt(this.#partition, endOffset);
   }

@@ -53,12 +53,15 @@ export async function startController(options: ControllerOptions): Promise<Contr
   const { logger = silentLogger, hasRandomProducerIds }: HookedBrokerOptions = secured;
   const isInMemory = usesMemory(secured);
   const withDataDir = isInMemory ? { ...secured, dataDir: MEMORY_DATA_DIR } : secured;
+
   const controllerOptions = readControllerOptions(withDataDir);
   logConfigWarnings(controllerOptions, logger);
   const runtime = isInMemory ? withMemoryDisk(hostRuntime) : hostRuntime;
+
   const stopped = deferred<void>();
   // A failure during startup is thrown by `startController` instead.
   stopped.promise.catch(() => {});
+
   const endpoint = await openMetricsEndpoint(runtime, logger, controllerOptions);
   const { metrics, url: metricsUrl } = endpoint ?? {};
   let data: OpenedData;
@@ -83,10 +86,12 @@ export async function startController(options: ControllerOptions): Promise<Contr
     await endpoint?.close();
     throw error;
   }
+
   metrics?.enter("running");
   logger.info(
     `Controller ${data.directory.nodeId} of cluster ${data.directory.clusterId} is active.`,
   );
+
   const run = async (): Promise<void> => {
     try {
       await stopped.promise;
@@ -105,6 +110,7 @@ export async function startController(options: ControllerOptions): Promise<Contr
     stopped.resolve();
     return ended;
   };
+
   const { nodeId, clusterId } = data.directory;
   const { host, port } = data.controllerEndpoint!;
   return { nodeId, clusterId, host, port, metricsUrl, closed, close, [Symbol.asyncDispose]: close };
@@ -128,11 +134,13 @@ async function prepareDirectory(
       own: controllerSettings,
       allowNoAuthorizer,
     });
+
   const source = `${path}/${INHERITED_SETTINGS}`;
   const inherited = Object.entries(readSettings(disk, source) ?? {})
     .filter(([key]) => !Object.hasOwn(controllerSettings, key))
     .map(([key, value]) => ({ key, value, source }));
   if (inherited.length === 0) return settings;
+
   const configEntries = [...inherited, ...(options.configEntries ?? [])];
   return readControllerOptions({ ...options, configEntries });
 }

@@ -104,6 +104,7 @@ export function withTestHooks(
             key.groupId === groupId && topic === of.topic && index === of.partition,
         )?.window?.startOffset,
   });
+
   return apis.map((api) => ({
     ...api,
     handle: (body, context) =>

@@ -17,6 +17,7 @@ export function throttleOf(
       replicasOf: (topic: string) => configs.topic(topic).followerReplicationThrottledReplicas,
     },
   };
+
   return new ReplicationThrottle({
     ...keys[side],
     clock,

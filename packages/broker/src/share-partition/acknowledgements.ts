@@ -24,6 +24,7 @@ export function parseAcknowledgements(
   for (const batch of batches) {
     const error = checkBatch(batch, parsed.at(-1)?.lastOffset ?? -1);
     if (error !== undefined) return error;
+
     const codes = batch.acknowledgeTypes;
     for (let start = 0, end = 1; start < codes.length; start = end, end += 1) {
       const type = acknowledgeTypes[codes[start]!];
@@ -31,10 +32,12 @@ export function parseAcknowledgements(
         return invalidRequest(`Unknown acknowledgement type ${codes[start]}.`);
       if (type === "renew" && !isRenewAck) return invalidRequest("RENEW requires IsRenewAck.");
       while (end < codes.length && codes[end] === codes[start]) end += 1;
+
       const lastOffset = end === codes.length ? batch.lastOffset : batch.firstOffset + end - 1;
       parsed.push({ firstOffset: batch.firstOffset + start, lastOffset, type });
     }
   }
+
   return parsed;
 }
 

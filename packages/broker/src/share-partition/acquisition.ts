@@ -57,6 +57,7 @@ export class Acquisition {
       const range = log[logIndex]!;
       if (run.lastOffset <= range.lastOffset) runIndex += 1;
       else logIndex += 1;
+
       const overlap = {
         firstOffset: Math.max(run.firstOffset, range.firstOffset),
         lastOffset: Math.min(run.lastOffset, range.lastOffset),
@@ -66,6 +67,7 @@ export class Acquisition {
         this.#skip(overlap);
         continue;
       }
+
       const count = Math.min(sizeOf(overlap), this.#allowance(run));
       if (count > 0) this.#take(run, { firstOffset: overlap.firstOffset, count });
       if (count < sizeOf(overlap)) break;

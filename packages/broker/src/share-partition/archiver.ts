@@ -27,6 +27,7 @@ export class Archiver implements UnprocessedRecords {
     const { clock, logger, groupId, partition } = options;
     const name = `${partition.topic}-${partition.index}`;
     this.#options = options;
+
     this.#exhausted = new ArchivedRecordsLog({
       clock,
       log: (count, offsets) =>
@@ -36,6 +37,7 @@ export class Archiver implements UnprocessedRecords {
             "They will not be delivered again, and stay in the topic until retention deletes them.",
         ),
     });
+
     this.#abandoned = new ArchivedRecordsLog({
       clock,
       log: (count, offsets) =>

@@ -98,11 +98,13 @@ export class FetchQueue {
   #serve(fetches = this.#fetches.values()): void {
     const state = this.#options.state();
     if (state === undefined || this.#coldRead !== undefined) return;
+
     try {
       state.advanceTo(this.#options.partition.log.logStartOffset);
       for (const fetch of fetches) {
         const offsets = state.nextRead(fetch.budget.maxRecords);
         if (offsets === undefined || offsets.firstOffset >= this.#endOffset()) break;
+
         const read = this.#read(offsets, fetch.budget);
         if (read instanceof Promise) {
           this.#coldRead = read
@@ -116,6 +118,7 @@ export class FetchQueue {
     } catch (error) {
       this.#readFailed(error);
     }
+
     this.#options.stateChanged();
   }
 
@@ -167,13 +170,16 @@ export class FetchQueue {
       0,
     );
     const availableBytes = read.endOffset < this.#endOffset() ? Infinity : result.bytes;
+
     const state = this.#options.state();
     if (state === undefined || !fetch.accepts(availableBytes)) return undefined;
+
     if (this.#options.config().isolationLevel === "read_committed") read.excludeAborted(partition);
     const event = { memberId: fetch.memberId, nowMs: clock.monotonicMs() };
     const ranges = fetch.budget.mode === "record_limit" ? read.recordRanges() : read.ranges;
     const acquired = state.acquire(ranges, fetch.budget, event);
     if (acquired.length > 0) return { acquired, records: read.batchesOf(acquired), read: result };
+
     // Everything was archived. A timer keeps a long aborted transaction from blocking the broker.
     clock.schedule(0, () => this.wake());
     return undefined;

@@ -95,6 +95,7 @@ export class RecordWindow {
   select<Range extends OffsetRange>(ranges: readonly Range[]): [RecordRun, Range][] {
     if (ranges.length === 0) return [];
     this.#extendTo(ranges.at(-1)!.lastOffset);
+
     const selected: [RecordRun, Range][] = [];
     const runs: RecordRun[] = [];
     let index = 0;
@@ -105,6 +106,7 @@ export class RecordWindow {
         const nextOffset = range?.firstOffset ?? Infinity;
         const isInside = nextOffset <= firstOffset;
         const lastOffset = isInside ? range!.lastOffset : nextOffset - 1;
+
         const piece = lastOffset < run.lastOffset ? { ...run, lastOffset } : run;
         piece.firstOffset = firstOffset;
         runs.push(piece);
@@ -112,6 +114,7 @@ export class RecordWindow {
         firstOffset = piece.lastOffset + 1;
       }
     }
+
     this.#runs = runs;
     return selected;
   }

@@ -90,6 +90,7 @@ export class SharePartitionState {
     this.#unprocessed = unprocessed;
     this.#window = new RecordWindow(startOffset);
     this.#settings = settings;
+
     for (const [run, batch] of this.#window.select(stateBatches)) {
       run.state = batch.deliveryState < deliveryStates.acknowledged ? "available" : "archived";
       if (batch.deliveryState === deliveryStates.archiving) {
@@ -100,6 +101,7 @@ export class SharePartitionState {
       run.deliveryCount = batch.deliveryCount;
       run.firstDeliverySize = sizeOf(batch);
     }
+
     this.#window.compact();
   }
 

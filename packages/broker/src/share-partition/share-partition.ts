@@ -79,6 +79,7 @@ export class SharePartition implements PartitionWaiter {
     this.key = { groupId, topicId: partition.topicId, partition: partition.index };
     this.partition = partition;
     this.#leaderEpoch = partition.leaderEpoch;
+
     this.#archiver = new Archiver({
       ...options,
       stateChanged: () => {
@@ -91,6 +92,7 @@ export class SharePartition implements PartitionWaiter {
       state: () => (this.#isLoading ? undefined : this.#state),
       stateChanged: () => this.#stateChanged(),
     });
+
     partition.addWaiter(this);
   }
 
@@ -105,11 +107,13 @@ export class SharePartition implements PartitionWaiter {
    */
   async load(): Promise<void> {
     if (this.#isLoading) return;
+
     this.#isLoading = true;
     const knownStartOffset = this.#storedStartOffset;
     const stored = await this.#read();
     this.#isLoading = false;
     if (this.#isUnloaded) return;
+
     if (stored.error !== "NONE") this.#onFailed(stored);
     else if (
       stored.isReset ||
@@ -125,6 +129,7 @@ export class SharePartition implements PartitionWaiter {
       this.#stateEpoch = stored.stateEpoch;
       this.#storedStartOffset = stored.startOffset;
     }
+
     this.#stateChanged();
     this.fetches.wake();
   }

@@ -53,6 +53,7 @@ export class SharePartitions {
     const groupPartitions = this.#byGroup.get(groupId) ?? new Map<Partition, SharePartition>();
     const known = groupPartitions.get(partition);
     if (known !== undefined) return known;
+
     const created = new SharePartition({
       clock: this.#options.clock,
       logger: this.#options.logger,
@@ -71,6 +72,7 @@ export class SharePartitions {
         if (groupPartitions.size === 0) this.#byGroup.delete(groupId);
       },
     });
+
     this.#byGroup.set(groupId, groupPartitions.set(partition, created));
     void created.load();
     return created;

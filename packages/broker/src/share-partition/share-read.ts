@@ -118,6 +118,7 @@ function trimToAcquired(
  */
 function splitAtRecords(batch: RecordBatch): LogRange[] | undefined {
   if (!batch.crcIsValid) return undefined;
+
   const ranges: LogRange[] = [];
   let firstOffset = batch.baseOffset;
   const addUpTo = (lastOffset: number, { isDeliverable }: { isDeliverable: boolean }): void => {
@@ -125,6 +126,7 @@ function splitAtRecords(batch: RecordBatch): LogRange[] | undefined {
     ranges.push({ firstOffset, lastOffset, isDeliverable });
     firstOffset = lastOffset + 1;
   };
+
   try {
     for (const reader = new RecordReader(batch, DECOMPRESSED_BYTES_MAX); reader.next();) {
       if (reader.offset < firstOffset || reader.offset > batch.lastOffset) return undefined;
@@ -134,6 +136,7 @@ function splitAtRecords(batch: RecordBatch): LogRange[] | undefined {
   } catch {
     return undefined;
   }
+
   addUpTo(batch.lastOffset, { isDeliverable: false });
   return ranges;
 }

@@ -74,6 +74,7 @@ export class ShareSessions {
     const replaced = this.#find({ groupId, memberId });
     if (replaced !== undefined) this.#remove(replaced);
     if (this.#size >= this.#options.sessionsMax) return "SHARE_SESSION_LIMIT_REACHED";
+
     const session: ShareSession = {
       groupId,
       memberId,
@@ -83,6 +84,7 @@ export class ShareSessions {
       fetchCount: 0,
       fetch: undefined,
     };
+
     const members = this.#byGroup.get(groupId) ?? new Map<string, ShareSession>();
     this.#byGroup.set(groupId, members.set(memberId, session));
     this.#size += 1;

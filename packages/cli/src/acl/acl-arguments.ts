@@ -117,6 +117,7 @@ function roleGrants(options: AclFlags, verb: Verb): Grant[] {
     (group.length > 0 && consume.length === 0) ||
     (transactionalId.length > 0 && produce.length === 0);
   if (isLoose) throw new Error("A resource was specified without an operation. Add --operation.");
+
   const grantsOf = (role: keyof typeof roles, resources: Resource[]): Grant[] =>
     resources
       // Denying the group or DESCRIBE would block more than the requested access to this topic.
@@ -129,6 +130,7 @@ function roleGrants(options: AclFlags, verb: Verb): Grant[] {
           operation,
         }));
       });
+
   return [
     ...grantsOf("producer", [
       ...resourcesNamed("topic", produce),

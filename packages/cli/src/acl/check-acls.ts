@@ -28,6 +28,7 @@ export async function check(options: AclOptions, services: Services, io: Io): Pr
     throw new Error("acl check requires a full resource name, not a prefix.");
   if (isCidr(options.host ?? ""))
     throw new Error("acl check requires one IP address in --host, not a range.");
+
   const found = await withKafka(services, options, (kafka) =>
     Promise.all(
       needed.map(({ resourceType, resourceName }) =>
@@ -41,6 +42,7 @@ export async function check(options: AclOptions, services: Services, io: Io): Pr
     ({ need, isDenied }) =>
       options.operation.length > 0 || need.operation !== "describe" || isDenied === true,
   );
+
   const isAllowed = verdicts.every((verdict) => verdict.isAllowed);
   io.out(isAllowed ? "Yes." : "No.");
   for (const { need, because, change } of verdicts) {
@@ -49,6 +51,7 @@ export async function check(options: AclOptions, services: Services, io: Io): Pr
     );
     io.out(`  To change it: ${services.commandName} acl ${change}`);
   }
+
   if (options.host === undefined && found.flat().some(({ host }) => host !== "*")) {
     io.out("Host-specific ACLs were ignored. Use --host to include them.");
   }
@@ -64,6 +67,7 @@ function verdictOn(need: AclBinding, acls: readonly AclBinding[]): Verdict {
     operation: aclOperations[kafkaName(acl.operation) as AclOperation],
     permissionType: acl.permissionType === "allow" ? permissionTypes.ALLOW : permissionTypes.DENY,
   }));
+
   const finding = decidingAcl(entries, need, kafkaName(need.operation) as AclOperation);
   if (typeof finding === "string") {
     const because =
@@ -72,6 +76,7 @@ function verdictOn(need: AclBinding, acls: readonly AclBinding[]): Verdict {
         : "no ACL matches the resource, so it is denied unless allow.everyone.if.no.acl.found=true.";
     return { isAllowed: false, because, change: `allow ${argumentsOf(need)}` };
   }
+
   const { acl } = finding;
   const rule = `the rule "${acl.permissionType} ${argumentsOf(acl)}".`;
   return acl.permissionType === "allow"

@@ -47,10 +47,13 @@ async function rebalance(context: ReassignmentContext, options: RebalanceOptions
   const missing = [...topics].filter((topic) => !existing.has(topic));
   for (const topic of missing) io.err(noTopic(topic));
   if (missing.length > 0) return 1;
+
   const plan = planRebalance(layout, { topics, isLeadersOnly: options.leadersOnly });
   if (options.dryRun) printPlan(io, layout, plan.moves);
+
   const exitCode = options.dryRun ? 0 : await execute(context, plan, topics);
   if (exitCode !== 0) return exitCode;
+
   if (plan.skipped.length > 0) {
     io.err(
       `Skipped ${partitionsText(plan.skipped.length)} with replicas that are out of sync, such as ` +

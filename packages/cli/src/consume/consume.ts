@@ -22,6 +22,7 @@ export async function consume(
     io.err(format);
     return 1;
   }
+
   const { clock } = services.runtime;
   const progress = new Progress(io, clock, "Read");
   const write = async (records: readonly ConsumerRecord[]): Promise<number> => {
@@ -31,6 +32,7 @@ export async function consume(
     await io.write(Buffer.concat(records.map(format)));
     return io.outputEnded.aborted ? 0 : records.length;
   };
+
   const idleMs = options.timeout ?? Number.POSITIVE_INFINITY;
   const ends = {
     clock,
@@ -40,6 +42,7 @@ export async function consume(
     until: options.exitAtEnd ? "end" : undefined,
     signals: [services.stop, io.outputEnded],
   } as const;
+
   const problem = await withCluster(services, options, async (cluster, settings) => {
     const decode =
       options.decode || options.schemaRegistry !== undefined
@@ -49,6 +52,7 @@ export async function consume(
         : undefined;
     const consumer = await consumerFor(cluster, { options, inFile: settings.consumer, io });
     if (typeof consumer === "string") return consumer;
+
     try {
       await readRecords(consumer, ends, decode ? (records) => decode(records).then(write) : write);
     } finally {
@@ -56,10 +60,12 @@ export async function consume(
     }
     return undefined;
   });
+
   if (problem !== undefined) {
     io.err(problem);
     return 1;
   }
+
   progress.finish(options.topic);
   return 0;
 }

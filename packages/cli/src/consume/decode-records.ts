@@ -24,12 +24,14 @@ export async function recordDecoder(
     new RestClient(registryConnection(url, settings)),
   );
   let warningCount = 0;
+
   const decode = async (record: ConsumerRecord, part: "key" | "value"): Promise<Buffer | null> => {
     const { topic, partition, offset, headers, [part]: bytes } = record;
     const context = { topic, headers, isKey: part === "key" };
     // Require a valid schema ID, because a small Java long looks like a prefix with schema ID 0.
     if (bytes === null || !findSchemaId(headers.get(schemaHeaderName(context)) ?? bytes))
       return bytes;
+
     try {
       return Buffer.from(await serde.deserialize(bytes, context));
     } catch (error) {
@@ -43,6 +45,7 @@ export async function recordDecoder(
       return bytes;
     }
   };
+
   return async (records) => {
     const decoded = [];
     for (const record of records) {

@@ -30,11 +30,13 @@ export async function readRecords(
 ): Promise<boolean> {
   let left = countMax;
   if (left <= 0) return false;
+
   const idle = new AbortController();
   const stop = new LinkedAbortController(idle.signal, ...signals);
   const timerOf = (ms: number): Timer | undefined =>
     Number.isFinite(ms) ? clock.schedule(ms, () => idle.abort()) : undefined;
   let timer = timerOf(firstIdleMs);
+
   try {
     for await (const batch of consumer.batches({ until, signal: stop.signal })) {
       timer?.cancel();
@@ -43,6 +45,7 @@ export async function readRecords(
       const next = batch.records[done];
       // Rewind so that unprocessed records are redelivered, here or to the partition's next owner.
       if (next !== undefined && batch.origin.isOwned()) consumer.seek(next);
+
       if (left === 0) consumer.stop();
       timer = timerOf(idleMs);
     }
@@ -50,5 +53,6 @@ export async function readRecords(
     stop.unlink();
     timer?.cancel();
   }
+
   return idle.signal.aborted;
 }

@@ -61,6 +61,7 @@ function fieldOf(letter: string, encoding: Encoding): TemplatePart | undefined {
   const bytes = (of: (record: ConsumerRecord) => Uint8Array | null): TemplatePart => {
     return (record) => encodeBytes(of(record), encoding);
   };
+
   switch (letter) {
     case "t":
       return text(({ topic }) => topic);

@@ -28,10 +28,13 @@ export async function planOf(
   if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") {
     return noTopic(options.topic);
   }
+
   const partitions = partitionsOf(options.partition, view);
   if (typeof partitions === "string") return partitions;
+
   const offsets = await startOffsets(cluster, options, isolationLevel);
   if (typeof offsets === "string") return offsets;
+
   const [earliest, latest] = await Promise.all([
     admin.listOffsets(options.topic, "earliest"),
     // With read_committed, the end is the last stable offset, since later records are not readable.
@@ -42,6 +45,7 @@ export async function planOf(
     const bounds = { start: earliest.get(partition) ?? 0, end: latest.get(partition) ?? 0 };
     return { partition, bounds, offset: await offsets(partition, bounds) };
   });
+
   for (const { partition, bounds, offset } of await Promise.all(resolving)) {
     const name = `${options.topic}-${partition}`;
     if (offset > bounds.end) {
@@ -50,6 +54,7 @@ export async function planOf(
         `${name}. Use --partition to select other partitions.`
       );
     }
+
     if (offset < bounds.start) {
       plan.notes.push(
         `${name}: offset ${offset} has been deleted. The log start offset is ${bounds.start}.`,
@@ -57,6 +62,7 @@ export async function planOf(
     }
     plan.start.push({ topic: options.topic, partition, offset: Math.max(offset, bounds.start) });
   }
+
   return plan;
 }
 
@@ -92,6 +98,7 @@ async function startOffsets(
     return (partition, bounds) =>
       tailOffset(cluster, { topic, partition, ...bounds, isCommitted }, -Number(offset));
   }
+
   const timestampMs = timeMs(offset);
   if (timestampMs === undefined) {
     return (
@@ -99,6 +106,7 @@ async function startOffsets(
       `or a time with the year first, such as 2026-01-31T12:00:00Z.`
     );
   }
+
   const found = await new ToolAdmin(cluster).listOffsets(topic, { timestampMs });
   return (partition, { end }) => {
     const at = found.get(partition) ?? -1;

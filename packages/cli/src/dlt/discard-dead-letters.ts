@@ -18,6 +18,7 @@ export async function discardDeadLetters(
     io.err(filter);
     return 1;
   }
+
   const needsConfirmation = !yes && !dryRun;
   if (needsConfirmation && !io.isInteractive) {
     io.err(
@@ -25,6 +26,7 @@ export async function discardDeadLetters(
     );
     return 1;
   }
+
   let isApproved = true;
   const confirm = async (count: number): Promise<boolean> => {
     isApproved =
@@ -38,6 +40,7 @@ export async function discardDeadLetters(
     io.err("Nothing was discarded.");
     return 1;
   }
+
   if (options.json) io.out(JSON.stringify({ topic, count, dryRun }));
   else if (count === 0) io.err(noDeadLetters(topic, options));
   else io.out(`${dryRun ? "Would discard" : "Discarded"} ${countOf(count)} from ${topic}.`);

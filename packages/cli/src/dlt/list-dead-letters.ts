@@ -33,6 +33,7 @@ export async function listDeadLetters(
     for (const topic of topics) found.push(await deadLetters(kafka, topic).summary());
     return found;
   });
+
   if (options.json) io.out(JSON.stringify(summaries));
   else if (summaries.length === 0) {
     io.err(

@@ -17,6 +17,7 @@ export async function redriveDeadLetters(
     io.err(filter);
     return 1;
   }
+
   const { count, topics } = await withKafka(services, options, (kafka) =>
     deadLetters(kafka, topic).redrive({
       ...filter,
@@ -26,6 +27,7 @@ export async function redriveDeadLetters(
       onProgress: (sent, chosen) => io.progress(`Sent ${sent} of ${chosen}`),
     }),
   );
+
   if (options.json) io.out(JSON.stringify({ topic, count, topics, dryRun }));
   else if (count === 0) io.err(noDeadLetters(topic, options));
   else {

@@ -20,6 +20,7 @@ export async function showDeadLetters(
     io.err(filter);
     return 1;
   }
+
   const { signal } = new LinkedAbortController(services.stop, io.outputEnded);
   let count = 0;
   await withKafka(services, options, async (kafka) => {
@@ -29,6 +30,7 @@ export async function showDeadLetters(
       await io.write(Buffer.from(`${text}\n`));
     }
   });
+
   if (count === 0 && !signal.aborted) io.err(noDeadLetters(topic, options));
   return 0;
 }

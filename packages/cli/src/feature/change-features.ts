@@ -56,6 +56,7 @@ async function changeLevels(
     io.err(`${command}: ${requested}`);
     return 1;
   }
+
   const updates = requested.map((level) => ({ ...level, type }));
   try {
     await withCluster(services, options, (cluster) =>
@@ -65,6 +66,7 @@ async function changeLevels(
     const isRefused =
       error instanceof Error && "code" in error && error.code === "INVALID_UPDATE_VERSION";
     if (!isRefused) throw error;
+
     io.err(`${command}: ${sentence(error.message)} No changes were made.`);
     const isWrongDirection = error.message.includes("Can't downgrade");
     const next = isWrongDirection
@@ -73,6 +75,7 @@ async function changeLevels(
     io.err(`${next}Run 'naru feature describe' to list the supported levels.`);
     return 1;
   }
+
   for (const { name, level } of requested) {
     io.out(`${name} ${options.dryRun ? "can be" : "was"} ${done} to ${level}.`);
   }

@@ -13,12 +13,14 @@ export async function deleteGroups(
   const outcomes = await withCluster(services, options, (cluster) =>
     new ToolAdmin(cluster).deleteGroups(options.names),
   );
+
   let exitCode = 0;
   for (const { name, error } of outcomes) {
     if (error === "NONE") {
       io.out(`Deleted group ${name}.`);
       continue;
     }
+
     exitCode = 1;
     if (error === "GROUP_ID_NOT_FOUND") io.err(noGroup(name));
     else if (error === "NON_EMPTY_GROUP") {
@@ -28,5 +30,6 @@ export async function deleteGroups(
       );
     } else io.err(`group ${name}: the broker returned ${error}.`);
   }
+
   return exitCode;
 }

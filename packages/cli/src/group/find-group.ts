@@ -21,6 +21,7 @@ async function findShareGroup(
 ): Promise<GroupDescription | undefined> {
   const group = await admin.findShareGroup(name);
   if (group === undefined) return undefined;
+
   return {
     ...group,
     protocolType: "share",

@@ -35,6 +35,7 @@ export async function lagRows(admin: ToolAdmin, group: GroupDescription): Promis
   for (const offset of await admin.listGroupOffsets(group.groupId)) {
     offsets.set(nameOf(offset), offset);
   }
+
   const assigned = group.members
     .toSorted((a, b) => partitionCount(b) - partitionCount(a))
     .flatMap((member) =>
@@ -49,10 +50,12 @@ export async function lagRows(admin: ToolAdmin, group: GroupDescription): Promis
     .filter((offset) => !isRead.has(nameOf(offset)))
     .toSorted(comparePartitions);
   const all = [...assigned, ...unread.map((offset) => ({ ...offset, member: null }))];
+
   const ends = await endOffsets(
     admin,
     all.map(({ topic }) => topic),
   );
+
   return all.map((topicPartition) => {
     const { topic, partition, member } = topicPartition;
     const committed = offsets.get(nameOf(topicPartition));

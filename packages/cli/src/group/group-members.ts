@@ -30,6 +30,7 @@ export async function groupMembers(
     io.err(noGroup(options.name));
     return 1;
   }
+
   if (options.json) {
     io.out(JSON.stringify(group.members));
   } else if (group.members.length === 0) {

@@ -20,6 +20,7 @@ export async function listGroups(
     new PublicAdmin(cluster).listGroups(),
   );
   const groups = all.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
+
   if (options.json) {
     io.out(
       JSON.stringify(

@@ -45,6 +45,7 @@ export async function resetOffsets(
     io.err(plan);
     return 1;
   }
+
   if (options.json) io.out(JSON.stringify(plan, ["topic", "partition", "offset"]));
   else for (const line of table(columns, plan)) io.out(line);
   return 0;
@@ -70,9 +71,11 @@ async function reset(
       `group members ${name}' to list them, and stop them first.`
     );
   }
+
   const isShareGroup = group?.protocolType === "share";
   const partitions = await partitionsOf(admin, { name, isShareGroup }, topics);
   if (typeof partitions === "string") return partitions;
+
   const { offsets, notes } = await planOffsetReset(cluster, {
     groupId: name,
     partitions,
@@ -81,10 +84,12 @@ async function reset(
   });
   for (const { text } of notes) io.err(text);
   if (dryRun) return offsets;
+
   if (isShareGroup) {
     await admin.resetShareGroup(name, offsets);
     return offsets;
   }
+
   const outcomes = await admin.alterGroupOffsets(name, offsets);
   const failed = outcomes.find(({ error }) => error !== "NONE");
   if (failed === undefined) return offsets;
@@ -104,13 +109,16 @@ async function partitionsOf(
       ? all
       : `Group ${name} has no committed offsets. Specify a topic with --topic.`;
   }
+
   const invalid = args.find((arg) => !/^[^:]+(?::\d+(?:,\d+)*)?$/.test(arg));
   if (invalid !== undefined) {
     return `--topic: found '${invalid}', expected a topic, or a topic with partitions such as orders:0,1.`;
   }
+
   const views = await admin.describeTopics(args.map((arg) => arg.replace(/:.*/, "")));
   const missing = views.find(({ error }) => error !== "NONE");
   if (missing !== undefined) return noTopic(missing.name);
+
   for (const { topic, partitions } of args.map(topicArgument)) {
     const existing = views.find(({ name: topicName }) => topicName === topic)?.partitions ?? [];
     const absent = partitions?.find((each) => !existing.some(({ index }) => index === each));

@@ -31,6 +31,7 @@ export async function configuredTarget(
   const { config, listeners } = parseBrokerConfig(
     resolvePlaceholders(isController ? [controllerDefault, ...entries] : entries),
   );
+
   const roleListeners = isController ? listeners.controllerListeners : listeners.listeners;
   const clientProtocol = `${client.sasl ? "SASL_" : ""}${client.ssl ? "SSL" : "PLAINTEXT"}`;
   const [listener] = ["PLAINTEXT", clientProtocol, "SASL_PLAINTEXT"].flatMap((protocol) =>
@@ -42,6 +43,7 @@ export async function configuredTarget(
         "NARU_COMMAND_CONFIG, or check /readyz on --metrics-port instead.",
     );
   }
+
   const { listenerName, securityProtocol, host, port } = listener;
   const usesClient = securityProtocol === clientProtocol;
   const servesMetadata =

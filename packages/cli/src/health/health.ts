@@ -10,6 +10,7 @@ import type { HealthOptions } from "./health-options.ts";
 export async function health(options: HealthOptions, services: Services, io: Io): Promise<number> {
   const { timeoutMs } = options;
   if (timeoutMs < 1) throw new Error("--timeout-ms must be at least 1.");
+
   const checks = (await targetsOf(options, services)).map(async ({ address, nodeId, settings }) => {
     const cluster = await services.connect(address, settings);
     const finished = new AbortController();
@@ -21,10 +22,12 @@ export async function health(options: HealthOptions, services: Services, io: Io)
     ]);
     finished.abort();
     cluster.close();
+
     if (problem === undefined) io.out(`${address} is healthy.`);
     else io.err(`${address} is unhealthy: ${problem}`);
     return problem === undefined;
   });
+
   return (await Promise.all(checks)).includes(false) ? 1 : 0;
 }
 

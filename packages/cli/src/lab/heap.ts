@@ -67,7 +67,9 @@ async function measureBroker(job: Job): Promise<lab.HeapResult[]> {
   };
   const settings = lab.layeredSettings([{ scope: "topic", key: "replication.factor", value: 1 }]);
   const phaseMs = job.timeMs / BROKER_ROUND_COUNT / PHASES_PER_RUN;
+
   using agents = agentProcesses(runtime.clock, 1);
+
   let rate: number | undefined;
   const results = await runRounds(job, BROKER_ROUND_COUNT, async (heap) => {
     using log = new GcLog();
@@ -79,6 +81,7 @@ async function measureBroker(job: Job): Promise<lab.HeapResult[]> {
       heap: log.options(heap),
     });
     const bench = new lab.SpeedBench({ ...load, cluster, agents });
+
     await bench.warmUp(settings, phaseMs);
     const [earlierCount, fromMs] = [log.pausesMs().length, runtime.clock.monotonicMs()];
     const { bytesPerSecond } = await bench.throughput(settings, phaseMs);
@@ -91,6 +94,7 @@ async function measureBroker(job: Job): Promise<lab.HeapResult[]> {
       speed: { bytesPerSecond, p99Ms },
     };
   });
+
   if (rate !== undefined) {
     io.out(
       `One broker of ${program.name}; medians of ${BROKER_ROUND_COUNT} rounds; latency at ${lab.bytesText(rate)}/s.`,
@@ -106,6 +110,7 @@ async function runRounds(
   run: (heap: lab.Heap) => Promise<lab.HeapRun>,
 ): Promise<lab.HeapResult[]> {
   io.err(`Testing ${lab.countText(heaps.length, "heap")} for ${lab.durationText(timeMs)} each.`);
+
   const results = heaps.map((heap): lab.HeapResult => ({ heap, runs: [] }));
   for (const round of lab.indexes(roundCount)) {
     for (const result of results.filter(({ failure }) => failure === undefined)) {

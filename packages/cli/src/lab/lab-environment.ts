@@ -121,8 +121,10 @@ async function externalEnvironment(
     flags.properties,
     commandConfig && (await services.readText(commandConfig)),
   ].join("\n");
+
   const cluster = { access: { bootstrapServers, properties }, runtime: services.runtime };
   const stage = commandedStage(cluster, flags);
+
   const { brokerCount, topicCount, recordsPerSecond, leftTopics, freeSpace } = await survey(
     cluster,
     services.stop,
@@ -135,6 +137,7 @@ async function externalEnvironment(
       `  ${services.commandName} topic delete ${leftTopics.join(" ")} --bootstrap-server ${quoteArgument(bootstrapServers)}`,
     );
   }
+
   return {
     cluster,
     stage,

@@ -37,9 +37,11 @@ async function profileForGoals(
   const { format, topic, commandConfig, bootstrapServer = "localhost:9092" } = options;
   const order = parseGoals(options.goal);
   if (format === undefined && topic === undefined) return goalLines(order);
+
   const { settings, contradictions } = combineGoals(order);
   for (const line of contradictions) io.err(line);
   if (topic === undefined) return [profileFile(settings, format!)];
+
   const flags = shellLine(
     [
       "--bootstrap-server",

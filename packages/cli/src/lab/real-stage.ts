@@ -42,6 +42,7 @@ export function commandedStage(cluster: LabCluster, flags: FailureFlags): Failur
     start: (id) => runCommand(start, id),
     clientMachine: () => clientMachine(cluster.runtime),
   };
+
   if (kill + start + stop === "") {
     const reason = "on your own cluster, this test requires --kill and --start";
     const consumer =
@@ -56,6 +57,7 @@ export function commandedStage(cluster: LabCluster, flags: FailureFlags): Failur
       `--${flag}: found '${command}', expected a command with {id}, as in 'docker ${flag} kafka-{id}'.`,
     );
   }
+
   return realStage(failing);
 }
 

@@ -24,17 +24,20 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
   const processCount = countOf("processes", options.processes, 1) ?? defaultProcessCount();
   const changes = [...driver.changes, ...options.set.flatMap(settingsInArgument)];
   const payloads = payloadsOf(workload, options.workload, services);
+
   const date = javaDateFormat("yyyy-MM-dd-HH-mm-ss")(clock.nowMs());
   const output =
     options.output ??
     `${path.parse(options.workload).name}-${driver.name.replaceAll("/", "-")}-${date}.json`;
   checkWritable("output", output);
+
   const bootstrapServer = options.bootstrapServer ?? driver.bootstrapServers;
   await using environment = await openEnvironment(
     { ...options, bootstrapServer, properties: driver.properties },
     services,
     io,
   );
+
   const { cluster, freeSpace } = environment;
   const bytesMax = lab.fitDiskLimit(bytesMaxOf(options), freeSpace);
   const settings = lab.workloadSettings(workload, changes, bytesMax);
@@ -46,6 +49,7 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
     io.err(line);
   if (cluster.own === undefined)
     await askConsent("The lab will put this load on the cluster.", options, services, io);
+
   using agents = agentProcesses(clock, processCount);
   const { periods, trouble } = await lab.runWorkload(workload, {
     cluster,
@@ -58,6 +62,7 @@ export const run = interruptible<RunOptions>(async (options, services, io) => {
   });
   if (trouble !== undefined) io.err(trouble);
   if (periods.length === 0) return 1;
+
   fs.writeFileSync(
     output,
     `${JSON.stringify(lab.workloadResult(workload, driver.name, periods), undefined, 2)}\n`,
@@ -87,10 +92,12 @@ async function driverOf(options: RunOptions, services: Services, io: Io): Promis
   });
   if (name === undefined)
     return { name: "Kafka", changes: [], bootstrapServers: undefined, properties: "" };
+
   const driver = lab.readDriver({ name, text: await services.readText(name) }, settingKeys);
   warnUnused(name, driver.unknownFields, io);
   if (ownCluster || naruDefaults || kafkaHome !== undefined)
     return { ...driver, bootstrapServers: undefined };
+
   if (options.bootstrapServer === undefined && driver.bootstrapServers !== undefined) {
     io.err(
       `Using the cluster ${driver.bootstrapServers} from ${name}. Add --own-cluster to ` +
@@ -110,6 +117,7 @@ function payloadsOf(
   { runtime }: Services,
 ): Uint8Array[] {
   if (workload.useRandomizedPayloads) return lab.randomizedPayloads(workload, runtime.random);
+
   const { payloadFile, messageSize } = workload;
   const above = path
     .resolve(workloadFile)
@@ -123,6 +131,7 @@ function payloadsOf(
       `payloadFile ${payloadFile} was not found in the current directory or in a parent ` +
         "directory of the workload file.",
     );
+
   const { size } = fs.statSync(file);
   if (size !== messageSize)
     throw new Error(`${file} has ${size} bytes, expected messageSize, ${messageSize}.`);
@@ -163,6 +172,7 @@ function periodText({
   const [acknowledged, late, received] = [publish, delay, endToEnd].map((each) =>
     lab.figureText(each.quantile(0.99)),
   );
+
   return (
     `published ${published}/s, failed ${failed}/s, consumed ${consumed}/s, backlog ${backlog}; ` +
     `p99 in ms: publish ${acknowledged}, sent late ${late}, end to end ${received}`

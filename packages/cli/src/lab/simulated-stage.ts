@@ -25,6 +25,7 @@ export function simulatedStage(rules: BrokerSettings): FailureStage {
       });
       const broker = (id: number): ClusterNode => cluster.brokers[id - 1]!;
       const runtime = cluster.runtime("lab");
+
       await cluster.advance(SETTLE_MS);
       return cluster.run(() =>
         program({

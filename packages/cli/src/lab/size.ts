@@ -250,12 +250,14 @@ class SizingInputs {
     const handler: unknown = exported?.default ?? exported;
     if (typeof handler !== "function")
       refuse("handler", file, "a module whose default export is a function");
+
     let count = 0;
     // Call the handler with the same arguments as a listener would.
     const call = (): unknown => {
       const record = Object.assign(records[count++ % records.length]!, { attempt: 1, signal });
       return handler(record.value?.toString() ?? "", record);
     };
+
     const { threads, callsPerSecond } = await lab.handlerLimit(call, {
       clock: services.runtime.clock,
       signal,
@@ -281,12 +283,14 @@ class SizingInputs {
       options.topic === undefined ? undefined : await kafka.admin().describeTopic(options.topic);
     const sample = topic === undefined ? [] : await this.#records("a partition").catch(() => []);
     const values = sample.flatMap(({ value }) => (value === null ? [] : [value]));
+
     const settingArgs = [
       `replication.factor=${topic?.partitions[0]?.replicas.length ?? 3}`,
       ...options.set,
       "partitions=1",
     ];
     const settings = lab.layeredSettings(settingArgs.flatMap(settingsInArgument));
+
     using agents = agentProcesses(services.runtime.clock, 1);
     const payloads = values.length > 0 ? values : lab.jsonOrders();
     const bench = new lab.SpeedBench({

@@ -83,6 +83,7 @@ export class LagScreen {
         : this.#groupPage(facts, this.#openGroupId);
     this.#selected = Math.max(0, Math.min(this.#selected, page.rows.length - 1));
     const [titles = "", ...texts] = page.table;
+
     const head = [
       ...this.#statusLines(facts),
       ...page.head.map((text) => ({ text })),
@@ -93,12 +94,14 @@ export class LagScreen {
     const keys = this.#isTyping
       ? `Filter: ${this.#filter}_`
       : "↑↓ select   Enter open   Esc back   s sort   / filter   q quit";
+
     const bodyHeight = Math.max(1, facts.rows - head.length - 3);
     const first = Math.max(0, this.#selected - bodyHeight + 1);
     const body = texts.map((text, index): ScreenLine => ({
       text,
       style: index === this.#selected ? "chosen" : page.rows[index]!.health,
     }));
+
     return [
       ...head,
       ...body.slice(first, first + bodyHeight),

@@ -31,6 +31,7 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
     history: false,
     certainAboveMs: limit?.figure === "waitingMs" ? limit.most : undefined,
   });
+
   return withKafka(services, options, async (kafka) => {
     const deadlineMs = kafka.runtime.clock.monotonicMs() + CONNECT_MS_MAX;
     // Silence the logger, whose lines would corrupt the table. Warnings are printed separately.
@@ -46,12 +47,14 @@ export function lag(options: LagOptions, services: Services, io: Io): Promise<nu
       );
       return 1;
     }
+
     if (options.group !== undefined && monitor.group(options.group) === undefined)
       return noSuchGroup(options.group, monitor, io);
     if (io.isInteractive && !options.once && !options.json && limit === undefined) {
       await liveLag(monitor, options.group, services.stop);
       return 0;
     }
+
     for (const text of warningTexts(monitor.status)) io.err(escapeControls(text));
     // Printing may wait for a pipe, and the results must not change meanwhile.
     await monitor.close();

@@ -32,6 +32,7 @@ export async function liveLag(
   const screen = new LagScreen(groupId);
   const quit = new LinkedAbortController(stop);
   const ended = quit.signal;
+
   const draw = (): void => {
     const lines = screen.lines({
       view: monitor.view(),
@@ -47,6 +48,7 @@ export async function liveLag(
       draw();
     }
   };
+
   stdin.setRawMode(true).setEncoding("utf8").on("data", onKeys);
   stdout.on("resize", draw).write(ENTER);
   try {

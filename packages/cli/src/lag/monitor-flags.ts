@@ -22,6 +22,7 @@ export class MonitorFlags {
   ) {
     const known = options.map(({ name }) => `--${name}`);
     const help = `Run 'naru ${commandName} --help' for usage.`;
+
     let surplusCount = 0;
     for (const [index, arg] of unknownArguments.entries()) {
       const flag = /^-[^=]*/.exec(arg)?.[0];
@@ -33,6 +34,7 @@ export class MonitorFlags {
         );
       } else if (!/^-[^=]*$/.test(unknownArguments[index - 1] ?? "")) surplusCount += 1;
     }
+
     if (surplusCount > 0)
       this.addProblem(
         commandName,

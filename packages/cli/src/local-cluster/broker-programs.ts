@@ -89,11 +89,13 @@ function apacheKafka(home: KafkaHome): BrokerProgram {
         ...settings,
       };
       fs.writeFileSync(file, propertiesText(properties));
+
       if (!fs.existsSync(dataDir)) {
         await home.format(file, clusterId, [
           role === "broker" ? "--no-initial-controllers" : "--standalone",
         ]);
       }
+
       const jvmVariables = { KAFKA_HEAP_OPTS: heap, KAFKA_JVM_PERFORMANCE_OPTS: "" };
       return home.start(file, heap === undefined ? {} : { env: jvmVariables });
     },

@@ -37,8 +37,10 @@ export class JavaProcess {
         this.#output = (this.#output + text).slice(-OUTPUT_CHARS_MAX);
       });
     }
+
     const watcher = (child.stdio[3] as Writable | undefined)?.on("error", () => {});
     child.once("exit", () => watcher?.end("\n"));
+
     this.ended = new Promise<number | string>((resolve) => {
       child.once("error", (error) => resolve(error.message));
       child.once("close", (code, signal) => resolve(code ?? String(signal)));

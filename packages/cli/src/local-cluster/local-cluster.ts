@@ -100,6 +100,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
   async start(id: number): Promise<void> {
     const { program, brokerCount, heap, signal } = this.#options;
     signal.throwIfAborted();
+
     const { ports } = this.#ports;
     const roleOptions =
       id === CONTROLLER_ID
@@ -162,10 +163,12 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
     const { brokerCount, signal } = this.#options;
     await this.#wipe();
     fs.mkdirSync(this.#directory, { mode: 0o700 });
+
     this.#startedWith = settings;
     this.#clusterId = randomUuid(this.runtime.random);
     for (const id of [CONTROLLER_ID, ...indexes(brokerCount).map((index) => index + 1)])
       await this.start(id);
+
     // Poll every broker, because each one receives cluster metadata independently.
     for (const bootstrapServers of this.access.bootstrapServers.split(",")) {
       const isUp = async (): Promise<boolean> => {
@@ -186,6 +189,7 @@ export class LocalCluster implements FailingCluster, OwnBrokers, AsyncDisposable
         })
       )
         continue;
+
       throw new Error(
         `the lab's broker at ${bootstrapServers} did not start within ${START_LIMIT_MS} ms.`,
       );

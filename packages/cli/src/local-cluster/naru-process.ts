@@ -25,6 +25,7 @@ export class NaruProcess {
     });
     this.child = child;
     this.#exited = new Promise((resolve) => child.once("exit", resolve).once("error", resolve));
+
     this.hasStarted = new Promise((resolve) => {
       const onEnd = (): void => {
         this.isRunning = false;

@@ -19,6 +19,7 @@ export async function runConsole(
       ? (await flags.textIn("--schema-registry", flagValue.slice(1), services))?.trim()
       : flagValue;
   flags.problems.push(...registryProblemsOf(schemaRegistry));
+
   return watch(
     values,
     { services, io, flags },
@@ -32,6 +33,7 @@ export async function runConsole(
         publicUrl,
         schemaRegistry: schemaRegistry && registryConnection(schemaRegistry, settings),
       });
+
       io.out(
         `The console is at ${running.url}. It also serves /metrics and the Burrow API (/v3/kafka).`,
       );

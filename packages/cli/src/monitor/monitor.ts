@@ -46,10 +46,12 @@ export async function watch(
       );
     return outcomes.every(({ failure }) => failure === null) ? 0 : 1;
   }
+
   const { stop } = services;
   const untilStopped = async (): Promise<void> => {
     if (!stop.aborted) await once(stop, "abort");
   };
+
   // Limit heap growth. On a machine with much memory, V8 allows four times the live size.
   setFlagsFromString("--heap-growing-percent=15");
   await withKafka(services, values, (kafka) => serve(kafka, read, untilStopped));
@@ -62,6 +64,7 @@ async function readFlags(
   services: Services,
 ): Promise<Read> {
   const { listen, insecureListen, readOnly, clusterName, datadog, otlp, mute, publicUrl } = values;
+
   const alert: string[] = [];
   for (const flagValue of values.alert) {
     const lines = flagValue.startsWith("@")
@@ -73,12 +76,14 @@ async function readFlags(
     flags.addProblem("--alert", "must specify at least one receiver.");
   if (values.noHistory && values.history !== undefined)
     flags.addProblem("--history", "and --no-history cannot be used together.");
+
   const token =
     values.tokenFile === undefined
       ? undefined
       : (await flags.textIn("--token-file", values.tokenFile, services))?.trim();
   const serving = { listen, token, insecureListen, readOnly };
   flags.problems.push(...serverProblemsOf(serving));
+
   const detail = values.detail as MonitorOptions["detail"];
   const history = values.history ?? !values.noHistory;
   return {

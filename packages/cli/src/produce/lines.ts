@@ -37,12 +37,14 @@ export async function* rawLines(
   let rest: Uint8Array = new Uint8Array(0);
   for await (const chunk of input) {
     const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
+
     const found: Uint8Array[] = [];
     let start = 0;
     for (let end = bytes.indexOf(LINE_FEED); end >= 0; end = bytes.indexOf(LINE_FEED, start)) {
       found.push(bytes.subarray(start, end));
       start = end + 1;
     }
+
     rest = bytes.subarray(start);
     if (rest.length > LINE_BYTES_MAX) {
       throw new Error(
@@ -51,5 +53,6 @@ export async function* rawLines(
     }
     if (found.length > 0) yield found;
   }
+
   if (rest.length > 0) yield [rest];
 }

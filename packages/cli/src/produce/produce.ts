@@ -30,11 +30,13 @@ export async function produce(
   const progress = new Progress(io, services.runtime.clock, "Wrote");
   const split = options.raw ? rawLines : lines;
   const toRecord = recordOfLine(options);
+
   const failure = await withCluster(services, options, async (cluster, settings) => {
     const encode = await encoderFor(options, settings, io);
     let lineNumber = 0;
     const producer = new Producer(cluster, producerOptions(options, settings.producer));
     const delivery = new Delivery(producer, progress);
+
     try {
       for await (const chunk of split(untilStopped(input, services.stop))) {
         for (const line of chunk) {
@@ -51,13 +53,16 @@ export async function produce(
       // Closing flushes the records that preceded an invalid line.
       await producer.close();
     }
+
     const report = options.report ? producer.report(options.topic) : undefined;
     if (report !== undefined) for (const line of batchReport(report)) io.out(line);
     return delivery.failure;
   });
+
   progress.finish(options.topic);
   if (options.json) io.out(JSON.stringify(progress.totals(options.topic)));
   if (failure === undefined) return 0;
+
   io.err(`${failure.message} ${progress.records} records were written.`);
   return 1;
 }

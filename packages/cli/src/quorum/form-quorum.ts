@@ -20,12 +20,15 @@ export async function formQuorum(
       continue;
     }
     if (state === "joining" && context.join !== undefined) return false;
+
     await directory.saveState(nodeId, "removed");
     io.err(`Controller ${nodeId} was removed from the quorum and has been stopped.`);
     await running.running.get(nodeId)?.stop();
     running.running.delete(nodeId);
   }
+
   if (directory.plan.stage === "configured") return true;
+
   await running.atLeader("the cluster configuration", async ({ admin }) => {
     const set = { "min.insync.replicas": propertiesOf(context)["min.insync.replicas"]! };
     await admin.incrementalAlterConfigs([{ type: "broker", name: "", set }]);
@@ -43,6 +46,7 @@ function becomesVoter(
   const voter = voterOf(context, controller);
   const { clusterId } = context.directory.plan;
   const awaited = controller.state === "voter" ? "a leader" : `controller ${voter.voterId} to join`;
+
   return running.atLeader(awaited, async ({ admin, quorum }) => {
     const known = quorum.voters.find(({ replicaId }) => replicaId === voter.voterId);
     if (known !== undefined) return known.replicaDirectoryId === voter.voterDirectoryId;
@@ -51,6 +55,7 @@ function becomesVoter(
     if (!quorum.observers.some((each) => each.replicaDirectoryId === voter.voterDirectoryId)) {
       throw new Error("The controller has not connected to the leader yet.");
     }
+
     await admin.addRaftVoter(voter, { clusterId });
     return true;
   });

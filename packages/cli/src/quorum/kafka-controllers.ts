@@ -82,12 +82,14 @@ export class KafkaControllers {
     const { services, io, settings } = this.#context;
     const { clock } = services.runtime;
     const addresses = this.addresses.split(",");
+
     let reportedMs = clock.monotonicMs();
     for (let attempt = 0; ; attempt += 1) {
       services.stop.throwIfAborted();
       for (const [nodeId, { isRunning }] of this.running) {
         if (!isRunning) throw new Error(await this.describeExit(nodeId));
       }
+
       try {
         const controllers = addresses[attempt % addresses.length]!;
         return await withLeader(services, { controllers, settings }, step);
@@ -97,6 +99,7 @@ export class KafkaControllers {
           reportedMs = clock.monotonicMs();
         }
       }
+
       await clock.after(RETRY_BACKOFF_MS);
     }
   }

@@ -40,8 +40,10 @@ export async function placeControllers(
       state: index === 0 && join === undefined ? "voter" : "joining",
     }),
   );
+
   await context.directory.save({ clusterId, host, controllers });
   await checkPorts(context, controllers);
+
   const { runtime } = context.services;
   for (const { nodeId } of controllers.filter(({ state }) => state === "joining")) {
     const identity = { clusterId, nodeId, directoryId: randomUuid(runtime.random) };

@@ -48,6 +48,7 @@ async function prepareJoining(context: QuorumContext, options: StartOptions): Pr
         "kraft.version=1'.",
     );
   }
+
   const mustCheck = !options.allowNoAuthorizer && !hasAuthorizer(context.properties);
   if (mustCheck && (await others.atLeader("that quorum", ({ admin }) => isAuthorizing(admin)))) {
     throw new Error(
@@ -56,6 +57,7 @@ async function prepareJoining(context: QuorumContext, options: StartOptions): Pr
         "with --set, or add --allow-no-authorizer.",
     );
   }
+
   const takenIds = [...quorum.voters, ...quorum.observers].map(({ replicaId }) => replicaId);
   await placeControllers(context, options, { clusterId, takenIds });
   await context.directory.save({ stage: "configured" });

@@ -24,6 +24,7 @@ export function quorumMembers({
   const leader = voters.find(({ replicaId }) => replicaId === leaderId);
   const endOffset = leader?.logEndOffset ?? highWatermark;
   const nowMs = Math.max(...[...voters, ...observers].map((each) => each.lastFetchTimestamp ?? 0));
+
   const membersOf = (replicas: QuorumInfo["voters"], role: QuorumMember["role"]): QuorumMember[] =>
     replicas
       .toSorted((a, b) => a.replicaId - b.replicaId)
@@ -39,5 +40,6 @@ export function quorumMembers({
           silentMs: lastFetchTimestamp === undefined ? null : nowMs - lastFetchTimestamp,
         };
       });
+
   return [...membersOf(voters, "voter"), ...membersOf(observers, "observer")];
 }

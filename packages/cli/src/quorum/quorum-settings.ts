@@ -47,13 +47,16 @@ export async function inheritSettings(
   // A single node needed these to be 1, and the purpose of the migration is to replicate.
   const entries = old.filter(([key, value]) => !(key in defaults && value === "1"));
   const inherited = Object.fromEntries(entries);
+
   const replacement = { own: userProperties, allowNoAuthorizer, hasAcls: acls.size > 0 };
   const message = checkReplacement({ ...replacement, inherited: recorded && inherited });
   const principals = Array.from(acls.records(), ({ record }) => record.principal);
   checkNodesAuthorized({ ...inherited, ...userProperties }, principals);
+
   await directory.save({ inherited });
   if (message !== undefined) io.err(message);
   if (host === undefined || entries.length === 0) return;
+
   const flags = entries.map(
     ([key, value]) => `--set ${quoteArgument(`${key}=${userProperties[key] ?? value}`)}`,
   );

@@ -20,6 +20,7 @@ export async function removeVoter(
 ): Promise<number> {
   const voterId = nodeIdOf(id);
   const settings = await controllerSettings(login, services);
+
   return withLeader(services, { controllers, settings }, async ({ admin, clusterId, quorum }) => {
     const voters = quorumMembers(quorum).filter(({ role }) => role !== "observer");
     const voter = voters.find(({ nodeId }) => nodeId === voterId);
@@ -32,6 +33,7 @@ export async function removeVoter(
       io.err(`Node ${voterId} is not a voter. The voters are ${names}.`);
       return 1;
     }
+
     // Kafka allows this removal, but the quorum could then neither elect a leader nor undo it.
     const running = others.filter(isRunning);
     if (running.length * 2 <= others.length) {
@@ -42,9 +44,11 @@ export async function removeVoter(
       );
       return 1;
     }
+
     await admin.removeRaftVoter({ voterId, voterDirectoryId: voter.directoryId }, { clusterId });
     io.out(`Removed controller ${voterId}. The voters are ${names}.`);
     if (!canUnregister) return 0;
+
     // A running controller would register again immediately.
     if (isRunning(voter)) {
       io.out(`Stop controller ${voterId}, and then run this command again to unregister it.`);

@@ -40,8 +40,10 @@ export async function startQuorum(
   const kafka = await KafkaHome.find(options.kafkaHome);
   const { settings, properties: secured } = await secureQuorum(options, services);
   const properties = { ...secured, ...set };
+
   const directory = new QuorumDirectory(services.runtime.disk, options.dataDir);
   const context = { services, io, kafka, directory, properties, settings, join: options.join };
+
   try {
     if (directory.plan.stage !== "preparing") checkHost(directory.plan.host, options);
     for (;;) {
@@ -93,15 +95,18 @@ async function run(context: QuorumContext, options: StartOptions): Promise<numbe
   const { services, io, directory } = context;
   const present = directory.plan.controllers.filter((each) => mayStart(context, each));
   await checkPorts(context, present);
+
   const controllers = new KafkaControllers(context, present);
   try {
     if (present.length === 0) return 1;
     await warnOfUnenforcedAcls(context, directory.dataDirOf(present[0]!));
     for (const each of present) await untilSpaceFor(context, each);
+
     io.err(`Starting Apache Kafka ${context.kafka.version}.`);
     controllers.start();
     if (!(await formQuorum(context, controllers))) return undefined;
     if (controllers.running.size === 0) return 1;
+
     printBanner(context, controllers, options);
     const ends = Array.from(controllers.running.keys(), async (nodeId) => {
       const end = await controllers.describeExit(nodeId);
@@ -139,9 +144,11 @@ function mayStart(
     );
     return false;
   }
+
   // A voter that lost its data has lost its votes, so it must not rejoin with the same identity.
   const dataDir = directory.dataDirOf({ nodeId });
   if (readIdentity(services.runtime, dataDir) !== undefined) return true;
+
   io.err(
     `Skipping controller ${nodeId}: its data in ${dataDir} is missing. To replace it, run ` +
       `'naru quorum remove ${nodeId}', then 'naru quorum start --join HOST:PORT' with ` +
@@ -165,9 +172,11 @@ function printBanner(
   io.out(
     `The quorum of cluster ${clusterId} is ready. Its data and logs are in ${directory.path}.`,
   );
+
   io.out("Start brokers in other terminals. Topic creation fails until three brokers have joined:");
   const controller = { host, port: voters[0]!.port };
   const context = { commandName: services.commandName, secure, controller };
+
   const old = from === undefined ? undefined : readIdentity(services.runtime, from);
   if (old !== undefined && !running.has(old.nodeId)) {
     io.out(

@@ -62,10 +62,12 @@ export async function takeOver(
         "Omit --from to create a new cluster.",
     );
   }
+
   const lock = disk.lock(`${old.path}/.lock`);
   try {
     const { voter, brokerIds } = await copyOldMetadata(context, old);
     await inheritSettings(context, old.path, options);
+
     const { clusterId, nodeId } = old;
     const kept = brokerIds.includes(nodeId) ? undefined : existingControllerOf(voter, options);
     const first = await placeControllers(context, options, {
@@ -74,6 +76,7 @@ export async function takeOver(
       kept,
     });
     const directoryId = kept === undefined ? randomUuid(random) : voter.voterDirectoryId;
+
     io.err(
       `Testing Apache Kafka ${context.kafka.version} with a copy of the metadata in ${old.path}.`,
     );
@@ -81,11 +84,14 @@ export async function takeOver(
     await createFirstVoterDirectory(context, trial, directoryId);
     await testController(context, trial);
     await disk.removeFolder(directory.dataDirOf(trial));
+
     await createFirstVoterDirectory(context, first, directoryId);
+
     // Follow Kafka's naming convention for a log that is being deleted.
     const unique = Buffer.from(random.bytes(new Uint8Array(16))).toString("hex");
     const retired = `${old.path}/${METADATA_DIRECTORY}.${unique}-delete`;
     await directory.save({ retired });
+
     // With a bootstrap checkpoint but no metadata log, the directory would look newly formatted.
     const bootstrap = `${old.path}/${BOOTSTRAP_CHECKPOINT}`;
     if (disk.stat(bootstrap) !== undefined) await disk.unlink(bootstrap);
@@ -133,10 +139,12 @@ async function copyOldMetadata(
         "migrated, start its quorum with: naru quorum start --data-dir DIR",
     );
   }
+
   await copyMetadata(runtime.disk, { from: old.path, to: directory.path });
   const { voters, brokerIds } = await readNodes(runtime, directory.path);
   const ids = voters.map(({ voterId }) => voterId).join(", ");
   if (ids === String(old.nodeId)) return { voter: voters[0]!, brokerIds };
+
   throw new Error(
     ids === ""
       ? `${old.path}: found no voters in its metadata, ${expected}. Start the node once with ` +

@@ -24,6 +24,7 @@ export async function withLeader<T>(
   const timeouts = { defaultApiTimeoutMs: CALL_TIMEOUT_MS, requestTimeoutMs: CALL_TIMEOUT_MS };
   const options = { ...timeouts, ...settings, logger: silentLogger };
   const cluster = await services.connect(controllers, { ...options, endpoints: "controllers" });
+
   try {
     const { clusterId, controllerId } = await cluster.refresh([]).catch((error: unknown) => {
       if (!isErrorNamed(error, "ConnectionError")) throw error;
@@ -36,6 +37,7 @@ export async function withLeader<T>(
         `The quorum at ${controllers} has no leader. A majority of its voters must be running.`,
       );
     }
+
     const admin = new PublicAdmin(cluster);
     const quorum = await admin.describeMetadataQuorum();
     const { versions } = await cluster.connection(controllerId);

@@ -19,6 +19,7 @@ export async function balanceLeaders(
   const layout = await readLayout(admin);
   const { moves } = planRebalance(layout, { topics, isLeadersOnly: true });
   await startReassignment(admin, moves);
+
   const targets = new Map(moves.map((move) => [nameOf(move), move.targetReplicas]));
   const cordoned = layout.brokers.filter((each) => each.isCordoned).map(({ nodeId }) => nodeId);
   const toElect = layout.partitions.filter((partition) => {
@@ -34,6 +35,7 @@ export async function balanceLeaders(
     io.err(`${messageOf(error)} Run 'naru broker rebalance --leaders-only' to retry.`);
     return 1;
   }
+
   if (toElect.length > 0)
     io.err(`Elected the preferred leader of ${partitionsText(toElect.length)}.`);
   return 0;

@@ -66,11 +66,13 @@ export async function followMoves(
 ): Promise<number> {
   const { admin, services, io } = context;
   const targets = new Map(moves.map((move) => [nameOf(move), move.targetReplicas.join()]));
+
   for (let polls = 1, latePolls = 0; !services.stop.aborted; polls += 1) {
     const layout = await readLayout(admin);
     const targeted = layout.partitions.filter((each) => targets.has(nameOf(each)));
     const moving = targeted.filter(({ isMoving }) => isMoving);
     const elsewhere = targeted.filter((each) => each.replicas.join() !== targets.get(nameOf(each)));
+
     if (moving.length > 0) {
       const text = `${targeted.length - moving.length} of ${partitionsText(targeted.length)} moved${restText(layout, moving)}`;
       io.progress(text);
@@ -86,6 +88,7 @@ export async function followMoves(
     }
     await services.runtime.clock.after(POLL_INTERVAL_MS);
   }
+
   io.err(
     "The reassignment continues in the background. Run the same command to follow its progress.",
   );

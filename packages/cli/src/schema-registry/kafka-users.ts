@@ -43,11 +43,13 @@ export function kafkaUsers(
   const queues: Promise<unknown>[] = Array.from({ length: CONCURRENT_LOGINS }, () =>
     Promise.resolve(),
   );
+
   return async (username, password) => {
     const key = createHmac("sha256", secret).update(`${username}:${password}`).digest("hex");
     if (cache.has(key)) return cache.get(key);
     if (cache.size >= CACHED_MAX)
       throw new Error(`more than ${CACHED_MAX} users are authenticating`);
+
     const access = queues.shift()!.then(() => accessOf(options, { username, password }));
     const forget = (): void => void cache.delete(key);
     cache.set(key, access);
@@ -87,6 +89,7 @@ async function operationsOf(
     logger: silentLogger,
     sasl: { mechanism, ...credentials },
   });
+
   try {
     const cluster = clusterBehind(kafka);
     return await cluster.withRetries("Metadata", () => authorizedTopicOperations(cluster, topic), {

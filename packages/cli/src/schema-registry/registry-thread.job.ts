@@ -32,6 +32,7 @@ async function serve({
   const isConsole = (password: string): boolean =>
     runtime.crypto.isEqual(Buffer.from(password), Buffer.from(consolePassword));
   const at = (level: LogLevel) => (message: string) => logPort.postMessage([level, message], []);
+
   const registry = await startSchemaRegistry({
     ...client,
     logger: { error: at("error"), warn: at("warn"), info: at("info"), debug: at("debug") },
@@ -42,6 +43,7 @@ async function serve({
     authenticate:
       accessOf && ((user, password) => (isConsole(password) ? "read" : accessOf(user, password))),
   });
+
   const url = registry.url.replace(/localhost:(\d+)/, (_, bound) =>
     addressText({ host: publicHost ?? "localhost", port: Number(bound) }),
   );

@@ -48,6 +48,7 @@ export async function withRegistry(
   const clients = await findClients();
   const tls = secure && (await certificateOf(secure));
   if (stop.aborted) return findClients;
+
   const workerData: RegistryThreadData = {
     ...clients,
     tls,
@@ -67,6 +68,7 @@ export async function withRegistry(
   });
   // The registry has no state to save.
   stop.addEventListener("abort", () => void thread.terminate());
+
   const [schemaRegistry] = (await once(thread, "message", { signal: stop }).catch(() => [])) as [
     ConsoleClients["schemaRegistry"],
   ];

@@ -20,18 +20,21 @@ export async function runRegistry(
     throw new Error("--tls-key requires --tls-cert.");
   if (subjectAcls && !options.authenticate)
     throw new Error("--subject-acls requires --authenticate.");
+
   const { settings, notes } = await settingsIn(options.commandConfig, services);
   for (const note of notes) io.err(note);
   const client = {
     ...settings,
     bootstrapServers: options.bootstrapServer ?? settings.bootstrapServers ?? "localhost:9092",
   };
+
   // Startup may wait a minute for Kafka, and has no state to save.
   const exit = (): never => process.exit(0);
   stop.addEventListener("abort", exit);
   const notice = runtime.clock.schedule(SLOW_START_MS, () =>
     io.err(`Waiting to read ${topic} from ${String(client.bootstrapServers)}.`),
   );
+
   await using registry = await startSchemaRegistry({
     ...client,
     runtime,
@@ -49,6 +52,7 @@ export async function runRegistry(
   });
   notice.cancel();
   stop.removeEventListener("abort", exit);
+
   io.out(`The schema registry is at ${registry.url}.`);
   if (!stop.aborted) await once(stop, "abort");
   return 0;

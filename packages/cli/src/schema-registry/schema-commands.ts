@@ -45,6 +45,7 @@ export async function listSchemas(
     subject === undefined
       ? (await client.listSubjects()).map((name) => [name])
       : (await client.listVersions(subject)).map((version) => [subject, version]);
+
   const rows: SchemaVersion[] = [];
   while (requested.length > 0) {
     const requests = requested
@@ -52,6 +53,7 @@ export async function listSchemas(
       .map((each) => client.getVersion(...each));
     rows.push(...(await Promise.all(requests)));
   }
+
   if (options.json) io.out(JSON.stringify(rows));
   else if (rows.length === 0) io.err("No schemas are registered.");
   else for (const line of table(columns, rows)) io.out(line);
@@ -105,6 +107,7 @@ export async function checkSchema(
   const { isCompatible, messages } = await client.checkCompatibility(subject, definition);
   // A registry reports any valid schema as compatible with a subject that has no versions.
   const subjectExists = await hasSubject(client, subject);
+
   if (options.json) io.out(JSON.stringify({ subject, subjectExists, isCompatible, messages }));
   else {
     const is = isCompatible ? "is" : "is not";
@@ -115,6 +118,7 @@ export async function checkSchema(
     );
     for (const message of messages) io.out(`  ${message}`);
   }
+
   return isCompatible && (subjectExists || !options.requireSubject) ? 0 : 1;
 }
 

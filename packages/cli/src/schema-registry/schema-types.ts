@@ -26,6 +26,7 @@ export async function printSchemaTypes(
     !options.subjects && schemaTypeOf(arg, options) !== undefined;
   if (options.subjects && options.type !== undefined)
     throw new Error("--type applies only to files. Remove --type or --subjects.");
+
   const args = [...new Set(options.schemas)];
   const schemas = [
     ...(await readFiles(args.filter(isFile), options, services)),
@@ -35,6 +36,7 @@ export async function printSchemaTypes(
       services,
     )),
   ];
+
   printText(io, (await loadTypePrinter()).printTypes(schemas));
   return 0;
 }
@@ -48,6 +50,7 @@ async function readFiles(
   const files: { path: string; type: SchemaType; schema: string }[] = [];
   for (const path of paths)
     files.push({ path, type: schemaTypeOf(path, options)!, schema: await readText(path) });
+
   return files.map(({ path, type, schema }) => {
     const candidates = files
       .filter((other) => other.type === type && other.path !== path)

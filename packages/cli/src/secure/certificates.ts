@@ -39,6 +39,7 @@ export async function makeCertificate({
     "sign",
     "verify",
   ]);
+
   const authority = issuer && new x509.X509Certificate(issuer.certificate);
   const certificate = await x509.X509CertificateGenerator.create({
     subject,
@@ -56,6 +57,7 @@ export async function makeCertificate({
       await x509.AuthorityKeyIdentifierExtension.create(authority?.publicKey ?? publicKey),
     ],
   });
+
   const key = KeyObject.from(privateKey).export({ type: "pkcs8", format: "pem" }).toString();
   return { certificate: `${certificate.toString("pem").trim()}\n`, key };
 }
@@ -73,6 +75,7 @@ function usesOf(names: readonly string[] | undefined): x509.Extension[] {
       new x509.KeyUsagesExtension(keyCertSign, true),
     ];
   }
+
   return [
     new x509.BasicConstraintsExtension(false, undefined, true),
     new x509.KeyUsagesExtension(digitalSignature, true),

@@ -58,10 +58,12 @@ export class SecureDirectory {
       throw new Error(
         `--host: found '${invalid}', expected a host name or IP address that other machines can connect to.`,
       );
+
     this.checkApartFrom(dataDir);
     this.#makePrivate();
     await this.#certify(hosts);
     if (!this.isNew) return;
+
     const [host] = hosts;
     const clients = port === undefined || port === 0 ? CLIENT_PORT : port;
     const controller = controllerPort ?? (await this.#freePortAfter(CLIENT_PORT, clients));
@@ -106,6 +108,7 @@ export class SecureDirectory {
         .split(/\r?\n/)
         .find((line) => line.startsWith(ORIGIN))
         ?.slice(ORIGIN.length) ?? this.path;
+
     return parseProperties(text).map(({ key, value, line }) => {
       const hasMoved =
         key === "log.dirs"
@@ -156,9 +159,11 @@ export class SecureDirectory {
       });
       this.#write("admin.properties", `${lines.join("\n")}\n`);
     }
+
     const password =
       parseJaasConfig(this.adminSetting("sasl.jaas.config") ?? "")?.options.get("password") ?? "";
     if (password !== "") return password;
+
     throw new Error(
       `${this.fileOf("admin.properties")} has no password in sasl.jaas.config. Delete the ` +
         "file to generate a new one.",
@@ -176,6 +181,7 @@ export class SecureDirectory {
         `${this.path} is not empty and has no server.properties. Choose a new or empty --secure-dir.`,
       );
     }
+
     if (this.isNew) this.#write(".gitignore", "*\n");
     try {
       // Restore the permissions, which copying the directory may have widened.
@@ -192,6 +198,7 @@ export class SecureDirectory {
       ? new X509Certificate(this.#read("server.pem"))
       : undefined;
     if (present !== undefined && hosts.every((host) => hasName(present, host))) return;
+
     const { makeCertificate } = await import("./certificates.ts");
     const nowMs = this.#runtime.clock.nowMs();
     if (this.isNew && !this.#has("ca.crt")) {
@@ -199,6 +206,7 @@ export class SecureDirectory {
       this.#write("ca.key", generated.key);
       this.#write("ca.crt", generated.certificate);
     }
+
     const issuer = this.#issuerOf(present, hosts);
     const names = [...new Set([...namesOf(present), ...hosts])];
     const { key, certificate } = await makeCertificate({

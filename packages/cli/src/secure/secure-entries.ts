@@ -54,6 +54,7 @@ export function movedListeners(
     // it.
     return sharesMachine && listener.name === internal ? 0 : listener.port;
   };
+
   const moved = (key: string, host: string | undefined): ConfigEntry => {
     const configured = listenersOf(entries, key);
     const value = (configured.length > 0 ? configured : listenersOf(entries, "listeners"))
@@ -65,6 +66,7 @@ export function movedListeners(
       .join();
     return { key, value, source: "--secure" };
   };
+
   const bound = voters === undefined ? "" : bindHostOf(hosts[0]!);
   return [
     moved("listeners", hosts.length === 0 ? undefined : bound),

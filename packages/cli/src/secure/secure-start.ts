@@ -44,12 +44,14 @@ export class SecureStart {
     const directory = new SecureDirectory(runtime, options.secureDir);
     if (options.dataDir !== undefined) directory.checkApartFrom(options.dataDir);
     if (options.controllers !== undefined) directory.checkExists();
+
     const isBroker = options.role === undefined;
     const set = [...(await externalEntries(options, readText)), ...setEntries(options.set)];
     const flags = [...set, ...clusterEntries(options)];
     const overrides = [...flags, ...voterEntries(options, flags)];
     const voters = votersIn([...(directory.isNew ? [] : directory.entries()), ...overrides]);
     const hosts = [...new Set([...options.host, ...(voters ? [voters.own.host] : [])])];
+
     await directory.prepare({
       hosts,
       controllerPort: voters?.own.port,

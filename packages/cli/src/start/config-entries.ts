@@ -26,6 +26,7 @@ export async function configEntries(
     ...external.filter(({ key }) => !replacedOfFile.includes(key)),
     ...setEntries(options.set),
   ].filter(({ key }) => !replaced.includes(key));
+
   const context = { environment, readText, warn };
   const derived = options.configFromEnv ? await derivedEntries(userEntries, context) : [];
   return withStandardAuthorizer([...derived, ...userEntries], context);

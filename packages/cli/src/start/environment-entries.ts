@@ -42,10 +42,12 @@ export function environmentWarnings(
       `Ignoring broker settings in the environment: ${names.join(", ")}. Add --config-from-env to apply them.`,
     ];
   }
+
   const warnings: string[] = [];
   const ignored = Object.keys(environment).filter((name) => isIgnored(name, environment));
   if (ignored.length > 0)
     warnings.push(`These variables do not apply to Naru's broker: ${ignored.sort().join(", ")}.`);
+
   const replaced = Object.keys(environment).filter(
     (name) =>
       isBitnamiVariable(name) ||
@@ -55,6 +57,7 @@ export function environmentWarnings(
     warnings.push(
       `--secure has its own users and certificates, so these variables are not applied: ${replaced.join(", ")}.`,
     );
+
   for (const [name, result] of Object.entries(commandResults)) {
     if (environment[name] && environment[result] === undefined)
       warnings.push(
@@ -67,6 +70,7 @@ export function environmentWarnings(
         "For several brokers, set KAFKA_PROCESS_ROLES and KAFKA_CONTROLLER_QUORUM_VOTERS.",
     );
   }
+
   return warnings;
 }
 

@@ -20,10 +20,12 @@ export function withHostListeners(
   if (hasListeners(entries) && options.host.length > 0)
     throw new Error("--host cannot be used with listeners. Set advertised.listeners instead.");
   if (host === undefined || hasListeners(entries)) return withControllerListener(entries);
+
   const [name, defaultPort] = isController(options, entries)
     ? ["CONTROLLER", 9093]
     : ["PLAINTEXT", 9092];
   const port = options.port ?? defaultPort;
+
   const entry = (key: string, at: string): ConfigEntry => ({
     key,
     value: `${name}://${addressText({ host: at, port })}`,

@@ -42,6 +42,7 @@ export async function startCluster(
     return 1;
   }
   const { shared, firstMetricsPort } = await readSettings(options, services, secure);
+
   const begin = (
     name: string,
     port: number,
@@ -70,11 +71,13 @@ export async function startCluster(
     });
     return { name, args, port, metricsPort, node, listeners };
   };
+
   const controllers: Member[] = [];
   if (options.controllers === undefined) {
     controllers.push(begin("controller", first + 1, ["--role", "controller", "--node-id", "100"]));
     if (!(await controllers[0]!.node.hasStarted)) return 1;
   }
+
   const flags = brokerArgs(options, first + 1);
   const members = Array.from({ length: brokers }, (_, index) =>
     begin(
@@ -96,6 +99,7 @@ export async function startCluster(
     await startConsole(options, allClients, services, io);
     await serve(all, services, io);
   }
+
   io.status("Stopping, brokers first. Send a second signal to exit immediately.");
   await Promise.all(members.map(({ node }) => node.stop()));
   await Promise.all(controllers.map(({ node }) => node.stop()));
@@ -149,6 +153,7 @@ function sharedArgs(
   const replicaDefaults = replicaSettings(options.brokers ?? 1).filter((setting) =>
     clusterSettings.every(({ key }) => !setting.startsWith(`${key}=`)),
   );
+
   return [
     ...(options.config === undefined ? [] : ["--config", options.config]),
     ...[...replicaDefaults, ...options.set].flatMap((setting) => ["--set", setting]),

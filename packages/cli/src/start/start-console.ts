@@ -52,6 +52,7 @@ export async function startConsole(
   if (!wantsConsole(options)) return undefined;
   const clients = await findClients();
   if (stop.aborted) return undefined;
+
   const workerData: ConsoleThreadData = {
     ...clients,
     port: options.consolePort ?? DEFAULT_PORT,
@@ -59,6 +60,7 @@ export async function startConsole(
   };
   const entry = locateModule(jobUrl("./console-thread.job.ts", import.meta.url))!;
   const thread = new Worker(new URL(entry), { workerData, stderr: true });
+
   thread.stderr.setEncoding("utf8").on("data", (text: string) => io.status(text.trimEnd()));
   thread.on("message", ({ to, text }: ConsoleLine) => {
     if (!stop.aborted) io[to](text);
@@ -68,6 +70,7 @@ export async function startConsole(
     io.err(`The console failed, but the broker is still running: ${error.message}${next}`);
   });
   stop.addEventListener("abort", () => thread.postMessage("stop", []));
+
   return thread;
 }
 

@@ -34,12 +34,14 @@ export function startOutput({ logFormat, logLevel: level }: StartOptions, io: Io
       relay: (name, line) => io.err(`${name}: ${line}`),
     };
   }
+
   const nodeId = (): number | null => output.nodeId;
   const stdout = jsonLogger(
     { level: "info", nodeId, write: (line) => io.out(line.trimEnd()) },
     "cli",
   );
   const stderr = jsonLogger({ level: "info", nodeId, write }, "cli");
+
   const output: StartOutput = {
     nodeId: null,
     logger: jsonLogger({ level, nodeId, write }, "cli"),
@@ -50,10 +52,12 @@ export function startOutput({ logFormat, logLevel: level }: StartOptions, io: Io
     relay: (name, line) =>
       /^\{"time":.*\}$/.test(line) ? io.err(line) : stderr.error(`${name}: ${line}`),
   };
+
   process.removeAllListeners("warning").on("warning", (warning) => stderr.warn(String(warning)));
   process.on("uncaughtException", (error) => {
     stderr.error(failureText(error));
     process.exit(1);
   });
+
   return output;
 }

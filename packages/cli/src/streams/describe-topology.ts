@@ -27,6 +27,7 @@ export async function describeTopology(
     printText(io, options.json ? JSON.stringify({ description: text }) : text.trimEnd());
     return 0;
   }
+
   const sample = await withKafka(services, options, async (kafka) => {
     return (
       await Promise.all(topicsRead(topology).sources.map((topic) => newestRecords(kafka, topic)))
@@ -37,6 +38,7 @@ export async function describeTopology(
     );
     return [];
   });
+
   const costs: Cost[] = [];
   for (const optimization of ["none", "all", "naru"]) {
     const built = builder.build({ topologyOptimization: optimization });
@@ -51,6 +53,7 @@ export async function describeTopology(
     (a, b) => a.bytes - b.bytes || a.topics - b.topics || isCurrent(b) - isCurrent(a),
   )[0]!.optimization;
   const repartitions = topology.explain();
+
   const lines = [
     ...costLines(costs, sample.length),
     ...repartitions.flatMap(({ topic, reason, all, naru }) => [
@@ -82,6 +85,7 @@ async function newestRecords(kafka: Kafka, topic: string): Promise<ConsumerRecor
     isolationLevel: "read_committed",
     autoOffsetReset: "earliest",
   });
+
   await consumer.assign(partitions);
   const starts = await consumer.beginningOffsets(partitions);
   for (const end of await consumer.endOffsets(partitions)) {
@@ -89,6 +93,7 @@ async function newestRecords(kafka: Kafka, topic: string): Promise<ConsumerRecor
     // Seek back twice the sample size, because transaction markers also use offsets.
     consumer.seek({ ...end, offset: Math.max(start, end.offset - 2 * SAMPLE_COUNT) });
   }
+
   let newest: ConsumerRecord[] = [];
   for await (const { records } of consumer.batches({ until: "end" })) {
     newest = [...newest, ...records].sort((a, b) => a.timestamp - b.timestamp).slice(-SAMPLE_COUNT);

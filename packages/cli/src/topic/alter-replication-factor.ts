@@ -26,6 +26,7 @@ export async function alterReplicationFactor(
     io.err(noTopic(name));
     return 1;
   }
+
   const unfinished = partitions.filter(
     ({ target, isMoving }) => target.length !== count || isMoving,
   );
@@ -39,14 +40,17 @@ export async function alterReplicationFactor(
         "list' to list brokers.",
     );
   }
+
   for (const partition of stuck) io.err(leaderlessText(partition));
   printUnregistered(io, layout, moves);
   await beginMoves(context, moves);
   const exitCode = await followMoves(context, moves);
   if (exitCode !== 0) return exitCode;
+
   if (context.throttle !== undefined) await clearUnusedThrottles(admin, partitions);
   const topics = new Set(partitions.map(({ topic }) => topic));
   if ((await balanceLeaders(context, topics)) !== 0 || stuck.length > 0) return 1;
+
   io.out(
     `${name === undefined ? "Every topic" : `Topic ${name}`} has a replication factor of ${count}.`,
   );

@@ -54,6 +54,7 @@ async function alterInPlace(options: AlterOptions, services: Services, io: Io): 
     io.err(`--config: found '${configs.wrong}', expected KEY=VALUE, such as retention.ms=60000.`);
     return 1;
   }
+
   const hasChanges = Object.keys(configs.pairs).length + deleteConfig.length > 0;
   try {
     await withCluster(services, options, async (cluster) => {
@@ -64,6 +65,7 @@ async function alterInPlace(options: AlterOptions, services: Services, io: Io): 
         io.out(`Configured topic ${name}.`);
         if (configs.pairs["cleanup.policy"]?.includes("compact")) io.err(COMPACTION_NOTE);
       }
+
       if (partitions !== undefined) {
         const [outcome] = await admin.createPartitions([{ name, totalCount: partitions }]);
         throwIfFailed(outcome!);

@@ -15,6 +15,7 @@ export async function createTopics(
     io.err(`--config: found '${configs.wrong}', expected KEY=VALUE, such as retention.ms=60000.`);
     return 1;
   }
+
   const { partitions, replicationFactor } = options;
   const topics = options.names.map((name) => ({
     name,
@@ -25,6 +26,7 @@ export async function createTopics(
   const outcomes = await withCluster(services, options, (cluster) =>
     new ToolAdmin(cluster).createTopics(topics),
   );
+
   let exitCode = 0;
   for (const { name, error, message } of outcomes) {
     if (error === "NONE") {
@@ -36,6 +38,7 @@ export async function createTopics(
       exitCode = 1;
     }
   }
+
   return exitCode;
 }
 

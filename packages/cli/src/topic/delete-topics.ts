@@ -17,6 +17,7 @@ export async function deleteTopics(
   const outcomes = await withCluster(services, options, (cluster) =>
     new ToolAdmin(cluster).deleteTopics(options.names),
   );
+
   let exitCode = 0;
   for (const { name, error, message } of outcomes) {
     if (error === "NONE") {
@@ -31,5 +32,6 @@ export async function deleteTopics(
       exitCode = 1;
     }
   }
+
   return exitCode;
 }

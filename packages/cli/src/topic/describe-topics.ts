@@ -57,11 +57,13 @@ async function describe(admin: ToolAdmin, topic: TopicView): Promise<Description
     return noTopic(name);
   }
   if (error !== "NONE") return `topic ${name}: the broker returned ${error}.`;
+
   const [[resource], starts, ends] = await Promise.all([
     admin.describeConfigs([{ type: "topic", name }]),
     admin.listOffsets(name, "earliest"),
     admin.listOffsets(name, "latest"),
   ]);
+
   const overrides = (resource?.configs ?? []).filter((config) => config.configSource === ON_TOPIC);
   return {
     name,

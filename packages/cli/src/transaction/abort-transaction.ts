@@ -33,11 +33,13 @@ export async function abortTransaction(
     io.err(`--start-offset ${startOffset} can only be used with --partition.`);
     return 1;
   }
+
   const problem = await withCluster(services, options, async (cluster) => {
     if (partition !== undefined) return abortHanging(cluster, partition, startOffset);
     return abortOf(cluster, id ?? "");
   });
   if (problem === undefined) return 0;
+
   io.err(problem);
   return 1;
 }

@@ -16,6 +16,7 @@ export async function findHanging(
 ): Promise<number> {
   const nowMs = services.runtime.clock.nowMs();
   const { topic, broker, olderThan } = options;
+
   const found = await withCluster(services, options, async (cluster) => {
     const { brokers } = await cluster.refresh([]);
     if (broker !== undefined && !brokers.has(broker)) {
@@ -26,9 +27,11 @@ export async function findHanging(
       const view = (await cluster.refresh([topic])).topics.get(topic);
       if (view === undefined || view.error === "UNKNOWN_TOPIC_OR_PARTITION") return noTopic(topic);
     }
+
     const maxTimeoutMs = olderThan * MINUTE_MS;
     return findHangingTransactions(cluster, { topic, brokerId: broker, maxTimeoutMs });
   });
+
   if (typeof found === "string") {
     io.err(found);
     return 1;

@@ -38,6 +38,7 @@ export async function listTransactions(
     io.err(all);
     return 1;
   }
+
   const found = all.toSorted((a, b) => (a.transactionalId < b.transactionalId ? -1 : 1));
   if (options.json) io.out(transactionJson(found));
   else if (found.length === 0) io.err("No transactional IDs found.");

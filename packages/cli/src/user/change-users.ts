@@ -14,6 +14,7 @@ export async function createUser(
   const { name: user, mechanism } = options;
   const suppliedPassword = await readPassword(options.passwordFile, services, io);
   const password = suppliedPassword ?? newPassword(services.runtime.random);
+
   return withKafka(services, options, async (kafka) => {
     const admin = kafka.admin();
     if ((await mechanismsOf(admin, user)).includes(mechanism)) {
@@ -21,6 +22,7 @@ export async function createUser(
         `User ${user} already exists. To change the password, run 'naru user alter ${user} --new-password'.`,
       );
     }
+
     await admin.alterUserScramCredentials([{ user, mechanism, password }]);
     printResult(`Created user ${user}.`, suppliedPassword === undefined ? password : undefined, io);
     return 0;
@@ -44,6 +46,7 @@ export async function alterUser(
   if (password === undefined && Object.keys(quotas).length === 0) {
     throw new Error("Nothing to alter: expected --new-password, --password-file or a quota.");
   }
+
   return withKafka(services, options, async (kafka) => {
     const admin = kafka.admin();
     if (Object.keys(quotas).length > 0)

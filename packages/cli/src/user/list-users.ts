@@ -30,6 +30,7 @@ export async function listUsers(options: ListOptions, services: Services, io: Io
       admin.describeClientQuotas({ components: [{ entityType: "user" }], strict: true }),
     ]);
   });
+
   const mechanisms = new Map(
     users.map(({ user, credentials }) => [
       user,
@@ -42,6 +43,7 @@ export async function listUsers(options: ListOptions, services: Services, io: Io
     mechanisms: mechanisms.get(name) ?? [],
     quotas: quotas.get(name) ?? {},
   }));
+
   if (options.json) io.out(JSON.stringify(rows));
   else if (rows.length === 0) io.err("No users found. Create one with 'naru user create NAME'.");
   else for (const line of table(columns, rows)) io.out(line);

@@ -13,14 +13,17 @@ export async function userSettings(
   io: Io,
 ): Promise<number> {
   const password = await readPassword(options.passwordFile, services, io);
+
   return withKafka(services, options, async (kafka, { ssl = false }) => {
     const admin = kafka.admin();
     const mechanism = (await findUser(admin, options.name)).toSorted().at(-1)!;
     const { nodes } = await admin.describeCluster();
     const servers = nodes.map(addressText);
+
     const pems = typeof ssl === "object" && ssl.ca !== undefined ? [ssl.ca].flat() : undefined;
     const ca = pems?.map((pem) => Buffer.from(pem).toString().trim()).join("\n");
     const login = { servers, hasTls: ssl !== false, ca, mechanism, user: options.name, password };
+
     printText(io, clientSnippets[options.for](login).join("\n"));
     if (password === undefined) {
       io.err(

@@ -34,6 +34,7 @@ export function describeTopicPartitions(
   // DescribeTopicPartitions needs Kafka 3.8 with KRaft.
   return withFallback(describePages(cluster, names, partitionCountMax), async () => {
     const { topics } = await cluster.refresh(names.length === 0 ? null : names);
+
     const sorted = [...topics.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
     return sorted.map((topic) => ({
       ...topic,
@@ -58,6 +59,7 @@ async function describePages(
 ): Promise<TopicDescription[]> {
   const topics = new Map<string, TopicDescription & { partitions: PartitionDescription[] }>();
   let cursor: DescribeTopicPartitionsResponse["nextCursor"] = null;
+
   do {
     const left: readonly string[] =
       cursor === null ? names : names.slice(names.indexOf(cursor.topicName));
@@ -69,6 +71,7 @@ async function describePages(
         cursor,
       },
     );
+
     for (const topic of response.topics) {
       const name = topic.name ?? "";
       const known = topics.get(name);
@@ -84,12 +87,15 @@ async function describePages(
         known.partitions.push(...partitions);
         continue;
       }
+
       const { topicId, isInternal } = topic;
       const error = errorByCode(topic.errorCode);
       topics.set(name, { name, topicId, isInternal, error, partitions });
     }
+
     cursor = response.nextCursor;
   } while (cursor !== null);
+
   return [...topics.values()];
 }
 

@@ -50,6 +50,7 @@ export async function describeFeatures(
       ? await cluster.requestAny(apiVersionsCall, SOFTWARE)
       : await cluster.requestNode(nodeId, apiVersionsCall, SOFTWARE);
   throwIfFailed("features", outcomeOf("features", response.errorCode, null));
+
   const finalized = new Map(
     response.finalizedFeatures.map(({ name, maxVersionLevel }) => [name, maxVersionLevel]),
   );
@@ -59,6 +60,7 @@ export async function describeFeatures(
     supportedMax: maxVersion,
     finalizedLevel: finalized.get(name) ?? 0,
   }));
+
   return {
     features: features.toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     epoch: response.finalizedFeaturesEpoch,
@@ -91,6 +93,7 @@ export async function updateFeatures(
     })),
     validateOnly: options.validateOnly ?? false,
   });
+
   // Kafka 3 brokers return an error for each feature.
   const failed = response.results.find(({ errorCode }) => errorCode !== 0) ?? response;
   const { errorCode, errorMessage } = response.errorCode === 0 ? failed : response;

@@ -13,6 +13,7 @@ export function parseBootstrapServers(servers: string | readonly string[]): Brok
     .map((entry) => entry.trim())
     .filter((entry) => entry !== "");
   if (entries.length === 0) throw invalidAddress("");
+
   return entries.map((entry) => {
     // As in Java, a listener prefix such as PLAINTEXT:// is dropped and selects no protocol.
     const address = entry.replace(/^[\w%.-]*:\/\//, "");
@@ -29,6 +30,7 @@ export function parseBootstrapServers(servers: string | readonly string[]): Brok
     ) {
       throw invalidAddress(entry);
     }
+
     return { host, port };
   });
 }

@@ -113,6 +113,7 @@ export class Cluster {
     this.#bootstrap = parseBootstrapServers(options.bootstrapServers);
     this.#rebootstrap = options.rebootstrap;
     this.#usesControllers = options.endpoints === "controllers";
+
     this.#connections = new Connections({ ...defaults, ...options });
     this.updates = new MetadataUpdates({
       metadata: this.metadata,
@@ -122,6 +123,7 @@ export class Cluster {
       retryBackoffMs: retry.backoffMs,
       requestMetadata: (topics, requestOptions) => this.#requestMetadata(topics, requestOptions),
     });
+
     this.#publishTestHooks();
   }
 
@@ -254,6 +256,7 @@ export class Cluster {
     const attempt = async (): Promise<TopicView> => {
       const topic = (await this.refresh([name], options)).topics.get(name);
       if (topic !== undefined && topic.error === "NONE" && !isUnsettled(topic)) return topic;
+
       const error = topic?.error ?? "NONE";
       throw new ProtocolError(
         error === "NONE" ? "LEADER_NOT_AVAILABLE" : error,
@@ -261,6 +264,7 @@ export class Cluster {
         { topic: name },
       );
     };
+
     const isAwaited = options.allowAutoTopicCreation === true;
     const mayRetry = ({ code }: { code: string }, attempts: number): boolean => {
       const isUnknown = code === "UNKNOWN_TOPIC_OR_PARTITION";

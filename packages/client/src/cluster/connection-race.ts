@@ -34,6 +34,7 @@ export function raceConnections(
       timer?.cancel();
       resolve(result);
     };
+
     const start = (index: number): void => {
       const address = addresses[index]!;
       const attempt = options.connect(address);
@@ -42,12 +43,14 @@ export function raceConnections(
         (connection) => end({ address, connection }),
         (error: unknown) => end({ address, error }),
       );
+
       if (index + 1 === addresses.length) return;
       timer = options.clock.schedule(NEXT_ATTEMPT_DELAY_MS, () => {
         options.onSlow(address);
         start(index + 1);
       });
     };
+
     start(0);
   });
 }

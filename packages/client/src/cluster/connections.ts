@@ -128,6 +128,7 @@ export class Connections {
     const { runtime } = this.#options;
     const { signal } = slot.connectAbort;
     const backoffMs = (this.#failures.get(name)?.notBeforeMs ?? 0) - runtime.clock.monotonicMs();
+
     try {
       if (backoffMs > 0) await runtime.clock.after(backoffMs, signal);
       const connection = await openConnection(slot.address, this.#options, signal);

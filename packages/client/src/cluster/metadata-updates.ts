@@ -132,6 +132,7 @@ export class MetadataUpdates {
     this.#next = undefined;
     this.#isInFlight = true;
     this.#lastRequestMs = clock.monotonicMs();
+
     try {
       await this.#request(round);
       this.refusal = undefined;
@@ -144,9 +145,11 @@ export class MetadataUpdates {
       // An error code here is not routine, because it comes from the connection setup.
       if (!this.#isClosed) this.#errorReporter.failed(messageOf(error));
     }
+
     this.#isInFlight = false;
     round.resolve();
     for (const follower of this.#followers) follower.metadataChanged?.();
+
     if (this.#next !== undefined) this.#begin();
     else if (!this.#isClosed) {
       const isRetry = this.#hasFailed && this.refusal === undefined;

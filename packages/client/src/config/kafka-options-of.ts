@@ -50,6 +50,7 @@ export function kafkaOptionsOf(
     { common: settings.common, clients: clientEntries(settings, options.side) },
     notes,
   );
+
   const read = (table: ConfigTable, entries: readonly ConfigEntry[]): Options => {
     const remainingEntries = entries.filter(({ key }) => !Object.hasOwn(properties, key));
     const validated = judgeProperties(
@@ -60,8 +61,10 @@ export function kafkaOptionsOf(
     for (const note of validated.notes) notes.add(note);
     return validated.options;
   };
+
   const { side, logger = stderrLogger() } = options;
   const common = read(allConfigs, settings.common);
+
   const sideOf = (name: "producer" | "consumer"): Side => {
     if (side !== undefined && side !== name) return { options: {}, shared: {} };
     const table = sideConfigs[name];
@@ -72,7 +75,9 @@ export function kafkaOptionsOf(
       shared: { ...common, ...(side === name ? clientOptions : omitKeys(table, clientOptions)) },
     };
   };
+
   const [producer, consumer] = [sideOf("producer"), sideOf("consumer")];
+
   const found = { problems, notes };
   let shared = mergeShared({ producer: producer.shared, consumer: consumer.shared }, found);
   const { streams = [] } = settings;
@@ -81,8 +86,10 @@ export function kafkaOptionsOf(
     shared = mergeShared({ producer: shared, streams: read(commonConfigs, streams) }, found);
   }
   const { tls, sasl } = securityOf(shared, found);
+
   if (problems.length > 0)
     throw new ConfigError(problems.map((each) => withLocation(each, settings)));
+
   for (const note of notes) advise({ logger }, "NARU_CONFIGURATION", note);
   return {
     ...pickKeys(clientConfigs, shared),

@@ -50,6 +50,7 @@ export async function offsetsFor(
     },
     options,
   );
+
   return found;
 }
 
@@ -87,6 +88,7 @@ export async function queryLeaders(
       }
     }),
   );
+
   return {
     found: outcomes.flatMap(({ found }) => found),
     open: outcomes.flatMap(({ open }) => open),

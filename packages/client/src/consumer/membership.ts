@@ -72,6 +72,7 @@ export class Membership implements PartitionOwner {
   constructor(options: MembershipOptions) {
     const { cluster, settings } = options;
     this.#options = options;
+
     this.reader = new AssignmentReader({
       cluster,
       settings,
@@ -85,6 +86,7 @@ export class Membership implements PartitionOwner {
       committed: (partitions) => this.committed(partitions),
     });
     this.lease = this.reader.lease;
+
     this.#member = memberFor(cluster, settings, this);
     this.commits = new OffsetCommits({
       cluster,
@@ -332,15 +334,18 @@ export class Membership implements PartitionOwner {
   async close(options: Omit<LeaveOptions, "reason">): Promise<void> {
     const { timeoutMs } = options;
     if (this.reader.isClosed) return;
+
     const late = new AbortController();
     const { closeClock } = this.#options.cluster.testHooks;
     const timer = closeClock.schedule(timeoutMs, () => late.abort());
     const isLate = new Promise<void>((resolve) => {
       late.signal.addEventListener("abort", () => resolve(), { once: true });
     });
+
     this.#left ??= this.#leave(options);
     await Promise.race([this.#left, isLate]);
     timer.cancel();
+
     if (!this.reader.assignment.unprocessed.isEmpty) {
       loggerOf(this.#options).warn(
         `consumer: closed after ${timeoutMs} ms while a record was still being processed. ` +
@@ -348,6 +353,7 @@ export class Membership implements PartitionOwner {
           "until this timeout. Use break or stop() there.",
       );
     }
+
     this.#pollTimer?.cancel();
     this.commits.stop();
     this.reader.close();

@@ -80,8 +80,10 @@ export class Positions {
   /** Resets a partition whose position is before the log start or after the log end. */
   outOfRange(partition: AssignedPartition): void {
     if (this.#begin([partition]).length === 0) return;
+
     const { position } = partition;
     const isNearest = this.#options.settings.outOfRange === "nearest";
+
     void this.#run([partition], async () => {
       const isMoved = isNearest
         ? await this.#moveToNearest(partition)
@@ -179,6 +181,7 @@ export class Positions {
     const { autoOffsetReset: reset } = settings;
     const [first] = partitions;
     if (first === undefined) return false;
+
     if (reset === "none") {
       for (const partition of partitions) partition.retryAtMs = Number.POSITIVE_INFINITY;
       const text =
@@ -187,6 +190,7 @@ export class Positions {
       onError(withPartition(new ProtocolError("OFFSET_OUT_OF_RANGE", text), first));
       return false;
     }
+
     const timestamp =
       typeof reset === "object"
         ? cluster.runtime.clock.nowMs() - reset.agoMs

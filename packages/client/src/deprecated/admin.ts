@@ -106,6 +106,7 @@ class AdaptedMethods {
         validateOnly: false,
       },
     );
+
     const [result] = responses;
     return outcomeOf(resource.name, result?.errorCode ?? -1, result?.errorMessage ?? null);
   }
@@ -152,6 +153,7 @@ class AdaptedMethods {
         mechanism: mechanisms[each.mechanism],
       })),
     };
+
     await viaController(this.#cluster, `user ${user}`, async (nodeId) => {
       const { results } = await requestAt(
         this.#cluster,

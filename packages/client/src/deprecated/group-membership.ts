@@ -127,11 +127,13 @@ export class GroupMembership {
       protocolType: CONSUMERS,
       protocols: [{ name: "range", metadata }],
     });
+
     if (errorByCode(response.errorCode) === "MEMBER_ID_REQUIRED") {
       this.#memberId = response.memberId;
       return undefined;
     }
     if (!this.#isOkOrRejoinable(response.errorCode)) return undefined;
+
     this.#memberId = response.memberId;
     this.#generationId = response.generationId;
     return response;

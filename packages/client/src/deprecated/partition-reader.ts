@@ -67,12 +67,14 @@ export class PartitionReader {
     this.#cluster = cluster;
     this.#maxPollRecords = settings.maxPollRecords;
     this.#uncheckedTopics = new Set(start.map(({ topic }) => topic));
+
     this.#reader = new AssignmentReader({
       cluster: sharedCluster(cluster),
       settings,
       committed: () => Promise.resolve([]),
       serdesOf: () => undefined,
     });
+
     this.#reader.assignment.add(start);
     for (const point of start) this.#find(point).seek(point.offset);
   }

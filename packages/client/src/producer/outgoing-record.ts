@@ -58,6 +58,7 @@ export function outgoingRecord(
       `topic ${topicNameOf(input)}: a record has no value. Use null for a tombstone.`,
     );
   }
+
   warnOfLazyCopy(input);
   const originalKey = forwardedKey(input);
   const headers = headersOf(input, added);
@@ -66,6 +67,7 @@ export function outgoingRecord(
     const value = checkPayload(topic, "value", input.value);
     return { timestamp, key, value, headers, call, index, partition, isPlaced: false };
   }
+
   const headersView = recordHeaders(headers ?? []);
   const { key: plainKey, value: plainValue } = input;
   const record = {
@@ -78,6 +80,7 @@ export function outgoingRecord(
     partition,
     isPlaced: false,
   };
+
   const setHeader = (key: string, value: Payload | undefined): void => {
     record.headers = record.headers?.filter((header) => header.key !== key) ?? [];
     if (value !== undefined) record.headers.push({ key, value });
@@ -85,6 +88,7 @@ export function outgoingRecord(
   const keyContext = { topic: topic.name, isKey: true, headers: headersView, setHeader };
   const valueContext = { topic: topic.name, isKey: false, headers: headersView, setHeader };
   const serializeKey = (): unknown => originalKey ?? serializePart(topic.key, plainKey, keyContext);
+
   const key = serializeKey();
   const value = serializePart(topic.value, plainValue, valueContext);
   if (key instanceof Promise || value instanceof Promise) {
@@ -94,6 +98,7 @@ export function outgoingRecord(
       filled(serializeKey(), serializePart(topic.value, plainValue, valueContext));
     return { record, ready: filled(key, value), serializeAgain };
   }
+
   fill(record, topic.name, key, value);
   return record;
 }

@@ -188,6 +188,7 @@ function idempotenceChecks({
         : `maxInFlightRequestsPerConnection is ${count}, expected at most 5 with enableIdempotence.`,
   };
   if (enableIdempotence === undefined && typeof transactionalId !== "string") return [inFlight];
+
   return [
     inFlight,
     {

@@ -78,6 +78,7 @@ export class TopicReportBuilder {
     const { partition } = batch.queue;
     const { count: records, closedBy = "full" } = batch;
     const bytes = batch.builder.sizeBytes;
+
     const sums = this.#partitions.get(partition) ?? {
       records: 0,
       bytes: 0,
@@ -85,10 +86,12 @@ export class TopicReportBuilder {
       closedBy: {},
     };
     this.#partitions.set(partition, sums);
+
     sums.records += records;
     sums.bytes += bytes;
     sums.batches += 1;
     sums.closedBy[closedBy] = (sums.closedBy[closedBy] ?? 0) + 1;
+
     const firstRecords =
       this.#trackedRecords.size === 0 ? NO_RECORDS : this.#takeTrackedRecords(batch);
     this.#last.push({ partition, records, bytes, closedBy, firstRecords });

@@ -61,6 +61,7 @@ export class ProducerTopics {
   blockedError(name: string): Error {
     const error = this.#options.cluster.metadata.errorOf(name);
     const { maxBlockMs } = this.#options.settings;
+
     if (error !== undefined) {
       return new ProtocolError(error, `topic ${name}: the cluster returned ${error}.`, {
         topic: name,

@@ -128,6 +128,7 @@ async function submitAll<T extends string | Topic>(
     }
     return;
   }
+
   for await (const record of stoppable(source, call, isEnded)) {
     if (isEnded()) break;
     if (call.begin()) await call.waitForPending(half);
@@ -147,6 +148,7 @@ function stoppable<T>(
     await iterator.return?.();
     return { done: true, value: undefined };
   };
+
   const read = (): Promise<IteratorResult<T>> =>
     new Promise((resolve, reject) => {
       call.stopReading = () => {
@@ -160,6 +162,7 @@ function stoppable<T>(
         resolve(result);
       }, reject);
     });
+
   const next = (): Promise<IteratorResult<T>> => (isEnded() ? close() : read());
   return { [Symbol.asyncIterator]: () => ({ next, return: close }) };
 }

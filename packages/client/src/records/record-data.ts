@@ -48,6 +48,7 @@ export abstract class RecordData implements AnyRecord {
     this.serializedKeySize = view.serializedKeySize;
     this.serializedValueSize = view.serializedValueSize;
     Object.defineProperty(this, "raw", RecordData.#raw);
+
     try {
       this.key = suppressUnhandledRejection(parts.key);
     } catch {
@@ -58,6 +59,7 @@ export abstract class RecordData implements AnyRecord {
     } catch {
       Object.defineProperty(this, "value", { enumerable: false, get: () => parts.value });
     }
+
     this.headers = view.headers;
   }
 

@@ -31,6 +31,7 @@ export function readAcquired(
   const ranges = data.acquiredRecords.toSorted((a, b) => b.firstOffset - a.firstOffset);
   /** The lowest acquired offset that is not in the result yet. It is in the last of `ranges`. */
   let next = ranges.at(-1)?.firstOffset ?? Infinity;
+
   const advancePast = (offset: number): void => {
     if (offset >= ranges.at(-1)!.lastOffset) ranges.pop();
     next = Math.max(offset + 1, ranges.at(-1)?.firstOffset ?? Infinity);
@@ -43,9 +44,11 @@ export function readAcquired(
       advancePast(lastOffset);
     }
   };
+
   for (const { batch, records } of batchesIn(data.records ?? new Uint8Array(0))) {
     skipTo(batch.baseOffset, "gap");
     if (batch.lastOffset < next) continue;
+
     const chunk = new FetchedChunk(
       topicPartition,
       { records, abortedTransactions: null },
@@ -64,6 +67,7 @@ export function readAcquired(
       skipTo(batch.nextOffset, "release");
     }
   }
+
   skipTo(Infinity, "release");
   return result;
 }

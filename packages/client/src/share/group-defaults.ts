@@ -12,9 +12,11 @@ export async function checkGroupDefaults(
 ): Promise<void> {
   const configured = groupConfigOptions.filter(({ option }) => defaults[option] !== undefined);
   if (configured.length === 0) return;
+
   const [config] = await new Admin(cluster)
     .describeConfigs([{ type: "group", name: groupId }])
     .catch(() => []);
+
   for (const { option, key } of configured) {
     const value = config?.entries.get(key)?.value ?? "not readable";
     if (value === defaults[option]) continue;

@@ -67,6 +67,7 @@ export function shareSettings(options: ShareConsumerOptions<string | Topic>): Sh
       key,
       problem: `${key} does not apply to a share group. ${reason}`,
     }));
+
   if (typeof keys.groupId !== "string" || keys.groupId.trim() === "") {
     problems.push({ key: "groupId", problem: "groupId is required. Name the share group." });
   }
@@ -76,6 +77,7 @@ export function shareSettings(options: ShareConsumerOptions<string | Topic>): Sh
   }
   if (problems.length > 0)
     throw new ConfigError(problems.map((each) => ({ ...each, source: SOURCE })));
+
   return {
     ...readOptions(shareConsumerConfigs, keys, { place: SOURCE }).values,
     groupId: keys.groupId,

@@ -98,6 +98,7 @@ export class ShareConsumer<R extends AnyShareRecord = ShareRecord> implements As
     if (!Number.isInteger(maxRecords) || maxRecords < 1) {
       throw new RangeError(`maxRecords is ${maxRecords}, expected a positive integer.`);
     }
+
     this.#checkIdle();
     this.#finishCurrent("accept");
     this.#isPolling = true;

@@ -207,12 +207,15 @@ export class ShareFetcher implements LockSession {
     const maxWaitMs = Math.min(settings.fetchMaxWaitMs, isBusy ? BUSY_WAIT_MS : Infinity);
     const sentMs = this.nowMs();
     const maxRecords = buffer.demand;
+
     this.isFetching = true;
     const response = await session.fetch(parts, { maxRecords, maxWaitMs });
     const fetchMs = this.nowMs() - sentMs;
     monitor.fetches.fetched(fetchMs);
+
     const results = byPartition(response.responses);
     const term = this.#termOf(response);
+
     const locks = parts.flatMap((part) => {
       const data = results.get(keyOf(part.partition.topicPartition));
       const result = data && {
@@ -225,6 +228,7 @@ export class ShareFetcher implements LockSession {
         errorReporter.recovered(keyOf(part.partition.topicPartition));
       return data === undefined ? [] : this.#onFetched(part.partition, data, term);
     });
+
     if (sink !== undefined && locks.length >= maxRecords) this.#linger.start(locks, fetchMs);
     const all = [...results.values()];
     if (all.every(({ errorCode }) => errorCode === 0)) this.#failureCount = 0;
@@ -238,6 +242,7 @@ export class ShareFetcher implements LockSession {
     if (error !== undefined)
       this.#report(error, actionFor(errorRules.shareFetchPartition, error.code), [partition]);
     if (data.acquiredRecords.length === 0) return [];
+
     monitor.fetches.received(data.records?.length ?? 0);
     const { checkCrcs, maxDecompressedBatchBytes } = settings;
     const acquired = readAcquired(topicPartition, data, {
@@ -245,16 +250,19 @@ export class ShareFetcher implements LockSession {
       maxDecompressedBatchBytes,
       serdes: serdes.get(topicPartition.topic),
     });
+
     const nowMs = this.nowMs();
     const records = acquired.records.map(({ view, deliveryCount }) => {
       const lock = new AcquisitionLock(this, view.offset, term, nowMs);
       partition.add(lock);
       return Object.assign(view, { deliveryCount, lock });
     });
+
     partition.skip(acquired.skipped);
     buffer.add(records);
     if (acquired.error !== undefined) buffer.fail(acquired.error);
     this.#scheduleLockCheck();
+
     return records.map(({ lock }) => lock);
   }
 
@@ -315,11 +323,13 @@ export class ShareFetcher implements LockSession {
       );
     }
     if (result.errorCode === 0) return undefined;
+
     const error = partitionError(
       topicPartition,
       errorByCode(result.errorCode),
       result.errorMessage,
     );
+
     const { metadata, updates } = this.#options.cluster;
     if (LEADER_ERRORS.has(error.code)) {
       partition.loseAll(error);

@@ -135,13 +135,16 @@ export class ShareMember {
       return;
     }
     if (error !== "NONE") throw groupError(settings.groupId, error, response.errorMessage);
+
     this.#epoch = response.memberEpoch;
     this.#assignment = response.assignment ?? this.#assignment ?? { topicPartitions: [] };
+
     const maxMs = response.heartbeatIntervalMs;
     const hasAllTopics = this.#assignment.topicPartitions.length >= this.#watch.names.length;
     const earlyMs = exponentialBackoffMs(this.#earlyCount, { ...EARLY_HEARTBEATS, maxMs });
     this.#earlyCount = hasAllTopics ? 0 : this.#earlyCount + 1;
     this.#heartbeats.start(hasAllTopics ? maxMs : earlyMs);
+
     this.#publish();
   }
 

@@ -50,6 +50,7 @@ export class ShareReader {
     const serdes = serdesOf(options.topics);
     const isAsync = [...serdes.values()].some(({ key, value }) => key.async || value.async);
     this.monitor = new ShareMonitor(this.settings.groupId, cluster.logger);
+
     this.buffer = new ShareBuffer({
       clock,
       sink,
@@ -70,6 +71,7 @@ export class ShareReader {
       sink,
       memberId: randomUuid(random),
     };
+
     this.#onAssignment = options.onAssignment;
     this.#subscription = subscriptionOf(options.topics);
     this.#defaults = defaults;

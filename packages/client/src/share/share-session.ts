@@ -63,6 +63,7 @@ export class ShareSession {
       ({ partition }) => partition.isInSession && !partition.isAssigned,
     );
     for (const { partition } of parts) partition.isInSession = partition.isAssigned;
+
     const request = {
       ...this.#nextHeader(),
       maxWaitMs,
@@ -78,6 +79,7 @@ export class ShareSession {
         partitions: partitions.map(({ partitionIndex }) => partitionIndex),
       })),
     };
+
     const timeoutMs = cluster.requestTimeoutMs + maxWaitMs;
     return this.#checkResponse(
       await this.#connection.request(shareFetchCall, request, { timeoutMs }),

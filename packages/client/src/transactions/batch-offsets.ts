@@ -24,6 +24,7 @@ export function batchOffsets({
         "its enableAutoCommit to false.",
     );
   }
+
   const { offset, leaderEpoch } = endsOf(records).last!;
   return [{ topic, partition, offset: offset + 1, leaderEpoch }];
 }

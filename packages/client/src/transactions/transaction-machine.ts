@@ -308,6 +308,7 @@ export class TransactionMachine {
       this.#complete();
       return;
     }
+
     const failure = new TransactionError("ending", this.#fatalIfExpired(error));
     if (failure.fatal) {
       this.#failFatally(failure);

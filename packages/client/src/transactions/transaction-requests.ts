@@ -79,6 +79,7 @@ export class TransactionRequests {
   async send(request: TransactionRequest, context: ProducerContext): Promise<TransactionResponse> {
     const { transactionalId } = this.#options;
     const signature = { transactionalId, ...(context.identity ?? NO_IDENTITY) };
+
     try {
       switch (request.api) {
         case "InitProducerId":
@@ -153,6 +154,7 @@ export class TransactionRequests {
         partitions: topicPartitions.map(({ partition }) => partition),
       })),
     };
+
     await this.#request(
       this.#key,
       addPartitionsCall,
@@ -200,6 +202,7 @@ export class TransactionRequests {
       })),
     }));
     const draft = { ...signature, groupId, memberId, generationId, groupInstanceId, topics };
+
     const call = isVersion2
       ? commitOffsetsCall
       : withMaxVersion(OLDER_TXN_OFFSET_COMMIT, commitOffsetsCall);

@@ -60,6 +60,7 @@ export class Transactions {
     const { origin } = batch;
     const offsets = batchOffsets(batch);
     let tx: Transaction | undefined;
+
     try {
       // The group rejects the offsets of a former member, whatever its producer id.
       const isFencedByGroup = origin.groupMetadata().memberId !== "";
@@ -69,6 +70,7 @@ export class Transactions {
         // Use the current generation, in which this member still owns the partition.
         await tx.sendOffsets(offsets, origin.groupMetadata());
         await this.#commit(tx);
+
         if ("committed" in origin) (origin as ConsumerOrigin).committed();
         this.#failedCount = 0;
         this.#errorReporter.recovered();
@@ -82,6 +84,7 @@ export class Transactions {
       if (!isRetriable(reason)) throw error;
       await this.#backOff(toError(reason));
     }
+
     origin.giveBack();
     return false;
   }

@@ -34,6 +34,7 @@ export async function authenticate(
   const problem = "converse" in sasl ? undefined : problemOf(sasl);
   if (problem !== undefined) throw loginError(problem);
   await handshake(sasl.mechanism, send);
+
   let sessionMs = 0;
   const exchange: Exchange = async (authBytes) => {
     const response = await send(saslAuthenticateCall, { authBytes });
@@ -42,9 +43,11 @@ export async function authenticate(
       const reason = response.errorMessage ?? error;
       throw rejection(error, `the ${sasl.mechanism} login failed: ${reason}`);
     }
+
     sessionMs = response.sessionLifetimeMs;
     return response.authBytes;
   };
+
   await ("converse" in sasl
     ? sasl.converse(exchange, broker)
     : runMechanism(sasl, runtime, exchange, broker, logger));

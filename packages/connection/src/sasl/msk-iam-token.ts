@@ -59,6 +59,7 @@ function presignedUrl(
   const day = time.slice(0, 8);
   const scope = `${day}/${region}/${SERVICE}/aws4_request`;
   const { accessKeyId, secretAccessKey, sessionToken } = credentials;
+
   const query = queryOf({
     Action: `${SERVICE}:Connect`,
     "X-Amz-Algorithm": ALGORITHM,
@@ -68,6 +69,7 @@ function presignedUrl(
     ...(sessionToken === undefined ? {} : { "X-Amz-Security-Token": sessionToken }),
     "X-Amz-SignedHeaders": "host",
   });
+
   const hashOf = (text: string): string => toHex(crypto.hash("sha256", bytesOf(text)));
   const request = ["GET", "/", query, `host:${host}`, "", "host", hashOf("")].join("\n");
   const toSign = [ALGORITHM, time, scope, hashOf(request)].join("\n");
@@ -75,6 +77,7 @@ function presignedUrl(
     (key, text) => crypto.hmac("sha256", key, bytesOf(text)),
     bytesOf(`AWS4${secretAccessKey}`),
   );
+
   // Amazon expects a User-Agent, which is not signed.
   const unsigned = queryOf({ "X-Amz-Signature": toHex(signature), "User-Agent": USER_AGENT });
   return `https://${host}/?${query}&${unsigned}`;

@@ -22,6 +22,7 @@ export async function oauthBearerLogin(
   logger?: Logger,
 ): Promise<void> {
   const token = await tokenOf(credentials, runtime, broker, logger);
+
   try {
     await present(token, exchange);
     acceptedTokens.set(credentials.token, token.value);

@@ -71,6 +71,7 @@ function readChallenge(message: string, clientNonce: string): Challenge {
         "be a replay.",
     );
   }
+
   const iterations = Number(count);
   if (iterations < ITERATIONS_MIN || iterations > ITERATIONS_MAX) {
     throw loginError(
@@ -78,6 +79,7 @@ function readChallenge(message: string, clientNonce: string): Challenge {
         `${ITERATIONS_MAX}.`,
     );
   }
+
   return { nonce, salt: Uint8Array.from(atob(salt), (char) => char.charCodeAt(0)), iterations };
 }
 

@@ -33,6 +33,7 @@ export function endpointTokens(
         const advice = /status 40[013]/.test(messageOf(cause))
           ? ". Check the client ID, secret and scope."
           : "";
+
         throw new Error(
           `the request to ${origin}${pathname} failed: ${messageOf(cause)}${advice}`,
           {
@@ -60,11 +61,13 @@ async function requestToken(endpoint: TokenEndpoint, nowMs: number): Promise<Exp
     fields: { grant_type: "client_credentials", ...(scope === undefined ? {} : { scope }) },
     authorization: `Basic ${Buffer.from(`${clientId}:${clientSecret}`).toString("base64")}`,
   };
+
   const response = fieldsOf(
     await download(url.href, { maxBytes: RESPONSE_BYTES_MAX, timeoutMs, form }),
   );
   const value = response["access_token"];
   if (typeof value !== "string") throw new Error("the response is not JSON with an access_token");
+
   const claims = fieldsOf(Buffer.from(value.split(".")[1] ?? "", "base64url").toString());
   const lifetimesMs = [
     Number(response["expires_in"]) * 1_000,
@@ -72,6 +75,7 @@ async function requestToken(endpoint: TokenEndpoint, nowMs: number): Promise<Exp
   ].filter(Number.isFinite);
   // A token without a known lifetime is not cached.
   const lifetimeMs = lifetimesMs.length === 0 ? 0 : Math.min(...lifetimesMs);
+
   return {
     value,
     refreshAtMs: nowMs + lifetimeMs * refreshFactor,

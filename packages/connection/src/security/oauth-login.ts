@@ -30,6 +30,7 @@ export function oauthLogin(
       `${values.saslOauthbearerJwtRetrieverClass} is not supported. Set a token function in the sasl option.`,
     );
   }
+
   const extensions: Record<string, string> = {};
   for (const [name, value] of options) {
     if (name.startsWith(EXTENSION)) extensions[name.slice(EXTENSION.length)] = value;
@@ -42,6 +43,7 @@ export function oauthLogin(
       warn(`sasl.jaas.config: the option ${name} is unknown and is ignored.`);
     }
   }
+
   const tokenAt =
     url.protocol === "file:" ? () => fileToken(url) : clientCredentials(url, values, options);
   return {
@@ -67,6 +69,7 @@ function clientCredentials(
       `the token endpoint needs this setting, or the option ${option} in sasl.jaas.config.`,
     );
   }
+
   const encode = (text: string): string =>
     values.saslOauthbearerHeaderUrlencode
       ? new URLSearchParams({ "": text }).toString().slice(1)

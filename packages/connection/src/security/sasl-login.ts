@@ -32,15 +32,18 @@ export function saslLogin(values: SecurityValues, warn: (message: string) => voi
       "GSSAPI (Kerberos), Kafka's default, is not supported. Set PLAIN or SCRAM-SHA-512.",
     );
   }
+
   const handlers = handlersOf(values);
   if (mechanism === "AWS_MSK_IAM" || mechanism === "OAUTHBEARER") {
     const { options } = loginModule(values.saslJaasConfig ?? examples[mechanism]!, mechanism);
     const isIam = mechanism === "AWS_MSK_IAM" || handlers.includes(IAM_OAUTH_HANDLER);
     return isIam ? mskIamLogin(options, warn) : oauthLogin(values, options, warn);
   }
+
   const { className, options } = loginModule(values.saslJaasConfig ?? "", mechanism);
   const [username, password] = [options.get("username"), options.get("password")];
   if (username !== undefined && password !== undefined) return { mechanism, username, password };
+
   const missing = username === undefined ? "username" : "password";
   throw invalidModule(`${className} has no option named ${missing}`, mechanism);
 }

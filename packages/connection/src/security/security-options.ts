@@ -37,8 +37,10 @@ export function securityOptions(
     place: "security settings",
   });
   const protocol = values.securityProtocol.toUpperCase();
+
   const problems: ConfigProblem[] = [];
   const tls = protocol.endsWith("SSL") ? tlsOptions(values, readFile, problems) : undefined;
+
   let sasl: SaslOptions | undefined;
   try {
     if (protocol.startsWith("SASL")) sasl = saslLogin(values, warn);
@@ -49,6 +51,7 @@ export function securityOptions(
     if (!(error instanceof ConfigError)) throw error;
     problems.push(...error.problems);
   }
+
   if (problems.length > 0) throw new ConfigError(problems);
   return { tls, sasl };
 }

@@ -94,8 +94,10 @@ export class StoreReader {
     const key = "ssl.truststore.location";
     const bytes = this.#read(key, path);
     if (bytes === undefined) return undefined;
+
     const format = formatOf(bytes);
     if (format === "pem") return this.#pem(key, bytes, path!);
+
     try {
       if (format === "jceks") throw new Error("the JCEKS format is not supported");
       const read = format === "jks" ? readJksCertificates : readPkcs12Certificates;
@@ -121,6 +123,7 @@ export class StoreReader {
     const key = "ssl.keystore.location";
     const bytes = this.#read(key, path);
     if (bytes === undefined) return {};
+
     switch (formatOf(bytes)) {
       case "pem": {
         const pem = this.#pem(key, bytes, path!);

@@ -14,11 +14,13 @@ export function Chart({
   const box = useRef<HTMLDivElement>(null);
   const plot = useRef<ReturnType<typeof plotIn>>(null);
   const [isListed, setListed] = useState(false);
+
   useEffect(() => {
     const created = (plot.current = plotIn(box.current!, plotted));
     return () => created.destroy();
   }, []);
   useEffect(() => plot.current!.setData(dataOf(history, plotted)), [history]);
+
   const { lines, format } = plotted;
   const columns: Column<HistoryPoint>[] = [
     { title: "Time", cell: ({ timeMs }) => time(timeMs) },
@@ -29,6 +31,7 @@ export function Chart({
     })),
     { title: "Rebalances", variant: "number", cell: ({ rebalances }) => rebalances },
   ];
+
   const summaries = lines.map(({ label, field }) => {
     const values = history.points.flatMap((point) => point[field] ?? []);
     const summary = t(
@@ -39,6 +42,7 @@ export function Chart({
     );
     return lines.length === 1 ? summary : `${t(label)} ${summary}`;
   });
+
   return (
     <figure class="chart">
       <figcaption>

@@ -14,6 +14,7 @@ export function Diff({ before, after }: { before: string; after: string }): VNod
     { value: before, added: false, removed: true },
     { value: after, added: true, removed: false },
   ];
+
   return (
     <pre class="diff" tabIndex={0}>
       {changes.map(({ value, added, removed }) => {

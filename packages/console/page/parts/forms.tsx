@@ -103,6 +103,7 @@ export function Form({
   children,
 }: FormProps): VNode {
   const [state, setState] = useState<{ isBusy?: true; error?: string }>({});
+
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     if (state.isBusy) return;
@@ -112,6 +113,7 @@ export function Form({
       (error: Error) => setState({ error: error.message }),
     );
   };
+
   return (
     <form class="form" onSubmit={submit}>
       {children}
@@ -142,6 +144,7 @@ export function Dialog({
     // Closing the dialog restores the previous focus.
     return () => element.close();
   }, []);
+
   return (
     <dialog
       ref={dialog}
@@ -172,6 +175,7 @@ export function Action(props: {
   const title =
     props.subject === undefined ? t(props.title) : `${t(props.title)}: ${props.subject}`;
   if (!useContext(MayChange)) return null;
+
   return (
     <>
       <button class={props.variant} aria-label={title} onClick={() => setOpen(true)}>
@@ -194,6 +198,7 @@ export function DeletionForm(props: {
   onConfirm: (typed: string) => Promise<unknown>;
 }): VNode {
   const [typed, setTyped] = useState("");
+
   return (
     <Form
       action="Delete permanently"

@@ -21,6 +21,7 @@ export function Heading({
     scrollTo(0, 0);
     heading.current!.focus();
   }, [title]);
+
   return (
     <div class="heading">
       <div>
@@ -107,6 +108,7 @@ export function Loaded<Data>({
   children: (data: Data) => ComponentChildren;
 }): VNode {
   const { data, error } = query;
+
   return (
     <>
       <Failure error={error} />

@@ -60,6 +60,7 @@ export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot 
   const resizing = new ResizeObserver(() =>
     plot.setSize({ width: element.clientWidth, height: HEIGHT }),
   );
+
   const options: uPlot.Options = {
     width: element.clientWidth,
     height: HEIGHT,
@@ -101,6 +102,7 @@ export function plotIn(element: HTMLElement, { lines, format }: Plotted): uPlot 
       destroy: [() => resizing.disconnect()],
     },
   };
+
   const plot = new uPlot(options, dataOf({ points: [], stepMs: 0 }, { lines, format }), element);
   resizing.observe(element);
   return plot;

@@ -35,6 +35,7 @@ export function Table<Row>(props: TableProps<Row>): VNode {
   const { label, columns, rows, keyOf, details, total = rows.length } = props;
   const [limit, setLimit] = useState(props.rowsAtFirst ?? ROWS_AT_FIRST);
   if (rows.length === 0) return <p class="empty">{t(props.empty ?? "No matches.")}</p>;
+
   const by = columns.find((column) => column.sort === queryParam("sort"));
   const valueOf = (row: Row): number => Number(by!.sortValue?.(row) ?? row[by!.sort!] ?? -1);
   const sorted = by === undefined ? rows : rows.toSorted((a, b) => valueOf(b) - valueOf(a));
@@ -42,6 +43,7 @@ export function Table<Row>(props: TableProps<Row>): VNode {
     setLimit(2 * limit);
     props.onMore?.(2 * limit);
   };
+
   return (
     <>
       <div class="scroll" tabIndex={0} role="group" aria-label={t(label)}>

@@ -47,9 +47,11 @@ export function ProduceForm({
       value,
       headers: pairsOf(field("headers")),
     });
+
     onDone();
     showProduced(produced);
   };
+
   const headers = old?.headers.map(({ name, value }) => `${name}=${value!.text}`).join("\n");
   return (
     <Form action="Produce" onSubmit={send}>

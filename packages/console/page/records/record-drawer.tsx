@@ -18,6 +18,7 @@ export function TransactionBadge({ transaction }: ShownRecord): VNode | null {
 
 export function RecordDrawer(params: RecordLocation & Formats): VNode {
   const query = useQuery("record", params, { once: true });
+
   return (
     <Dialog
       title={t("Partition {0}, offset {1}", params.partition, params.offset)}
@@ -94,6 +95,7 @@ function DeadLetter({
   redrive,
 }: NonNullable<RecordDetail["deadLetter"]>): VNode {
   const record = partition === undefined || offset === undefined ? "" : `${partition}:${offset}`;
+
   return (
     <section class="payload dead-letter">
       <h3>{t("Dead letter")}</h3>

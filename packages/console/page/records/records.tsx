@@ -74,10 +74,12 @@ export function Records({
     mode: choiceParam("mode", ["text", "cel"] as const),
     filter: queryParam("filter"),
   };
+
   const searching = useSearch(search);
   const { records, state, rest } = searching;
   const [partition = 0, offset] = queryParam("record").split(":").map(Number);
   const waitingText = search.from === "live" ? "Waiting for new records…" : "Loading…";
+
   return (
     <div class="card">
       <SearchForm search={search} partitions={partitions} onSame={searching.run} />
@@ -114,6 +116,7 @@ function Progress({
   isLive,
 }: SearchHandle & { isLive: boolean }): VNode {
   const isRunning = state === "running";
+
   return (
     <div class="progress">
       <span role="status" class={isRunning ? "pulse" : ""}>

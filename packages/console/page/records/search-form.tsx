@@ -36,6 +36,7 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
   const { from, at, mode, filter } = search;
   const typed = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => void (typed.current!.value = filter), [filter]);
+
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     const field = fieldsOf(event.currentTarget as HTMLFormElement);
@@ -46,6 +47,7 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
     });
     if (location.hash === before) onSame();
   };
+
   const choose = (
     label: Text,
     name: "from" | "partition" | "mode" | "keyFormat" | "valueFormat",
@@ -57,6 +59,7 @@ export function SearchForm({ search, partitions, onSame }: Props): VNode {
       onChange={(value) => setQueryParams({ ...resetBy(name, value), [name]: value })}
     />
   );
+
   return (
     <form class="search" role="search" onSubmit={submit}>
       {choose("From", "from", selectOptions(beginnings))}

@@ -39,11 +39,13 @@ export function useSearch(search: Omit<Search, "rest">): SearchHandle {
   const [found, setFound] = useState(BEGUN);
   const running = useRef(new AbortController());
   const isLive = search.from === "live";
+
   const read = async (rest: readonly OffsetRange[]): Promise<void> => {
     running.current.abort();
     const { signal } = (running.current = new AbortController());
     const take = (event: SearchEvent): void =>
       setFound((before) => (signal.aborted ? before : withEvent(before, event, { isLive })));
+
     setFound(({ records }) => ({ ...BEGUN, records: rest.length === 0 ? [] : records }));
     try {
       for await (const event of searchEvents({ ...search, rest }, signal)) take(event);
@@ -51,6 +53,7 @@ export function useSearch(search: Omit<Search, "rest">): SearchHandle {
       take({ error: (error as Error).message });
     }
   };
+
   const run: SearchHandle["run"] = (rest = []) => void read(rest);
   useLayoutEffect(() => {
     const rerun = (): void => run();
@@ -61,6 +64,7 @@ export function useSearch(search: Omit<Search, "rest">): SearchHandle {
       document.removeEventListener(RECORDS_CHANGED, rerun);
     };
   }, [JSON.stringify(search)]);
+
   const stop = (): void => {
     running.current.abort();
     setFound((before) => ({ ...before, state: "stopped" }));

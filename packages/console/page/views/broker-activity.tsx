@@ -42,6 +42,7 @@ export function BrokerActivity({ name }: { name: string }): VNode | null {
         {t("Request rates and latency require a Naru broker with --metrics-port.")}
       </p>
     );
+
   const used = data.diskUsedFraction;
   return (
     <>

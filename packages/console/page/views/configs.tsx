@@ -56,6 +56,7 @@ export function Configs(resource: { type: "topic" | "broker"; name: string }): V
     cell: (row) => <Edit topic={resource.name} row={row} />,
   };
   const all = useContext(MayChange) && resource.type === "topic" ? [...columns, editing] : columns;
+
   return (
     <Card title="Configuration" tools={<SearchBox label="Find a key" />}>
       <Loaded query={query}>

@@ -75,6 +75,7 @@ const sharePartitionColumns = partitionColumns.filter(
 export function Group({ name }: { name: string }): VNode {
   const query = useQuery("group", { group: name });
   const { data } = query;
+
   return (
     <>
       <Heading title={name} above="Groups">
@@ -127,6 +128,7 @@ function History({ groupId, topics }: GroupLag): VNode {
     { group: groupId, topic, spanMs: spansMs[span] },
     { once: spansMs[span] > DAY_MS },
   );
+
   const tools = (
     <>
       {topics.length > 1 && (
@@ -141,6 +143,7 @@ function History({ groupId, topics }: GroupLag): VNode {
       <Tabs name="span" label="Time range" variant="segments" current={span} choices={spanTitles} />
     </>
   );
+
   return (
     <Card title="History" tools={tools}>
       <Loaded query={query}>{(history) => <Charts history={history} />}</Loaded>
@@ -209,6 +212,7 @@ function Members({ members, partitions, state, isShareGroup = false }: GroupLag)
     },
     { title: "Host", variant: "minor", cell: ({ host }) => host.replace(/^\//, "") },
   ];
+
   const ownerColumns: Column<Member>[] = [
     {
       title: "Partitions",
@@ -224,6 +228,7 @@ function Members({ members, partitions, state, isShareGroup = false }: GroupLag)
       },
     },
   ];
+
   return (
     <Card title="Members" tools={<span class="tag">{state}</span>}>
       <Table

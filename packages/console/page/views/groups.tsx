@@ -83,6 +83,7 @@ export function GroupTable({
 
 function GroupDetails(group: GroupRow): VNode {
   const { health, memberCount, recordsPerSecond, sinceMs } = group;
+
   return (
     <>
       <Diagnosis {...group} firstLossInMs={health === "losing" ? group.firstLossInMs : null} />

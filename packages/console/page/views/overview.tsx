@@ -32,6 +32,7 @@ function Cluster(facts: Facts): VNode {
     ({ groupId }) => !unhealthy.some((each) => each.groupId === groupId),
   );
   const columns = topicColumns.filter(({ sort }) => sort !== "bytes");
+
   return (
     <>
       {unhealthy.length + facts.ailingTopics.length === 0 ? (
@@ -93,6 +94,7 @@ function FirstSteps({ bootstrapServers }: Facts): VNode {
       "naru consume greetings --group first --from-beginning",
     ],
   ] as const;
+
   return (
     <Card title="Getting started" tools={<CreateTopic />}>
       <div class="padded">

@@ -43,6 +43,7 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
         {t("Offsets can be reset only while the group is empty. Stop its consumers first.")}
       </p>
     );
+
   const submit = async (field: FieldOf): Promise<void> => {
     if (plan !== undefined)
       return change("resetOffsets", { group: group.groupId, offsets: plan }).then(onDone);
@@ -57,6 +58,7 @@ export function ResetOffsets({ group, onDone }: { group: GroupLag; onDone: () =>
       }),
     );
   };
+
   return (
     <Form
       action={plan === undefined ? "Preview" : "Commit these offsets"}
@@ -97,6 +99,7 @@ function Plan({ plan }: { plan: readonly PlannedOffset[] }): VNode {
         0,
       ),
     );
+
   return (
     <>
       <div class="card">

@@ -34,6 +34,7 @@ const referenceColumns: readonly Column<SubjectVersion["references"][number]>[] 
 
 export function Schemas(): VNode {
   const search = queryParam("search").toLowerCase();
+
   return (
     <>
       <Heading title={t("Schemas")}>
@@ -80,6 +81,7 @@ function Version({ versions, shown, base, compatibility }: SubjectDetail): VNode
       </select>
     </label>
   );
+
   const tools = (
     <>
       {select("Version", shown.version, (version) => setQueryParams({ version, base: "" }))}
@@ -88,6 +90,7 @@ function Version({ versions, shown, base, compatibility }: SubjectDetail): VNode
       <Copy text={shown.schema} />
     </>
   );
+
   return (
     <>
       <Figures

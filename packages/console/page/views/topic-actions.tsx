@@ -77,6 +77,7 @@ export function EmptyTopic({ name, records, readers }: TopicRow): VNode {
     await change("emptyTopic", { topic: name, typed });
     document.dispatchEvent(new Event(RECORDS_CHANGED));
   };
+
   return (
     <Action title="Empty the topic">
       {(close) => (
@@ -101,6 +102,7 @@ export function DeleteTopic({ name, records, readers }: TopicRow): VNode {
     await change("deleteTopic", { topic: name, typed });
     location.hash = link("topics");
   };
+
   return (
     <Action title="Delete the topic">
       {() => (

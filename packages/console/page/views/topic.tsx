@@ -71,6 +71,7 @@ const partitionColumns: Column<PartitionRow>[] = [
 export function Topic({ name }: { name: string }): VNode {
   const query = useQuery("topic", { topic: name });
   const tab = choiceParam("tab", Object.keys(tabs));
+
   return (
     <>
       <Heading title={name} above="Topics">

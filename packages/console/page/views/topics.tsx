@@ -61,6 +61,7 @@ export function Topics(): VNode {
   const [limit, setLimit] = useState(ROWS_AT_FIRST);
   const [search, internal] = [queryParam("search"), queryParam("internal")];
   const query = useQuery("topics", { search, internal, sort: queryParam("sort"), limit });
+
   return (
     <>
       <Heading title={t("Topics")}>

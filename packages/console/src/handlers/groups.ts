@@ -68,6 +68,7 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
   const [groupId, topic] = [input.text("group"), input.text("topic")];
   const [partition, value] = [input.optionalInteger("partition"), input.integer("value")];
   const target = { to, offset: value, timestampMs: value, by: value } satisfies ResetTarget;
+
   const cluster = clusterBehind(kafka);
   const isShareGroup = (await findShareGroup(cluster, groupId, CALL_TIMEOUT)) !== undefined;
   const listOffsets = (): Promise<{ topic: string }[]> =>
@@ -75,6 +76,7 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
       ? admin.listShareGroupOffsets(groupId, CALL_TIMEOUT)
       : admin.listConsumerGroupOffsets(groupId, CALL_TIMEOUT);
   const scope = topic === "" ? await listOffsets() : [{ topic }];
+
   const topics = await admin.describeTopics(
     [...new Set(scope.map((each) => each.topic))],
     CALL_TIMEOUT,
@@ -86,6 +88,7 @@ export async function resetPlan({ input, caller }: HandlerContext): Promise<Plan
     .filter((each) => each.partition === (partition ?? each.partition));
   if (partitions.length === 0)
     throw httpError(404, "The group has no matching partition to reset.");
+
   const plan = await planOffsetReset(
     cluster,
     { groupId, partitions, target, isShareGroup },

@@ -41,6 +41,7 @@ export async function produce(call: HandlerContext): Promise<RecordLocation> {
       throw httpError(400, `The ${name} is not valid hex, expected pairs such as 00 ff.`);
     return Buffer.from(digits, "hex");
   };
+
   const entered = {
     topic: input.text("topic"),
     partition: input.optionalInteger("partition"),
@@ -101,6 +102,7 @@ async function open({
     maxBytes: 1,
     signal,
   });
+
   const request = {
     ...formatsOf(input),
     topic: location.topic,
@@ -111,6 +113,7 @@ async function open({
   } as const;
   const { opened, warnings } = await (await filterWorkers()).filter(request, chunk, signal);
   if (opened !== undefined) return opened;
+
   throw httpError(
     404,
     warnings[0] ??

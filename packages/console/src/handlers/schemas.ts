@@ -24,6 +24,7 @@ export async function subject(call: HandlerContext): Promise<SubjectDetail> {
   const name = call.input.text("subject");
   if (!(await visibility(call))(name))
     throw httpError(403, "Not authorized: this action requires DESCRIBE on the subject's topic.");
+
   const path = `${subjectPath(name)}/versions`;
   const read = async (version: number): Promise<SubjectVersion> => {
     const {
@@ -34,6 +35,7 @@ export async function subject(call: HandlerContext): Promise<SubjectDetail> {
     } = await rest.request<SchemaVersion>("GET", `${path}/${version}`);
     return { version, id, schema, schemaType, references };
   };
+
   const versions = await rest.request<number[]>("GET", path);
   const version = call.input.optionalInteger("version") ?? versions.at(-1)!;
   const base = call.input.optionalInteger("base") ?? versions.findLast((each) => each < version);
@@ -48,6 +50,7 @@ export async function subject(call: HandlerContext): Promise<SubjectDetail> {
       )
       .catch(() => undefined),
   ]);
+
   return {
     versions,
     shown: selected,

@@ -23,12 +23,14 @@ export async function* search(call: HandlerContext): AsyncGenerator<SearchEvent>
   } as const;
   const parts = { request, kafka: caller.kafka, filterWorkers: await call.filterWorkers(), signal };
   parts.filterWorkers.check(request);
+
   const rest = input.list("rest").map((each) => ({
     partition: each.integer("partition"),
     low: each.integer("low"),
     high: each.integer("high"),
   }));
   if (rest.length > 0) return yield* scan(parts, rest);
+
   const { ranges, leaderless } = await rangesOf(call, from);
   if (leaderless.length > 0)
     yield { warning: `Skipped partitions without a leader: ${leaderless.join(", ")}.` };
@@ -47,12 +49,14 @@ async function rangesOf(
   );
   if (all.length === 0) throw httpError(404, `Topic ${topic} has no partition ${only}.`);
   const led = all.filter(({ leader }) => leader !== undefined);
+
   const offsetsAt = (spec: OffsetQuery["spec"]): ReturnType<typeof admin.listOffsets> =>
     admin.listOffsets(
       led.map(({ partition }) => ({ topic, partition, spec })),
       CALL_TIMEOUT,
     );
   const lows = await offsetsAt(from === "time" ? { timestamp: at } : "earliest");
+
   const ranges = (await offsetsAt("latest")).map(({ partition, offset: high }, index) => {
     const { offset } = lows[index]!;
     return {
@@ -61,6 +65,7 @@ async function rangesOf(
       low: offset < 0 ? high : Math.min(high, Math.max(offset, from === "offset" ? at : 0)),
     };
   });
+
   return {
     ranges,
     leaderless: all.filter(({ leader }) => leader === undefined).map(({ partition }) => partition),
@@ -75,6 +80,7 @@ async function* follow(
 ): AsyncGenerator<SearchEvent> {
   const ends = new Map(first.map(({ partition, high }) => [partition, high]));
   let total = 0;
+
   for (;;) {
     yield { progress: { done: total, total } };
     await call.monitor.clock.after(LIVE_EVERY_MS, call.signal);
@@ -86,6 +92,7 @@ async function* follow(
       ends.set(partition, high);
       total += high - low;
     }
+
     const records: ShownRecord[] = [];
     for await (const { records: found = [], warning, rest = [] } of scan(parts, ranges)) {
       records.push(...found);

@@ -20,6 +20,7 @@ export function overview(call: HandlerContext): Overview {
   const userTopics = all.filter(({ name }) => !isInternal(name));
   const groupRows = groups(call);
   const unhealthy = groupRows.filter(needsAttention);
+
   return {
     bootstrapServers: clusterBehind(caller.kafka).bootstrapServers,
     brokers: view.brokers.size,
@@ -166,6 +167,7 @@ function rowsOf(call: HandlerContext, found: readonly Topic[]): TopicRow[] {
     const partitions = partitionsOf(call, each);
     const readers = readersByTopic.get(each.name) ?? [];
     const lags = readers.flatMap(({ lag }) => lag ?? []);
+
     return {
       name: each.name,
       partitions: partitions.length,

@@ -41,6 +41,7 @@ export async function fetchChunk(
       { topic, partition, offset: low, maxBytes, ...options },
       { signal, ...LANE },
     );
+
   const stable = await send({ isCommitted: true });
   if (stable.error === "OFFSET_OUT_OF_RANGE") {
     // Retention has deleted the offset, or the log was truncated.
@@ -54,8 +55,10 @@ export async function fetchChunk(
       batches: [],
     };
   }
+
   const isOpen = low >= stable.lastStableOffset;
   const { batches, aborted } = isOpen ? await send({ isCommitted: false }) : stable;
+
   const stateOf = (batch: RecordBatch): ShownRecord["transaction"] =>
     aborted.has(batch) ? "aborted" : isOpen && batch.isTransactional ? "open" : null;
   const wanted = batches.filter((batch) => !batch.isControl && batch.baseOffset < high);

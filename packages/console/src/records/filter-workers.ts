@@ -56,9 +56,11 @@ export class FilterWorkers {
   ): Promise<FilterResult> {
     const { clock, workers } = this.#runtime;
     signal.throwIfAborted();
+
     this.#threads ??= workers.threads(THREADS);
     this.#idle?.cancel();
     this.#idle = clock.schedule(IDLE_MS, () => void this.close());
+
     const late = new LinkedAbortController(signal);
     const timer = clock.schedule(CHUNK_MS_MAX, () => late.abort());
     try {

@@ -47,6 +47,7 @@ export async function filterChunk({
   };
   const decoder = new RecordDecoder(request, schemas && (await schemaDecoders(schemas)));
   const matches = filterOf(request, decoder, warn);
+
   const kept: RawRecord[] = [];
   let firstMs: number | undefined;
   let lastMs: number | undefined;
@@ -57,6 +58,7 @@ export async function filterChunk({
     if (kept.push(record) > request.limit) kept.shift();
     if (kept.length === request.limit && request.keeps !== "last") break;
   }
+
   const records = kept.map((record) => shownRecord(record, decoder));
   const opened =
     request.keeps === "whole" && kept.length > 0 ? openedRecord(kept[0]!, decoder) : undefined;
@@ -84,9 +86,11 @@ function* recordsOf(
           `Partition ${partition}: the batch at offset ${batch.baseOffset} failed its CRC ` +
             "check, so its records may be corrupt.",
         );
+
       const reader = new RecordReader(batch);
       while (reader.next() && reader.offset < high) {
         if (reader.offset < low) continue;
+
         const { offset, timestamp: timestampMs, key, value, headerCount } = reader;
         yield {
           partition,

@@ -66,6 +66,7 @@ export class RecordDecoder {
           part === "key" ? { type: internal.type, ...(internal.key as object) } : internal.value,
         ),
       };
+
     const bytes = bufferOf(record[part]!);
     const header = schemaHeader(record, part);
     if (header !== undefined) return this.#bySchema(bytes, header);
@@ -76,6 +77,7 @@ export class RecordDecoder {
       (bytes.length === 8 && this.#schemas === undefined)
     )
       return undefined;
+
     return this.#bySchema(bytes, undefined);
   }
 

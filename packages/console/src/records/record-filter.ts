@@ -31,6 +31,7 @@ export function filterOf(
   warn: (warning: string) => void,
 ): Filter {
   if (filter === "") return () => true;
+
   const matches = mode === "cel" ? byExpression(filter, decoder, warn) : byText(filter, decoder);
   return (record) => {
     if (
@@ -83,9 +84,11 @@ function byExpression(
   const usedFields = Object.entries(recordFields).filter(([name]) =>
     new RegExp(`\\b${name}\\b`).test(expression),
   );
+
   return (raw) => {
     const record: Record<string, unknown> = {};
     for (const [name, fieldOf] of usedFields) record[name] = fieldOf(raw, decoder);
+
     // Disable stack traces. A missing field throws for each record, and they would dominate the
     // cost.
     const { stackTraceLimit } = Error;

@@ -33,11 +33,13 @@ export async function* scan(
     all.filter(({ rest }) => rest.low < rest.high).sort((a, b) => a.rank - b.rank);
   const total = unread();
   let remaining = parts.request.limit;
+
   for (let open = inOrder(); open.length > 0 && remaining > 0;) {
     parts.signal.throwIfAborted();
     const reading = open.filter(({ found }) => found.length === 0).slice(0, PARTITIONS_AT_ONCE);
     for (const warning of new Set((await Promise.all(reading.map((each) => each.read()))).flat()))
       yield { warning };
+
     const records: ShownRecord[] = [];
     for (open = inOrder(); remaining > 0 && open[0]?.found[0] !== undefined; open = inOrder()) {
       records.push(open[0].found.shift()!);
@@ -45,6 +47,7 @@ export async function* scan(
     }
     yield { records, progress: { done: total - unread(), total } };
   }
+
   yield { rest: inOrder().map(({ rest }) => rest) };
 }
 

@@ -11,6 +11,7 @@ export type SchemaDecoder = Decode<Decoded>;
 /** Returns a decoder for each schema, which compiles the schema on first use. */
 export async function schemaDecoders(schemas: Schemas): Promise<Map<SchemaId, SchemaDecoder>> {
   if (schemas.size === 0) return new Map();
+
   const { jsonTextDecoder } = await loadJsonText();
   const decoderOf = (id: SchemaId, schema: Schema): SchemaDecoder => {
     let decode: Decode<string> | undefined;
@@ -28,5 +29,6 @@ export async function schemaDecoders(schemas: Schemas): Promise<Map<SchemaId, Sc
       }
     };
   };
+
   return new Map(Array.from(schemas, ([id, schema]) => [id, decoderOf(id, schema)]));
 }

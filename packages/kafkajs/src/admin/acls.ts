@@ -53,6 +53,7 @@ export async function describeAcls(
       `Invalid ${name}${field === "resourcePatternType" ? " filter" : ""} type ${filter[field]}`,
     );
   }
+
   const responses = await requestController(
     link,
     describeAclsCall,
@@ -60,6 +61,7 @@ export async function describeAcls(
     (response) => [response],
   );
   throwFirstError(responses);
+
   const resources = responses[0]!.resources.map((each) => ({
     ...resourceOf(each),
     acls: each.acls.map(aclOf),
@@ -73,6 +75,7 @@ export async function deleteAcls(
   { filters }: ArgumentOf<"deleteAcls">,
 ): Promise<DeleteAclResponse> {
   checkList(filters, "ACL Filter", isTextOrAbsent);
+
   const results = await requestController(
     link,
     deleteAclsCall,
@@ -80,6 +83,7 @@ export async function deleteAcls(
     ({ filterResults }) => filterResults,
   );
   throwFirstError([...results, ...results.flatMap(({ matchingAcls }) => matchingAcls)]);
+
   const filterResponses = results.map(({ errorCode, errorMessage, matchingAcls }) => ({
     errorCode,
     errorMessage,
@@ -90,6 +94,7 @@ export async function deleteAcls(
       ...aclOf(each),
     })),
   }));
+
   const last = filterResponses.flatMap(({ matchingAcls }) => matchingAcls).at(-1);
   if (last !== undefined)
     await waitUntilVisible(link, PROPAGATION_MS, async () => !(await exists(link, last)));
@@ -135,6 +140,7 @@ function checkList(
 ): void {
   checkArray(list, `Invalid ${kind} array`);
   check(list.length > 0, `Empty ${kind} array`);
+
   for (const field of textFields) {
     checkEach(
       list,
@@ -142,6 +148,7 @@ function checkList(
       `Invalid ${kind} array, the ${field}s have to be a valid string`,
     );
   }
+
   for (const [field, values, name] of enumFields) {
     checkEach(
       list,

@@ -36,6 +36,7 @@ export async function describeConfigs(
 ): Promise<DescribeConfigResponse> {
   checkResources(requested);
   checkField(requested, "configNames", (names) => Array.isArray(names ?? []));
+
   const resources = requested.map(({ type, name, configNames }) => ({
     resourceType: type,
     resourceName: name,
@@ -47,6 +48,7 @@ export async function describeConfigs(
     { resources, includeSynonyms },
     (response) => response.results,
   );
+
   const described = results.map((result) => ({
     ...outcomeOf(result),
     configEntries: result.configs.map(
@@ -83,6 +85,7 @@ export async function alterConfigs(
     ({ configEntries }) => configEntries.every(({ name, value }) => isText(name) && isText(value)),
     (resource) => `Invalid resource config value: ${JSON.stringify(resource)}`,
   );
+
   const resources = requested.map(({ type, name, configEntries }) => ({
     resourceType: type,
     resourceName: name,
@@ -94,6 +97,7 @@ export async function alterConfigs(
     { resources, validateOnly },
     ({ responses }) => responses,
   );
+
   if (!validateOnly)
     await waitUntilVisible(link, PROPAGATION_MS, () => hasValues(link, requested.at(-1)!));
   return { resources: results.map(outcomeOf) };
@@ -135,6 +139,7 @@ async function requestOwners<
       return entriesOf(await cluster.requestNode(Number(broker), call, part));
     });
   });
+
   const results = (await Promise.all(requests)).flat();
   throwFirstError(results);
   return results;

@@ -38,6 +38,7 @@ export function createAdmin(context: KafkaContext, config: AdminConfig): Admin {
       open.add(result);
       return result.finally(() => open.delete(result));
     };
+
   return {
     async connect() {
       await link.open();

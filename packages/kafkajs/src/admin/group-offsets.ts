@@ -15,6 +15,7 @@ export async function fetchOffsets(
   check(groupId, `Invalid groupId ${groupId}`);
   const names = requested ?? [];
   check(Array.isArray(names), "Expected topics array to be set");
+
   const lists = await atCoordinator(link, groupId, async (cluster, { nodeId }) => {
     const topics = await Promise.all(
       names.map(async (topic) =>
@@ -23,6 +24,7 @@ export async function fetchOffsets(
     );
     const groups = [{ groupId, partitions: topics.length === 0 ? undefined : topics.flat() }];
     const response = (await requestGroupOffsets(cluster, nodeId, { groups })).get(groupId);
+
     if (response === undefined) throw protocolError("UNKNOWN_SERVER_ERROR");
     throwFirstError([response, ...response.topics.flatMap(({ partitions }) => partitions)]);
     return response.topics.map(({ name, partitions }) => ({
@@ -34,6 +36,7 @@ export async function fetchOffsets(
       })),
     }));
   });
+
   if (resolveOffsets) await Promise.all(lists.map((list) => resolve(link, groupId, list)));
   return lists;
 }
@@ -66,11 +69,13 @@ export async function setOffsets(
       committedMetadata: each.metadata ?? null,
     };
   });
+
   const { state } = await describeGroup(link, groupId);
   check(
     state === "Empty" || state === "Dead",
     `The consumer group must have no running instances, current state: ${state}`,
   );
+
   const request = {
     groupId,
     memberId: "",

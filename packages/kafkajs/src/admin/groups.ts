@@ -61,6 +61,7 @@ export function describeGroup(link: ClusterLink, groupId: string): Promise<Group
       groups: [groupId],
     });
     throwFirstError(groups);
+
     const { errorCode, groupState, protocolType, protocolData, members } = groups[0]!;
     return {
       errorCode,
@@ -90,6 +91,7 @@ export async function deleteGroups(
   checkArray(groupIds, "Invalid groupIds array");
   // Matches KafkaJS's message, which has "true" where the id should be.
   checkEach(groupIds, isText, "Invalid groupId name: true");
+
   const results = await Promise.all(
     groupIds.map((groupId) =>
       atCoordinator(link, groupId, async (cluster, { nodeId }) => {
@@ -103,8 +105,10 @@ export async function deleteGroups(
       }),
     ),
   );
+
   const failed = results.filter(({ errorCode }) => errorCode !== 0);
   if (failed.length === 0) return results;
+
   throw new KafkaJSDeleteGroupsError(
     "Error in DeleteGroups",
     failed.map((each) => ({ ...each, error: protocolError(each.errorCode) })),
@@ -119,6 +123,7 @@ async function describeConsumerProtocolGroup(
 ): Promise<Omit<GroupDescription, "groupId"> | undefined> {
   const group = await describeConsumerGroup(cluster, { groupId, coordinator });
   if (group === undefined) return undefined;
+
   const members = group.members.map(
     ({ memberId, clientId, host: clientHost, assignment: assigned }) => {
       const assignment = Object.fromEntries(
@@ -136,6 +141,7 @@ async function describeConsumerProtocolGroup(
       };
     },
   );
+
   return {
     state: classicStates[group.state] ?? (group.state as ConsumerGroupState),
     protocolType: group.protocolType,

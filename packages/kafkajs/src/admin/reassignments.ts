@@ -23,6 +23,7 @@ export async function alterPartitionReassignments(
 ): Promise<void> {
   checkTopicList(requested);
   for (const each of requested) checkReassignment(each);
+
   const topics = requested.map(({ topic, partitionAssignment }) => ({
     name: topic,
     partitions: partitionAssignment.map(({ partition, replicas }) => ({
@@ -30,6 +31,7 @@ export async function alterPartitionReassignments(
       replicas,
     })),
   }));
+
   const [response] = await requestController(
     link,
     alterPartitionReassignmentsCall,
@@ -38,6 +40,7 @@ export async function alterPartitionReassignments(
   );
   const { errorCode, responses } = response!;
   if (errorCode !== 0) throw new KafkaJSAlterPartitionReassignmentsError(protocolError(errorCode));
+
   const errors = responses.flatMap(({ name, partitions }) =>
     partitions
       .filter((each) => each.errorCode !== 0)
@@ -69,6 +72,7 @@ export async function listPartitionReassignments(
     );
     return { name: topic, partitionIndexes: partitions };
   });
+
   const responses = await requestController(
     link,
     listPartitionReassignmentsCall,
@@ -76,6 +80,7 @@ export async function listPartitionReassignments(
     (result) => [result],
   );
   throwFirstError(responses);
+
   // KafkaJS returns `name` and `partition`, but declares `topic` and `partitionIndex`. Support
   // both.
   return {

@@ -46,6 +46,7 @@ export async function deleteTopicRecords(
 ): Promise<void> {
   check(topic && isText(topic), `Invalid topic "${topic}"`);
   check(partitions?.length, "Invalid partitions");
+
   const starts = new Map(
     (await fetchTopicOffsets(link, topic)).map(({ partition, low }) => [partition, Number(low)]),
   );
@@ -58,6 +59,7 @@ export async function deleteTopicRecords(
       partitions: unknown.map(({ partition, offset }) => ({ partition, offset, error })),
     });
   }
+
   for (const { partition, offset } of partitions) {
     if (offsetOf(offset) === LATEST || offsetOf(offset) >= starts.get(partition)!) continue;
     link.logger.warn(
@@ -65,6 +67,7 @@ export async function deleteTopicRecords(
       { topic, partition, offset },
     );
   }
+
   // Retry only the failed partitions, because repeating "-1" would also delete newer records.
   const open = new Map(partitions.map(({ partition, offset }) => [partition, offset]));
   await link.call(
@@ -86,6 +89,7 @@ async function deleteAtLeaders(
     [...open],
     ([partition]) => cluster.metadata.leaderOf(topic, partition) ?? -1,
   );
+
   const failed = [];
   for (const [leaderId, leaderPartitions] of byLeader) {
     const partitions = leaderPartitions.map(([partitionIndex, offset]) => ({
@@ -96,6 +100,7 @@ async function deleteAtLeaders(
       topics: [{ name: topic, partitions }],
       timeoutMs: CONTROLLER_MS,
     });
+
     for (const { partitionIndex: partition, errorCode } of topics.flatMap(
       (each) => each.partitions,
     )) {
@@ -104,6 +109,7 @@ async function deleteAtLeaders(
     }
   }
   if (failed.length === 0) return;
+
   const cause = new KafkaJSDeleteTopicRecordsError({ partitions: failed });
   throw cause.retriable ? cause : new KafkaJSNonRetriableError(cause, { cause });
 }

@@ -47,6 +47,7 @@ export async function createTopics(
 ): Promise<boolean> {
   checkTopicList(topics);
   for (const topic of topics) checkConfigEntries(topic);
+
   const request = {
     validateOnly,
     timeoutMs: numberOf(timeout, CONTROLLER_MS),
@@ -69,6 +70,7 @@ export async function createTopics(
     request,
     (response) => response.topics,
   );
+
   const failed = results
     .filter(({ errorCode }) => errorCode !== 0)
     .toSorted((a, b) => a.name.localeCompare(b.name));
@@ -80,6 +82,7 @@ export async function createTopics(
       ),
     );
   }
+
   const created = results
     .filter(({ errorCode }) => errorCode === 0 && !validateOnly)
     .map(({ name }) => name);
@@ -98,6 +101,7 @@ export async function createPartitions(
 ): Promise<void> {
   checkTopicList(topicPartitions, "topic partitions");
   check(topicPartitions.length > 0, "Empty topic partitions array");
+
   const topics = topicPartitions.map(({ topic: name, count, assignments = [] }) => ({
     name,
     count: numberOf(count, -1),
@@ -112,6 +116,7 @@ export async function createPartitions(
     ),
   );
   if (validateOnly) return;
+
   const counts = new Map(topics.map(({ name, count }) => [name, count]));
   await waitForAllBrokers(
     link,
@@ -127,6 +132,7 @@ export async function deleteTopics(
 ): Promise<void> {
   checkArray(topics, "Invalid topics array");
   checkEach(topics, isText, "Invalid topics array, the names must be a valid string");
+
   const results = await requestController(
     link,
     deleteTopicsCall,
@@ -142,6 +148,7 @@ export async function deleteTopics(
     throw link.retry.exceeded(protocolError("UNKNOWN_TOPIC_OR_PARTITION"));
   }
   throwFirstError(results);
+
   await waitForAllBrokers(link, topics, PROPAGATION_MS, ({ errorCode }) => errorCode !== 0);
 }
 

@@ -23,6 +23,7 @@ export function assignerCluster(
     if (link.cluster !== undefined) return partitionMetadata(link.cluster, topic);
     throw new KafkaJSTopicMetadataNotLoaded("Topic metadata not loaded", { topic });
   };
+
   return {
     isConnected: () => link.cluster !== undefined,
     connect: async () => void (await link.open()),

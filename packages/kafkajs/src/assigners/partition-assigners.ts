@@ -54,6 +54,7 @@ const roundRobin: PartitionAssigner = ({ cluster }) => {
       }));
     },
   };
+
   subscriptionAware.add(assignOf(assigner));
   return assigner;
 };
@@ -74,6 +75,7 @@ function assignRoundRobin(
       partitions: [] as TopicPartition[],
     }));
   const subscribed = new Set(seats.flatMap(({ topics }) => [...topics]));
+
   let turn = 0;
   for (const partition of seats.length === 0 ? [] : partitions) {
     const { topic } = partition;
@@ -81,6 +83,7 @@ function assignRoundRobin(
     seats[turn % seats.length]!.partitions.push(partition);
     turn += 1;
   }
+
   return seats.filter((share) => share.partitions.length > 0);
 }
 
@@ -108,6 +111,7 @@ export function assignorOf(
     subscriptionAware.has(assignOf(assigner))
       ? [...new Set([...topics, ...members.flatMap(({ metadata }) => subscribedTopics(metadata))])]
       : topics;
+
   const opaque: OpaqueAssignor = {
     name: assigner.name,
     topicsOf,
@@ -124,6 +128,7 @@ export function assignorOf(
       }));
     },
   };
+
   return assignors.get(assigner) ?? opaque;
 }
 
@@ -165,12 +170,14 @@ function javaAssigner(name: string): PartitionAssigner {
         const racksOf = (topic: string) =>
           cluster.findTopicPartitionMetadata(topic).map(() => new Set<string>());
         const topics = new Map(group.topics.map((topic) => [topic, racksOf(topic)]));
+
         return Array.from(assignor.assign({ members, topics }), ([memberId, partitions]) => ({
           memberId,
           memberAssignment: asBuffer(assignmentBytes(partitions)),
         }));
       },
     };
+
     assignors.set(assigner, assignor);
     subscriptionAware.add(assignOf(assigner));
     return assigner;

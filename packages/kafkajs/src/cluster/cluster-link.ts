@@ -102,6 +102,7 @@ export class ClusterLink {
   async #open(signal: AbortSignal): Promise<Cluster> {
     const options = await clusterOptions(this.context, this.events);
     signal.throwIfAborted();
+
     const cluster = new Cluster({
       ...options,
       metadataMaxAgeMs: this.metadataMaxAgeMs,
@@ -122,6 +123,7 @@ export class ClusterLink {
       close();
       throw error;
     }
+
     cluster.updates.follow(this);
     this.cluster = cluster;
     return cluster;

@@ -18,6 +18,7 @@ export async function clusterOptions(
 ): Promise<ClusterOptions> {
   const { brokers, ssl, sasl } = config;
   const clientId = config.clientId ?? "kafkajs";
+
   return {
     runtime,
     clientId,

@@ -47,6 +47,7 @@ export function loginOf(
   requireValue(credentials.mechanism, "SASL: Missing mechanism");
   const mechanism = sasl.mechanism.toUpperCase();
   const logger = root.namespace(`SaslAuthenticator-${mechanism}`);
+
   return {
     mechanism,
     async converse(exchange, { host, port }) {
@@ -60,6 +61,7 @@ export function loginOf(
           }).authenticate(),
         );
       }
+
       const login = builtIn[mechanism];
       requireValue(login, `SASL ${mechanism}: Missing authenticationProvider`);
       return login(credentials, exchange, runtime);

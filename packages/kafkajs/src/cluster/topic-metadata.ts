@@ -20,6 +20,7 @@ const converted = new WeakMap<TopicView, PartitionMetadata[]>();
 export function partitionMetadata({ metadata }: Cluster, topic: string): PartitionMetadata[] {
   const view = metadata.topic(topic);
   if (view === undefined) return [];
+
   let partitions = converted.get(view);
   if (partitions === undefined) {
     partitions = view.order.map((partitionId) => {
@@ -36,6 +37,7 @@ export function partitionMetadata({ metadata }: Cluster, topic: string): Partiti
     });
     converted.set(view, partitions);
   }
+
   return partitions;
 }
 
@@ -82,6 +84,7 @@ export async function describeTopics(
     cluster.requestAny(metadataCall, request),
   );
   throwFirstError(topics);
+
   const topicMetadata = topics.map(({ errorCode, name, isInternal, partitions }) => ({
     topicErrorCode: errorCode,
     topic: name!,
@@ -101,6 +104,7 @@ export async function describeTopics(
     port,
     rack: rack!,
   }));
+
   return { ...rest, brokers, topicMetadata };
 }
 

@@ -139,9 +139,11 @@ export class BatchCall {
       await this.#eachMessage(eachMessage, reader);
       return;
     }
+
     const batch = batchOf(this.held.assigned, reader);
     const event = batchEventOf(batch);
     const beganMs = clock.nowMs();
+
     events.emit("START_BATCH_PROCESS", event);
     if (batch.isEmpty()) this.held.resolve(reader.endOffset);
     else if (eachMessage) await this.#eachMessage(eachMessage, readerOf(batch));
@@ -156,6 +158,7 @@ export class BatchCall {
       link: { clock },
     } = this.#parts;
     const { topic, partition } = this.held.assigned;
+
     let nowMs = clock.monotonicMs();
     for (let message = reader.next(); message !== undefined; message = reader.next()) {
       if (!this.#mayDeliver(nowMs)) return;
@@ -168,14 +171,17 @@ export class BatchCall {
       } finally {
         this.#end();
       }
+
       this.held.resolve(reader.offset + 1);
       nowMs = clock.monotonicMs();
       const isDue = commits.isAutomatic && commits.isDue(nowMs);
       if (!isDue && !slice.isSpent(nowMs)) continue;
+
       if (isDue) await commits.commitAutomatically();
       await this.#yieldIfDue();
       nowMs = clock.monotonicMs();
     }
+
     this.held.resolve(reader.endOffset);
   }
 

@@ -10,10 +10,12 @@ export function batchOf(
   const messages: KafkaMessage[] = [];
   for (let message = reader.next(); message !== undefined; message = reader.next())
     messages.push(message);
+
   const first = reader.isFirstSkipped
     ? reader.fetchOffset
     : Number(messages[0]?.offset ?? reader.fetchOffset);
   const last = reader.endOffset - 1;
+
   return {
     topic,
     partition,

@@ -21,6 +21,7 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
     ["classic", "consumer"].includes(groupProtocol),
     `Invalid groupProtocol ${groupProtocol}, expected "classic" or "consumer"`,
   );
+
   const isClassic = groupProtocol === "classic";
   for (const name of ["partitionAssigners", "sessionTimeout", "heartbeatInterval"] as const) {
     check(
@@ -28,6 +29,7 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
       `Consumer ${name} cannot be set with groupProtocol "consumer": the broker decides it. Leave it out`,
     );
   }
+
   const sessionTimeoutMs = numberOf(config.sessionTimeout, isClassic ? 30_000 : BROKER_SESSION_MS);
   const heartbeatMs = numberOf(config.heartbeatInterval, isClassic ? 3_000 : BROKER_SESSION_MS / 3);
   check(
@@ -35,6 +37,7 @@ export function settingsOf(config: ConsumerConfig): ConsumerSettings {
     `Consumer heartbeatInterval (${heartbeatMs}) must be lower than sessionTimeout (${sessionTimeoutMs}). ` +
       `It is recommended to set heartbeatInterval to approximately a third of the sessionTimeout.`,
   );
+
   return {
     ...consumerSettings({
       groupProtocol,

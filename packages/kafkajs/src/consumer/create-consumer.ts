@@ -30,6 +30,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     retry = { retries: 5 },
     partitionAssigners = [PartitionAssigners.roundRobin],
   } = config;
+
   const link = new ClusterLink(context, "consumer", { ...config, retry });
   const { logger, events } = link;
   const cluster = assignerCluster(link, { isCommittedOnly: !config.readUncommitted });
@@ -38,6 +39,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
     settings,
     partitionAssigners.map((create) => create({ groupId, logger, cluster })),
   );
+
   const pauseOrResume =
     (verb: "pause" | "resume") =>
     (topicPartitions: PartitionChoice[] = []): void => {
@@ -51,6 +53,7 @@ export function createConsumer(context: KafkaContext, config: ConsumerConfig): C
           { topicPartitions },
         );
     };
+
   return {
     connect: () => lifecycle.connect(),
     disconnect: () => lifecycle.disconnect(),
@@ -104,11 +107,13 @@ async function subscribe(
     (each) =>
       `Invalid topic ${String(each)} (${typeof each}), the topic name has to be a String or a RegExp`,
   );
+
   const existing = requested.every(isText) ? [] : await listTopics(link);
   // Use `search`, because `test` with the g flag is stateful and would skip every other topic.
   const names = requested.flatMap((each) =>
     isText(each) ? each : existing.filter((name) => name.search(each) >= 0),
   );
+
   const added = names.filter((name) => !lifecycle.subscriptions.has(name));
   // Subscribe before the metadata request, because applications call `run` without awaiting this.
   for (const name of names) lifecycle.subscriptions.set(name, fromBeginning);
@@ -135,6 +140,7 @@ async function commitOffsets(
     );
     return { ...entry, offset: String(entry.offset), metadata };
   });
+
   const start = requireInitialized(lifecycle.current);
   await start.joined;
   try {

@@ -64,6 +64,7 @@ export class GroupEvents implements FetchWatch {
     const subscribed = new Set(topicsSubscribed);
     const topicsNotSubscribed = assignedTopics.filter((topic) => !subscribed.has(topic));
     if (topicsNotSubscribed.length === 0) return;
+
     const payload = {
       groupId,
       generationId,

@@ -117,6 +117,7 @@ class OpenBatch {
       this.#timestampDelta = timestampDelta;
       this.#timestamp = String(this.#baseTimestamp + timestampDelta);
     }
+
     const message = {
       magicByte: batchContext.magicByte,
       attributes: 0,

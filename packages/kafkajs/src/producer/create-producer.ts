@@ -117,6 +117,7 @@ class ProducerLifecycle {
     const enableIdempotence = transactionalId !== null || Boolean(idempotent);
     const transactionTimeoutMs = numberOf(transactionTimeout, 60_000);
     const inFlight = numberOf(maxInFlightRequests, 0) || IN_FLIGHT_COUNT;
+
     return new MessageSender(this.#link, cluster, this.#partitioner, {
       enableIdempotence,
       transactionalId,

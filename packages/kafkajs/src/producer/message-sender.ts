@@ -128,8 +128,10 @@ export class MessageSender {
     const loads = topics
       .filter((each) => !this.#isKnown(each))
       .map(({ topic }) => this.#load(topic));
+
     const names = topics.map(({ topic }) => topic);
     const before = names.flatMap((name) => this.#lastWaiting.get(name) ?? []);
+
     const turn = Promise.allSettled([...before, ...loads]).then((waits) => {
       for (const name of names)
         if (this.#lastWaiting.get(name) === turn) this.#lastWaiting.delete(name);
@@ -180,6 +182,7 @@ export class MessageSender {
   #partitionMessages({ topic, messages }: TopicMessages, writes: Write[]): void {
     const partitions = partitionMetadata(this.#cluster, topic);
     if (partitions.length === 0) throw protocolError("UNKNOWN_TOPIC_OR_PARTITION");
+
     const nowMs = this.#link.clock.nowMs();
     const byPartition: RecordToWrite[][] = [];
     for (const message of messages) {
@@ -192,6 +195,7 @@ export class MessageSender {
           `Invalid partition ${String(chosen)} for topic "${topic}", expected 0 to ${partitions.length - 1}`,
         );
       }
+
       const record = recordOf(message, nowMs);
       const records = byPartition[partition];
       if (records === undefined)

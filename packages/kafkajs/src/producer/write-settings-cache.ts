@@ -20,6 +20,7 @@ export class WriteSettingsCache {
     const type = options.compression ?? 0;
     const compression = compressionTypeOf(type);
     const codec = customCodec(type);
+
     const kept = this.#kept.find(
       (each) =>
         each.acks === acks &&
@@ -28,8 +29,10 @@ export class WriteSettingsCache {
         each.codec === codec,
     );
     if (kept !== undefined) return kept;
+
     if (acks !== -1 && acks !== 0 && acks !== 1) throw protocolError("INVALID_REQUIRED_ACKS");
     check(compression, `Invalid compression ${type}, expected one of CompressionTypes`);
+
     const compress =
       codec && (async (records: Uint8Array) => codec().compress({ buffer: asBuffer(records) }));
     if (this.#kept.unshift({ acks, timeoutMs, compression, codec, compress }) > KEPT_COUNT_MAX)

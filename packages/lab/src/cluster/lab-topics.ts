@@ -47,6 +47,7 @@ export class LabTopics {
               ),
             ),
           };
+
     // Tracks the name first, because a request that times out may still create the topic.
     this.#topics.push(name);
     await this.#createWith({ name, ...placement }, topicConfigs);
@@ -124,12 +125,14 @@ export class LabTopics {
   async #deleteAll(): Promise<void> {
     const options = { timeoutMs: DELETE_TIMEOUT_MS };
     const [topics, groups] = [this.#topics, this.#groups];
+
     if (this.#groupConfigs.length > 0) {
       await this.admin.incrementalAlterConfigs(this.#groupConfigs, options).catch(() => {});
     }
     // Errors are ignored. A group without commits does not exist, and any other expires once its
     // topic is deleted.
     if (groups.length > 0) await this.admin.deleteConsumerGroups(groups, options).catch(() => {});
+
     try {
       if (topics.length > 0) await this.admin.deleteTopics(topics, options);
     } catch (error) {

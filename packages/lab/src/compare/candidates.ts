@@ -49,6 +49,7 @@ export function goalLineup(
   const { first, on } = baselineOf(baseline);
   const combined = orders.map((order) => ({ name: order.join(","), ...combineGoals(order) }));
   const { consumer } = first.settings;
+
   const skipReasonOf = (setting: Setting & Partial<GoalSetting>): string | undefined => {
     if (setting.key === "session.timeout.ms" && consumer["group.protocol"] === "consumer") {
       return "a client cannot set it with group.protocol=consumer";
@@ -57,9 +58,11 @@ export function goalLineup(
       setting.when === undefined ? undefined : `it is advised only if ${setting.when}`;
     return unsupportedReason(setting, baseline) ?? condition;
   };
+
   const applied = combined.map(({ name, settings }) => {
     return { name, changes: settings.filter((setting) => skipReasonOf(setting) === undefined) };
   });
+
   const reduced = applied.flatMap(({ name, changes }) =>
     changes.flatMap((setting): Candidate[] => {
       const baselineValue = first.settings[setting.scope][setting.key] ?? setting.default;
@@ -75,6 +78,7 @@ export function goalLineup(
       ];
     }),
   );
+
   return {
     contestants: [
       first,

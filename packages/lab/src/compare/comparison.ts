@@ -52,6 +52,7 @@ function noVerdictsReason(
 ): string | undefined {
   if (isQuick) return "No verdicts: --quick has too few rounds to tell a difference from noise.";
   if (latency.length < ROUND_COUNT) return "No verdicts: not all rounds were run.";
+
   const differs = <Turn>(
     rule: Rule,
     rounds: readonly Turn[][],
@@ -67,6 +68,7 @@ function noVerdictsReason(
     differs(rules.throughput, throughput, (turn) => turn.bytesPerSecond) ||
     differs(rules.latency, latency, (turn) => turn.p99Ms);
   if (!isNoisy) return undefined;
+
   return "No verdicts: this machine is too noisy. Two measurements of the baseline differ. Stop other work, or raise --time.";
 }
 
@@ -89,12 +91,14 @@ function caveats(rows: readonly Row[], { throughput }: Findings): string[] {
     const count = figures.find((figure) => figure?.remark !== undefined && figure.value === 0)
       ?.values.length;
     if (count === undefined) continue;
+
     // Rule of three: if an event never occurs in n trials, its 95% upper bound is 3/n.
     const oneIn = Math.floor(count / 3);
     notes.add(
       `"None in ${count}" still allows a loss in ${oneIn < 2 ? "most such failures" : `one of ${oneIn}`} (3/n).`,
     );
   }
+
   if (throughput.flat().some(({ isCutShort }) => isCutShort)) {
     notes.add("Some measurements ended early to stay within --max-bytes.");
   }

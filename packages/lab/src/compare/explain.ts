@@ -21,6 +21,7 @@ const harms: Readonly<Record<Goal, string>> = {
 export function explain(candidates: readonly Candidate[], rows: readonly Row[]): string[] {
   const effects = candidates.flatMap(({ without }, candidateIndex): Effect[] => {
     if (without === undefined) return [];
+
     const whole = candidates.findIndex(({ name }) => name === without.goal);
     // If both candidates have acks=1, it is random which one loses records when a leader is killed.
     const isRandomOutcome = ({ goal, failure }: Row): boolean =>
@@ -29,6 +30,7 @@ export function explain(candidates: readonly Candidate[], rows: readonly Row[]):
       [whole, candidateIndex].every(
         (each) => candidates[each]!.settings.producer["acks"] !== "all",
       );
+
     const differences = rows
       .filter((row) => !isRandomOutcome(row))
       .flatMap((row) => {
@@ -39,6 +41,7 @@ export function explain(candidates: readonly Candidate[], rows: readonly Row[]):
       });
     return [{ ...without, differences }];
   });
+
   return [...groupBy(effects, ({ goal }) => goal)].flatMap(([goal, goalEffects]) => {
     const isMeasured = (wanted: string): boolean =>
       rows.some((row) => row.goal === wanted && !row.isDetail && row.notMeasured === undefined);

@@ -46,15 +46,18 @@ export function planOf(
       ? Object.fromEntries(failureNames.map((name) => [name, "--failures is 0"]))
       : stage.impossible;
   const planned = failureNames.filter((name) => skipped[name] === undefined);
+
   const simulationMs = isSimulated && planned.length > 0 ? timeMs * SIMULATION_SHARE : 0;
   const realMs =
     sum(planned.map((name) => failures[name].realMs)) * candidateSet.contestants.length;
   const failuresMs = isSimulated ? simulationMs : realMs * (failureCount ?? 1);
+
   const roundCount = options.isQuick ? QUICK_ROUND_COUNT : ROUND_COUNT;
   // Throughput and latency have separate rounds, and each round measures the baseline twice.
   const turnCount = 2 * (1 + roundCount) * (1 + candidateSet.contestants.length);
   const turnMs = Math.max(TURN_MS_MIN, (timeMs - simulationMs) / turnCount - TURN_SET_UP_MS);
   const totalMs = turnCount * (turnMs + TURN_SET_UP_MS) + failuresMs;
+
   return {
     ...candidateSet,
     ...options,
@@ -77,6 +80,7 @@ export function planFacts(plan: Plan): [subject: string, text: string][] {
     failureCount === undefined
       ? "repeated as time allows"
       : `${countText(failureCount, "time")} each`;
+
   return [
     ["comparing", [`${baseline} (twice)`, ...others].join("; ")],
     [

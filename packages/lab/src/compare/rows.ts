@@ -44,6 +44,7 @@ export function rowsOf(plan: Plan, findings: Findings): Row[] {
   const consumerFailures = failureNames.filter((name) => !brokerFailures.includes(name));
   const failed = (names: readonly FailureName[], line: Line<TrialOutcome>): Row[] =>
     names.map((name) => failureRow(name, line, plan, findings));
+
   const gap = {
     goal: "availability",
     of: (each) => each.gapSeconds,
@@ -56,6 +57,7 @@ export function rowsOf(plan: Plan, findings: Findings): Row[] {
     missing: "the lab cannot measure those processes",
   } as const;
   const spread = { goal: "latency", isDetail: true } as const;
+
   return [
     ...speedRows(plan, throughput, [
       {
@@ -122,6 +124,7 @@ function speedRows<Turn>(
     const valuesAt = (candidateIndex: number): number[] =>
       rounds.flatMap((round) => line.of(round.at(candidateIndex)!) ?? []);
     const second = valuesAt(-1);
+
     const figures = contestants.map((_, candidateIndex) => {
       // The baseline's value for a round is the geometric mean of its two measurements.
       const values = valuesAt(candidateIndex).map((value, round) =>
@@ -129,6 +132,7 @@ function speedRows<Turn>(
       );
       const boundCount = rounds.filter((round) => line.isAtLeast?.(round[candidateIndex]!)).length;
       const interval = [Math.min(...values), Math.max(...values)] as const;
+
       return {
         value: median(values),
         values,
@@ -136,6 +140,7 @@ function speedRows<Turn>(
         isAtLeast: boundCount >= rounds.length / 2,
       };
     });
+
     return rowOf(line, figures, rounds.length === 0 ? ENDED_EARLY : line.missing);
   });
 }
@@ -154,6 +159,7 @@ function failureRow(
       values.length < outcomes.length || outcomes.some((each) => line.isAtLeast?.(each));
     return { value: Math.max(...values), values, isAtLeast, remark: line.remark?.(values) };
   });
+
   const isStuck = repetitions.flat().some(({ audit }) => audit === undefined);
   const reason =
     plan.skipped[failure] ??

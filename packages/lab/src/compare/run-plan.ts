@@ -44,23 +44,27 @@ export async function runPlan(plan: Plan, lab: Laboratory): Promise<Findings> {
       throw new Error(`${name} cannot run: ${messageOf(error)}`, { cause: error });
     });
   }
+
   const findings: Findings = { throughput: [], latency: [], trials: {}, troubles: [] };
   try {
     const throughput = rounds("throughput", plan, lab, (settings) =>
       bench.throughput(settings, plan.turnMs),
     );
     for await (const round of throughput) findings.throughput.push(round);
+
     const rate = latencyRate(plan, findings, bench.recordBytes);
     findings.latencyBytesPerSecond = rate;
     const latency = rounds("latency", plan, lab, (settings) =>
       bench.latency(settings, plan.turnMs, rate),
     );
     for await (const round of latency) findings.latency.push(round);
+
     await runFailures(plan, lab, findings);
   } catch (error) {
     if (signal.aborted) throw error;
     findings.troubles.push(`The run ended early: ${messageOf(error)}`);
   }
+
   return findings;
 }
 
@@ -107,12 +111,14 @@ async function runFailures(plan: Plan, lab: Laboratory, findings: Findings): Pro
     plan.failureCount === undefined
       ? count === 0 || clock.monotonicMs() + spentMs / count < deadlineMs
       : count < plan.failureCount;
+
   for (let next = queue.find(isDue); next !== undefined; next = queue.find(isDue)) {
     const { name } = next;
     const fromMs = clock.monotonicMs();
     const outcomes: TrialOutcome[] = [];
     (findings.trials[name] ??= []).push(outcomes);
     next.count += 1;
+
     for (const candidate of plan.contestants) {
       lab.onProgress(plan.isSimulated ? "simulated failures" : `${name}: ${candidate.name}`);
       const outcome = await trial({ name, contestant: candidate, seed: next.count }, lab, findings);
@@ -123,6 +129,7 @@ async function runFailures(plan: Plan, lab: Laboratory, findings: Findings): Pro
         );
       }
     }
+
     next.spentMs += clock.monotonicMs() - fromMs;
     queue.sort((a, b) => a.spentMs / failures[a.name].weight - b.spentMs / failures[b.name].weight);
   }

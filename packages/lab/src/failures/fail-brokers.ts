@@ -17,9 +17,11 @@ export async function failBrokers(
   const { clock } = cluster.runtime;
   const { ledger } = writer;
   await clock.after(trial.chance * HEARTBEAT_MS, signal);
+
   const gaps = new GapTracker(clock, partitionCountOf(settings));
   writer.onAcknowledged = (partition) => gaps.record(partition);
   await runScript(trial, script);
+
   const { tickCount } = ledger;
   const hasRecovered = await untilRecovered(
     trial,
@@ -27,9 +29,11 @@ export async function failBrokers(
   );
   const gapSeconds = gaps.longestSeconds;
   if (!hasRecovered) return { gapSeconds, audit: undefined };
+
   await writer.close(REQUEST_LIMIT_MS);
   // With acks=1 the newest records may still be above the high watermark, and would count as lost.
   await topics.mark(topic, settings, signal);
+
   await using kafka = connect(cluster);
   const consumer = kafka.consumer({ topics: [topic], autoOffsetReset: "earliest" });
   for await (const { records } of consumer.batches({ until: "end", signal }))
@@ -49,6 +53,7 @@ async function runScript(
     for (const id of brokerIds) down.delete(id);
     await Promise.all(brokerIds.map((id) => cluster.start(id)));
   };
+
   const takeDown: ScriptContext["takeDown"] = async (method, brokerIds) => {
     signal.throwIfAborted();
     await Promise.all(
@@ -58,6 +63,7 @@ async function runScript(
       }),
     );
   };
+
   try {
     await script({
       ...trial,

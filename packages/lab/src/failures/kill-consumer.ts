@@ -25,6 +25,7 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
   const partitionCount = partitionCountOf(settings);
   const groupId = await trial.topics.createGroup(settings);
   const watch: { gaps?: GapTracker; failure?: Error } = {};
+
   let members = indexes(MEMBER_COUNT).map((index) => {
     const machine = cluster.clientMachine(`consumer-${index}`);
     const kafka = connect(
@@ -38,11 +39,13 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
     }).catch((error: unknown) => (watch.failure ??= toError(error)));
     return { machine, kafka, shareCount: () => consumer.assignment().length };
   });
+
   const isBalanced = (): boolean => {
     if (watch.failure !== undefined) throw watch.failure;
     const shares = members.map(({ shareCount }) => shareCount());
     return sum(shares) === partitionCount && Math.max(...shares) - Math.min(...shares) <= 1;
   };
+
   const catchUp = (tick: number): Promise<boolean> => {
     const sessionMs = Number(
       settings.consumer["session.timeout.ms"] ?? settings.group["consumer.session.timeout.ms"] ?? 0,
@@ -53,23 +56,28 @@ export async function killConsumer(trial: Trial): Promise<TrialOutcome> {
       sessionMs + RECOVERY_LIMIT_MS,
     );
   };
+
   try {
     if (!(await untilRecovered(trial, isBalanced))) {
       throw new Error(
         `group ${groupId}: its members did not get their partitions within ${RECOVERY_LIMIT_MS} ms.`,
       );
     }
+
     await clock.after((1 + trial.chance) * COMMIT_INTERVAL_MS, signal);
     const doubledBefore = ledger.audit().doubledCount;
+
     const victim = members.find(({ shareCount }) => shareCount() > 0) ?? members[0]!;
     members = members.filter((member) => member !== victim);
     watch.gaps = new GapTracker(clock, partitionCount);
     victim.machine.kill();
+
     const hasRecovered = await catchUp(ledger.tickCount);
     const gapSeconds = watch.gaps.longestSeconds;
     await writer.close(CLOSE_LIMIT_MS);
     if (!hasRecovered || !(await catchUp(ledger.tickCount - 1)))
       return { gapSeconds, audit: undefined };
+
     const audit = ledger.audit();
     return { gapSeconds, audit: { ...audit, doubledCount: audit.doubledCount - doubledBefore } };
   } finally {

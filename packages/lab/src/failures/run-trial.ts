@@ -22,6 +22,7 @@ export async function runTrial(
   const { cluster, settings, signal } = plan;
   const topics = new LabTopics(cluster);
   let writer: SteadyWriter | undefined;
+
   try {
     const { nodes } = await topics.admin.describeCluster({ signal });
     const brokerIds = nodes
@@ -30,6 +31,7 @@ export async function runTrial(
       .slice(0, Math.max(BROKER_COUNT, replicaCountOf(settings)));
     const topic = await topics.create(settings, brokerIds);
     await topics.mark(topic, settings, signal);
+
     writer = new SteadyWriter(cluster, topic, settings);
     const trial = { ...plan, topics, topic, brokerIds, writer };
     if (!(await untilRecovered(trial, () => trial.writer.ledger.hasReached("acknowledged", 0)))) {

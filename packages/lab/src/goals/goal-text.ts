@@ -28,6 +28,7 @@ export function goalsPage(): string {
     const texts = [reasons(setting).join(" "), prices(setting).join(" "), setting.source];
     return `| ${setting.scope} | \`${settingText(setting)}\` | ${fallback} | ${texts.join(" | ")} |`;
   };
+
   return [
     "# Settings for each tuning goal",
     "",

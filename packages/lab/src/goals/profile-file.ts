@@ -19,6 +19,7 @@ export function profileFile(
       .join("\n")
       .trimEnd();
   }
+
   const sides: readonly Scope[] = ["producer", "consumer", "streams"];
   const kafka = Object.fromEntries(
     sides
@@ -28,6 +29,7 @@ export function profileFile(
   const comments = settings
     .filter(({ scope, when }) => !sides.includes(scope) || when !== undefined)
     .map((setting) => `# ${setting.scope}: ${withCondition(setting)}`);
+
   return [stringify({ spring: { kafka } }).trimEnd(), ...comments].join("\n");
 }
 

@@ -45,6 +45,7 @@ export function profile<const Order extends readonly [Goal, ...Goal[]]>(
   const texts = (scope: Scope): Record<string, string> =>
     Object.fromEntries(settingsIn(scope).map(({ key, value }) => [key, String(value)]));
   const { "replication.factor": replicas, ...configs } = texts("topic");
+
   return {
     producer: options("producer"),
     consumer: options("consumer"),

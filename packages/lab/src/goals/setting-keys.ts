@@ -106,6 +106,7 @@ export class SettingKeys {
     const found = tables
       .filter(([, table]) => Object.hasOwn(table, key))
       .filter(([scope], index) => index === 0 || scope === "consumer");
+
     const refuse = (problem: string): never => {
       throw new ConfigError([{ key, source, problem }]);
     };
@@ -119,11 +120,13 @@ export class SettingKeys {
       if (nearest === undefined || this.has(key)) return [];
       refuse(`${key} is not a configuration of Apache Kafka 4. Did you mean ${nearest}?`);
     }
+
     return found.flatMap(([scope, table]) => {
       const definition = table[key]!;
       const isOfClient = scope === "producer" || scope === "consumer";
       if (isOfClient && definition.state !== "has-effect") return [];
       if (value === "" && scope === "topic" && definition !== count) return { scope, key, value };
+
       const { problem } = parseConfigValue(key, definition, value);
       if (problem !== undefined) refuse(problem);
       return { scope, key, value: normalizeValue(key, value.trim()) };

@@ -17,6 +17,7 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
   const { topic, settings, flags } = goal;
   const brokerIds = (await reachBrokers(admin, goal.signal)).map(({ nodeId }) => nodeId);
   const description = await admin.describeTopic(topic);
+
   const differing = async (
     type: ConfigResource["type"],
     names: string[],
@@ -28,6 +29,7 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
         configs.some(({ entries }) => entries.get(key)?.value !== String(value)),
       );
   };
+
   const wanted = settings.find(
     ({ scope, key }) => scope === "topic" && key === "replication.factor",
   );
@@ -40,12 +42,14 @@ export async function topicChanges(admin: Admin, goal: TopicGoal): Promise<strin
       `kafka-configs.sh ${flags} --alter ${entity} --add-config ${configs.map(settingText).join(",")}`,
     );
   }
+
   const lines =
     replicaCount > brokerIds.length
       ? [
           `# The goal needs ${replicaCount} brokers, and the cluster has ${brokerIds.length}. Add brokers, then rerun this command.`,
         ]
       : commands;
+
   return [
     ...(lines.length === 0 ? [`# The topic ${topic} needs no change.`] : lines),
     ...comments(
@@ -81,6 +85,7 @@ function reassignment(
   const load = new Map(
     brokerIds.map((id) => [id, present.filter(({ replicas }) => replicas.includes(id)).length]),
   );
+
   const partitions = present
     .filter(({ replicas }) => replicas.length < replicaCount)
     .map(({ partition, replicas }) => {
@@ -92,6 +97,7 @@ function reassignment(
       return { topic, partition, replicas: [...replicas, ...added] };
     });
   if (partitions.length === 0) return [];
+
   const command = `kafka-reassign-partitions.sh ${flags} --reassignment-json-file ${topic}-replicas.json`;
   return [
     `echo '${JSON.stringify({ version: 1, partitions })}' > ${topic}-replicas.json`,

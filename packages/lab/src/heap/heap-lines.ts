@@ -33,6 +33,7 @@ export function heapLines(
   );
   const rows = results.filter(({ failure }) => failure === undefined).map(summary);
   if (rows.length === 0) return failed;
+
   const titles = (Object.keys(rows[0]!.figures) as Title[]).filter(
     (title) => !Number.isNaN(rows[0]!.figures[title]),
   );
@@ -43,6 +44,7 @@ export function heapLines(
       ...titles.map((title) => figureText(figures[title])),
     ]),
   ];
+
   const warnings = rows
     .filter(({ figures }) => figures["longest ms"] >= session.timeoutMs * SESSION_SHARE)
     .map(
@@ -56,6 +58,7 @@ export function heapLines(
         "Among the best-performing heap settings, this one uses the least memory:",
         `  ${heapLine(choose(rows))}`,
       ];
+
   return [...alignColumns(table, (column) => column > 0), "", ...failed, ...warnings, ...advice];
 }
 

@@ -106,6 +106,7 @@ export class LoadSender {
     const topic = spec.producers[producerIndex]!;
     const sentMs = nowMs();
     const isPaced = this.#recordsPerSecond !== Infinity;
+
     const records = [];
     for (let index = counts.sent; index < counts.sent + count; index += 1) {
       let timestamp = Math.floor(sentMs);
@@ -117,6 +118,7 @@ export class LoadSender {
       const key = keys?.[index % keys.length];
       records.push({ topic, key, value: payloads[index % payloads.length]!, timestamp });
     }
+
     counts.sent += count;
     const producer = producers[producerIndex]!;
     (count === 1 ? producer.send(records[0]!) : producer.send(records)).then(

@@ -16,6 +16,7 @@ export function jsonOrders(): Uint8Array[] {
     Buffer.from(random.bytes(new Uint8Array(length)))
       .toString("hex")
       .slice(0, length);
+
   return indexes(ORDER_COUNT).map(() => {
     const order = {
       orderId: hex(32),
@@ -33,6 +34,7 @@ export function jsonOrders(): Uint8Array[] {
       })),
       signature: "",
     };
+
     order.signature = hex(ORDER_BYTES - JSON.stringify(order).length);
     return Buffer.from(JSON.stringify(order));
   });

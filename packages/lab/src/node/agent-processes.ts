@@ -46,6 +46,7 @@ function agentProcess(originMs: number): LoadAgent & { kill(): void } {
     stdio: ["ignore", "ignore", "inherit", "ipc"],
     detached: true,
   });
+
   const pending = new Map<number, Deferred<unknown>>();
   let lastId = 0;
   const failAll = (): void => {
@@ -61,6 +62,7 @@ function agentProcess(originMs: number): LoadAgent & { kill(): void } {
     else pending.get(id)?.reject(new Error(error));
     pending.delete(id);
   });
+
   const remote = <Method extends keyof LoadAgent>(method: Method) =>
     ((input: unknown) => {
       const call = deferred<unknown>();
@@ -69,6 +71,7 @@ function agentProcess(originMs: number): LoadAgent & { kill(): void } {
       child.send({ id: lastId, method, input } satisfies AgentRequest);
       return call.promise;
     }) as LoadAgent[Method];
+
   return {
     open: remote("open"),
     nowMs: remote("nowMs"),

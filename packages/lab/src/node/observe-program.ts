@@ -29,12 +29,14 @@ export async function observeProgram(
     stdio: ["ignore", "ignore", "pipe"],
     detached: true,
   });
+
   const state = { stderr: "", isClosed: false };
   child.stderr.setEncoding("utf8").on("data", (text: string) => {
     state.stderr = (state.stderr + text).slice(-STDERR_CHARACTERS_MAX);
   });
   child.on("error", ({ message }) => (state.stderr = message));
   child.on("close", () => (state.isClosed = true));
+
   const closesWithin = (limitMs: number, until = new AbortController().signal): Promise<boolean> =>
     waitUntil(() => state.isClosed, { clock, signal: until, limitMs, everyMs: 20 });
   const fromMs = clock.monotonicMs();
@@ -46,6 +48,7 @@ export async function observeProgram(
         `the program ended with ${child.signalCode ?? `exit code ${child.exitCode}`}. ${errorLine}`,
       );
     }
+
     const memoryBytes = log.memoryBytes();
     if (memoryBytes === undefined) {
       throw new Error(

@@ -35,6 +35,7 @@ export function workloadSettings(
       `the workload has ${clientCount} clients, expected at most ${CLIENT_COUNT_MAX}: the lab runs them on one machine.`,
     );
   }
+
   const replicaCount = replicaCountOf(layeredSettings(changes));
   const backlogBytes = (workload.consumerBacklogSizeGB * GB * replicaCount) / subscriptionsPerTopic;
   if (backlogBytes > bytesMax) {
@@ -43,6 +44,7 @@ export function workloadSettings(
         "Raise --max-bytes, or free some disk space.",
     );
   }
+
   const segmentBytes =
     bytesMax / (topics * partitionsPerTopic * replicaCount * SEGMENTS_PER_REPLICA);
   return layeredSettings(

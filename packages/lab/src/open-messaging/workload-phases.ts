@@ -106,6 +106,7 @@ export class WorkloadPhases {
     const { load, guard, lowSpace, clock, signal } = this.#parts;
     await clock.after(SAMPLE_MS, signal);
     lowSpace.throwIfAborted();
+
     const sample = await load.sample();
     const isFull = sample.sent >= guard.recordCountMax;
     if (isFull || sample.atMs - this.#periodStart!.atMs >= PERIOD_MS)
@@ -114,6 +115,7 @@ export class WorkloadPhases {
       throw new Error(
         "the brokers did not delete consumed records in time to stay within --max-bytes. Raise it, or free some disk space.",
       );
+
     await this.#throttle?.apply(sample);
     if (sample.atMs >= this.#reclaimAtMs) {
       this.#reclaimAtMs = sample.atMs + RECLAIM_INTERVAL_MS;

@@ -32,6 +32,7 @@ export function workloadResult(
   const series = <Name extends keyof Period>(name: Name) => periods.map((period) => period[name]);
   const microseconds = (ms: number): number => Math.round(ms * 1_000);
   const milliseconds = (ms: number): number => microseconds(ms) / 1_000;
+
   return {
     workload: workload.name,
     driver,
@@ -62,11 +63,13 @@ function latencyFields(
     fields[name + suffix] = histograms.map((histogram) => inUnit(of(histogram)));
     fields[aggregated + suffix] = inUnit(of(all));
   };
+
   add("Avg", ({ meanMs }) => meanMs);
   for (const [suffix, fraction] of Object.entries(quantiles))
     add(suffix, (histogram) => histogram.quantile(fraction));
   fields[`${aggregated}Quantiles`] = Object.fromEntries(
     percentiles.map((percent) => [percent.toFixed(5), inUnit(all.quantile(percent / 100))]),
   );
+
   return fields;
 }

@@ -72,6 +72,7 @@ export function readWorkload(file: SettingsFile): Workload & Unknown {
   if (workload.useRandomizedPayloads) counts.push("randomizedPayloadPoolSize");
   if (workload.subscriptionsPerTopic > 0) counts.push("consumerPerSubscription");
   const hasBacklog = workload.consumerBacklogSizeGB > 0;
+
   const rules: (readonly [keyof Workload, boolean, string])[] = [
     ...counts.map(
       (name) =>
@@ -108,12 +109,14 @@ export function readWorkload(file: SettingsFile): Workload & Unknown {
       "a subscription, which a backlog requires",
     ],
   ];
+
   const problems = rules
     .filter(([, isValid]) => !isValid)
     .map(
       ([name, , expected]) => `${name} is ${JSON.stringify(workload[name])}, expected ${expected}.`,
     );
   if (problems.length > 0) throw new Error(`${file.name}: ${problems.join(" ")}`);
+
   return { ...workload, name: workload.name || file.name };
 }
 
@@ -125,6 +128,7 @@ export function readDriver(file: SettingsFile, keys: SettingKeys): Driver & Unkn
       `${file.name}: driverClass is "${driver.driverClass}", expected KafkaBenchmarkDriver.`,
     );
   }
+
   const sections = (["common", "producer", "consumer", "topic"] as const).map((scope) =>
     readSettings(
       {
@@ -135,6 +139,7 @@ export function readDriver(file: SettingsFile, keys: SettingKeys): Driver & Unkn
       keys,
     ),
   );
+
   return {
     name: driver.name,
     changes: [
@@ -161,6 +166,7 @@ function readFields<Fields extends Record<string, unknown>>(
   }
   if (typeof document !== "object" || document === null)
     throw new Error(`${name}: found no fields, expected a YAML map.`);
+
   const entries = Object.entries(document).filter(([, value]) => value !== null);
   const known = entries.filter(([key]) => Object.hasOwn(defaults, key));
   for (const [key, value] of known) {
@@ -170,6 +176,7 @@ function readFields<Fields extends Record<string, unknown>>(
       `${name}: ${key} is ${JSON.stringify(value)}, expected a ${kind === "number" ? "number from 0 on" : kind}.`,
     );
   }
+
   const unknownFields = entries.filter((entry) => !known.includes(entry)).map(([key]) => key);
   return { ...defaults, ...Object.fromEntries(known), unknownFields };
 }

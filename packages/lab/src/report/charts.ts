@@ -28,12 +28,14 @@ export function curveChart(row: Row, names: readonly string[]): Markup {
   const y = (value: number): number => BOTTOM - scale(value) * (BOTTOM - TOP);
   const level = (kind: string, value: number): Markup =>
     markup`<line class="${kind}" x2="100%" y1="${y(value)}" y2="${y(value)}"/>`;
+
   const segments = figures.map((from, index) => {
     const to = figures[index + 1];
     if (from === undefined || to === undefined) return undefined;
     const start = markup`x1="${x(index)}" y1="${y(from.value)}"`;
     return markup`<line class="curve" ${start} x2="${x(index + 1)}" y2="${y(to.value)}"/>`;
   });
+
   const points = figures.map((figure, index) => {
     const dot = (value: number, kind: string, radius: number): Markup =>
       markup`<circle class="${kind}" cx="${x(index)}" cy="${y(value)}" r="${radius}"/>`;
@@ -44,6 +46,7 @@ export function curveChart(row: Row, names: readonly string[]): Markup {
       <text x="${x(index)}" y="${top - 9}"><tspan>${valueText(figure)}</tspan></text>
       <text x="${x(index)}" y="${BOTTOM + 20}">${names[index + 1]?.split("=")[1]}</text></g>`;
   });
+
   const key = names[1]?.split("=")[0];
   const legend = markup`<text x="50%" y="${BOTTOM + 40}" text-anchor="middle">${key} (dashed: ${names[0]})</text>`;
   const levels = [level("axis", 0), baseline && level("baseline", baseline.value)];

@@ -15,6 +15,7 @@ export function comparisonLines(comparison: Comparison): string[] {
     .filter(
       ({ isDetail, figures }) => !isDetail || figures.some((figure) => (figure?.value ?? 0) > 0),
     );
+
   const table = alignColumns(
     [
       ["", "", ...names.flatMap((name) => [name, ""])],
@@ -22,6 +23,7 @@ export function comparisonLines(comparison: Comparison): string[] {
     ],
     (column) => column >= 2 && column % 2 === 0,
   );
+
   const paragraphs = [
     withheld === undefined ? notes : [withheld, ...notes],
     notMeasured.length === 0 ? [] : ["Not measured:", ...notMeasured.map((line) => `  ${line}`)],

@@ -41,6 +41,7 @@ export function reportPage(
         cell(row.figures[candidateIndex], row.figures[candidateIndex]?.remark),
       ),
     }));
+
   return markup`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>${title}</title>
 <meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">

@@ -75,10 +75,12 @@ async function callConcurrently(
       await call();
     }
   };
+
   await Promise.all(
     indexes(threads).map(() => thread().catch((error: unknown) => errors.push(error))),
   );
   if (errors.length === 0) return count;
+
   throw new Error(`the handler failed with a concurrency of ${threads}: ${messageOf(errors[0])}`, {
     cause: errors[0],
   });

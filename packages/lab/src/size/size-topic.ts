@@ -40,10 +40,12 @@ export function sizeTopic(options: SizeTerms): TopicSize {
     threadsPerServer,
     perPartition = Infinity,
   } = options;
+
   const target = (arriving * (100 + headroomPercent)) / 100;
   const threads = roundUp((target * threadsPerServer) / perServer);
   const servers = roundUp(threads / threadsPerServer);
   const partitionsForProducers = roundUp(target / perPartition);
+
   return {
     target,
     threads,
@@ -70,6 +72,7 @@ export function sizeLines(terms: SizeTerms): string[] {
   const byKey =
     `${size.partitionsByKey}, if a server is one member and works on ${threadsPerServer} keys at once ` +
     `(a listener with ordering "key"); ${size.partitionsByKey * GROWTH} allow for three times the load`;
+
   const rows = [
     [
       "arrive",
@@ -96,6 +99,7 @@ export function sizeLines(terms: SizeTerms): string[] {
     ],
     threadsPerServer > 1 ? ["", byKey] : [],
   ];
+
   return [
     ...alignColumns(rows.filter((row) => row.length > 0)),
     "",

@@ -41,6 +41,7 @@ export async function watchGroup(admin: Admin, watch: GroupWatch): Promise<Group
   const commits = new Map<string, Commit[]>();
   const untilMs = clock.monotonicMs() + watchMs;
   let members: readonly GroupMember[] = [];
+
   while (clock.monotonicMs() < untilMs) {
     const seen = await pollMembers(admin, watch);
     if (seen.length > 0) members = seen.map(({ member }) => member);
@@ -51,9 +52,11 @@ export async function watchGroup(admin: Admin, watch: GroupWatch): Promise<Group
     }
     await clock.after(POLL_INTERVAL_MS, signal);
   }
+
   const rates = [...commits.values()].flatMap((series) => laggingRate(series) ?? []);
   if (rates.length === 0)
     throw new Error(`group ${groupId} ${noLimitReason([...commits.values()])}`);
+
   const perHost = [...groupBy(members, ({ host }) => host).values()].map(({ length }) => length);
   return {
     perMember: median(rates),
@@ -74,6 +77,7 @@ async function pollMembers(admin: Admin, { groupId, partitions, clock, signal }:
       .then(byPartition),
     admin.listOffsets(partitions, { signal, isolationLevel: "read_committed" }).then(byPartition),
   ]);
+
   return (group?.members ?? []).flatMap((member) => {
     const topicAssignment =
       member.assignment.find(({ topic }) => topic === partitions[0]?.topic)?.partitions ?? [];

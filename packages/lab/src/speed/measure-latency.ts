@@ -29,6 +29,7 @@ export async function measureLatency(turn: Turn, recordsPerSecond: number): Prom
     { fromMs: Math.floor(untilMs * WARM_UP_SHARE), untilMs },
   );
   await clock.after(untilMs, signal);
+
   const missingCount = async (): Promise<number> => counted - (await checkedSample(turn)).received;
   await waitUntil(async () => (await missingCount()) <= 0, {
     clock,
@@ -36,9 +37,11 @@ export async function measureLatency(turn: Turn, recordsPerSecond: number): Prom
     limitMs: DRAIN_LIMIT_MS,
     everyMs: 20,
   });
+
   const { endToEnd, delay } = await load.takeLatencies();
   const missing = counted - endToEnd.count;
   if (missing > 0) endToEnd.record(DRAIN_LIMIT_MS, missing);
+
   return {
     p50Ms: endToEnd.quantile(0.5),
     p99Ms: endToEnd.quantile(1 - TAIL_SHARE),

@@ -33,18 +33,21 @@ export async function measureThroughput(turn: Turn): Promise<ThroughputTurn> {
   const start = await sampleOf(turn);
   const samples = [start];
   await load.begin({ recordsPerSecond: Infinity, recordCountMax });
+
   for (;;) {
     await clock.after(SAMPLE_MS, signal);
     const last = await sampleOf(turn);
     const elapsedMs = last.atMs - start.atMs;
     const first = samples.findLast(({ atMs }) => atMs <= start.atMs + elapsedMs * WARM_UP_SHARE)!;
     const isCutShort = last.acknowledged >= recordCountMax;
+
     if ((isCutShort || elapsedMs >= turnMs) && last.bytes > first.bytes) {
       return { ...throughputBetween(first, last), isCutShort };
     }
     if (elapsedMs > turnMs + OVERTIME_MS_MAX) {
       throw new Error(`no test record arrived for ${OVERTIME_MS_MAX} ms. Is the cluster down?`);
     }
+
     samples.push(last);
     await throttle.apply(last);
   }

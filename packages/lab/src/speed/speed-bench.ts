@@ -96,6 +96,7 @@ export class SpeedBench {
     await cluster.own?.configure(settings.broker);
     const topics = new LabTopics(cluster);
     const diskBytes = (this.recordBytes + DISK_OVERHEAD_BYTES) * replicaCountOf(settings);
+
     const run = async (): Promise<{ result: Result; sent: number }> => {
       await checkBrokerCount(topics, settings);
       const recordCountMax = await this.#reserve(topics, { turnMs, diskBytes });
@@ -103,6 +104,7 @@ export class SpeedBench {
       await using load = await this.#load(topics, settings, reading);
       const isRead = reading !== "not at all";
       await load.open(isRead ? partitionCountOf(settings) : 0, signal);
+
       const stop = new LinkedAbortController(signal, space.signal);
       const result = await measure({
         load,
@@ -117,6 +119,7 @@ export class SpeedBench {
       await load.pause("producing");
       return { result, sent: (await load.sample()).sent };
     };
+
     const { result, sent } = await run().catch((error: unknown) => topics.closeAfter(error));
     await topics.close();
     this.#budget?.release(sent * diskBytes);
@@ -149,6 +152,7 @@ export class SpeedBench {
     const { cluster, agents, payloads, signal } = this.#parts;
     const topic = await topics.create(settings);
     await topics.mark(topic, settings, signal);
+
     const member = { topic, groupId: await topics.createGroup(settings) };
     const shares = splitRoundRobin(indexes(partitionCountOf(settings)), agents.consuming.length);
     const consumers = {
@@ -157,6 +161,7 @@ export class SpeedBench {
       "not at all": [],
     }[reading];
     const producers = reading === "assigned" ? agents.producing.map(() => topic) : [topic];
+
     const { access, runtime } = cluster;
     return new Load(runtime.clock, agents, {
       access,

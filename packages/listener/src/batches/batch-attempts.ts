@@ -21,11 +21,14 @@ export function batchAttempts(
     const failureOutcome = await policy.failed(delivery, thrown);
     return isCopy(failureOutcome) ? copies.write(delivery, failureOutcome) : failureOutcome;
   };
+
   return async (delivery) => {
     if (isCopy(delivery.failureOutcome)) return copies.write(delivery, delivery.failureOutcome);
+
     delivery.beginAttempt();
     const failed = await failuresOf(call, delivery);
     if (delivery.isAbandoned) return "stop";
+
     const decisions = failed.map(async (each) => {
       return { delivery: each.delivery, verdict: await decide(each) };
     });

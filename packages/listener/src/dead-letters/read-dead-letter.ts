@@ -20,11 +20,13 @@ export async function readDeadLetter<T extends Topic>(
     const error = new Error("the dead letter has only the location of the original record.");
     return { success: false, error };
   }
+
   const { raw, headers } = record;
   const read = async <Part extends "key" | "value">(part: Part): Promise<OutOf<T[Part]> | null> => {
     const context = { topic: topic.name, headers, isKey: part === "key" };
     return raw[part] === null ? null : await topic[part].deserialize(raw[part], context);
   };
+
   try {
     return { success: true, key: await read("key"), value: await read("value") };
   } catch (error) {

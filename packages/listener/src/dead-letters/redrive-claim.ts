@@ -48,6 +48,7 @@ export class RedriveClaim {
     this.#kafka = kafka;
     this.#topic = partitions[0]!.topic;
     this.#groupId = redriveGroupOf(this.#topic);
+
     this.#consumer = kafka.consumer({
       groupId: this.#groupId,
       topics: [this.#topic],
@@ -77,6 +78,7 @@ export class RedriveClaim {
   async commit(offsets: readonly OffsetToAlter[]): Promise<void> {
     await this.#grant();
     if (offsets.length === 0) return;
+
     const admin = this.#kafka.admin();
     const member = this.#consumer.groupMetadata();
     const retentionMs = this.#usesDefaultRetention ? undefined : RETENTION_MS;
@@ -85,6 +87,7 @@ export class RedriveClaim {
     } catch (error) {
       const isTooNew = isError(error) && "code" in error && error.code === "UNSUPPORTED_VERSION";
       if (!isTooNew || this.#usesDefaultRetention) throw error;
+
       this.#usesDefaultRetention = true;
       advise(
         this.#kafka,

@@ -34,12 +34,14 @@ export async function redrive(
   if (to === topic) {
     throw new TypeError(`to: ${to} is the dead-letter topic itself. Choose another topic.`);
   }
+
   const { clock } = kafka.runtime;
   const routes = new Routes(kafka, to);
   const chosen = new Tally();
   const sent = new Tally();
   let hasBegun = false;
   const producer = new ForwardingProducer(kafka);
+
   try {
     await settle(kafka, topic, options, {
       chosen: async (letter) => {
@@ -59,6 +61,7 @@ export async function redrive(
         return failure;
       },
     });
+
     const { count, topics } = options.dryRun === true ? chosen : sent;
     return { count, topics };
   } catch (error) {
@@ -107,6 +110,7 @@ async function send(
       return { index, error: new Error(`${location} was not sent: ${cause.message}`, { cause }) };
     }
   }
+
   return undefined;
 }
 

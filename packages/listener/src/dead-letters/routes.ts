@@ -77,6 +77,7 @@ export class Routes {
     if (groupId === undefined || (isNamed && retryTopicsOf(source, [this.#to]).length === 0)) {
       return undefined;
     }
+
     this.#names ??= this.#listNames();
     const { topics, groups } = await this.#names;
     const known = retryTopicsOf(source, isNamed ? [this.#to] : topics).filter(({ suffix }) =>
@@ -84,6 +85,7 @@ export class Routes {
     );
     const read = known.find(({ suffix }) => groups.get(groupId + suffix));
     if (read !== undefined || known[0] === undefined) return read;
+
     const { name, suffix } = known[0];
     advise(
       this.#kafka,

@@ -49,14 +49,17 @@ export async function settle(
   try {
     const partitions = await unhandledPartitions(kafka, topic);
     const choices = await select(reader, partitions, { filter, signal, chosen });
+
     const count = choices.reduce((sum, choice) => sum + choice.count, 0);
     if (dryRun || count === 0) return count;
     if (confirm !== undefined && !(await confirm(count))) return 0;
+
     const claim = await RedriveClaim.take(kafka, partitions);
     try {
       // Another process may have handled some of the dead letters since they were selected.
       const now = await unhandledPartitions(kafka, topic);
       await claim.commit(now.filter(({ isKnown }) => !isKnown));
+
       const steps = choices.map((choice) => {
         const partition = now[choice.partition.partition]!;
         if (choice.progressUpTo(Infinity, partition) === undefined) throw tooScatteredError(choice);
@@ -69,6 +72,7 @@ export async function settle(
     } finally {
       await claim.release();
     }
+
     return count;
   } finally {
     await reader.close();

@@ -29,6 +29,7 @@ const UNKNOWN_ERROR = "unknown";
 export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetterSummary> {
   const all = await unhandledPartitions(kafka, topic);
   const partitions = all.filter(({ offset, end }) => offset < end);
+
   const errors = new Map<string, number>();
   let [count, oldest, isExact] = [0, Infinity, true];
   const reader = new UnhandledReader(kafka);
@@ -44,6 +45,7 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
         }
         readCount += records.length;
         if (readCount < share) continue;
+
         const rest = countFrom(records.at(-1)!.offset + 1, partition);
         count += rest;
         isExact &&= rest === 0;
@@ -54,6 +56,7 @@ export async function summaryOf(kafka: Kafka, topic: string): Promise<DeadLetter
   } finally {
     await reader.close();
   }
+
   return {
     topic,
     count,

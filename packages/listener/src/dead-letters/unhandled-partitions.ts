@@ -26,6 +26,7 @@ export async function unhandledPartitions(
   const admin = kafka.admin();
   const { partitions: all } = await admin.describeTopic(topic);
   const partitions = all.map(({ partition }) => ({ topic, partition }));
+
   const [starts, ends, committed] = await Promise.all([
     admin.listOffsets(partitions.map((each) => ({ ...each, spec: "earliest" }))),
     admin.listOffsets(partitions, { isolationLevel: "read_committed" }),
@@ -38,6 +39,7 @@ export async function unhandledPartitions(
     const done = decodeOffsetMetadata(group.offset, group.metadata)
       .filter(({ to }) => to > offset)
       .map(({ from, to }) => ({ from: Math.max(from, offset), to }));
+
     return {
       ...topicPartition,
       offset,

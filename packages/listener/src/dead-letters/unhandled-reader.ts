@@ -35,6 +35,7 @@ export class UnhandledReader {
     const { topic, end } = partition;
     const done = new RangeWalk(partition.done);
     await this.#consumer.assign([partition]);
+
     for (let { offset } = partition; offset < end;) {
       this.#consumer.seek({ ...partition, offset });
       const idle = new AbortController();
@@ -56,6 +57,7 @@ export class UnhandledReader {
         stop.unlink();
         timer.cancel();
       }
+
       if (!idle.signal.aborted) return;
       // Rejects if the topic was deleted. The consumer alone would wait for it indefinitely.
       await this.#kafka.admin().describeTopic(topic);

@@ -26,6 +26,7 @@ export function declaredListeners(
 ): DeclaredListener[] {
   const methods = [...marksOf(consumer)];
   const errors: string[] = [];
+
   const dltHandlers = methods.filter(([, marks]) => marks.DltHandler).map(([name]) => name);
   if (dltHandlers.length > 1) {
     errors.push(`@DltHandler is on ${dltHandlers.map(String).join(" and ")}, expected one method.`);
@@ -34,6 +35,7 @@ export function declaredListeners(
   const dead = dltHandler === undefined ? {} : { dltHandler: handlerOf(dltHandler) };
   // If no method has @RetryableTopic, the shared configuration may enable retry topics for all.
   const isDeadForAll = !methods.some(([, marks]) => marks.RetryableTopic);
+
   const listeners: DeclaredListener[] = [];
   for (const [name, { KafkaListener, RetryableTopic }] of methods) {
     if (KafkaListener !== undefined) {
@@ -45,6 +47,7 @@ export function declaredListeners(
       errors.push(`${String(name)} has @RetryableTopic, but no @KafkaListener that names a topic.`);
     }
   }
+
   if (methods.length === 0) errors.push("no method has @KafkaListener.");
   if (errors.length === 0) return listeners;
   throw new TypeError(`${consumer.constructor.name}: ${errors.join(" ")}`);

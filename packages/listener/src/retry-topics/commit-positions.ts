@@ -31,9 +31,11 @@ export async function commitPositions(
     partitions.map((topicPartition) => ({ ...topicPartition, spec })),
     { isolationLevel: "read_committed" },
   );
+
   const committed = await admin.listConsumerGroupOffsets({ groupId, partitions });
   const missing = positions.filter((_, index) => (committed[index]?.offset ?? -1) < 0);
   if (missing.length === 0) return true;
+
   try {
     await admin.alterConsumerGroupOffsets(
       groupId,
@@ -57,12 +59,14 @@ export async function awaitPositions(
 ): Promise<void> {
   const { groupId } = group;
   const partitions = partitionsOf(group);
+
   for (let count = 0; count < POLL_COUNT_MAX; count += 1) {
     if (isStopped()) return;
     const committed = await kafka.admin().listConsumerGroupOffsets({ groupId, partitions });
     if (partitions.every((_, index) => (committed[index]?.offset ?? -1) >= 0)) return;
     await kafka.runtime.clock.after(POLL_INTERVAL_MS);
   }
+
   advise(
     kafka,
     "NARU_RETRY_GROUP_UNCOMMITTED",

@@ -70,6 +70,7 @@ async function unfinishedLag(
   const offsets = await admin.listConsumerGroupOffsets(groupId + suffix);
   const committed = offsets.filter(({ topic }) => topic === source + suffix);
   if (committed.length === 0) return undefined;
+
   const ends = await admin.listOffsets(
     committed.map(({ topic, partition }) => ({ topic, partition })),
   );
@@ -78,6 +79,7 @@ async function unfinishedLag(
     0,
   );
   if (lag > 0) return lag;
+
   const groups = await admin.describeConsumerGroups([groupId + suffix]);
   return groups.some(({ members }) => members.length > 0) ? 0 : undefined;
 }

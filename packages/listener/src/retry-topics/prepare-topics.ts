@@ -80,6 +80,7 @@ async function sizeLimits(kafka: Kafka, sources: readonly string[]): Promise<Siz
   try {
     const resources = sources.map((name) => ({ type: "topic", name }) as const);
     const configs = await kafka.admin().describeConfigs(resources);
+
     const limitsWith = (addedBytes: number): SizeLimits =>
       new Map(
         configs.map(({ name, entries }) => {

@@ -189,6 +189,7 @@ export class RetryContainers {
     const container = this.#container;
     const { retries, deadLetters } = this.#topics.chain;
     const count = Math.max(1, retries.length + deadLetters.length);
+
     return new ListenerContainer({
       ...container,
       name: container.name + suffix,

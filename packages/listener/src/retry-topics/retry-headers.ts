@@ -49,6 +49,7 @@ export function headersOfCopy(record: RawRecord, hop: Hop): Header[] {
     hop.isFirst ? !isOfChain(name) : !isRewritten(name),
   );
   const { name, message, stack = "" } = hop.failure;
+
   return [
     ...kept,
     // Spring writes its wrapper exception here and the cause in the next header. Naru has no

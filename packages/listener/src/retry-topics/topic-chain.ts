@@ -64,12 +64,15 @@ function retryTopics(delays: readonly number[], options: RetryableTopicOptions):
   const counts = new Map<number, number>();
   for (const delayMs of delays) counts.set(delayMs, (counts.get(delayMs) ?? 0) + 1);
   const countOf = (delayMs: number): number => counts.get(delayMs)!;
+
   const reuses = isShared && delays.length > 1 ? countOf(delays.at(-1)!) - 1 : 0;
   const topics = delays.slice(0, delays.length - reuses);
+
   const isByIndex =
     isRandomized(options.backoff ?? {}) ||
     options.topicSuffixingStrategy === "SUFFIX_WITH_INDEX_VALUE" ||
     (delays.length > 1 && countOf(delays[0]!) === delays.length);
+
   return topics.map((delayMs, index) => {
     const isRepeated = countOf(delayMs) > 1;
     const number = isByIndex ? index : delayMs;

@@ -137,6 +137,7 @@ export function findShareConflicts(
   userOptions: ListenerOptions,
 ): ConfigProblem[] {
   if (settings.groupType !== "share") return [];
+
   const reasons = {
     ordering:
       settings.ordering !== "none" &&
@@ -149,6 +150,7 @@ export function findShareConflicts(
       settings.retryableTopic === undefined &&
       "each record is acknowledged as soon as it is processed. Remove the option.",
   };
+
   return Object.entries(reasons).flatMap(([key, reason]) =>
     reason === false
       ? []

@@ -77,6 +77,7 @@ export function validateOptions(
   path = "",
 ): ConfigProblem[] {
   const set = Object.entries(options).filter(([, value]) => value !== undefined);
+
   return set.flatMap(([name, value]) => {
     const key = path + name;
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;

@@ -33,10 +33,12 @@ export function readListener(call: ListenCall): ListenerSettings {
   const name = groupId ?? subscriptionText(topics);
   const isTaken = others.some(({ id }) => id === name);
   const id = options.id ?? (isTaken ? `${name}/${subscriptionText(topics)}` : name);
+
   const userOptions = definedOptions(options);
   if (userOptions.groupType === "share") userOptions.ordering ??= "none";
   const defaults = defaultsFor({ ...userOptions, topics, groupId }, { common, handler });
   const settings = { ...defaults, ...userOptions, id, groupId, topics };
+
   const problems = [
     ...validateOptions(options, listenerRules),
     ...validateHandler(handler, settings),
@@ -45,6 +47,7 @@ export function readListener(call: ListenCall): ListenerSettings {
     ...validateConsumer(kafka, settings),
   ];
   if (problems.length === 0) return settings;
+
   throw new ConfigError(problems.map((each) => ({ ...each, source: `listener '${id}'` })));
 }
 
@@ -79,6 +82,7 @@ function validateHandler(handler: unknown, settings: ListenerSettings): ConfigPr
     const expected = "expected a function, or the URL of a module";
     return [{ key, problem: `the handler is ${String(handler)}, ${expected}.` }];
   }
+
   if (locateModule(handler.href) === undefined) {
     return [{ key, problem: `the handler module ${handler.href} does not exist.` }];
   }
@@ -86,6 +90,7 @@ function validateHandler(handler: unknown, settings: ListenerSettings): ConfigPr
     const option = settings.batch === true ? "batch" : "transactional";
     return [{ key, problem: `the handler is a module, but ${option} requires a function.` }];
   }
+
   const { include, exclude } = settings.retryableTopic ?? {};
   if ((include ?? exclude) === undefined) return [];
   const problem =

@@ -46,6 +46,7 @@ export function springOptions<Options>(
 ): Partial<Options> {
   const options: Partial<Record<keyof Options, unknown>> = {};
   const problems: ConfigProblem[] = [];
+
   for (const [path, value] of Object.entries(kafka.defaults.spring ?? {})) {
     if (!beginnings.some((each) => path.startsWith(each))) continue;
     const source = `spring.kafka.${path}`;
@@ -64,6 +65,7 @@ export function springOptions<Options>(
       problems.push({ key: path, source, problem: `found '${value}', expected ${rule.expected}.` });
     }
   }
+
   if (problems.length > 0) throw new ConfigError(problems);
   return options as Partial<Options>;
 }

@@ -72,8 +72,10 @@ export function springListenerOptions(kafka: Kafka): ListenerOptions {
     // As in Spring Boot, setting the prefix makes all listeners transactional.
     transactional: transactions.transactionIdPrefix !== undefined || undefined,
   };
+
   const { enabled, attempts, ...backoff } = springOptions(kafka, retryKeys, ["retry."]);
   if (enabled !== true) return options;
+
   // Spring Boot's defaults for these properties, which differ from those of @RetryableTopic.
   const retryableTopic: RetryableTopicOptions = {
     attempts,

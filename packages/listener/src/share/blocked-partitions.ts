@@ -69,6 +69,7 @@ export class BlockedPartitions {
     const { kafka, name, limits } = this.#options;
     const { jobs, isPaused } = this.#deliveries;
     const isWaiting = (job: Job): boolean => job.hasFailed || (isPaused && !job.isRunning);
+
     const oldest = [...groupBy(jobs, ({ record }) => nameOf(record))]
       .filter(([partitionName, all]) => !this.#active.has(partitionName) && all.every(isWaiting))
       .map(([, all]) => all.reduce((a, b) => (b.record.offset < a.record.offset ? b : a)));
@@ -81,6 +82,7 @@ export class BlockedPartitions {
     this.#blockers = oldest.filter(
       ({ record }, at) => ends[at]!.offset > record.offset + limits.lockWindow,
     );
+
     for (const job of this.#blockers.filter((each) => !this.#logged.has(each))) {
       this.#logged.add(job);
       kafka.logger.error(

@@ -47,6 +47,7 @@ export class ShareContainer implements Container {
       limits.refresh(),
       this.#consumer?.closed,
     ]);
+
     if (closeCount === this.#closeCount) {
       if (this.#consumer === undefined || this.#consumer.closed !== undefined) {
         this.#consumer = new ShareListenerConsumer(this.#options, unstartedTopics);
@@ -57,6 +58,7 @@ export class ShareContainer implements Container {
     if (closeCount !== this.#closeCount)
       throw new Error(`listener ${name}: closed before it had started.`);
     if (this.failure !== undefined) throw this.failure;
+
     if (limits.hasDeadLetters) return;
     advise(
       kafka,

@@ -68,8 +68,10 @@ async function applyGroupConfig(
     const entry = config?.entries.get(key);
     // A missing key means that share groups are unsupported. The consumer reports that on joining.
     if (entry === undefined) return undefined;
+
     if (value === undefined || value === entry.value) return entry.value ?? undefined;
     if (entry.source === "groupConfig") throw new Error(`The group has ${key}=${entry.value}.`);
+
     await kafka.admin().incrementalAlterConfigs([{ type: "group", name, set: { [key]: value } }]);
     return value;
   } catch (cause) {

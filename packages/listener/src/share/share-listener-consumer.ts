@@ -64,6 +64,7 @@ export class ShareListenerConsumer {
     this.#options = options;
     this.#outages = new OutageLog(kafka.logger);
     this.#clock = kafka.runtime.clock;
+
     const reader = (this.#reader = new ShareReader(
       cluster,
       {
@@ -86,6 +87,7 @@ export class ShareListenerConsumer {
       onChange: () => this.#onChanged(),
     });
     this.blocked = new BlockedPartitions(options, this.deliveries);
+
     this.#keepAlive = this.#clock.keepAlive();
     cluster.clients.add(this.#client);
     this.started = this.#start(unstartedTopics);
@@ -173,6 +175,7 @@ export class ShareListenerConsumer {
       this.failure = error;
       return void this.close(CLOSE_TIMEOUT_MS);
     }
+
     if (this.#outages.isNew(`listener ${name}`, error))
       kafka.logger.error(`listener ${name}: cannot consume records. Retrying. ${error.message}`);
     this.#backoff ??= this.#clock.schedule(

@@ -42,6 +42,7 @@ export async function awaitStartOffsets(
 ): Promise<void> {
   const { clock } = kafka.runtime;
   const deadlineMs = clock.monotonicMs() + INITIALIZATION_TIMEOUT_MS;
+
   const wait = async (topic: string): Promise<void> => {
     const { partitions } = await kafka.admin().describeTopic(topic, { signal });
     let offsets = await offsetsOf(kafka, { groupId, topic }, signal);
@@ -52,6 +53,7 @@ export async function awaitStartOffsets(
     if (startedCount(offsets) < partitions.length)
       throw new Error("The broker has not stored one.");
   };
+
   const waits = topics.map((topic) =>
     wait(topic).catch((error: unknown) => {
       // The consumer warns of a missing topic.
@@ -88,9 +90,11 @@ async function setTopic(
     partitions.map((_, partition) => ({ topic, partition, spec })),
     { isolationLevel: "read_committed" },
   );
+
   const offsets = await offsetsOf(kafka, { groupId, topic });
   // Altering discards progress, so even an unknown offset (-1) in this topic rules it out.
   if (offsets.length > 0) return startedCount(offsets) >= partitions.length;
+
   await admin.alterShareGroupOffsets(
     groupId,
     positions.map(({ partition, offset }) => ({ topic, partition, startOffset: offset })),

@@ -22,17 +22,20 @@ export function traceSends(): void {
     const { record, headers } = message;
     const topic = typeof record.topic === "string" ? record.topic : record.topic.name;
     const attributes = messagingAttributes("send", topic);
+
     const active = api.context.active();
     // A forwarded record keeps the trace context of its original producer.
     const parentContext = api.propagation.extract(api.ROOT_CONTEXT, record.headers, headerGetter);
     const creation = api.trace.getSpanContext(parentContext);
     const parent: Context = api.trace.getSpan(active) === undefined ? parentContext : active;
+
     const kind = creation === undefined ? api.SpanKind.PRODUCER : api.SpanKind.CLIENT;
     const links = creation === undefined ? [] : [{ context: creation }];
     const span = tracer.startSpan(`send ${topic}`, { kind, attributes, links }, parent);
     if (creation === undefined) {
       api.propagation.inject(api.trace.setSpan(active, span), headers, headerSetter);
     }
+
     message.onSettled = ({ partition, offset, durationMs, error }) => {
       const outcome = error === undefined ? {} : { "error.type": error.name };
       if (partition >= 0)
@@ -43,6 +46,7 @@ export function traceSends(): void {
         span.setStatus({ code: api.SpanStatusCode.ERROR, message: error.message });
       }
       span.end();
+
       duration.record(durationMs / 1_000, { ...attributes, ...outcome });
       sent.add(1, { ...attributes, ...outcome });
     };

@@ -78,6 +78,7 @@ export class Replier implements FailurePolicy {
       deliveryTimeoutMs: REPLY_TIMEOUT_MS,
       requestTimeoutMs: Math.min(clusterBehind(this.#kafka).requestTimeoutMs, REPLY_TIMEOUT_MS / 2),
     });
+
     try {
       const sender = currentTransaction(this.#kafka) ?? this.#producer;
       await sender.send({ topic, partition, ...reply });

@@ -56,6 +56,7 @@ export class ReplyInbox {
   async #run(): Promise<never> {
     await this.#makeTopic();
     if (this.#isClosed) throw new ClosedError(`${this.topic}: the reply consumer is closed.`);
+
     const consumer: Consumer = this.#kafka.consumer({
       groupId: null,
       topics: [this.topic],
@@ -65,6 +66,7 @@ export class ReplyInbox {
       onPartitionsAssigned: (partitions) => this.#onAssigned(consumer, partitions),
     });
     this.#consumer = consumer;
+
     try {
       for await (const { records } of consumer.batches()) {
         for (const record of records) {
@@ -88,6 +90,7 @@ export class ReplyInbox {
   async #makeTopic(): Promise<void> {
     const admin = this.#kafka.admin();
     const name = this.topic;
+
     try {
       await admin.describeTopic(name);
     } catch (error) {
@@ -97,6 +100,7 @@ export class ReplyInbox {
       } catch (refusal) {
         if (hasProtocolCode(refusal, "TOPIC_ALREADY_EXISTS")) return;
         if (!isProtocolError(refusal)) throw refusal;
+
         throw new ProtocolError(
           refusal.code,
           `reply topic ${name} does not exist and could not be created. ${refusal.message} ` +

@@ -55,6 +55,7 @@ export class Requests {
         `topic ${name}: ${REQUESTS_MAX} requests are already waiting for a reply.`,
       );
     }
+
     const reply = deferred<RawRecord>();
     const end = new AbortController();
     end.signal.addEventListener("abort", () => reply.reject(end.signal.reason));
@@ -64,11 +65,13 @@ export class Requests {
     const timer = scheduleExpiry(this.#kafka.runtime.clock, timeoutMs, () => {
       end.abort(new TimeoutError(`topic ${name}: no reply within ${timeoutMs} ms: ${state}.`));
     });
+
     const inbox = this.#inbox(replyTopic);
     this.#idCount += 1;
     const id = `${this.#idPrefix}-${this.#idCount}`;
     this.#waitingCount += 1;
     inbox.await(id, reply);
+
     try {
       await Promise.race([inbox.isReady, reply.promise]);
       state = "the request is still being sent";

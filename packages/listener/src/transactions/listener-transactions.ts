@@ -174,6 +174,7 @@ export class ListenerTransactions {
     const timeoutMs = handlerTimeoutMs + COMMIT_TIMEOUT_MS;
     const { requestTimeoutMs = clusterBehind(kafka).requestTimeoutMs } =
       kafka.defaults.producer ?? {};
+
     this.#idCount += 1;
     const producer = kafka.producer({
       transactionalId: this.#newestId,
@@ -187,6 +188,7 @@ export class ListenerTransactions {
       deliveryTimeoutMs: timeoutMs,
       requestTimeoutMs: Math.min(requestTimeoutMs, Math.floor(timeoutMs / 2)),
     });
+
     this.#producers.add(producer);
     return { producer, transactionalId: this.#newestId, idleSinceMs: this.#nowMs };
   }

@@ -141,6 +141,7 @@ export class TransactionalAttempts {
     const compression = (["zstd", "gzip"] as const).find((each) =>
       copies.some(({ form }) => form.compression === each),
     );
+
     await using transaction = await this.#options.transactions.begin(compression);
     const written = await Promise.all(
       copies.map(({ delivery, form }) => write(transaction, delivery, form)),
@@ -150,6 +151,7 @@ export class TransactionalAttempts {
       inProgress,
       remaining.map(({ delivery }) => delivery),
     );
+
     for (const [index, { copy }] of copies.entries()) copy.written(written[index]!);
   }
 

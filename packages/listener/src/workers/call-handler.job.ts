@@ -52,6 +52,7 @@ export async function callHandler(
   });
   const { message, key, value } = decoded ?? { ...raw, message: raw.value?.toString() ?? "" };
   const handled = { ...record, raw, headers, signal, key: asBuffer(key), value: asBuffer(value) };
+
   try {
     const result = await handler(asBuffer(message), handled);
     return { answer: isAnswer ? result : undefined };

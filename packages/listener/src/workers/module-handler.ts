@@ -69,6 +69,7 @@ export class ModuleHandler {
       return copy;
     };
     const { raw } = record;
+
     return {
       moduleUrl: this.#moduleUrl,
       isAnswer: this.#options.reply === true,

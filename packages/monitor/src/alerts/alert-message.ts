@@ -48,6 +48,7 @@ export function alertText(
 ): AlertText {
   const isOver = change === "over";
   const shared = { groupId, isOver, sinceMs, why: "", firstStep: "" };
+
   if (groupId === null) {
     const silent = { ...shared, alertname: "KafkaClusterSilent" };
     if (isOver) return { ...silent, health: "ok", title: "Kafka is reachable again" };
@@ -60,6 +61,7 @@ export function alertText(
       firstStep: english.firstSteps.noAnswer!,
     };
   }
+
   const lagging = { ...shared, alertname: "KafkaConsumerLag" };
   if (summary === undefined)
     return {
@@ -130,10 +132,12 @@ export function slackBody(message: AlertMessage): object {
       ? `:large_green_circle: *${title}* after ${lasted}`
       : `:red_circle: *${title}* since ${time} (${lasted})`;
     const first = alert.firstStep === "" ? "" : `Next step: ${alert.firstStep}`;
+
     return [`${head}, cluster ${clusterName}`, forSlack(alert.why), first]
       .filter((line) => line !== "")
       .join("\n");
   });
+
   const omittedCount = alerts.length - paragraphs.length;
   return {
     text: [
@@ -177,6 +181,7 @@ export function webhookBody(message: AlertMessage): object {
       fingerprint: fingerprintOf(JSON.stringify(labels)),
     };
   });
+
   return {
     receiver: "naru",
     status: alerts.some(({ status }) => status === "firing") ? "firing" : "resolved",

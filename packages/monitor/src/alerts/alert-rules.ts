@@ -71,11 +71,13 @@ export class AlertRules {
     );
     if (nowMs < (isLoss ? this.#lossQuietUntilMs : this.#quietUntilMs)) return [];
     if (!candidates.some(({ dueMs }) => dueMs <= nowMs)) return [];
+
     this.#quietUntilMs = nowMs + BATCH_WINDOW_MS;
     if (isLoss) this.#lossQuietUntilMs = this.#quietUntilMs;
     const due = candidates
       .filter(({ dueMs }) => dueMs <= nowMs + BATCH_WINDOW_MS)
       .sort((a, b) => a.rank - b.rank);
+
     return due.map(({ change, groupId, sinceMs, summary, rank }) => {
       if (change === "over") this.sent.delete(groupId);
       else

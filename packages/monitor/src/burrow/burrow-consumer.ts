@@ -17,9 +17,11 @@ interface BurrowPartition {
 function partitionsOf(positions: readonly Position[]): BurrowPartition[] {
   const byLog = new Map(positions.map((position) => [position.log, position]));
   const logs = [...new Set(positions.map(({ log }) => log.topic))].flatMap((topic) => topic.logs);
+
   return logs.map((log) => {
     const { window: commits = [], member = null } = byLog.get(log) ?? {};
     const ends = log.ends.recent;
+
     return {
       topic: log.topic.name,
       partition: log.view.index,
@@ -70,6 +72,7 @@ export function consumerStatus(
       maxlag: null,
       totallag: 0,
     };
+
   const all = partitionsOf(positions).map((each) => ({
     topic: each.topic,
     partition: each.partition,
@@ -80,6 +83,7 @@ export function consumerStatus(
     current_lag: each.currentLag,
     complete: each.commits.length / WINDOW_COMMITS,
   }));
+
   return {
     status: groupStatus(all.map(({ status }) => status)),
     complete: all.filter(({ complete }) => complete === 1).length / Math.max(1, all.length),

@@ -86,6 +86,7 @@ export class Collector {
     });
     const { watched } = poll;
     const pollsPerMinute = Math.max(1, Math.floor(MINUTE_MS / this.#parts.intervalMs));
+
     const isFullRefresh =
       this.#isFullRefreshDue ||
       this.#pollCount % Math.min(pollsPerMinute, POLLS_PER_FULL_REFRESH_MAX) === 0;
@@ -98,6 +99,7 @@ export class Collector {
     // Reading `__consumer_offsets` and computing Burrow's per-commit lag both need an end offset.
     if (watched.logs.some(({ ends, view }) => ends.sinceMs === undefined && view.leaderId >= 0))
       await readEndOffsets(poll);
+
     if (isFullRefresh || !this.#commitLog.isDenied) await this.#commitLog.follow(poll);
     await readCommittedOffsets(poll);
     await readEndOffsets(poll);
@@ -106,10 +108,12 @@ export class Collector {
       poll,
       [...watched.groups.values()].filter(({ hasChanged }) => isFullRefresh || hasChanged),
     );
+
     this.#parts.restoreGroups();
     await updateExpectedPartitions(poll);
     await readAssumedOffsets(poll);
     await this.#pollDetails(poll);
+
     this.#pollCount += 1;
     this.#isFullRefreshDue ||= poll.isMetadataStale;
     return poll;
@@ -194,6 +198,7 @@ async function neededLookups(poll: Poll): Promise<Lookups> {
   const groups = [...poll.watched.groups.values()].sort((a, b) =>
     worstFirst(a.summary ?? unknownFigures, b.summary ?? unknownFigures),
   );
+
   for (const { positions, offsetsLog } of groups) {
     const { context } = poll;
     if (offsetsLog !== undefined && offsetsLog.view.isr.length < offsetsLog.view.replicas.length)
@@ -205,6 +210,7 @@ async function neededLookups(poll: Poll): Promise<Lookups> {
     }
     await poll.yieldIfBusy(positions.size);
   }
+
   const { unprobed } = lookups;
   return {
     ...lookups,

@@ -62,6 +62,7 @@ export class CommitLog {
     const { nowMs } = poll.context;
     const sinceMs = Math.max(0, nowMs - LOOKBACK_MS);
     const unplaced = logs.filter((log) => !this.#cursors.has(log) && log.endOffset !== null);
+
     await listOffsets(poll, unplaced, { timestamp: sinceMs }, (log, offset) => {
       this.#cursors.set(log, {
         offset: offset < 0 ? log.endOffset! : offset,
@@ -69,6 +70,7 @@ export class CommitLog {
         isCurrent: false,
       });
     });
+
     for (const log of logs) {
       const cursor = this.#cursors.get(log);
       if (cursor === undefined) continue;
@@ -93,6 +95,7 @@ export class CommitLog {
         partitionMaxBytes: FETCH_BYTES,
         isCommitted: true,
       };
+
       const next: PartitionState[] = [];
       for (const fetched of (await poll.send(nodeId, fetchBatchesCall, request)) ?? []) {
         const log = open.find(({ view }) => view.index === fetched.partition);

@@ -18,6 +18,7 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
       for (const group of brokerGroups) await read(nodeId, [group]);
       return;
     }
+
     for (const group of brokerGroups) {
       const described = response?.get(group.groupId);
       group.hasFetchedOffsets =
@@ -26,6 +27,7 @@ export async function readCommittedOffsets(poll: Poll): Promise<void> {
       if (group.hasFetchedOffsets) clearOtherOffsets(group, take(poll, group, described!));
     }
   };
+
   const committing = [...poll.watched.groups.values()].filter((group) => !group.isShareGroup);
   await poll.byBroker(committing, byCoordinator, read);
 }
@@ -37,6 +39,7 @@ function take(poll: Poll, group: GroupState, described: FetchedGroup): Position[
     intervalMs: context.intervalMs,
     followedSinceMs: group.followedSinceMs,
   };
+
   const positions: Position[] = [];
   for (const { name, partitions } of described.topics) {
     const logs = poll.watched.topics.get(name)?.logs ?? [];
@@ -44,6 +47,7 @@ function take(poll: Poll, group: GroupState, described: FetchedGroup): Position[
       const log = logs[partitionIndex];
       if (log === undefined) poll.isMetadataStale = true;
       if (log === undefined || offset < 0) continue;
+
       const position = group.positionIn(log);
       // The partition is new to the group, so its owner must be fetched.
       if (position.offset === null && position.member === null) group.hasChanged = true;
@@ -51,5 +55,6 @@ function take(poll: Poll, group: GroupState, described: FetchedGroup): Position[
       positions.push(position);
     }
   }
+
   return positions;
 }

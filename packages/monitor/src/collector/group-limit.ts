@@ -46,12 +46,14 @@ export async function selectGroups(
   const candidates = [...watched.groups.values(), ...watched.skipped.values()].sort(
     (a, b) => priorityOf(a, nowMs) - priorityOf(b, nowMs),
   );
+
   const { maxGroups, heapBytes } = limits;
   const maxBytes = HEAP_SHARE * heapBytes;
   const { count, usedShare } =
     maxGroups === undefined
       ? await fitInHeap(poll, candidates, maxBytes)
       : { count: maxGroups, usedShare: candidates.length / maxGroups };
+
   for (const group of candidates.slice(count))
     if (group instanceof GroupState) skip(watched, group);
   for (const group of candidates.slice(0, count)) {
@@ -59,6 +61,7 @@ export async function selectGroups(
     admit(watched, group, nowMs);
     await poll.yieldIfBusy(0);
   }
+
   if (usedShare < WARNING_SHARE) return undefined;
   return {
     isReached: count < candidates.length,
@@ -103,11 +106,13 @@ async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<vo
     (group): group is SkippedGroup =>
       !(group instanceof GroupState) && group.sizeBytes === undefined,
   );
+
   await poll.byBroker(unmeasured, byCoordinator, async (nodeId, brokerGroups) => {
     const groups = brokerGroups.map(({ groupId }) => ({ groupId }));
     const response = await poll.run(nodeId, () =>
       requestGroupOffsets(poll.cluster, nodeId, { groups }),
     );
+
     for (const group of brokerGroups) {
       const { topics = [], errorCode = 0 } = response?.get(group.groupId) ?? {};
       if (poll.isUnreachable(nodeId) || errorByCode(errorCode).includes("COORDINATOR")) {
@@ -115,6 +120,7 @@ async function measure(poll: Poll, candidates: readonly Candidate[]): Promise<vo
         poll.watched.isListed = false;
         continue;
       }
+
       const partitionCount = topics.reduce((sum, { partitions }) => sum + partitions.length, 0);
       group.sizeBytes = groupBytes({ topicCount: topics.length, partitionCount });
     }

@@ -99,10 +99,12 @@ function assign(poll: Poll, group: GroupState, described: readonly AssignedMembe
   // Without access to `__consumer_offsets`, infer a rebalance from a change of members.
   if (!isSame && group.followedSinceMs === undefined && group.summary !== undefined)
     group.rebalanced(poll.context.nowMs, described.length);
+
   for (const position of group.positions.values()) position.member = null;
   group.hasChanged = false;
   group.isAssigned =
     group.state === "Stable" && described.some(({ assignment }) => assignment.length > 0);
+
   group.members = described.map(({ memberId, clientId, host, assignment }) => {
     const member = before.get(memberId) ?? { memberId, clientId, host };
     for (const { topic, partitions } of assignment) {

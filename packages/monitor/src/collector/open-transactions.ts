@@ -21,6 +21,7 @@ export async function readOpenTransactions(
     log.openTransaction = undefined;
     if (offset < (log.endOffset ?? 0)) stable.set(log, offset);
   });
+
   const blockedLogs = new Set(
     stalled.filter((each) => stable.get(each.log) === each.nextRecordOffset).map(({ log }) => log),
   );

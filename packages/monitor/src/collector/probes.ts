@@ -53,6 +53,7 @@ async function fetchAt(
 ): Promise<{ denied: Set<string>; unstable: Position[] }> {
   const denied = new Set<string>();
   const unstable: Position[] = [];
+
   const takeStable = (
     all: Position[],
     fetched: FetchedBatches,
@@ -65,6 +66,7 @@ async function fetchAt(
     unstable.push(...all.filter(isHidden));
     return all.filter((each) => !isHidden(each));
   };
+
   const byLeader = { brokerOf: ({ log }: Position) => log.view.leaderId, size: Infinity };
   await poll.byBroker(positions, byLeader, async (nodeId, brokerLogs) => {
     const waiting = groupBy(
@@ -84,6 +86,7 @@ async function fetchAt(
         partitionMaxBytes: PARTITION_BYTES,
         maxBytes: 4_096 * PARTITION_BYTES,
       };
+
       for (const fetched of (await poll.send(nodeId, fetchBatchesCall, request)) ?? []) {
         const log = poll.watched.log(fetched.topic, fetched.partition)!;
         const isRead = poll.isGranted(codeOf(fetched.error), "READ on topic", fetched.topic);
@@ -95,6 +98,7 @@ async function fetchAt(
       }
     }
   });
+
   return { denied, unstable };
 }
 
@@ -120,9 +124,11 @@ function take(
     if (!isFirst) return positions;
     if (!log.topic.limits.compacts || !isCommitted) return [];
   }
+
   const stableMs = log.topic.limits.compacts ? COMPACTED_AGAIN_MS : Infinity;
   const goodUntilMs = nowMs + (isCommitted ? stableMs : UNSTABLE_RETRY_POLLS * intervalMs);
   const found = { ...firstRecord(log, offset, fetched), goodUntilMs };
+
   for (const position of positions) {
     if (oldestUnreadOffset(position) !== offset) continue;
     // Extend the known range of markers, unless records were deleted in between.
@@ -133,6 +139,7 @@ function take(
       ...found,
     };
   }
+
   return positions.filter((position) => isUnprobed(position, nowMs));
 }
 

@@ -50,6 +50,7 @@ export async function readRecordSizes(poll: Poll, topics: readonly TopicState[])
   const bounded = topics
     .filter(({ limits }) => limits.retentionBytes < Infinity)
     .flatMap(({ logs }) => logs);
+
   await poll.byBroker(bounded, byLeader, async (nodeId, brokerLogs) => {
     const requested = Array.from(
       groupBy(brokerLogs, ({ topic }) => topic.name),
@@ -58,6 +59,7 @@ export async function readRecordSizes(poll: Poll, topics: readonly TopicState[])
     const response = await poll.send(nodeId, describeLogDirsCall, { topics: requested });
     if (response === undefined || !poll.isGranted(response.errorCode, "DESCRIBE on", "the cluster"))
       return;
+
     for (const { name, partitions } of response.results.flatMap((directory) => directory.topics)) {
       for (const { partitionIndex, partitionSize, isFutureKey } of partitions) {
         const log = poll.watched.log(name, partitionIndex);

@@ -67,6 +67,7 @@ export function* dogStatsdDatagrams(view: LagView, detail: Detail): Generator<st
   const cluster = view.clusterId === null ? {} : { kafka_cluster_id: view.clusterId };
   let lines: string[] = [];
   let bytes = 0;
+
   for (const family of byDetail[detail]) {
     for (const [labels, value] of family.samples(view)) {
       // The format cannot escape its separators, and Datadog truncates tags at 200 characters.
@@ -79,9 +80,11 @@ export function* dogStatsdDatagrams(view: LagView, detail: Detail): Generator<st
         yield lines.join("\n");
         [lines, bytes] = [[], 0];
       }
+
       lines.push(line);
       bytes += lineBytes;
     }
   }
+
   if (lines.length > 0) yield lines.join("\n");
 }

@@ -80,6 +80,7 @@ export function* otlpRequests(
       },
     ],
   });
+
   let count = 0;
   for (const family of [...familiesUpTo(detail, all), ...(detail === "group" ? groupLag : [])]) {
     for (const [labels, value] of family.samples(view)) {
@@ -95,6 +96,7 @@ export function* otlpRequests(
       if (count % POINTS_PER_REQUEST === 0) yield request();
     }
   }
+
   if (metrics.length > 0) yield request();
 }
 

@@ -40,8 +40,10 @@ export function* prometheusText(
       () => (status.isUp ? status.lookMs : null),
     ],
   });
+
   for (const family of monitorFamilies) yield* familyText(family, view, clusterLabel);
   if (!status.isUp) return;
+
   for (const family of familiesUpTo(detail, kafkaExporterFamilies))
     yield* familyText(family, view, "");
   for (const family of familiesUpTo(detail, namedClusterFamilies))

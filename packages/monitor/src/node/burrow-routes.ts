@@ -35,9 +35,11 @@ export function burrowRoutes(
   const app = new Hono<Admitted>();
   const viewOf = (c: Context<Admitted>): LagView | undefined =>
     c.req.param("cluster") === clusterName ? monitor.view(c.get("sight")) : undefined;
+
   app.get("/kafka", (c) =>
     respond(c, { message: "cluster list returned", clusters: [clusterName] }),
   );
+
   for (const [path, [description, missing, fieldsOf]] of Object.entries(lookUps)) {
     app.get(path, (c) => {
       const view = viewOf(c);
@@ -47,6 +49,7 @@ export function burrowRoutes(
       return respond(c, { message: `${description} returned`, ...fields });
     });
   }
+
   for (const kind of ["status", "lag"]) {
     app.get(`/kafka/:cluster/consumer/:group/${kind}`, (c) => {
       const { cluster, group } = c.req.param();
@@ -63,6 +66,7 @@ export function burrowRoutes(
       );
     });
   }
+
   app.on(
     "DELETE",
     ["/kafka/:cluster/consumer/:group", "/kafka/:cluster/consumer/:group/topic/:topic"],
@@ -74,6 +78,7 @@ export function burrowRoutes(
       return respond(c, { message: "consumer group removed" });
     },
   );
+
   return app;
 }
 

@@ -36,12 +36,14 @@ export function browserGuard(publicUrl: string | undefined): MiddlewareHandler {
         403,
       );
     }
+
     if (!["GET", "HEAD"].includes(c.req.method) && !isOwnRequest(c, published)) {
       return c.text(
         `Requests that make changes require the ${OWN_HEADER} header and must come from the console's origin.\n`,
         403,
       );
     }
+
     return next();
   };
 }

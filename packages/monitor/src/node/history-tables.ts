@@ -91,6 +91,7 @@ export class HistoryTables {
     const { findCurrentSeries, renewSeries, merge } = this.#statements;
     // Rounded up to the hour, so that a series row is updated hourly instead of at each poll.
     const lastMs = Math.ceil(timeMs / HOUR_MS) * HOUR_MS;
+
     this.database.exec("BEGIN");
     try {
       for (const row of rows) {
@@ -106,6 +107,7 @@ export class HistoryTables {
           row.rebalances,
           row.spanMs,
         ];
+
         for (const [tier, stepMs] of this.#stepsMs.entries())
           merge.run(tier, timeMs - (timeMs % stepMs), series, ...figures);
       }
@@ -146,12 +148,14 @@ export class HistoryTables {
           (otherMs, other) => other <= index || timeMs <= otherMs + this.#stepsMs[other]!,
         ),
     );
+
     const series = numberOf(this.#statements.findSeries, groupId, topic) ?? -1;
     const rows = this.#statements.read.all({
       tier,
       fromMs: fromMs - (fromMs % this.#stepsMs[tier]!),
       series,
     });
+
     return {
       stepMs: this.#stepsMs[tier]!,
       points: rows.map((row) => ({ ...row }) as unknown as HistoryPoint),

@@ -19,6 +19,7 @@ export async function httpRequest({ url, body, clock, signal }: HttpRequest): Pr
   const timer = clock.schedule(RESPONSE_MS_MAX, () =>
     late.abort(new Error(`no response within ${RESPONSE_MS_MAX / 1_000} s`)),
   );
+
   try {
     const { address, headers } = withoutLogin(url);
     const response = await fetch(address, {
@@ -32,6 +33,7 @@ export async function httpRequest({ url, body, clock, signal }: HttpRequest): Pr
       redirect: "manual",
       signal: late.signal,
     });
+
     const text = await textOf(response);
     if (!response.ok)
       throw new Error(`the server returned status ${response.status}, expected 200`);

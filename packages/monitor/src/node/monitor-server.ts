@@ -44,6 +44,7 @@ export function serverProblemsOf({
 }: ServerOptions): ConfigProblem[] {
   const host = addressOf(listen)?.host;
   const problems: ConfigProblem[] = [];
+
   if (host === undefined) {
     problems.push({
       key: "listen",
@@ -65,6 +66,7 @@ export function serverProblemsOf({
       "ASCII characters. Generate one with 'openssl rand -hex 16'.";
     problems.push({ key: "token", problem });
   }
+
   return problems;
 }
 
@@ -109,12 +111,14 @@ export function monitorApp(
     token === undefined || isSameSecret(bearerOf(c), token) ? { sight: undefined } : undefined;
   const app = new Hono<Admitted>({ strict: false });
   app.use(browserGuard(monitor.settings.publicUrl));
+
   // Kubernetes probes and load balancer health checks send no token.
   app.get("/burrow/admin", (c) => c.text("GOOD"));
   app.get("/burrow/admin/ready", (c) =>
     monitor.status.isUp ? c.text("READY") : c.text("STARTING", 503),
   );
   if (extension !== undefined) app.route("/", extension.routes);
+
   app.get("*", (c, next) => {
     const isBrowser = c.req.header("accept")?.includes("text/html") === true;
     if (!isBrowser || /^\/(metrics|v3)(\/|$)/.test(c.req.path)) return next();
@@ -124,6 +128,7 @@ export function monitorApp(
       404,
     );
   });
+
   app.use(async (c, next) => {
     const admitted = await (extension?.admit ?? byToken)(c);
     if (admitted === undefined)
@@ -138,6 +143,7 @@ export function monitorApp(
     });
   });
   app.route("/v3", burrowRoutes(monitor, { readOnly }));
+
   app.notFound(unknownPath);
   app.onError((error, c) => {
     monitor.logger.error(`request failed: ${messageOf(error)}`);

@@ -61,6 +61,7 @@ export function sendTestAlert(
     why: "No action is needed.",
     firstStep: "",
   };
+
   return Promise.all(
     alert.map(async (text) => {
       const receiver = openReceiver(text, clock);

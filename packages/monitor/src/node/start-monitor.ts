@@ -34,6 +34,7 @@ export async function startMonitor(
   const cluster = clusterBehind(kafka);
   const { clock } = kafka.runtime;
   const { history, intervalMs } = settings;
+
   const monitor = new Monitor({
     cluster,
     settings,
@@ -46,6 +47,7 @@ export async function startMonitor(
     afterLook: metricsPusher(settings, clock, settings.logger ?? kafka.logger),
     release: () => (kafka === client ? Promise.resolve() : kafka.close()),
   });
+
   await monitor.nextLook();
   return monitor;
 }

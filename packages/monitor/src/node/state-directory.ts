@@ -17,6 +17,7 @@ export function historyFileOf(
     directory,
     `cluster-at-${createHash("sha256").update(bootstrapServers).digest("hex").slice(0, 16)}`,
   );
+
   let id = clusterId;
   try {
     if (id === null) {
@@ -28,6 +29,7 @@ export function historyFileOf(
   } catch {
     // No id is stored yet, or the directory is not writable, which `HistoryFile` reports.
   }
+
   // The id comes from a broker, so sanitize it to prevent path traversal.
   return id === null ? undefined : path.join(directory, `lag-${id.replace(/[^\w-]/g, "_")}.sqlite`);
 }

@@ -66,15 +66,18 @@ function figuresOf(group: GroupState, positions: readonly Position[]): LagFigure
   const counted = relevantPositions(group, positions).map(({ found }) => found);
   const unread = fold(all, (each) => each.unread, add);
   if (unread === null) return unknownFigures;
+
   const arrivalRate = fold(counted, (each) => each.recordsPerSecond?.in ?? null, add);
   const out = fold(counted, (each) => each.recordsPerSecond?.out ?? 0, add) ?? 0;
   const recordsPerSecond = arrivalRate === null ? null : { in: arrivalRate, out };
   const waitingMs = fold(counted, (each) => each.waitingMs, Math.max);
+
   // The group has caught up when its slowest late partition has.
   const late = counted.filter(({ health }) => health !== "ok");
   const lastMs =
     fold(late, (each) => each.caughtUpInMs ?? Infinity, Math.max) ??
     caughtUpInMs(unread, recordsPerSecond);
+
   return {
     health: healths[fold(counted, ({ health }) => healths.indexOf(health), Math.min)!]!,
     lag: fold(all, (each) => each.lag, add),

@@ -44,6 +44,7 @@ export class ClusterState {
     }
     this.clusterId = view.clusterId;
     this.brokers = view.brokers;
+
     for (const topic of this.topics.values()) {
       const { name, topicId } = topic;
       if (isSameTopic(topic, view.topics.get(name))) continue;
@@ -52,6 +53,7 @@ export class ClusterState {
       if (this.#deleted.size > DELETED_TOPICS_KEPT)
         this.#deleted.delete(this.#deleted.keys().next().value!);
     }
+
     for (const described of view.topics.values()) {
       const topic = this.topics.get(described.name) ?? this.#add(described, nowMs);
       if (topic.topicId === ZERO_UUID) topic.topicId = described.topicId;

@@ -216,6 +216,7 @@ export class Position {
     } else if (poll.followedSinceMs === undefined && this.#differs(now)) {
       this.committed(now, timeMs);
     }
+
     if (offset === this.offset) return;
     if (this.offset === null) {
       this.#addMove({ offset, timeMs }, poll.stepMs);
@@ -226,6 +227,7 @@ export class Position {
       this.movedMs = this.#differs(now) ? timeMs : Math.max(this.movedMs, timeMs - poll.intervalMs);
       this.#addMove({ offset, timeMs: this.movedMs }, poll.stepMs);
     }
+
     this.offset = offset;
   }
 

@@ -23,6 +23,7 @@ export function lz4ContentBytes(bytes: Uint8Array, blocks: readonly Lz4Block[]):
 function blockBytes(bytes: Uint8Array, position: number, end: number): number {
   let size = 0;
   let at = position;
+
   while (at < end) {
     const token = bytes[at]!;
     at += 1;
@@ -39,6 +40,7 @@ function blockBytes(bytes: Uint8Array, position: number, end: number): number {
     at += literals + OFFSET_BYTES;
     // The last sequence of a block ends with its literals.
     if (at - OFFSET_BYTES >= end) break;
+
     let match = token & 0x0f;
     if (match === LONG_LENGTH) {
       let byte = 255;
@@ -50,5 +52,6 @@ function blockBytes(bytes: Uint8Array, position: number, end: number): number {
     }
     size += match + MATCH_BYTES_MIN;
   }
+
   return size;
 }

@@ -120,6 +120,7 @@ function measureFrame(bytes: Uint8Array, budgetBytes: number): FrameMeasure | st
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const header = readHeader(bytes, view);
   if (typeof header === "string") return header;
+
   const blocks: Lz4Block[] = [];
   let contentBytes = 0;
   let at = header.firstBlockAt;
@@ -128,6 +129,7 @@ function measureFrame(bytes: Uint8Array, budgetBytes: number): FrameMeasure | st
     const size = view.getUint32(at, true);
     at += SIZE_BYTES;
     if (size === 0) break;
+
     const length = size & ~STORED_BIT;
     if (length > header.blockBytesMax || length > bytes.length - at) {
       return `block of ${length} bytes, with ${bytes.length - at} left`;
@@ -137,6 +139,7 @@ function measureFrame(bytes: Uint8Array, budgetBytes: number): FrameMeasure | st
     blocks.push({ at, end: at + length, isStored });
     at += length + header.blockTrailerBytes;
   }
+
   const frameBytes = at + header.frameTrailerBytes;
   if (frameBytes > bytes.length) return "the frame's checksum is cut off";
   // Computing the exact size is slow, so do it only if the cheap bound exceeds the budget.

@@ -21,6 +21,7 @@ export function compressLz4Block(bytes: Uint8Array): Uint8Array {
   // In the worst case, literals add one length byte per 255 bytes, plus a fixed overhead.
   const block = new Uint8Array(bytes.length + Math.ceil(bytes.length / 255) + 16);
   let at = 0;
+
   const sequence = (from: number, end: number, matchLength: number): void => {
     const literals = end - from;
     block[at] = (Math.min(literals, LONG_LENGTH) << 4) | Math.min(matchLength, LONG_LENGTH);
@@ -28,6 +29,7 @@ export function compressLz4Block(bytes: Uint8Array): Uint8Array {
     block.set(bytes.subarray(from, end), at);
     at += literals;
   };
+
   const literalsAt = findMatches(bytes, (from, matchAt, distance, matchBytes) => {
     const matchLength = matchBytes - MATCH_BYTES_MIN;
     sequence(from, matchAt, matchLength);
@@ -54,6 +56,7 @@ export function decompressLz4Blocks(frame: Uint8Array, blocks: readonly Lz4Block
 
 function decompressBlock(block: Uint8Array, output: OutputBuffer): void {
   let at = 0;
+
   const next = (): number => {
     at += 1;
     return block[at - 1] ?? failBlock("it is cut off");
@@ -64,12 +67,14 @@ function decompressBlock(block: Uint8Array, output: OutputBuffer): void {
     for (let byte = 255; byte === 255; sum += byte) byte = next();
     return sum;
   };
+
   for (;;) {
     const token = next();
     const literals = length(token >> 4);
     output.addLiterals(block, at, literals);
     at += literals;
     if (at === block.length) return;
+
     const distance = next() | (next() << 8);
     output.addMatch(distance, length(token & 0x0f) + MATCH_BYTES_MIN);
   }

@@ -32,6 +32,7 @@ export function findMatches(bytes: Uint8Array, onMatch: OnMatch): number {
   const searchEnd = bytes.length - NO_MATCH_AT_END;
   let literalsAt = 0;
   let at = 1;
+
   while (at <= searchEnd) {
     const word = wordAt(bytes, at);
     const hash = Math.imul(word, 0x9e37_79b1) >>> (32 - HASH_BITS);
@@ -41,12 +42,14 @@ export function findMatches(bytes: Uint8Array, onMatch: OnMatch): number {
       at += 1 + ((at - literalsAt) >> SKIP_BITS);
       continue;
     }
+
     let end = at + MATCH_BYTES_MIN;
     while (end < matchEnd && bytes[end] === bytes[end - at + earlier]) end += 1;
     onMatch(literalsAt, at, at - earlier, end - at);
     literalsAt = end;
     at = end;
   }
+
   return literalsAt;
 }
 

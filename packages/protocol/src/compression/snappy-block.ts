@@ -27,12 +27,14 @@ export function compressSnappyBlock(bytes: Uint8Array): Uint8Array {
   }
   block[at] = size;
   at += 1;
+
   const literals = (from: number, end: number): void => {
     if (end === from) return;
     at = writeLiteralsTag(block, at, end - from - 1);
     block.set(bytes.subarray(from, end), at);
     at += end - from;
   };
+
   const literalsAt = findMatches(bytes, (from, matchAt, distance, matchBytes) => {
     literals(from, matchAt);
     for (let rest = matchBytes; rest > 0; rest -= MATCH_IN_TAG_MAX) {
@@ -61,6 +63,7 @@ export function snappyBlockBytes(block: Uint8Array): number | undefined {
 export function decompressSnappyBlock(block: Uint8Array): Uint8Array {
   const output = new OutputBuffer(snappyBlockBytes(block) ?? failBlock("it does not say its size"));
   let at = block.findIndex((byte) => byte < 0x80) + 1;
+
   const littleEndian = (count: number): number => {
     if (count > block.length - at) failBlock("it is cut off");
     let value = 0;
@@ -68,6 +71,7 @@ export function decompressSnappyBlock(block: Uint8Array): Uint8Array {
     at += count;
     return value;
   };
+
   while (at < block.length) {
     const tag = block[at]!;
     at += 1;
@@ -91,6 +95,7 @@ export function decompressSnappyBlock(block: Uint8Array): Uint8Array {
         break;
     }
   }
+
   return output.complete();
 }
 

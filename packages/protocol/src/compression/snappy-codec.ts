@@ -74,20 +74,24 @@ function framedBlocks(bytes: Uint8Array): Uint8Array[] | string {
   const blocks: Uint8Array[] = [];
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let at = 0;
+
   while (at < bytes.length) {
     if (hasMagicAt(bytes, at)) {
       at += HEADER_BYTES;
       continue;
     }
+
     if (at + LENGTH_BYTES > bytes.length) return "snappy: the length of a block is cut off";
     const length = view.getInt32(at);
     at += LENGTH_BYTES;
     if (length < 0 || length > bytes.length - at) {
       return `snappy: block of ${length} bytes, with ${bytes.length - at} left`;
     }
+
     blocks.push(bytes.subarray(at, at + length));
     at += length;
   }
+
   return at > bytes.length ? "snappy: the header is cut off" : blocks;
 }
 

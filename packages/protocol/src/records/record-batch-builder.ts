@@ -159,10 +159,12 @@ export class RecordBatchBuilder {
       payloadBytes(valueLength);
     const recordBytes = varintBytes(bodyBytes) + bodyBytes;
     if (this.#at + recordBytes > limitBytes) return false;
+
     if (this.#count === 0 && this.#options.deleteHorizonMs === undefined) {
       this.#baseTimestamp = record.timestamp;
     }
     this.#reserve(recordBytes);
+
     const bytes = this.#buffer;
     let at = putVarint(bytes, this.#at, bodyBytes);
     bytes[at] = 0;
@@ -172,6 +174,7 @@ export class RecordBatchBuilder {
     at = putPayload(bytes, at, record.value, valueLength);
     const { headers } = record;
     this.#at = headers === undefined ? putVarint(bytes, at, 0) : putHeaders(bytes, at, headers);
+
     this.#count += 1;
     this.#nextOffset = this.#baseOffset + offsetDelta + 1;
     if (record.timestamp > this.#maxTimestamp) this.#maxTimestamp = record.timestamp;
@@ -239,6 +242,7 @@ export class RecordBatchBuilder {
     const bytes = this.#assemble();
     const options = this.#options;
     const lastOffset = options.lastOffset ?? Math.max(this.#nextOffset - 1, this.#baseOffset);
+
     putInt64(bytes, header.BASE_OFFSET_AT, this.#baseOffset);
     putInt32(bytes, header.LENGTH_AT, bytes.length - header.LOG_OVERHEAD_BYTES);
     putInt32(bytes, header.PARTITION_LEADER_EPOCH_AT, options.partitionLeaderEpoch ?? -1);
@@ -252,6 +256,7 @@ export class RecordBatchBuilder {
     putInt16(bytes, header.PRODUCER_EPOCH_AT, this.#producerEpoch);
     putInt32(bytes, header.BASE_SEQUENCE_AT, this.#baseSequence);
     putInt32(bytes, header.RECORD_COUNT_AT, this.#count);
+
     putInt32(bytes, header.CRC_AT, crc32c(bytes.subarray(header.ATTRIBUTES_AT)));
     return bytes;
   }

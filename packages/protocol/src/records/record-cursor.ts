@@ -57,12 +57,14 @@ export class RecordCursor {
   next(): boolean {
     const varints = this.#varints;
     if (this.fault !== undefined || varints.position >= this.#end) return false;
+
     const length = varints.varint();
     if (varints.failed) return this.#stop("its length is cut off or too long");
     const recordEnd = varints.position + length;
     if (length < 0 || recordEnd > this.#end) {
       return this.#stop(`its length is ${length}, with ${this.#end - varints.position} bytes left`);
     }
+
     varints.end = recordEnd;
     varints.skip(1);
     this.timestampDelta = varints.varlong();
@@ -76,6 +78,7 @@ export class RecordCursor {
     this.headerCount = varints.varint();
     this.headersAt = varints.position;
     if (this.headerCount !== 0 && !this.#skipHeaders(recordEnd)) return false;
+
     if (varints.failed) return this.#stop("its parts go beyond its length");
     if (varints.position !== recordEnd) {
       return this.#stop(`${recordEnd - varints.position} bytes are left after its headers`);

@@ -51,6 +51,7 @@ export function findRecordErrors(
   records?: Uint8Array,
 ): RecordErrors | undefined {
   if (records === undefined && batch.compressionCodec !== 0) return findHeaderErrors(batch, rules);
+
   const cursor =
     records === undefined
       ? new RecordCursor(batch.bytes, batch.position + BATCH_HEADER_BYTES, batch.endPosition)
@@ -68,11 +69,13 @@ export function findRecordErrors(
       recordErrors.push({ batchIndex, message });
       continue;
     }
+
     const message = timestampError(batch, cursor, rules);
     if (message === undefined) continue;
     hasBadTimestamp = true;
     recordErrors.push({ batchIndex, message });
   }
+
   if (recordErrors.length === 0) return undefined;
   return hasBadTimestamp
     ? badTimestamps(recordErrors)
@@ -135,8 +138,10 @@ function timestampText(
       "Producer should not set timestamp type to LogAppendTime."
     );
   }
+
   const { nowMs, beforeMaxMs, afterMaxMs } = rules;
   if (nowMs - timestamp <= beforeMaxMs && timestamp - nowMs <= afterMaxMs) return undefined;
+
   const range = `[${boundary(nowMs, beforeMaxMs, -1n)}, ${boundary(nowMs, afterMaxMs, 1n)}]`;
   return (
     `Timestamp ${timestamp} of message with offset ${offset} is out of range. ` +

@@ -47,6 +47,7 @@ export function walkPlainRecords(
   // The OR of all key lengths, which is negative if any key is null.
   let keyLengths = 0;
   let at = from;
+
   for (let index = 0; index < count; index += 1) {
     const length = shortVarint(bytes, at);
     at += sizeOf(length);
@@ -63,11 +64,13 @@ export function walkPlainRecords(
     const areShort = (length | timestampDelta | offsetDelta | key | value) >= 0;
     if (!areShort || valueOf(offsetDelta) !== index || at + 1 !== end || bytes[at] !== 0)
       return undefined;
+
     at = end;
     keyLengths |= valueOf(key);
     minDelta = Math.min(minDelta, valueOf(timestampDelta));
     maxDelta = Math.max(maxDelta, valueOf(timestampDelta));
   }
+
   const minTimestamp = baseTimestamp + minDelta;
   if (count <= 0 || at !== to || minTimestamp < 0) return undefined;
   return {
@@ -105,18 +108,21 @@ export function walkAnyRecords(batch: BatchHead, bytes: Uint8Array): RecordWalk 
   let minTimestamp = Number.POSITIVE_INFINITY;
   let maxTimestamp = Number.NEGATIVE_INFINITY;
   let hasNullKey = false;
+
   for (let index = 0; index < count; index += 1) {
     if (!cursor.next())
       return failedWalk(`record ${index} of ${count}: ${cursor.fault ?? "is missing"}`);
     if (cursor.offsetDelta !== index) {
       return failedWalk(`record ${index} of ${count}: offset delta is ${cursor.offsetDelta}`);
     }
+
     if (cursor.keyLength < 0) hasNullKey = true;
     const timestamp = baseTimestamp + cursor.timestampDelta;
     if (timestamp === NO_TIMESTAMP) continue;
     if (timestamp < minTimestamp) minTimestamp = timestamp;
     if (timestamp > maxTimestamp) maxTimestamp = timestamp;
   }
+
   if (!cursor.isAtEnd) return failedWalk(`bytes are left after its ${count} records`);
   if (maxTimestamp < minTimestamp) minTimestamp = maxTimestamp = NO_TIMESTAMP;
   return { fault: undefined, minTimestamp, maxTimestamp, hasNullKey };

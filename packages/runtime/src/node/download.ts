@@ -40,6 +40,7 @@ async function open(
   signal: AbortSignal,
 ): Promise<AsyncIterable<Uint8Array>> {
   if (url.protocol === "file:") return createReadStream(url, { signal });
+
   const post = form && {
     method: "POST",
     headers: { authorization: form.authorization },
@@ -52,6 +53,7 @@ async function open(
     },
   );
   if (status === 200 && body !== null) return body;
+
   await body?.cancel();
   throw new Error(`found HTTP status ${status}, expected 200`);
 }

@@ -18,6 +18,7 @@ export function jsonLogger(options: JsonLogOptions, component: string): Logger {
     const entry = { time, level, nodeId: options.nodeId(), component, message };
     options.write(`${escapeControls(JSON.stringify(entry))}\n`);
   };
+
   return {
     get level() {
       return options.level;

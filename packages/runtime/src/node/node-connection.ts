@@ -147,6 +147,7 @@ function joinSmall(chunks: readonly Uint8Array[]): Uint8Array[] {
       at += 1;
       continue;
     }
+
     const piece = Buffer.allocUnsafe(bytes);
     for (let to = 0; at < end; at += 1) {
       piece.set(chunks[at]!, to);
@@ -154,6 +155,7 @@ function joinSmall(chunks: readonly Uint8Array[]): Uint8Array[] {
     }
     if (bytes > 0) pieces.push(piece);
   }
+
   return pieces;
 }
 

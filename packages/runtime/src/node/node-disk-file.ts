@@ -179,6 +179,7 @@ export class NodeDiskFile implements DiskFile {
         remainingBytes -= piece.byteLength;
         group.push(piece);
       }
+
       let written = fs.writevSync(descriptor, group, this.#bytes);
       this.#bytes += written;
       // Advance past the written bytes, which may end in the middle of a chunk.

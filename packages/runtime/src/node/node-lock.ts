@@ -31,15 +31,18 @@ function lockBySocket(file: string): DiskLock {
   const { O_RDWR, O_CREAT } = fs.constants;
   const existed = fs.existsSync(file);
   const descriptor = diskCall("open", file, () => fs.openSync(file, O_RDWR | O_CREAT, 0o644));
+
   try {
     const socket = claim(abstractName(file));
     if (socket === undefined) throw lockedError(file, findOpener(descriptor));
+
     // Reading /proc/locks takes several milliseconds, and a new file cannot have a holder.
     const javaHolder = existed ? findJavaHolder(descriptor) : undefined;
     if (javaHolder !== undefined) {
       socket.close();
       throw lockedError(file, javaHolder);
     }
+
     // Keep the descriptor open, so that a competing process can identify the holder.
     return once(() => {
       socket.close();

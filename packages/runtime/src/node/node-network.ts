@@ -76,12 +76,14 @@ export class NodeNetwork implements Network {
   connect(address: ConnectAddress, receiver: Receiver): Promise<Connection> {
     const endpoint = `${address.host}:${address.port}`;
     const { signal, timeoutMs } = address;
+
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
       const onread = new OnRead();
       const factory = this.#socketFactory;
       const { socket, readyEvent } =
         factory === undefined ? openSocket(address, onread) : openSocketBy(factory, address);
+
       const settled = (): void => {
         timeout.cancel();
         alive.cancel();
@@ -99,11 +101,13 @@ export class NodeNetwork implements Network {
         reject(toNetworkError(`cannot connect to ${endpoint}`, error));
       };
       const onAbort = (): void => fail(signal?.reason);
+
       const alive = this.#clock.keepAlive();
       const timeout = scheduleExpiry(this.#clock, timeoutMs, () => {
         const waited = `no response within ${timeoutMs} ms`;
         fail(new NetworkError(`cannot connect to ${endpoint}: ${waited}.`, { code: "TIMEOUT" }));
       });
+
       signal?.addEventListener("abort", onAbort);
       socket.once("error", onError);
       socket.once(readyEvent, () => {

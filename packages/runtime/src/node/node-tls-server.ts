@@ -44,14 +44,17 @@ export class NodeTlsServer implements TlsServer {
     this.#authorities = certificatesIn(options.ca ?? "");
     if (clientAuth !== "none" && this.#authorities.length === 0)
       throw new Error("the truststore has no certificate");
+
     // Any CA in a context makes Node parse all default CAs, which takes 15 ms. So validate the key
     // without CAs, and create a context with CAs only when the first client connects.
     const context = contextOf(options, []);
     requirePrivateParts(context, { verifiesClients: clientAuth !== "none" });
     if (clientAuth === "none") this.#context = context;
+
     this.#chain = ownChain(options);
     const [leaf] = this.#chain;
     if (leaf === undefined) throw new Error("the keystore has no certificate for its key");
+
     this.subject = leaf.subject;
     this.alternativeNames = leaf.subjectAltName?.split(", ") ?? [];
     this.validFromMs = RealDate.parse(leaf.validFrom);
@@ -80,6 +83,7 @@ export class NodeTlsServer implements TlsServer {
       requestCert: clientAuth !== "none",
       rejectUnauthorized: clientAuth === "required",
     }) as tls.TLSSocket & PrivateParts;
+
     const handshake = deferred<void>();
     socket.once("secure", handshake.resolve);
     socket.once("close", () =>
@@ -94,6 +98,7 @@ export class NodeTlsServer implements TlsServer {
     });
     // Without this call, errors after the handshake would be dropped.
     socket._releaseControl();
+
     await handshake.promise;
     return {
       socket,

@@ -74,11 +74,13 @@ export class NodeWorkers implements Workers {
         reject(new Error("workers: cannot run a job because the pool is closed."));
         return;
       }
+
       const moduleUrl = locateModule(job.moduleUrl);
       if (moduleUrl === undefined && job.moduleUrl.endsWith(".job.ts")) {
         resolve(runOnMainThread(job, input, signal));
         return;
       }
+
       const located = { ...job, moduleUrl: moduleUrl ?? job.moduleUrl };
       this.#waiting.push({ job: located, input, transfer, signal, resolve, reject });
       this.#assign();
@@ -107,11 +109,13 @@ export class NodeWorkers implements Workers {
     while (this.#waiting.length > 0) {
       const thread = this.#idleThread();
       if (thread === undefined) return;
+
       const task = this.#waiting.shift()!;
       if (task.signal?.aborted === true) {
         task.reject(task.signal.reason);
         continue;
       }
+
       const { moduleUrl, exportName } = task.job;
       const message = { moduleUrl, exportName, input: task.input };
       try {
@@ -121,6 +125,7 @@ export class NodeWorkers implements Workers {
         task.reject(error);
         continue;
       }
+
       thread.task = task;
       // A thread keeps the process alive only while it runs a job.
       thread.worker.ref();
@@ -132,9 +137,11 @@ export class NodeWorkers implements Workers {
   #idleThread(): Thread | undefined {
     for (const thread of this.#threads) if (thread.task === undefined) return thread;
     if (this.#threads.size >= this.#threadCountMax) return undefined;
+
     const worker = new (nodeThreads().Worker)(threadSource, { eval: true });
     const thread: Thread = { worker, task: undefined, onAbort: () => {} };
     thread.worker.unref();
+
     thread.worker.on("message", (reply: { output?: unknown; error?: unknown }) => {
       const task = thread.task;
       thread.task = undefined;
@@ -152,6 +159,7 @@ export class NodeWorkers implements Workers {
         new Error(`workers: a thread exited with code ${code} during a job.`),
       );
     });
+
     this.#threads.add(thread);
     return thread;
   }

@@ -48,6 +48,7 @@ export function openSocket(address: ConnectAddress, onread: OnRead): OpeningSock
     onread,
   };
   if (address.tls === undefined) return { socket: net.connect(options), readyEvent: "connect" };
+
   try {
     const socket = nodeTls().connect({ ...options, ...nodeTlsOptions(address.tls, host) });
     // `tls.connect` ignores these options.

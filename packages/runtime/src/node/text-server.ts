@@ -65,6 +65,7 @@ async function send(
     response.writeHead(405, { allow: "GET, HEAD" }).end();
     return;
   }
+
   const [path = "", query] = url.split("?");
   const hostName = (headers.host ?? "").replace(/:\d+$/, "");
   const { status, contentType, chunks } = respond({
@@ -76,17 +77,20 @@ async function send(
     "content-type": contentType ?? "text/plain; charset=utf-8",
     "x-content-type-options": "nosniff",
   });
+
   let text = "";
   let sliceEndMs = realMonotonicMs() + SLICE_MS;
   for (const chunk of method === "GET" ? chunks : []) {
     text += chunk;
     if (realMonotonicMs() < sliceEndMs) continue;
+
     if (!response.write(text)) await untilDrained(response);
     await new Promise<void>((resolve) => setImmediate(resolve));
     if (response.destroyed) return;
     text = "";
     sliceEndMs = realMonotonicMs() + SLICE_MS;
   }
+
   response.end(text);
 }
 

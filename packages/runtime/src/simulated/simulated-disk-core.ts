@@ -112,6 +112,7 @@ export class SimulatedDiskCore {
     return new Promise((resolve, reject) => {
       const failed = this.enter(kind, path);
       if (failed === undefined) begin();
+
       const finish = (): void => {
         try {
           this.faults.throwIfCrashed(path);
@@ -121,6 +122,7 @@ export class SimulatedDiskCore {
           reject(error);
         }
       };
+
       // A volatile disk completes in the next event-loop iteration, so that back-to-back calls
       // cannot starve other work. A real timer would add a millisecond.
       if (this.#isVolatile) void microtasksDone().then(finish);

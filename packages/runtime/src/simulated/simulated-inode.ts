@@ -85,6 +85,7 @@ export class SimulatedInode {
     const changes = this.#unsynced;
     const outcome = random.integer(4);
     if (outcome === 0 || changes.length === 0) return image;
+
     if (outcome === 1) {
       for (const change of changes) apply(image, change);
     } else if (outcome === 2) {
@@ -99,6 +100,7 @@ export class SimulatedInode {
         else if (choice === 2) tear(image, change, random);
       }
     }
+
     this.#lengthen(image, random);
     return image;
   }

@@ -159,8 +159,10 @@ export class SimulatedNetwork {
     const to = ownNames.has(address.host) ? from : address.host;
     const remote: Address = { host: to, port: address.port };
     const { signal } = address;
+
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted();
+
       const settled = (): void => {
         timeout.cancel();
         signal?.removeEventListener("abort", onAbort);
@@ -171,6 +173,7 @@ export class SimulatedNetwork {
         reject(signal?.reason);
       };
       signal?.addEventListener("abort", onAbort);
+
       const fail = (code: string, reason: string): void => {
         settled();
         const endpoint = `${address.host}:${address.port}`;
@@ -185,6 +188,7 @@ export class SimulatedNetwork {
         fail("TLS", "the simulated network has no TLS");
         return;
       }
+
       // Retried until the link is unblocked in both directions.
       const arrive = (): void => {
         if (!isWaiting) return;
@@ -198,12 +202,14 @@ export class SimulatedNetwork {
           fail("ECONNREFUSED", "connection refused");
           return;
         }
+
         settled();
         const [clientEnd, serverEnd] = this.#pair({ host: from, port: this.#freePort() }, remote);
         clientEnd.start(receiver);
         serverEnd.start(listener.accept(serverEnd));
         this.#afterLatency(() => resolve(clientEnd));
       };
+
       this.#afterLatency(arrive);
     });
   }

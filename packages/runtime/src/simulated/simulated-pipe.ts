@@ -100,6 +100,7 @@ export class SimulatedPipe {
 
   readonly #send = (): void => {
     if (this.#isBroken) return;
+
     const hadQueue = this.#queuedBytes > 0;
     while (this.#queue.length > 0 && this.#wireBytes < WINDOW_BYTES) {
       const first = this.#queue[0]!;
@@ -111,6 +112,7 @@ export class SimulatedPipe {
       this.#wireBytes += bytes.byteLength;
       this.#transmit(bytes);
     }
+
     if (this.#queue.length > 0) return;
     if (hadQueue) this.#options.drained();
     if (this.#end === "queued" && !this.#isBroken) {
@@ -135,6 +137,7 @@ export class SimulatedPipe {
     const first = this.#wire[0];
     // The tolerance absorbs floating-point rounding in the arrival time.
     if (first === undefined || first.arriveMs > clock.monotonicMs() + 1e-6) return;
+
     if (first.bytes.byteLength > 0) {
       const takenBytes = deliver(first.bytes);
       this.#wireBytes -= takenBytes;
@@ -145,6 +148,7 @@ export class SimulatedPipe {
       if (this.#queue.length > 0) this.#defer(this.#send);
       return;
     }
+
     this.#wire.shift();
     this.#end = "arrived";
     ended();

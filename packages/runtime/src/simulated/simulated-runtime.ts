@@ -49,6 +49,7 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
   const { isFast = false } = options;
   const traced = isFast ? {} : { trace };
   const { startMs, networkLatencyMsMax, diskCapacityBytes, diskLatencyMsMax = 5 } = options;
+
   const clock = new SimulatedClock({
     random,
     isFast,
@@ -61,6 +62,7 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
     ...traced,
     ...(networkLatencyMsMax === undefined ? {} : { latencyMsMax: networkLatencyMsMax }),
   });
+
   const counts = new Map<string, number>();
   const node = (name: string): SimulatedNode => {
     // A machine that replaces one with the same name must not generate the same ids.
@@ -78,6 +80,7 @@ export function simulatedRuntime(options: SimulatedRuntimeOptions): SimulatedRun
     });
     return new SimulatedNode({ name, clock, network: links, disk, random: ownRandom });
   };
+
   const { crypto, disk, network, workers } = node("localhost");
   return {
     clock,

@@ -24,6 +24,7 @@ export class SimulatedWorkers implements Workers {
   ): Promise<Awaited<Output>> {
     return new Promise((resolve, reject) => {
       if (this.#isClosed) throw new Error("workers: cannot run a job because the pool is closed.");
+
       // Clone and transfer values as between real threads, so that no memory is shared.
       const arrived = structuredClone(input, { transfer });
       this.#clock.schedule(this.#random.next() * JOB_MS_MAX, () => {

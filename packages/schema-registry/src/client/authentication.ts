@@ -21,10 +21,12 @@ export function authentication(settings: RegistrySettings): Authenticate {
       "basicAuthUserInfo",
       "Set either basic or bearer authentication, not both.",
     );
+
   const headers = {
     ...(cluster !== null && { "target-sr-cluster": cluster }),
     ...(pool !== null && { "confluent-identity-pool-id": pool }),
   };
+
   return async (url) => {
     if (token !== undefined) return { ...headers, authorization: `Bearer ${await token()}` };
     const credentials = userInfo ?? percentDecoded(`${url.username}:${url.password}`);
@@ -41,10 +43,12 @@ function bearerToken(settings: RegistrySettings): (() => Promise<string>) | unde
   }
   if ((source ?? settings.bearerAuthIssuerEndpointUrl ?? settings.bearerAuthClientId) === null)
     return undefined;
+
   const key = "bearerAuthIssuerEndpointUrl";
   const url = URL.parse(requireSetting(settings, key));
   if (url === null || !/^https?:$/.test(url.protocol) || url.username !== "")
     throw invalidOption(key, `${key} must be an http: or https: URL without credentials.`);
+
   const tokens = endpointTokens({
     url,
     clientId: requireSetting(settings, "bearerAuthClientId"),

@@ -51,6 +51,7 @@ export function registrySettings(options: SchemaRegistryClientOptions): Registry
   const entries = entriesOf(properties);
   const tlsEntries = entries.filter(({ key }) => key.startsWith("ssl."));
   const headerEntries = entries.filter(({ key }) => key.startsWith(HEADER));
+
   const file = readProperties(
     registryConfigs,
     entries.filter((entry) => !tlsEntries.includes(entry) && !headerEntries.includes(entry)),
@@ -58,6 +59,7 @@ export function registrySettings(options: SchemaRegistryClientOptions): Registry
   const configured = Object.fromEntries(
     Object.entries(keys).filter(([, value]) => value !== undefined),
   );
+
   const { values, notes } = readOptions(
     registryConfigs,
     { ...file.options, ...configured },

@@ -59,6 +59,7 @@ export class RestClient {
     const { status, text } = await this.#throttledExchange(url, call);
     const json = status === 204 ? null : jsonOf(text);
     if (status < 300 && json !== undefined) return json;
+
     const { error_code: errorCode, message } = (json ?? {}) as {
       error_code?: number;
       message?: unknown;
@@ -69,6 +70,7 @@ export class RestClient {
         : "Check the URL and the credentials.";
     // A 2xx response without JSON is not from the registry. It may be a maintenance page.
     const isTemporary = status < 300 || status >= 500 || [408, 429].includes(status);
+
     throw new SchemaRegistryError(
       isTemporary ? "REGISTRY_UNAVAILABLE" : "REGISTRY_REJECTED",
       `The schema registry at ${url.origin} returned status ${status}${json === undefined ? " without JSON" : ""} ` +
@@ -94,6 +96,7 @@ export class RestClient {
     const timeoutMs = this.settings.httpConnectTimeoutMs + this.settings.httpReadTimeoutMs;
     const timeout = new AbortController();
     const timer = runtime.clock.schedule(timeoutMs, () => timeout.abort());
+
     try {
       return await this.#send({
         ...call,

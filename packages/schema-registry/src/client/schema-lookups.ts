@@ -114,6 +114,7 @@ export class SchemaLookups {
   async sourceOf(root: FoundSchema, rootSubject = ""): Promise<SchemaSource> {
     const seen = new Set<string>();
     const references: { name: string; text: string }[] = [];
+
     const visit = async (schema: FoundSchema, parent: string): Promise<void> => {
       for (const { name, subject: referencedSubject, version } of schema.references ?? []) {
         const subject = inContext(referencedSubject, { parent });
@@ -124,11 +125,13 @@ export class SchemaLookups {
             "INVALID_SCHEMA",
             `The schema has more than ${REFERENCE_COUNT_MAX} references.`,
           );
+
         const referenced = await this.version(subject, version);
         await visit(referenced, subject);
         references.push({ name, text: referenced.schema });
       }
     };
+
     await visit(root, inContext(root.subject ?? "", { parent: rootSubject }));
     return { type: root.schemaType ?? "AVRO", text: root.schema, references };
   }
@@ -141,6 +144,7 @@ export class SchemaLookups {
   ): Promise<SchemaVersion> {
     const query = normalize ? "?normalize=true" : "";
     const versions = new Map<LocalSchema, number>();
+
     const visit = async (parent: string, schema: LocalSchema): Promise<SchemaVersion> => {
       const path = subjectPath(parent);
       const references = [];
@@ -149,6 +153,7 @@ export class SchemaLookups {
           versions.set(each, (await visit(inContext(each.subject, { parent }), each)).version);
         references.push({ name: each.name, subject: each.subject, version: versions.get(each) });
       }
+
       const body = { schemaType: schema.type, schema: schema.text, references };
       if (registers) {
         const registered = await this.#cachedLookup(`${path}/versions${query}`, body);
@@ -157,6 +162,7 @@ export class SchemaLookups {
       }
       return this.#cachedLookup(path + query, body);
     };
+
     return visit(subject, root);
   }
 

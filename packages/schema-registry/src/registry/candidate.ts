@@ -33,6 +33,7 @@ export class Candidate {
     const { schemaType, metadata, ruleSet } = request;
     if (request.schema.trim() === "")
       throw new InvalidSchemaError('The schema is empty. Send its text in the "schema" field.');
+
     this.#resolver = resolver;
     this.#config = configOf(resolver.state, request.subject);
     this.#form = request.normalize || this.#config.normalize ? "normalized" : "canonical";
@@ -45,6 +46,7 @@ export class Candidate {
         return { ...reference, version: (latest ?? reference).version };
       }),
     );
+
     this.#request = { ...request, references };
     this.#parsed = resolver.parse(this.#request);
     this.content = {
@@ -141,12 +143,14 @@ export class Candidate {
       return [
         `SCHEMA_TYPE_CHANGED: The type of ${old} is ${stored.schemaType}. Use another subject, or set the compatibility level to NONE.`,
       ];
+
     const options = { isLenient: compatibilityPolicy === "LENIENT" };
     const check = (reader: ParsedSchema, writer: ParsedSchema, roles: string): string[] =>
       withCheckTimeout(() => reader.problemsReading(writer, options)).map(
         ({ kind, path, description }) => `${kind} at ${path || "/"} (${roles}): ${description}`,
       );
     const previous = this.#parseStored(stored);
+
     return [
       ...(level.startsWith("FORWARD")
         ? []

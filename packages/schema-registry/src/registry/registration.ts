@@ -137,6 +137,7 @@ function importVersion(
   // Keeping the source registry's text preserves the GUID. A base64 descriptor is stored as text.
   const keepsText = !request.normalize && /[{;"]/.test(request.schema);
   const content = keepsText ? { ...candidate.content, schema: request.schema } : candidate.content;
+
   const [holder] = state.holders(id);
   if (holder !== undefined && !candidate.matches(holder))
     reject(
@@ -148,6 +149,7 @@ function importVersion(
       "NOT_PERMITTED",
       `Version ${version} of ${quoted(subject)} has a different id. Delete it permanently, or use another version.`,
     );
+
   return {
     ...(holder ?? { ...content, guid: schemaGuid(content) }),
     subject,
@@ -163,10 +165,12 @@ function storeChange(state: RegistryState, added: StoredVersion): Change<StoredV
       "NOT_PERMITTED",
       `Ids and versions cannot exceed ${INT32_MAX}. Use IMPORT mode to choose unused ones.`,
     );
+
   // Earlier releases compute a different GUID for metadata and rules, but honor a stored MD5.
   const md5 = Buffer.from(added.guid.replaceAll("-", ""), "hex").toString("base64");
   const record = versionRecord(added.metadata || added.ruleSet ? { ...added, md5 } : added);
   if (Buffer.byteLength(record.value!) > SCHEMA_BYTES_MAX) rejectTooLarge();
+
   const superseded = state
     .versions(added.subject)
     .filter(

@@ -52,11 +52,13 @@ export class SchemaResolver {
   #referencesOf(root: SchemaContent): { name: string; text: string }[] {
     const found = new Map<string, { name: string; text: string }>();
     let length = 0;
+
     const visit = ({ references = [] }: SchemaContent, depth: number): void => {
       for (const reference of references) {
         const { name, subject, version } = reference;
         const key = JSON.stringify([name, subject, version]);
         if (found.has(key)) continue;
+
         const target = this.state.version(reference);
         if (target?.schemaType !== root.schemaType)
           throw new InvalidSchemaError(
@@ -72,10 +74,12 @@ export class SchemaResolver {
             `The references exceed the limit of ${REFERENCE_DEPTH_MAX} levels, ${REFERENCES_MAX} schemas ` +
               `or ${REFERENCED_LENGTH_MAX} characters. Merge or remove some.`,
           );
+
         visit(target, depth + 1);
         found.set(key, { name, text: target.schema });
       }
     };
+
     visit(root, 1);
     return [...found.values()];
   }

@@ -26,6 +26,7 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
   const app = new Hono({ strict: false });
   // Health checks send no credentials.
   app.get("/", (c) => c.body("{}", 200, HEADERS));
+
   for (const [route, handle] of Object.entries({
     ...subjectRoutes,
     ...schemaRoutes,
@@ -47,6 +48,7 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
       }
     });
   }
+
   app.notFound((c) => {
     const feature = UNSUPPORTED.exec(c.req.path)?.[1];
     const message =
@@ -55,6 +57,7 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
         : `The ${feature} API is not supported.`;
     return errorResponse(c, new RegistryError("ROUTE_NOT_FOUND", message));
   });
+
   app.onError((error, c) => {
     if (error instanceof RegistryError) return errorResponse(c, error);
     if (error instanceof InvalidSchemaError)
@@ -65,6 +68,7 @@ export function registryApp(kafka: Kafka, store: SchemaStore, options: AccessOpt
       new RegistryError("INTERNAL", "The request failed. See the registry's log for details."),
     );
   });
+
   return app;
 }
 

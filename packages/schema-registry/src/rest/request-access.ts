@@ -65,11 +65,13 @@ export async function authorize(
       "FORBIDDEN",
       "This user has read-only access. Changes require write access to the schemas topic.",
     );
+
   if (target === "registry")
     reject(
       "FORBIDDEN",
       "Global settings, modes and imports require write access to the schemas topic.",
     );
+
   if (!(await access(target)))
     reject(
       "FORBIDDEN",

@@ -87,9 +87,11 @@ export async function bodyOf(
       "UNSUPPORTED_MEDIA_TYPE",
       "Set Content-Type to application/vnd.schemaregistry.v1+json or application/json.",
     );
+
   const declared = req.header("content-length");
   if (Number(declared) > BODY_BYTES_MAX) rejectTooLarge();
   const text = declared === undefined ? await chunkedText(req.raw) : await req.text();
+
   try {
     parseJson(text);
     const body = parseObject(text.trim());
@@ -124,6 +126,7 @@ export async function schemaRequestOf(c: Context, subject: string): Promise<Sche
     reject("INVALID_SCHEMA", '"metadata" must be an object.');
   if (ruleSet !== undefined && !isObject(ruleSet))
     reject("INVALID_RULE_SET", '"ruleSet" must be an object.');
+
   return {
     subject,
     schema: schema.replace(/^\ufeff/, ""),

@@ -30,6 +30,7 @@ export async function versionResponse(
   const format = c.req.query("format");
   if (format) await resolver.load(schemaType);
   const schema = (format && resolver.parse(stored).formatted(format)) || stored.schema;
+
   return {
     subject,
     version,

@@ -133,6 +133,7 @@ function configUpdateOf(body: Record<string, unknown>): SubjectConfig & { compat
   // Clients may send back the response of a GET, which names the field `compatibilityLevel`.
   const { compatibilityLevel, ...rest } = body;
   const update: Record<string, unknown> = {};
+
   for (const [name, value] of Object.entries({ compatibility: compatibilityLevel, ...rest })) {
     const rule = Object.hasOwn(configFields, name)
       ? configFields[name as keyof typeof configFields]
@@ -152,5 +153,6 @@ function configUpdateOf(body: Record<string, unknown>): SubjectConfig & { compat
         reject("INVALID_COMPATIBILITY", `"${name}" must be one of ${rule.join(", ")}.`);
     }
   }
+
   return update;
 }

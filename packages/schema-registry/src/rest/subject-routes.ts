@@ -133,6 +133,7 @@ export const subjectRoutes: Routes = {
     if (c.req.param("version") !== undefined)
       versions =
         versionOf(c) === LATEST ? versions.slice(-1) : [requireVersion(versions, versionOf(c))];
+
     const isVerbose = flag(c, "verbose");
     try {
       const candidate = new Candidate(

@@ -37,6 +37,7 @@ export function ownSchema(
     if (references.length > 0) throw invalidOption("references", "references requires a schema.");
     return undefined;
   }
+
   return compileOrReject("the schema", () => {
     const textOf = (input: SchemaInput): string => schemaText(input, format.type);
     const supplied = references.map(({ name, subject = name, schema }) => ({
@@ -64,6 +65,7 @@ class Linker {
     const { type, namesIn, search } = this.#format;
     const references = this.#references;
     const names = [...new Set(namesIn(from.text))];
+
     const linkWith = (find: (name: string) => Reference | undefined): LocalSchema => {
       const imports = names.flatMap((name) => {
         const reference = find(name);
@@ -74,6 +76,7 @@ class Linker {
       return { type, text: from.text, imports };
     };
     const findReference = (name: string) => references.find((each) => each.name === name);
+
     const literal = linkWith(findReference);
     try {
       // References are part of a schema's identity, so none is added unless it is needed.

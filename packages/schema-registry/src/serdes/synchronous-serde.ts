@@ -23,6 +23,7 @@ export async function synchronousSerde(
   const writerSchema = await serializer.identify(serializer.subjectOf(topic));
   const deserializer = new Deserializer(parts, writerSchema.subject);
   const decodeOwn = await deserializer.decoderOf(readSchemaId(writerSchema.prefix));
+
   // A key must keep the bytes that it has in other topics, or joins would not be co-partitioned.
   const isBare = isKey && writerSchema.header !== undefined;
   const schema = {
@@ -31,6 +32,7 @@ export async function synchronousSerde(
     prefix: isBare ? NO_PREFIX : writerSchema.prefix,
   };
   if (!isBare) await preload(parts, deserializer, writerSchema.subject);
+
   return {
     serialize: (value, to) => write(schema, value, to),
     deserialize: isBare
@@ -66,6 +68,7 @@ function withoutWaiting(
     const id = readSchemaId(bytes);
     const decode = deserializer.decoderOf(id);
     if (typeof decode === "function") return decode(bytes, undefined);
+
     if (failures.size > settings.maxSchemasPerSubject) failures.clear();
     decode.then(
       () => failures.delete(id),

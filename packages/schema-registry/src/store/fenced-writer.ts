@@ -119,16 +119,19 @@ export class FencedWriter {
     const topic = this.#topic;
     if (write.sent !== undefined) await this.#replayTo(write.sent.offset + 1, signal);
     if (write.sent?.isCommitted) return write.sent;
+
     await reader.catchUp();
     const { revision } = reader.state;
     const { records, result } = write.decide();
     if (records.length === 0) return { result };
+
     const sent = await transaction.send(
       reader.state.withRepairs(records).map((record) => ({ ...record, topic, partition: 0 })),
     );
     const { offset } = sent.at(0)!;
     await this.#replayTo(offset, signal);
     if (reader.state.revision !== revision || reader.position !== offset) return undefined;
+
     signal.throwIfAborted();
     write.sent = { offset, result, isCommitted: false };
     reader.watched = write.sent;

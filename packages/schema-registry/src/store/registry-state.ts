@@ -119,6 +119,7 @@ export class RegistryState {
 
   #replayVersion({ subject, version }: Required<RecordKey>, value: object | undefined): void {
     if (value === undefined) return this.#remove({ subject, version });
+
     const read = {
       schemaType: "AVRO",
       deleted: false,
@@ -131,6 +132,7 @@ export class RegistryState {
       [version, read.id].every(Number.isInteger);
     if (!isValid || !schemaTypes.includes(read.schemaType))
       throw new Error("the schema record is incomplete or has an unknown type");
+
     const [holder] = this.#holders.get(read.id) ?? [];
     if (holder !== undefined && holder.schema !== read.schema)
       throw new Error(`id ${read.id} already belongs to another schema`);

@@ -67,6 +67,7 @@ export class SchemaStore {
     if (first.records.length === 0) return first.result;
     if (this.#writes.size >= QUEUED_WRITES_MAX)
       reject("TOO_MANY_REQUESTS", `${QUEUED_WRITES_MAX} writes are already queued. Retry later.`);
+
     const abort = new AbortController();
     const timer = this.#kafka.runtime.clock.schedule(WRITE_TIMEOUT_MS, () =>
       abort.abort(this.#timeoutError()),
@@ -76,6 +77,7 @@ export class SchemaStore {
     const written = this.#lastWrite.then(() => this.#writer.write(current, abort.signal));
     this.#lastWrite = written.catch(() => undefined);
     this.#writes.add(abort);
+
     try {
       return await written;
     } catch (cause) {

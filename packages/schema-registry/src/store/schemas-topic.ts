@@ -30,6 +30,7 @@ export async function prepareTopic(kafka: Kafka, name: string): Promise<number> 
       if ((error as { code?: string }).code !== "TOPIC_ALREADY_EXISTS") throw error;
     }
   }
+
   // Another instance may have just created the topic.
   const [{ partitions }, [config]] = await cluster.withRetries(`Describing ${name}`, () =>
     Promise.all([admin.describeTopic(name), admin.describeConfigs([{ type: "topic", name }])]),
@@ -43,6 +44,7 @@ export async function prepareTopic(kafka: Kafka, name: string): Promise<number> 
     throw new Error(
       `Topic ${name} has cleanup.policy=${policy}, so retention would delete schemas. Set cleanup.policy=compact.`,
     );
+
   const [start] = await admin.listOffsets([{ topic: name, partition: 0, spec: "earliest" }]);
   return start!.offset;
 }

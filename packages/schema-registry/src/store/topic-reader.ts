@@ -114,15 +114,18 @@ export class TopicReader {
       partitionMaxBytes: FETCH_BYTES,
       isCommitted: true,
     };
+
     if (cluster.metadata.leaderOf(topic, 0) === undefined) await cluster.refresh([topic]);
     this.#checkTopicId();
     await this.#confirmLeader();
+
     try {
       const leader = cluster.metadata.leaderOf(topic, 0);
       const [fetched] =
         leader === undefined ? [] : await cluster.requestNode(leader, fetchBatchesCall, request);
       const error = fetched?.error ?? cluster.metadata.errorOf(topic) ?? "LEADER_NOT_AVAILABLE";
       if (error === "NONE") return fetched!;
+
       const fix =
         error === "OFFSET_OUT_OF_RANGE" ? " The topic was truncated. Restart the registry." : "";
       throw new ProtocolError(error, `Fetching from ${topic} failed with ${error}.${fix}`);

@@ -44,6 +44,7 @@ export function declareJson(name: string, source: SchemaSource, module: Declarat
   const documents = new SchemaDocuments(source);
   const { schema, targets } = new SchemaBundle(documents);
   const { $ref, $defs } = schema as { $ref: string; $defs: Record<number, Keywords> };
+
   const resolve: Resolve = (ref) => {
     const index = Number(ref.split("/").at(-1));
     const [target, location] = [
@@ -51,6 +52,7 @@ export function declareJson(name: string, source: SchemaSource, module: Declarat
       documents.locations.get(targets[index] as JsonObject),
     ];
     if (location === undefined && ref !== $ref) return typeOf(target, resolve);
+
     const typeName =
       ref === $ref
         ? name
@@ -63,6 +65,7 @@ export function declareJson(name: string, source: SchemaSource, module: Declarat
       typeOf(target, resolve),
     );
   };
+
   resolve($ref);
 }
 
@@ -103,6 +106,7 @@ function propertiesType(schema: Keywords, resolve: Resolve): string {
   const required = Array.isArray(schema.required) ? schema.required : [];
   const declared = { ...schema.properties };
   for (const name of required) declared[name] ??= true;
+
   const properties = Object.entries(declared).map(([name, property]) => ({
     name,
     type: typeOf(property, resolve),
@@ -116,6 +120,7 @@ function propertiesType(schema: Keywords, resolve: Resolve): string {
       properties,
       additionalProperties || patterns.length > 0 ? "unknown" : undefined,
     );
+
   const others = [...patterns, additionalProperties ?? true];
   return objectType([], unionType(others.map((each) => typeOf(each, resolve))));
 }

@@ -56,6 +56,7 @@ export function decodeBufferedChange(bytes: Bytes): BufferedChange {
   });
   const priorValue = reader.sized();
   const oldLength = reader.int32();
+
   return {
     timestamp,
     headers: recordHeaders(headers),

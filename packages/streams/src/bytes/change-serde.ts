@@ -25,10 +25,12 @@ export function changeSerde(inner: AnySerde): Serde<Change> {
     deserialize: (bytes, from) => {
       const read = (start: number, end: number): unknown =>
         inner.deserialize(bytes.subarray(start, end), from);
+
       const form = bytes.at(-1);
       if (form === 0) return { newValue: null, oldValue: read(0, -1) };
       if (form === 1) return { newValue: read(0, -1), oldValue: null };
       if (form !== 2) throw new RangeError(`a table's change ends in ${form}, expected 0, 1 or 2.`);
+
       const cursor = new VarintCursor(bytes, 0);
       const oldAt = cursor.varint() + cursor.position;
       return { newValue: read(cursor.position, oldAt), oldValue: read(oldAt, -1) };

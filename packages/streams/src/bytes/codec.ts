@@ -37,6 +37,7 @@ export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Cod
       throw serdeFailure(of.topic, error);
     }
   };
+
   const decode = (bytes: Bytes): unknown => {
     try {
       return serde.deserialize(bufferOf(bytes), context);
@@ -44,6 +45,7 @@ export function codecOf(serde: AnySerde, of: Omit<SerdeContext, "headers">): Cod
       throw serdeFailure(of.topic, error);
     }
   };
+
   if (serde === serdes.string) {
     return { encode, decode: (bytes) => (isAscii(bytes) ? bytes : decode(bytes)) };
   }

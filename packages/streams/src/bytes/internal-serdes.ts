@@ -42,6 +42,7 @@ function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
   if (serde.synchronous !== undefined) return preparedSerde(serde);
   const forState = serde[JSON_SERDE]?.forState ?? serde;
   if (serde[JSON_SERDE]?.hasSchema !== true) return forState;
+
   // Existing rows of a named `z.date()` serde are read as strings, which must not change.
   const reader = origin === "named" ? forState : serde;
   const { parse = JSON.parse, stringify = JSON.stringify, lossy = false } = serde[JSON_SERDE];
@@ -54,6 +55,7 @@ function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
       return stored;
     }
   };
+
   const serialize: AnySerde["serialize"] = (value, to) => {
     if (origin === "named") return forState.serialize(value, to);
     const text = stringify(value);
@@ -67,6 +69,7 @@ function internal(serde: MaybeJson, origin: "inherited" | "named"): MaybeJson {
       throw new TypeError(lossMessage(to.topic, loss!, part), { cause });
     }
   };
+
   return { serialize, deserialize, [JSON_SERDE]: { hasSchema: false, lossy } };
 }
 
@@ -81,10 +84,12 @@ function withTypesOf(parsed: unknown, stored: unknown): unknown {
     );
     return Object.fromEntries([...kept, ...added]);
   }
+
   if (Array.isArray(parsed) && Array.isArray(stored))
     return stored.map((item, index) => withTypesOf(parsed[index], item));
   if (typeof parsed === "bigint") return String(parsed) === String(stored) ? parsed : stored;
   if (typeof parsed !== "object" || parsed === null) return stored;
+
   // A class instance may also have defaults for newer properties, so compare only the stored keys.
   const json: unknown = JSON.parse(JSON.stringify(parsed));
   const isSame =

@@ -67,6 +67,7 @@ function windowed<K>(
           `a windowed key has ${bytes.length} bytes, expected ${windowBytes} or more.`,
         );
       }
+
       const key = inner.deserialize(bytes.subarray(0, -windowBytes), from) as K;
       return { key, window: read(bytesOf(bytes.subarray(-windowBytes))) };
     },

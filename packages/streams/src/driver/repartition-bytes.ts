@@ -38,6 +38,7 @@ export async function repartitionBytes(
     // sample.
     if (node.kind === "sink" && !node.isInternal) plan.nodes.delete(node.name);
   }
+
   const settings = streamsSettings({
     applicationId: "sample",
     deserializationExceptionHandler: "continue",
@@ -55,6 +56,7 @@ export async function repartitionBytes(
       source.topics.map((topic) => [topic.name, new SourceReader({ source, topic })]),
     ),
   );
+
   // Global tables are loaded first, as in a real instance.
   const timeOf = ({ topic, timestamp }: InputRecord): number =>
     loopback.task.queues.has(topic) ? timestamp : -1;
@@ -64,6 +66,7 @@ export async function repartitionBytes(
     )[0]!;
     loopback.pipe(record.topic, { key, value, timestamp, headers, decoded });
   }
+
   return topicsOf(
     settings.applicationId,
     sources.filter(({ isInternal }) => isInternal),

@@ -194,12 +194,14 @@ export class TopologyTestDriver implements Disposable {
     const name = storeNameFor(handle);
     const { stores } = this.#loopback;
     const store = stores.get(name) ?? unknownStore(name, stores.keys());
+
     const found = store.options.spec.shape.kind;
     if (found !== (kind ?? found))
       throw new StreamsError(
         "UNKNOWN_STORE",
         `store ${name}: it is a ${found} store, expected a ${kind} store.`,
       );
+
     return stateStoreOf(
       store,
       () => ({ timestamp: 0, headers: NO_HEADERS, origin: undefined }),

@@ -101,8 +101,10 @@ export function storeSpec(
     throwUnsupported("A versioned store", "A join uses the latest row of a table.");
   if (![undefined, "disk", "memory"].includes(type))
     invalid(`store ${name}: its type is ${type}, expected disk or memory.`);
+
   const spec = { name: checkedName(name), key, value, shape, type, caching, logging };
   if (retentionMs === undefined) return spec;
+
   if (!("retentionMs" in shape))
     invalid(`store ${name}: retentionMs applies only to windowed stores. Remove it.`);
   return {

@@ -47,6 +47,7 @@ export function kstream(flow: StreamFlow): object {
     (kind: JoinKind) =>
     (other: unknown, ...rest: unknown[]) =>
       kstream(joinAny(flow, kind, flowOf(other), rest));
+
   const methods: Methods<KStream<unknown, unknown>> = {
     filter: statelessMethod("filter"),
     filterNot: statelessMethod("filterNot"),
@@ -93,6 +94,7 @@ export function ktable(flow: TableFlow): object {
     return store === undefined || isGenerated(store.name) ? null : store.name;
   };
   if (flow.kind === "globalTable") return { isGlobal: true, queryableStoreName, [FLOW]: flow };
+
   const derived =
     (operator: "filter" | "filterNot" | "mapValues") =>
     (callback: UserFunction, options?: AnyStored) =>
@@ -101,6 +103,7 @@ export function ktable(flow: TableFlow): object {
     (kind: JoinKind) =>
     (other: unknown, ...rest: unknown[]) =>
       ktable(joinAnyTable(flow, kind, requireFlowKind("table", other) as TableFlow, rest));
+
   const methods: Methods<KTable<unknown, unknown>> = {
     filter: derived("filter"),
     filterNot: derived("filterNot"),
@@ -127,6 +130,7 @@ export function ktable(flow: TableFlow): object {
 function groupedStream(grouping: Grouping, windowing = NO_WINDOWS): object {
   const table = (call: AggregateCall, options: AnyStored = {}): object =>
     ktable(grouping(call, options, windowing));
+
   return {
     count: (options?: AnyStored) => table(counting, options),
     reduce: (reducer: UserFunction, options?: AnyStored) => table(reduceCall(reducer), options),
@@ -200,6 +204,7 @@ function joinAny(
     JoinOptions?,
   ];
   const join = { kind, joiner: synchronous(joiner) };
+
   if (other.kind === "stream") return joinStreams(from, other, join, options);
   if (kind === "outerJoin")
     invalid("outerJoin of a stream got a table, expected a stream. Use leftJoin.");

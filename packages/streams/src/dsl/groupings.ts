@@ -38,6 +38,7 @@ export function groupStream(
   const { graph } = from;
   const serdes = serdesOf(grouped, from.node.serdes);
   let shared: GraphNode | undefined;
+
   return (call, options, windowing) => {
     const prefix = call.operator === "reduce" ? "KSTREAM-REDUCE" : "KSTREAM-AGGREGATE";
     // Java's `count` advances the name counter twice for an unnamed store.
@@ -51,6 +52,7 @@ export function groupStream(
       windowing.shape,
     );
     const name = graph.name(prefix, options.name);
+
     let parent = from.node;
     if (from.needsRepartition) {
       const repartition = newRepartition(from, grouped.name ?? storeName, { operator, serdes });
@@ -75,6 +77,7 @@ export function groupTable(
   );
   if (serdes.value.async) rejectAsyncSerde(select.name, "value");
   from.sendOldValues("must");
+
   let shared: GraphNode | undefined;
   return (call, options) => {
     const store = storeSpec(
@@ -88,6 +91,7 @@ export function groupTable(
       call.operator === "reduce" ? "KTABLE-REDUCE" : "KTABLE-AGGREGATE",
       options.name,
     );
+
     const topic = {
       name: `${grouped.name ?? store.name}-repartition`,
       key: serdes.key,
@@ -104,6 +108,7 @@ export function groupTable(
         plan.add({ kind: "source", name: source, topics: [topic], isInternal: true });
       },
     };
+
     const parent = addAgain(
       graph,
       grouped.name === undefined ? repartition : (shared ??= repartition),
@@ -162,6 +167,7 @@ function regroup(selector: UserFunction): NodeFactory {
       rowValue === null ? [] : (selector(rowKey, rowValue) as unknown[]);
     return key === null || value === null ? undefined : { key, value };
   };
+
   return ({ forward }) =>
     (record) => {
       const { newValue, oldValue } = record.value as Change;
@@ -172,6 +178,7 @@ function regroup(selector: UserFunction): NodeFactory {
           derive(record, added.key, { newValue: added.value, oldValue: removed.value }),
         );
       }
+
       if (removed)
         forward(derive(record, removed.key, { newValue: null, oldValue: removed.value }));
       if (added) forward(derive(record, added.key, { newValue: added.value, oldValue: null }));

@@ -48,6 +48,7 @@ export function joinStreams(
   const inputs = bothSides((side) =>
     partitionedByKey(flows[side], kind, options.name && `${options.name}-${side}`, serdes[side]),
   );
+
   const names = windowJoinNames(graph, kind, options);
   const stores = bothSides((side): StoreSpec => ({
     ...storeSpec(names.stores[side], options, serdes[side], shape),
@@ -60,6 +61,7 @@ export function joinStreams(
     shape: { kind: "keyValue" },
   };
   const nodes = new WindowJoin({ ...join, reachMs, graceMs, storeNames: names.stores });
+
   const joined: GraphNode = {
     ...resultNode(names.merge, kind, [inputs.left.node, inputs.right.node], options),
     write({ plan, isSelfJoin }) {
@@ -75,6 +77,7 @@ export function joinStreams(
       plan.addProcessor(names.merge, [names.join.left, names.join.right], passThrough);
     },
   };
+
   bothSides((side) =>
     graph.add({
       name: names.keep[side],
@@ -101,10 +104,12 @@ export function joinTable(
       "graceMs in a join with a table",
       "It requires versioned stores. Remove the option.",
     );
+
   const { graph } = from;
   const serdes = serdesOf({ key: options.key, value: options.leftValue }, from.node.serdes);
   const stream = partitionedByKey(from, join.kind, options.name, serdes);
   const name = graph.name(join.kind === "join" ? "KSTREAM-JOIN" : "KSTREAM-LEFTJOIN", options.name);
+
   const { stores, lookup } = table.view();
   const node = graph.add({
     ...resultNode(name, join.kind, [stream.node], options),
@@ -134,6 +139,7 @@ export function joinGlobalTable(
     [from.node],
     options,
   );
+
   return streamAt(
     from,
     addProcessor(
@@ -162,12 +168,14 @@ export function joinTables(
   );
   const leftName = graph.name("KTABLE-JOINTHIS", options.name, "-join-this");
   const rightName = graph.name("KTABLE-JOINOTHER", options.name, "-join-other");
+
   if (join.kind !== "join") left.sendOldValues("must");
   if (join.kind === "outerJoin") right.sendOldValues("must");
   const leftView = left.view();
   const rightView = right.view();
   const store = storeName === undefined ? undefined : storeSpec(storeName, options, result.serdes);
   const state = { store, sendsOldValues: false };
+
   const node = graph.add({
     ...result,
     takesNullKeys: false,
@@ -193,6 +201,7 @@ export function joinTables(
       );
     },
   });
+
   const view = {
     stores: [...new Set([...leftView.stores, ...rightView.stores])],
     lookup: joinedLookup(join, leftView.lookup, rightView.lookup),
@@ -242,6 +251,7 @@ function joinWindowsOf({ withinMs, beforeMs, afterMs, graceMs: grace }: JoinOpti
     Number.MIN_SAFE_INTEGER,
   );
   const left = checkedInteger("afterMs", afterMs ?? withinMs, -right);
+
   const sizeMs = left + right;
   return {
     reachMs: { left, right },
@@ -257,6 +267,7 @@ function windowJoinNames(graph: Graph, kind: JoinKind, options: JoinOptions) {
     left: graph.name("KSTREAM-WINDOWED", name, "-this-windowed"),
     right: graph.name("KSTREAM-WINDOWED", name, "-other-windowed"),
   };
+
   const naming = (generated: string, suffix: string) => (customName: string | undefined) =>
     customName === undefined ? generated : customName + suffix;
   const left =
@@ -271,6 +282,7 @@ function windowJoinNames(graph: Graph, kind: JoinKind, options: JoinOptions) {
     `KSTREAM-OUTERSHARED-${left(undefined).slice(-10)}`,
     kind === "outerJoin" ? "-outer-shared-join" : "-left-shared-join",
   );
+
   return {
     keep,
     join: { left: left(name), right: right(name) },

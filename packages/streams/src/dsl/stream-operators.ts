@@ -161,6 +161,7 @@ export function processWith(
     ownStores: stores.map(({ name }) => name),
     globalStores: graph.globalStores,
   };
+
   const kind = keepsKey
     ? { prefix: "PROCESSVALUES", outputSerdes: { value: defaultJson } }
     : { prefix: "PROCESSOR", outputSerdes: NEW_SERDES };
@@ -184,6 +185,7 @@ export function split(
   if (entries.slice(0, -1).some(([, predicate]) => predicate === "rest")) {
     invalid('split: a branch after "rest" would receive no records. Put "rest" last.');
   }
+
   const node = nodeBelow(from, { operator: "split", prefix: "BRANCH" }, options);
   const splitter = addProcessor(graph, node, ({ children }) => {
     const routes = entries.map(([branch, predicate]) => ({
@@ -195,6 +197,7 @@ export function split(
       if (route !== undefined) children.get(route.child)!(record);
     };
   });
+
   return entries.map(([branch]) => {
     const name = graph.name("", node.name, branch);
     return [

@@ -58,6 +58,7 @@ export class StreamsBuilder {
     const serdes = inheritedSerdes(
       source.topics[0] ?? invalid("stream got an empty list, expected at least one topic."),
     );
+
     const node = graph.add({
       name,
       operator: "stream",
@@ -66,6 +67,7 @@ export class StreamsBuilder {
       source,
       write: ({ plan }) => plan.add(source),
     });
+
     return kstream({ kind: "stream", graph, node, needsRepartition: false }) as KStream<
       Key<T> | null,
       Value<T> | null
@@ -113,11 +115,13 @@ export class StreamsBuilder {
       isGlobal,
     };
     const name = graph.name("KTABLE-SOURCE", options.name);
+
     const state = {
       store: isGlobal || storeNameOf(options) !== undefined ? store : undefined,
       sendsOldValues: false,
     };
     if (isGlobal) graph.globalStores.add(store.name);
+
     const node = graph.add({
       name,
       operator: kind,

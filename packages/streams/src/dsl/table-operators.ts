@@ -106,6 +106,7 @@ export function toTable(from: StreamFlow, options: AnyStored = {}): TableFlow {
     store: storeNameOf(options) === undefined ? undefined : store,
     sendsOldValues: false,
   };
+
   const parent = from.needsRepartition
     ? graph.add(newRepartition(from, name, { operator, serdes }))
     : from.node;
@@ -140,17 +141,20 @@ export function derivedTable(
   );
   const store = storeName === undefined ? undefined : storeSpec(storeName, options, serdes);
   const state = { store, sendsOldValues: isFilter && from.sendOldValues("may") };
+
   const call = synchronous(callback);
   const compute: UserFunction = (key, value) => {
     if (value === null) return null;
     if (!isFilter) return call(value, key) ?? null;
     return Boolean(call(key, value)) === (operator === "filter") ? value : null;
   };
+
   const shape = { name: graph.name(prefix, options.name), operator, parents: [from.node], serdes };
   const node = addProcessor(graph, shape, deriveRows(compute, state, { isFilter }), {
     stores: storesOf(state),
   });
   if (store !== undefined) return storedTable(graph, node, state, store);
+
   return {
     ...from,
     node,
@@ -180,11 +184,13 @@ export function toStream({ graph, node: parent }: TableFlow, options: Named = {}
 export function suppress(from: TableFlow, options: Suppressed): TableFlow {
   if (options.until !== "windowCloses")
     throwUnsupported("suppress by time", `Use { until: "windowCloses" }, or a punctuator.`);
+
   const { graph, node: parent } = from;
   const name = options.name ?? graph.name("KTABLE-SUPPRESS");
   const storeName = graph.storeName("KTABLE-SUPPRESS", options.name && `${name}-store`);
   const store = storeSpec(storeName, {}, parent.serdes, { kind: "suppress" });
   const create = suppressUntilClosed(storeName, closeAfterMsAt(parent));
+
   from.sendOldValues("must");
   return {
     ...from,
@@ -219,11 +225,13 @@ function deriveRows(
   return (context) => {
     const output = tableOutput(context, state);
     const store = state.store && context.task.store(state.store.name);
+
     return (record) => {
       const key = record.key;
       const change = record.value as Change;
       const newValue = compute(key, change.newValue);
       if (!state.sendsOldValues) return output(derive(record, key, { newValue, oldValue: null }));
+
       const oldValue =
         store === undefined ? compute(key, change.oldValue) : (store.get(key)?.value ?? null);
       if (!isFilter || newValue !== null || oldValue !== null)

@@ -39,6 +39,7 @@ export function windowingOf(windows: Windows): Windowing {
       keySerde: (inner) => windowedSerdes.session(inner),
     };
   }
+
   const timed = (aggregate: Aggregate, sizeMs: number, retentionMs: number): Windowing => ({
     aggregate,
     shape: { kind: "window", sizeMs, retentionMs, retainDuplicates: false },
@@ -52,11 +53,13 @@ export function windowingOf(windows: Windows): Windowing {
       isSliding: true,
     };
   }
+
   const sizeMs = checkedInteger(
     "sizeMs",
     windows.sizeMs,
     checkedInteger("advanceMs", windows.advanceMs ?? 1, 1),
   );
+
   return timed(
     aggregateTimeWindows({ sizeMs, advanceMs: windows.advanceMs ?? sizeMs, graceMs }),
     sizeMs,

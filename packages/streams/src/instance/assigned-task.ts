@@ -74,6 +74,7 @@ export class AssignedTask {
   async #restoreInBackground(signal: AbortSignal): Promise<void> {
     const { kafka, host, consumer, onRestored } = this.#options;
     const { id, subTopology, partitions } = this.layout;
+
     const attempt = async (): Promise<RestoredTask> => {
       // Fetch offsets first. This waits for the previous owner's transaction, so the changelogs are
       // complete.
@@ -84,6 +85,7 @@ export class AssignedTask {
             committed.find(({ topic }) => topic === each.topic) ?? this.#reset(each, signal),
         ),
       );
+
       const task = {
         id,
         subTopology,
@@ -95,6 +97,7 @@ export class AssignedTask {
         task.stores.push(await this.#restoreStore(spec, task, signal));
       return task;
     };
+
     this.#outcome = await new Retries(kafka, host.settings.taskTimeoutMs, signal)
       .run(attempt)
       .catch(toError);

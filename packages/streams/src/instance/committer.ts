@@ -151,6 +151,7 @@ export class Committer {
       if (!expectsMore || this.#nowMs >= task.flushedMs + BUSY_FLUSH_INTERVAL_MS)
         await this.flush(task, { awaitsCalls: false });
     }
+
     const stores = tasks.flatMap(({ task }) => task.stores);
     while (
       stores.reduce((sum, store) => sum + cachedBytesOf(store), 0) >

@@ -33,6 +33,7 @@ export class GlobalTable {
     const spec = this.#spec;
     await using consumer = consumerOf(parts);
     const retries = new Retries(kafka, host.settings.taskTimeoutMs, signal);
+
     return await retries.run(async () => {
       this.#storage = await stateDirectory.open("global", spec, this.#storage);
       const store = createStore(host, {
@@ -41,11 +42,13 @@ export class GlobalTable {
         partition: 0,
         marks: new TaskMarks(),
       });
+
       const attempt = new StoreRestore(parts, store, { signal, taskId: "global" });
       await attempt.plan(
         layout.topic(store.options.topic)!.partitions.map(({ partition }) => partition),
       );
       await attempt.track(() => attempt.run(consumer));
+
       host.globalStores.set(spec.name, store);
       this.#restored.resolve();
       retries.succeeded();

@@ -18,6 +18,7 @@ export function housekeeping(
 ): Promise<never>[] {
   const { settings, logger } = parts.host;
   const outages = new OutageLog(logger);
+
   const every = async (
     intervalMs: number,
     name: string,
@@ -40,12 +41,14 @@ export function housekeeping(
       }
     }
   };
+
   const watch = every(WATCH_INTERVAL_MS, "checking the topics", async () => {
     const before = local?.assignor.layout;
     await parts.layout.refresh();
     if (local?.assignor.layout !== before) local?.layoutChanged();
   });
   if (local === undefined) return [watch];
+
   return [
     watch,
     every(

@@ -68,6 +68,7 @@ export class Instance implements QueriedInstance {
     this.#kafka = kafka;
     this.#collector = new RecordCollector(kafka, settings);
     const { send } = this.#collector;
+
     this.host = {
       plan,
       settings,
@@ -79,6 +80,7 @@ export class Instance implements QueriedInstance {
       nowMs: () => clock.nowMs(),
       wrapSerde: (serde, use) => (use === undefined ? warningOfJsonLoss(serde, logger) : serde),
     };
+
     this.layout = new TopicLayout(this.host, kafka.admin());
     this.host.keyChecks = new KeyChecks(
       this.host,
@@ -115,6 +117,7 @@ export class Instance implements QueriedInstance {
     const kafka = this.#kafka;
     const alive = kafka.runtime.clock.keepAlive();
     this.#enter("running");
+
     let stateDirectory: StateDirectory | undefined;
     try {
       stateDirectory = new StateDirectory(
@@ -132,11 +135,13 @@ export class Instance implements QueriedInstance {
       await new Retries(kafka, host.settings.taskTimeoutMs, signal).run(() =>
         unlessAborted(prepareSerdes(host), signal),
       );
+
       const parts = { kafka, host, layout, stateDirectory, timeSlicer, restorations, listeners };
       await this.#runParts({ ...parts, ...support });
     } catch (error) {
       this.#fail(error);
     }
+
     stopObserving();
     stateDirectory?.release();
     this.#deadline?.timer.cancel();
@@ -219,11 +224,13 @@ export class Instance implements QueriedInstance {
       ...tables.map((table) => table.run(signal)),
       restored.then(() => this.#runTasks(parts)),
     ];
+
     await Promise.all(
       work.map((each) =>
         unlessAborted(each, this.#closeTimeout.signal).catch((error: unknown) => this.#fail(error)),
       ),
     );
+
     await this.local?.suspend();
     // The transaction ends first, so that the next owner of the tasks need not wait for it.
     await this.#collector.close(this.#leftMs);

@@ -74,12 +74,14 @@ export class KafkaStreams implements AsyncDisposable {
         "NOT_RUNNING",
         "An instance can be started only once. Create a new KafkaStreams.",
       );
+
     this.#runPromise = instance.run().then(() => {
       if (instance.failure === undefined) return this.#ended.resolve();
       // `start` rejects with the same error, so `ended` must not be an unhandled rejection.
       if (!this.#hasStarted) this.ended.catch(() => {});
       this.#ended.reject(instance.failure);
     });
+
     try {
       this.#hasStarted = await instance.until(() => instance.isReady || undefined);
     } catch (error) {

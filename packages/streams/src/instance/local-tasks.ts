@@ -49,6 +49,7 @@ export class LocalTasks {
     } = parts;
     this.#parts = parts;
     this.#wake = wake;
+
     const { groupInstanceId } = settings.consumer;
     this.#mayBeStale = stateDirectory.isInherited || groupInstanceId !== undefined;
     this.instanceId = `${settings.applicationId}-${groupInstanceId ?? stateDirectory.processId}`;
@@ -60,6 +61,7 @@ export class LocalTasks {
         stored: stateDirectory.storedTasks(),
       }),
     });
+
     this.consumer = consumerOf(parts, {
       topics: layout.tasks.flatMap(({ partitions }) => partitions.map(({ topic }) => topic)),
       groupId: settings.applicationId,
@@ -189,6 +191,7 @@ export class LocalTasks {
   #onAssigned(partitions: readonly TopicPartition[]): void {
     this.consumer.pause(...partitions);
     for (const each of partitions) this.#owned.add(nameOf(each));
+
     const { layout, isComplete = false, servers, allServers } = this.assignor.assignmentData;
     const { applicationServer } = this.#parts.host.settings;
     // A restarted static member gets its previous assignment without a rebalance. That assignment
@@ -203,6 +206,7 @@ export class LocalTasks {
     if (isStale)
       this.consumer.enforceRebalance("the assignment of a restarted instance is out of date");
     else this.assignor.warnOfMismatch();
+
     this.#mayBeStale = false;
     this.#isAssigned = isComplete && !isStale;
     this.#recordChange();

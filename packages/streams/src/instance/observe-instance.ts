@@ -40,6 +40,7 @@ let instanceCount = 0;
 export function observeInstance(instance: ObservedInstance): () => void {
   const api = openTelemetryApi(import.meta.url) as typeof import("@opentelemetry/api") | undefined;
   if (api === undefined) return () => {};
+
   const meter = api.metrics.getMeter("@naru/streams");
   const unit = "{record}";
   const totals = counters.map(([name, , description]) =>
@@ -53,6 +54,7 @@ export function observeInstance(instance: ObservedInstance): () => void {
     unit,
     description: "Offsets left to read in the state stores that are being restored.",
   });
+
   instanceCount += 1;
   const common = {
     "messaging.system": "kafka",
@@ -64,6 +66,7 @@ export function observeInstance(instance: ObservedInstance): () => void {
     "messaging.destination.name": topic,
     "messaging.destination.partition.id": String(partition),
   });
+
   const collect: BatchObservableCallback = (result) => {
     for (const [at, [, key]] of counters.entries())
       result.observe(totals[at]!, instance.host.metrics[key] ?? 0, common);
@@ -72,6 +75,7 @@ export function observeInstance(instance: ObservedInstance): () => void {
     const left = [...instance.restorations].reduce((sum, each) => sum + each.remainingCount, 0);
     result.observe(remaining, left, common);
   };
+
   const instruments = [...totals, lag, remaining];
   meter.addBatchObservableCallback(collect, instruments);
   return () => meter.removeBatchObservableCallback(collect, instruments);

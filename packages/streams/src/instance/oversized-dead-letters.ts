@@ -16,6 +16,7 @@ const omittedHeaders = { all: [], message: [STACK_TRACE], none: [STACK_TRACE, ME
 export async function sendOversizedDeadLetter(kafka: Kafka, letter: OutputRecord): Promise<void> {
   const { topic, key, value } = letter;
   let cause: unknown;
+
   for (const { compression, keeps } of smallerCopyForms) {
     const omitted: readonly string[] = omittedHeaders[keeps];
     const headers = letter.headers?.filter(([name]) => !omitted.includes(name));
@@ -29,6 +30,7 @@ export async function sendOversizedDeadLetter(kafka: Kafka, letter: OutputRecord
       cause = error;
     }
   }
+
   const advice = isTooLarge(cause) ? " Increase the topic's max.message.bytes, then restart." : "";
   throw new StreamsError(
     "PRODUCTION_FAILED",

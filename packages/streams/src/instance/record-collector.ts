@@ -213,6 +213,7 @@ export class RecordCollector {
   #send(records: readonly OutputRecord[]): void {
     const sending = (this.#transaction ?? this.#producer!).send(records as ProducerRecord[]);
     const bytes = records.reduce((sum, record) => sum + RECORD_BYTES + valueBytes(record), 0);
+
     const acknowledged = (sent: SentRecords): void => {
       for (const [index, { changelog }] of records.entries()) {
         if (changelog === undefined || changelog === records[index + 1]?.changelog) continue;
@@ -223,6 +224,7 @@ export class RecordCollector {
       for (const [index, each] of "failures" in error ? error.failures : new Map([[0, error]]))
         this.#failures.push([records[index]!, each]);
     };
+
     const settled = sending.then(acknowledged, failed).then(() => {
       this.#inFlight.delete(settled);
       this.#inFlightBytes -= bytes;
@@ -236,6 +238,7 @@ export class RecordCollector {
     await Promise.all([this.#producer!.flush(), ...this.#inFlight]);
     const failures = this.#failures.splice(0);
     const rejections = failures.filter(([, error]) => isRejection(error));
+
     for (const [output, error] of rejections) {
       const { topic, sink, record } = output;
       if (sink === undefined && output.isDeadLetter !== true) {
@@ -248,6 +251,7 @@ export class RecordCollector {
       else if (sink === undefined) await sendOversizedDeadLetter(this.#kafka, output);
       else sink.failed(error, record!);
     }
+
     if (this.#settings.isExactlyOnce && rejections.length > 0) {
       throw new ProtocolError(
         "TRANSACTION_ABORTABLE",

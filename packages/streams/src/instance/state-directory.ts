@@ -34,12 +34,14 @@ export class StateDirectory {
     const needsSqlite =
       disk.outlivesProcess === true && stores.some((store) => !isInMemory(store, settings));
     this.#openFile = settings.openStorage ?? (needsSqlite ? sqliteOpener() : undefined);
+
     this.#disk = disk;
     this.#settings = settings;
     [this.#path, this.#lock] = lockUnusedDirectory(
       disk,
       `${settings.stateDir ?? defaultStateDir()}/${settings.applicationId}`,
     );
+
     const path = `${this.#path}/process-id`;
     try {
       this.isInherited = disk.stat(path)?.bytes === 2 * ID_BYTES;

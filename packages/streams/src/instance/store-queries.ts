@@ -89,6 +89,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
         store,
         row,
       }));
+
     for (;;) {
       const pages = await this.#instance.until((local) => this.#stores(local)?.map(readPage));
       // Yield only up to the lowest end of a full page, because that task may have more unread
@@ -98,6 +99,7 @@ export class StoreQueries implements ReadOnlyKeyValueStore<unknown, unknown> {
       for (const { store, row } of found.sort((a, b) => (a.row.key < b.row.key ? -1 : 1)))
         yield store.entryOf(row);
       if (last === undefined) return;
+
       range = { ...range, from: successor(last) };
       if (timeSlicer.isSpent()) await timeSlicer.pause();
     }

@@ -141,6 +141,7 @@ export class StoreRestore {
   async follow(consumer: Consumer, checkpointIntervalMs: number): Promise<never> {
     const { clock } = this.#parts.kafka.runtime;
     const { topic } = this.#store.options;
+
     for (let followedCount = 0; ;) {
       const { partitions } = this.#parts.layout.topic(topic)!;
       if (partitions.length > followedCount) {
@@ -154,6 +155,7 @@ export class StoreRestore {
         followedCount = partitions.length;
         await this.#assign(consumer);
       }
+
       // Checkpoint even without changes, because it throws if a join or query found the file
       // corrupt.
       await this.#checkpoint();

@@ -50,6 +50,7 @@ export class StreamLoop {
     this.local = new LocalTasks(parts, wake);
     this.#parts = parts;
     this.#collector = collector;
+
     const callWait = new CallWait({
       slots: parts.host.callSlots,
       local: this.local,
@@ -58,6 +59,7 @@ export class StreamLoop {
     });
     this.#committer = new Committer(parts, this.local, collector, callWait);
     this.#retries = new Retries(parts.kafka, parts.host.settings.taskTimeoutMs, stop);
+
     this.#stop = stop;
     stop.addEventListener("abort", wake);
     parts.host.callSlots.onRelease = () => {
@@ -211,6 +213,7 @@ export class StreamLoop {
       );
     }
     if (isRecoverable(error)) return this.#rollBack(error);
+
     try {
       // A record that failed to deserialize changed no state, so earlier records can be committed.
       if (code === "DESERIALIZATION_FAILED") {

@@ -30,6 +30,7 @@ export function withSpringSettings(
   const entries = springEntries(kafka).flatMap(withTargets);
   const entriesOf = (wanted: Target): ConfigEntry[] =>
     entries.filter(({ target }) => target === wanted);
+
   const read = (target: Exclude<Target, "topic">, table: ConfigTable): object => {
     const fixed: readonly string[] = target === "streams" ? [] : reserved[target];
     const usable = entriesOf(target).filter(({ key, source }) => {
@@ -42,6 +43,7 @@ export function withSpringSettings(
         );
       return !isFixed;
     });
+
     const validated = judgeProperties(table, usable);
     for (const each of validated.problems) {
       // Kafka Streams in Java also starts with a misspelled key.
@@ -51,6 +53,7 @@ export function withSpringSettings(
     for (const note of validated.notes) advise(kafka, "NARU_CONFIGURATION", note);
     return validated.options;
   };
+
   const topic = Object.fromEntries(entriesOf("topic").map(({ key, value }) => [key, value]));
   const options = {
     ...read("streams", streamsConfigs),
@@ -59,6 +62,7 @@ export function withSpringSettings(
     producer: { ...read("producer", producerConfigs), ...overrides.producer },
     topic: { ...topic, ...overrides.topic },
   };
+
   if (problems.length > 0) throw new ConfigError(problems);
   return options as StreamsOptions;
 }
@@ -66,6 +70,7 @@ export function withSpringSettings(
 /** Returns the settings under Kafka's keys. As in Spring Boot, later entries take precedence. */
 function springEntries(kafka: Kafka): ConfigEntry[] {
   const [common, typedSettings, raw]: ConfigEntry[][] = [[], [], []];
+
   for (const [path, value] of Object.entries(kafka.defaults.spring ?? {})) {
     const source = `spring.kafka.${path}`;
     const [, prefix, key] = /^(streams\.)?properties\.(.+)$/.exec(path) ?? [];
@@ -81,6 +86,7 @@ function springEntries(kafka: Kafka): ConfigEntry[] {
       advise(kafka, "NARU_CONFIGURATION", `${source} is ignored. ${advice}${hint}`);
     }
   }
+
   const specificity = ({ key }: ConfigEntry): number =>
     Number(/^(?:consumer|producer)\./.test(key)) + 2 * Number(key.startsWith("main."));
   return [...common!, ...typedSettings!, ...raw!].sort((a, b) => specificity(a) - specificity(b));

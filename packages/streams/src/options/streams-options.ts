@@ -97,6 +97,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
       /^(deserialization|processing|production)ExceptionHandler$/.test(key) &&
       typeof value === "function",
   );
+
   const { transactionTimeoutMs = 10_000 } = producer;
   const commitsInTime = check(
     "commitIntervalMs",
@@ -105,6 +106,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
       ms >= transactionTimeoutMs &&
       `commitIntervalMs is ${ms}, expected less than producer.transactionTimeoutMs, ${transactionTimeoutMs}.`,
   );
+
   const { values } = readOptions(
     streamsConfigs,
     Object.fromEntries(configured.filter((each) => !functions.includes(each))),
@@ -114,6 +116,7 @@ export function streamsSettings(options: StreamsOptions): StreamsSettings {
     },
   );
   const { applicationId } = options;
+
   return {
     ...values,
     ...Object.fromEntries(functions),

@@ -64,6 +64,7 @@ export function aggregateTimeWindows(windows: {
     return (record) => {
       const { key, timestamp } = record;
       if (key === null) return drop(record, NULL_KEY);
+
       time.value = Math.max(time.value, timestamp);
       const first = Math.floor(Math.max(0, timestamp - sizeMs + advanceMs) / advanceMs) * advanceMs;
       for (let start = first; start <= timestamp; start += advanceMs) {
@@ -86,9 +87,11 @@ export function aggregateSessions(windows: {
   return ({ initialize, add, merge }, untypedStore, { task, drop }) => {
     const store = untypedStore as SegmentedStore;
     const time = observedStreamTime(task, store);
+
     return (record) => {
       const { key, value, timestamp } = record;
       if (key === null) return drop(record, NULL_KEY);
+
       time.value = Math.max(time.value, timestamp);
       const nearbyWindows = store
         .fetch(key, timestamp - gapMs, Infinity)
@@ -101,12 +104,14 @@ export function aggregateSessions(windows: {
       const start = Math.min(timestamp, ...nearbyWindows.map((session) => session.start));
       const end = Math.max(timestamp, ...nearbyWindows.map((session) => session.end));
       if (end + gapMs + graceMs < time.value) return drop(record, WINDOW_CLOSED);
+
       const merged = nearbyWindows.reduce(
         (sum, { row }) => merge!(key, sum, store.values.decode(row.value)),
         initialize(),
       );
       // Run the user's function before any session is deleted, because it may throw.
       const result = add(key, value, merged);
+
       if (start !== end) {
         for (const { row } of nearbyWindows) {
           const session = store.keyOf(row.key);

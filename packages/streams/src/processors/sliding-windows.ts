@@ -31,9 +31,11 @@ export function aggregateSlidingWindows(windows: {
     const store = untypedStore as SegmentedStore;
     const time = observedStreamTime(task, store);
     const isClosed = (start: number): boolean => start + differenceMs + graceMs < time.value;
+
     return (record) => {
       const { key, value, timestamp } = record;
       if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
+
       time.value = Math.max(time.value, timestamp);
       if (isClosed(timestamp)) return drop(record, WINDOW_CLOSED);
       const nearbyWindows = store
@@ -43,12 +45,14 @@ export function aggregateSlidingWindows(windows: {
         timestamp < differenceMs
           ? earlyUpdates(nearbyWindows, timestamp)
           : laterUpdates(nearbyWindows, timestamp, timestamp - differenceMs);
+
       for (const { start, base, isCopy } of updates) {
         const windowed = { key, window: { start, end: start + differenceMs } };
         if (!isCopy && isClosed(start)) {
           drop(record, WINDOW_CLOSED);
           continue;
         }
+
         const old = (): unknown =>
           base === undefined ? initialize() : store.values.decode(base.value);
         const change = isCopy
@@ -72,12 +76,14 @@ function laterUpdates(
   const left = containing.find(({ start }) => start === leftStart);
   // An earlier record with the same timestamp has already created all windows.
   if (newestOf(left) >= timestamp) return updates;
+
   const before = nearbyWindows.findLast(({ start }) => start < leftStart);
   const previous = before ?? left;
   if (newestOf(previous) + 1 >= leftStart)
     updates.push(...previousRightWindow(previous, nearbyWindows));
   if (left === undefined)
     updates.push({ start: leftStart, base: newestOf(before) >= leftStart ? before : undefined });
+
   return [...updates, ...rightWindow(containing[0], nearbyWindows, timestamp)];
 }
 

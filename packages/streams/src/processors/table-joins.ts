@@ -50,6 +50,7 @@ export function joinTableWithTable(
         (!emitsUnmatched(join.kind, side) || (newValue ?? oldValue) === null)
       )
         return;
+
       const { value: partner, timestamp } = row ?? NO_ROW;
       const joined = (ownValue: unknown): unknown =>
         side === "left"
@@ -59,6 +60,7 @@ export function joinTableWithTable(
         newValue: joined(newValue),
         oldValue: result.sendsOldValues ? joined(oldValue) : null,
       };
+
       context.forward(derive(record, key, change, Math.max(record.timestamp, timestamp)));
     };
   };

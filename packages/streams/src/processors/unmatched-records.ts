@@ -79,6 +79,7 @@ export class UnmatchedRecords {
     let openCount = 0;
     let oldest = newest.timestamp;
     this.#scannedTo.value = NONE;
+
     for (const row of this.#store.scan({ from: int64(this.#oldest) })) {
       const timestamp = (this.#scannedTo.value = int64At(row.key, 0));
       const side = row.key[8] === sideBytes.left ? "left" : "right";
@@ -92,10 +93,12 @@ export class UnmatchedRecords {
         if (values.length > 1 && Math.max(closeTimes.left, closeTimes.right) < NONE) break;
         continue;
       }
+
       const key = row.key.slice(9);
       for (const value of values) yield emit({ side, key, timestamp, value }, newest);
       this.#store.write(row.key, null, newest);
     }
+
     this.#oldest = oldest;
     if (openCount === OPEN_COUNT_MAX)
       this.#noScanUntil = Math.min(closeTimes.left, closeTimes.right);

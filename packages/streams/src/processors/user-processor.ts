@@ -101,6 +101,7 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
         current = undefined;
       }
     };
+
     const context: ProcessorContext<unknown, unknown> = {
       applicationId: task.applicationId,
       taskId: task.id,
@@ -132,9 +133,11 @@ export function userProcessor(supply: AnySupplier, rules: ProcessorRules): NodeF
       currentSystemTimeMs: () => task.nowMs(),
       commit: () => (current === undefined ? rejectLateCall(name) : task.requestCommit()),
     };
+
     const processor = withRecord(BEFORE_START, () => supply(context));
     withRecord(BEFORE_START, () => processor.init?.(context));
     task.onClose(() => processor.close?.());
+
     return (record) => {
       const { key, value, timestamp, headers } = record;
       withRecord(record, () => processor.process({ key, value, timestamp, headers }));
@@ -160,6 +163,7 @@ function toStreamRecord(
 ): StreamRecord {
   const { timestamp = current.timestamp, headers = current.headers } = input;
   const record = derive(current, input.key, input.value, timestamp);
+
   if (current === BEFORE_START)
     invalid(
       "A processor cannot forward while it is being created. Forward from process or from " +
@@ -175,6 +179,7 @@ function toStreamRecord(
       `a forwarded record has timestamp ${timestamp}, expected a non-negative integer.`,
     );
   }
+
   return headers === current.headers ? record : { ...record, headers: headersOf(headers) };
 }
 

@@ -57,6 +57,7 @@ export class WindowJoin {
       const unmatched = this.#unmatchedOf(task);
       const findMatches = guard(this.#findMatches(side, context));
       const emit = this.#emitUnmatched.bind(this, context);
+
       return (record) => {
         time.value = Math.max(time.value, record.timestamp);
         if (record.key === null || record.value === null) {
@@ -64,6 +65,7 @@ export class WindowJoin {
             return drop(record, NULL_KEY_OR_VALUE);
           return forward(derive(record, null, this.#joinValues(side, null, record.value, null)));
         }
+
         if (record.timestamp === time.value && unmatched?.isScanDue(side, time.value) === true)
           inSteps(record, unmatched.emitClosed(record, emit));
         findMatches(record);
@@ -77,9 +79,11 @@ export class WindowJoin {
     return ({ task, forward, drop }) => {
       const store = this.#store(task, "left");
       const time = observedStreamTime(task, store);
+
       return (record) => {
         const { key, value, timestamp } = record;
         if (key === null || value === null) return drop(record, NULL_KEY_OR_VALUE);
+
         time.value = Math.max(time.value, timestamp);
         const emit = (side: Side, rows: readonly Row[]): void => {
           for (const row of rows) {
@@ -93,6 +97,7 @@ export class WindowJoin {
           "right",
           asRight.filter((row) => store.timeOf(row.key) <= timestamp),
         );
+
         if (timestamp + store.shape.retentionMs > time.value + 1) {
           forward(derive(record, key, this.#joinValues("left", key, value, value)));
         }
@@ -132,6 +137,7 @@ export class WindowJoin {
     const other = this.#store(task, otherSide);
     const time = observedStreamTime(task, this.#store(task, "left"));
     const unmatched = this.#unmatchedOf(task);
+
     return (record) => {
       const { key, value, timestamp } = record;
       const toMs = Math.max(0, timestamp + reachMs[side]);
@@ -142,6 +148,7 @@ export class WindowJoin {
         const joined = this.#joinValues(side, key, value, other.values.decode(row.value));
         forward(derive(record, key, joined, Math.max(timestamp, partnerTime)));
       }
+
       if (partners.length > 0 || !emitsUnmatched(kind, side)) return;
       if (toMs < time.value) forward(derive(record, key, this.#joinValues(side, key, value, null)));
       else unmatched?.add(side, record, ownStore.values.encode(value));

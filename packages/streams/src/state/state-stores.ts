@@ -77,6 +77,7 @@ export function stateStoreOf(
       for (const row of rows) yield [store.keyOf(row.key) as K, access.read(row)];
     },
   };
+
   const { kind } = store.options.spec.shape;
   if (kind === "window") return windowStore(store as SegmentedStore, access);
   return kind === "session"
@@ -112,6 +113,7 @@ function windowStore(store: SegmentedStore, access: Access): WindowStore<unknown
     if (toMs === undefined) return access.read(rows.at(-1));
     return rows.map((row) => [store.timeOf(row.key), access.read(row)]);
   };
+
   return {
     all,
     put: (key, value, start) => access.write({ key, window: { start } }, value),

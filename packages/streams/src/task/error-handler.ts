@@ -80,6 +80,7 @@ export class TaskErrorHandler {
     const { origin, timestamp } = record;
     const topic = this.#host.settings.errorsDeadLetterQueueTopicName;
     if (topic === null) return;
+
     const error = describeThrown(thrown);
     const location = locationOf(origin) ?? { topic: null, partition: -1, offset: -1 };
     const exceptionHeaders = Object.entries({
@@ -90,6 +91,7 @@ export class TaskErrorHandler {
       "__streams.errors.partition": String(location.partition),
       "__streams.errors.offset": String(location.offset),
     });
+
     const { key, value, headers: sourceHeaders } = bytesAt(origin);
     const headers = headersOf([...sourceHeaders, ...exceptionHeaders]);
     send({

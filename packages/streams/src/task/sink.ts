@@ -19,6 +19,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
     failed: (error: unknown, record: StreamRecord) =>
       failures.handle("production", name, record, error),
   };
+
   const writerFor = (topic: Topic): Process => {
     const fullName = topicName(host.settings.applicationId, node, topic);
     const serializer = (part: "key" | "value") => {
@@ -38,9 +39,11 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
         return payload;
       };
     };
+
     const serializeKey = serializer("key");
     const serializeValue = serializer("value");
     const partitionFor = partitioning(node, topic, fullName);
+
     return (record) => {
       try {
         const output: OutputRecord = {
@@ -63,6 +66,7 @@ export function createSink(node: SinkNode, host: TaskHost, failures: TaskErrorHa
       }
     };
   };
+
   return typeof target === "function"
     ? (record) => writerFor(target(record.key, record.value, record))(record)
     : writerFor(target);

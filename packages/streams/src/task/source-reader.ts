@@ -56,6 +56,7 @@ export class SourceReader {
       offset,
       input: keepsInput === true ? copyOf(input) : undefined,
     };
+
     try {
       if (decoded !== undefined && "error" in decoded) throw decoded.error;
       const { key, value } = decoded ?? {
@@ -70,6 +71,7 @@ export class SourceReader {
         headers,
         origin,
       };
+
       if (record.timestamp >= 0) return record;
       failures?.drop(source.name, record, "its timestampExtractor returned a negative timestamp");
     } catch (error) {

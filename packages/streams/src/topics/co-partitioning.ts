@@ -17,6 +17,7 @@ export function partitionCounts(
     if (source.numberOfPartitions !== undefined)
       fixed.set(topicsOf(applicationId, [source])[0]!, source.numberOfPartitions);
   }
+
   const counts = new Map(fixed);
   // A sink follows at least one of its sources in node order, so that count is already known.
   for (const node of plan.nodes.values()) {
@@ -25,6 +26,7 @@ export function partitionCounts(
     const { sources } = subTopologies.find(({ nodes }) => nodes.includes(node))!;
     counts.set(name, fixed.get(name) ?? highestCount(topicsOf(applicationId, sources), counts));
   }
+
   for (const group of joinedGroups(plan, applicationId)) {
     const fixedTopics = group.filter((name) => fixed.has(name));
     const count = highestCount(fixedTopics.length > 0 ? fixedTopics : group, counts);
@@ -39,6 +41,7 @@ export function partitionCounts(
     }
     for (const name of group) counts.set(name, count);
   }
+
   return counts;
 }
 

@@ -16,13 +16,16 @@ export async function createDeadLetterTopic(
 ): Promise<void> {
   const { errorsDeadLetterQueueTopicName: name, replicationFactor } = settings;
   if (name === null) return;
+
   try {
     if ((await admin.listTopics()).some((topic) => topic.name === name)) return;
+
     const found = await admin.describeConfigs(
       inputs.map((each) => ({ type: "topic", name: each })),
     );
     const limit = Math.max(...found.map(({ entries }) => Number(entries.get(SIZE_LIMIT)?.value)));
     const limits = [Math.min(limit + ADDED_HEADER_BYTES, 2 ** 31 - 1), limit];
+
     await createWithFirstAccepted(limits, (bytes) =>
       admin.createTopic({ name, replicationFactor, configs: { [SIZE_LIMIT]: String(bytes) } }),
     );

@@ -25,6 +25,7 @@ const smallSegments = { "segment.bytes": "52428800" };
 /** Returns the repartition and changelog topics, with Java's names and configuration. */
 export function internalTopics(plan: Plan, settings: StreamsSettings): InternalTopic[] {
   const { applicationId } = settings;
+
   return plan.subTopologies().flatMap((subTopology) => [
     ...topicsOf(
       applicationId,

@@ -59,6 +59,7 @@ export class TopicLayout {
     const { topics, counts } = await this.#inspect();
     const missing = this.internal.filter(({ name }) => !topics.has(name));
     await this.#checkShiftedNames(missing);
+
     const { replicationFactor } = this.#host.settings;
     await Promise.all(
       missing.map(({ name, configs: preferred, fallbackConfigs = [] }) =>
@@ -72,6 +73,7 @@ export class TopicLayout {
         ).catch(ignoreErrorCode("TOPIC_ALREADY_EXISTS")),
       ),
     );
+
     await this.refresh();
     await createDeadLetterTopic(this.#host, this.#admin, [...this.#topics.keys()]);
     await this.#warnOfUncompacted();
@@ -92,12 +94,14 @@ export class TopicLayout {
           "over.",
       );
     }
+
     const unseen = this.internal.find(({ name }) => !topics.has(name));
     if (unseen !== undefined)
       throw new ProtocolError(
         "UNKNOWN_TOPIC_OR_PARTITION",
         `Internal topic ${unseen.name} is missing from the broker's metadata.`,
       );
+
     this.#topics = topics;
     this.tasks = this.subTopologies
       .filter(({ isGlobal }) => !isGlobal)
@@ -129,6 +133,7 @@ export class TopicLayout {
     const topics = new Map(
       found.filter((each) => each !== undefined).map((each) => [each.name, each]),
     );
+
     const absent = this.#sourceTopics.filter((name) => !topics.has(name));
     if (absent.length > 0) {
       throw new StreamsError(
@@ -137,6 +142,7 @@ export class TopicLayout {
           `create ${absent.join(" ")}`,
       );
     }
+
     const counts = partitionCounts(
       plan,
       applicationId,
@@ -154,6 +160,7 @@ export class TopicLayout {
           `reset ${applicationId}'. The application then reprocesses its input from the start.`,
       );
     }
+
     return { topics, counts };
   }
 
@@ -162,11 +169,13 @@ export class TopicLayout {
     const { applicationId } = this.#host.settings;
     const wanted = missing.map(({ name }) => name).filter(isGenerated);
     if (wanted.length === 0) return;
+
     const all = (await this.#admin.listTopics()).map(({ name }) => name);
     const unused = all
       .filter((topic) => isGenerated(topic) && !this.internal.some(({ name }) => name === topic))
       .filter((topic) => possibleOwners(topic, all).includes(applicationId));
     if (unused.length === 0) return;
+
     const longerIds = (await this.#admin.listGroups())
       .map(({ groupId }) => groupId)
       .filter((id) => id.startsWith(`${applicationId}-`));
@@ -174,6 +183,7 @@ export class TopicLayout {
       (topic) => !possibleOwners(topic, all).some((id) => longerIds.includes(id)),
     );
     if (orphans.length === 0) return;
+
     throw new StreamsError(
       "NAMES_SHIFTED",
       "Generated names have shifted, and state would be lost: the topology needs " +
@@ -189,10 +199,12 @@ export class TopicLayout {
     const resources = topicsOf("", [...plan.restoredFrom.values()]).map(
       (name) => ({ type: "topic", name }) as const,
     );
+
     try {
       for (const { name, entries } of await this.#admin.describeConfigs(resources)) {
         const policy = entries.get("cleanup.policy")?.value;
         if (policy === "compact") continue;
+
         advise(
           { logger },
           "NARU_STREAMS_TOPIC_NOT_COMPACTED",

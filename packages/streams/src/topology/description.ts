@@ -23,6 +23,7 @@ export function mermaidOf(plan: Plan): string {
     return known ?? `${ids.get(shape)}${shape}`;
   };
   const round = (name: string): string => box("(", name, ")");
+
   const groups = plan
     .subTopologies()
     .flatMap(({ id, nodes, stores }) => [
@@ -31,6 +32,7 @@ export function mermaidOf(plan: Plan): string {
       ...stores.map(({ name }) => `  ${box("[(", name, ")]")}`),
       "end",
     ]);
+
   const edges = [...plan.nodes.values()].flatMap((node) => {
     const nodeShape = round(node.name);
     if (node.kind === "source")
@@ -43,6 +45,7 @@ export function mermaidOf(plan: Plan): string {
       ...node.stores.map(({ name }) => `${nodeShape} -.- ${box("[(", name, ")]")}`),
     ];
   });
+
   return `${["flowchart TD", ...groups, ...edges].join("\n  ")}\n`;
 }
 

@@ -23,6 +23,7 @@ export function mergeAsJava(wiring: Wiring): MergeOutcomes {
     if (changesKey(change)) groups.get(change)!.push(node);
     else outcomes.set(node, notMerged(node, `${labelOf(change)} ${problem}`));
   }
+
   for (const [top, candidates] of belowMerges(wiring, groups)) {
     const group = candidates.filter((node) => {
       if (!wiring.nodes.includes(node)) return false;
@@ -35,6 +36,7 @@ export function mergeAsJava(wiring: Wiring): MergeOutcomes {
     });
     if (group.length > 0) mergeBelow(wiring, top, group, outcomes);
   }
+
   return outcomes;
 }
 
@@ -49,11 +51,13 @@ function mergeBelow(
   const moved = group
     .flatMap((node) => pathsTo(wiring, top, node))
     .filter((node) => wiring.parents(node).includes(top));
+
   for (const node of group) outcomes.set(node, mergedWith(node, group));
   if (group.length === 1) {
     const text = `moved above ${labelOf(moved[0] ?? first)}, so it carries every record of ${labelOf(top)}`;
     outcomes.set(first, moved[0] === first ? notMerged(first, ALONE) : { topic, text });
   }
+
   // Java uses the first repartition's value serde, even if that serde is for the results of a join.
   const equivalent = group.find((node) =>
     pathsTo(wiring, top, node)
@@ -62,6 +66,7 @@ function mergeBelow(
   );
   const { value } = (equivalent ?? top).serdes;
   const serdes = value.async ? first.serdes : { ...first.serdes, value };
+
   wiring.insert(repartitionNode(top, { topic, operator: first.operator, serdes }), top, moved);
   for (const node of group) wiring.remove(node);
 }

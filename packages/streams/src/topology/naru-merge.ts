@@ -33,6 +33,7 @@ export function mergeBelowCommonNode(wiring: Wiring): MergeOutcomes {
   const paths = wiring.nodes
     .filter(({ repartition }) => repartition?.isMergeable)
     .map((node) => pathTo(wiring, node));
+
   for (const [top, family] of groupBy(paths, (path) => path[0]!)) {
     for (const similar of groupBy(family, (path) => path.at(-1)!.serdes.key).values()) {
       const group = similar.map((path) => path.at(-1)!);
@@ -46,6 +47,7 @@ export function mergeBelowCommonNode(wiring: Wiring): MergeOutcomes {
         );
     }
   }
+
   return outcomes;
 }
 
@@ -65,6 +67,7 @@ function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefine
   if (first[depth - 1]!.operator === "split") depth -= 1;
   const common = first[depth - 1];
   if (common === undefined) return notMergedReason(wiring, first[0]!);
+
   const sameValues = paths.filter((path) =>
     path.slice(depth).every(({ changes }) => changes === undefined),
   );
@@ -74,6 +77,7 @@ function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefine
   if (value === undefined) {
     return `the value of ${labelOf(common)} has no synchronous serde from a topic or by name: give it { value: ... }`;
   }
+
   const moved = new Set(paths.flatMap((path) => path.slice(depth)));
   const affectsOtherNodes = [...moved].some(
     (node) =>
@@ -88,6 +92,7 @@ function merge(wiring: Wiring, paths: readonly GraphNode[][]): string | undefine
     serdes: { key: serdes.key, value },
     keepsNullKeys,
   });
+
   wiring.insert(
     shared,
     common,

@@ -38,6 +38,7 @@ export function repartitionNode(parent: GraphNode, repartition: Repartition): Gr
     source: `${name}-source`,
   };
   const topic = { ...serdes, name };
+
   return {
     name: source,
     operator,

@@ -34,10 +34,12 @@ export class Topology {
       parseOptimizations(optimization) ?? invalid(invalidOptimizationText(optimization));
     this.optimization = optimization;
     this.#graph = graph;
+
     const wiring = new Wiring(graph);
     mergeEqualSources(wiring);
     if (parts.has("merge.repartition.topics")) mergeAsJava(wiring);
     if (parts.has("naru")) mergeBelowCommonNode(wiring);
+
     for (const node of wiring.inOrder()) {
       node.write({
         plan: this.plan,

@@ -47,6 +47,7 @@ export function brokerLifecycleApis(
     decode: heartbeat.decodeBrokerHeartbeatRequest,
     encode: heartbeat.encodeBrokerHeartbeatResponse,
   });
+
   return [
     {
       ...heartbeats,

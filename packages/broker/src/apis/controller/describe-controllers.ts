@@ -29,6 +29,7 @@ export function describeControllersApi({
     controllerId: nodeId,
     brokers: errorCode === 0 ? [{ brokerId: nodeId, ...endpoint, rack: null }] : [],
   });
+
   return {
     key: 60,
     name: "DescribeCluster",

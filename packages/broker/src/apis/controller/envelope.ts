@@ -33,6 +33,7 @@ export function envelopeApi(
     table,
     onBug: (error) => logger.error(`A forwarded request failed: ${error.message}`),
   });
+
   return {
     key: 58,
     name: "Envelope",

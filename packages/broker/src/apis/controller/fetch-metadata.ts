@@ -32,6 +32,7 @@ export function fetchMetadataApi(controller: ApiController): Api<FetchRequest, F
     hasWarned = true;
     return errorResponse("INCONSISTENT_CLUSTER_ID");
   };
+
   return {
     key: 1,
     name: "Fetch",
@@ -60,12 +61,14 @@ function handleFetch(
   const { metadataLog, clock } = controller;
   const requested = request.topics[0]?.partitions[0];
   if (requested === undefined) return errorResponse("INVALID_REQUEST");
+
   const respond = (): FetchResponseDraft => responseOf(controller, context, requested);
   // As in Kafka's controllers, a fetch at the log end waits regardless of `minBytes`.
   const mustWait =
     requested.fetchOffset === metadataLog.endOffset &&
     requested.currentLeaderEpoch === metadataLog.epoch;
   if (!mustWait || request.maxWaitMs <= 0) return respond();
+
   const deferredResponse = new DeferredResponse<FetchResponseDraft>();
   const end = (): void => {
     timer.cancel();
@@ -75,6 +78,7 @@ function handleFetch(
   const timer = clock.schedule(Math.min(request.maxWaitMs, WAIT_MS_MAX), end);
   const stop = metadataLog.onNextAppend(end);
   context.onClosed(end);
+
   return deferredResponse;
 }
 
@@ -100,6 +104,7 @@ function responseOf(
     else if (read.kind === "snapshot") partition.snapshotId = read.id;
     else partition.divergingEpoch = { epoch: read.epoch, endOffset: read.endOffset };
   }
+
   const topicRef = apiVersion < 13 ? { topic: CLUSTER_METADATA_TOPIC } : { topicId: ONE_UUID };
   return {
     throttleTimeMs: 0,

@@ -43,6 +43,7 @@ function handleFetchSnapshot(
   const requested = requestedTopic?.partitions[0];
   if (requestedTopic === undefined || requested === undefined)
     return errorResponse("INVALID_REQUEST");
+
   const { snapshotId, position } = requested;
   const part = metadataLog.readSnapshot(snapshotId, position, BYTES_MAX);
   const partition = {
@@ -54,6 +55,7 @@ function handleFetchSnapshot(
     position,
     unalignedRecords: part?.bytes ?? new Uint8Array(),
   };
+
   return {
     throttleTimeMs: 0,
     errorCode: 0,

@@ -57,17 +57,20 @@ async function alter(broker: Broker, request: Request, caller: RequestContext): 
   const valid = topics.flatMap((topic) => topic.partitions).filter((each) => !each.rejection);
   // If a partition is named twice, the last entry counts.
   const partitions = [...new Map(valid.map((each) => [nameOf(each), each])).values()];
+
   const outcome = await runGroupRequest<OperationOutcome>(broker, groupId, {
     run: (context, to) => alterShareOffsets(context, { groupId, partitions }, to),
     onlyWrites: true,
     failed: (error) => ({ error, message: null }),
   });
   if ("error" in outcome) return errorResponse(outcome);
+
   const altered = outcome.filter(({ error }) => error === "NONE");
   if (altered.length > 0) {
     const after = Object.fromEntries(altered.map((each) => [nameOf(each), each.startOffset]));
     caller.guard.changed(caller, [{ what: "offsets", name: groupId, before: null, after }]);
   }
+
   const results = new Map(outcome.map((result) => [nameOf(result), result]));
   const responses = topics.map((topic) => ({
     ...topic,

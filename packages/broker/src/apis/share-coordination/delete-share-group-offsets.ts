@@ -62,18 +62,21 @@ async function deleteOffsets(
     return { topicName, topicId, rejection: undefined };
   });
   const topicIds = new Set(topics.map(({ topicId }) => topicId));
+
   const outcome = await runGroupRequest<OperationOutcome>(broker, groupId, {
     run: (context, to) => deleteShareOffsets(context, { groupId, topicIds }, to),
     onlyWrites: true,
     failed: (error) => ({ error, message: null }),
   });
   if ("error" in outcome) return errorResponse(outcome);
+
   const byTopic = groupBy(outcome, ({ topicId }) => topicId);
   const responses = topics.map(({ topicName, topicId, rejection }) => {
     const results = byTopic.get(topicId) ?? [];
     const result = results.find(({ error }) => error !== "NONE") ?? results[0] ?? noState;
     return { topicName, topicId, ...errorFields(rejection ?? result) };
   });
+
   const before = responses.filter(({ errorCode }) => errorCode === 0).map((each) => each.topicName);
   if (before.length > 0)
     caller.guard.changed(caller, [{ what: "offsets", name: groupId, before, after: null }]);

@@ -65,6 +65,7 @@ async function describeGroup(
   if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId))
     return failedGroup(groupId, "GROUP_AUTHORIZATION_FAILED");
   if (groupId === "") return failedGroup(groupId, "INVALID_GROUP_ID");
+
   const isVisible = ({ topicName }: Query): boolean =>
     caller.access.allows("DESCRIBE", "TOPIC", topicName);
   const queries =
@@ -75,6 +76,7 @@ async function describeGroup(
       failed: (error) => error,
     }));
   if (typeof queries === "string") return failedGroup(groupId, queries);
+
   const described = queries.map(async (query) =>
     isAuthorized(caller, "DESCRIBE", "TOPIC", query.topicName)
       ? describeTopic(broker, groupId, query)

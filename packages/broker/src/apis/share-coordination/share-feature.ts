@@ -45,6 +45,7 @@ export class ShareFeature {
     const { controller, logger } = this.#broker;
     const featureUpdates = [{ feature: SHARE_VERSION, maxVersionLevel: 1 }];
     const failed = "Share groups could not be enabled";
+
     try {
       const response = await controller.request(controllerCalls.updateFeatures, {
         timeoutMs: TIMEOUT_MS,
@@ -55,6 +56,7 @@ export class ShareFeature {
         logger.info(`Upgraded ${SHARE_VERSION} to 1 for the first share group.`);
         return undefined;
       }
+
       const isFinal =
         error === "INVALID_UPDATE_VERSION" || error === "CLUSTER_AUTHORIZATION_FAILED";
       const message = `${failed}: ${response.errorMessage ?? error}`;

@@ -43,6 +43,7 @@ export function shareGroupDescribeApi(
             shareGroupsDisabled.error,
             shareGroupsDisabled.message,
           );
+
         const group = await describeOne(broker, groupId, caller);
         if (!includeAuthorizedOperations || group.errorCode !== 0) return group;
         return {
@@ -69,10 +70,12 @@ async function describeOne(
   if (!isAuthorized(caller, "DESCRIBE", "GROUP", groupId))
     return failed("GROUP_AUTHORIZATION_FAILED");
   if (groupId === "") return failed("INVALID_GROUP_ID");
+
   const group = await runGroupRequest<DescribedGroup>(broker, groupId, {
     run: ({ state, step }, to) => step.reply(to, describeShareGroup(state, groupId)),
     failed,
   });
+
   const topics = group.members.flatMap(({ assignment }) => assignment.topicPartitions);
   if (topics.every(({ topicName }) => isAuthorized(caller, "DESCRIBE", "TOPIC", topicName)))
     return group;

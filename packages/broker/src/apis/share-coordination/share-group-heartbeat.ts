@@ -40,10 +40,13 @@ export function shareGroupHeartbeatApi(
       ) {
         return errorResponse("TOPIC_AUTHORIZATION_FAILED");
       }
+
       const problem = shareHeartbeatProblem(request);
       if (problem !== undefined) return errorResponse("INVALID_REQUEST", problem);
+
       const disabled = await feature.enable();
       if (disabled !== undefined) return failedHeartbeat(disabled);
+
       const call = {
         request,
         clientId: caller.clientId ?? "",

@@ -119,6 +119,7 @@ function shareStateApi<Fields, Value>(
     if (result.error !== "NONE") return failure(key.partition, result.error, result.message);
     return { ...result, partition: key.partition, errorCode: 0, errorMessage: null };
   };
+
   return {
     ...api,
     minVersion: 0,

@@ -69,6 +69,7 @@ export class GroupMachine implements CoordinatorMachine<
     const { state } = this;
     const removedGroupId = this.#removedGroupId;
     this.#removedGroupId = undefined;
+
     if (isConsumerGroupRecord(record)) return this.#replayConsumerGroup(record, timestamp);
     if (isShareGroupRecord(record)) return replayShareGroup(state, record);
     switch (record.type) {

@@ -124,10 +124,12 @@ export class Shard<State, Rec, Timer, Effect = never> {
   /** Loads the log and then becomes active. Does nothing if the shard is loading or active. */
   load(): void {
     if (this.#state !== "unloaded" && this.#state !== "failed") return;
+
     this.#to("loading");
     const { log, logger, clock, name } = this.#options;
     const startMs = clock.monotonicMs();
     const replay = new LogReplay(this.#machine);
+
     this.#endLoad = log.load({
       batches: (bytes) => replay.batches(bytes),
       end: () => {
@@ -138,6 +140,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
           const skipped = skippedCount > 0 ? `, skipped ${skippedCount} of unsupported types` : "";
           logger.info(`${name}: loaded ${recordCount} records in ${ms} ms${skipped}.`);
         }
+
         // A load counts as failed until its first operation has succeeded.
         this.#failedLoads += 1;
         this.#step((step) => this.#machine.loaded(step));
@@ -168,6 +171,7 @@ export class Shard<State, Rec, Timer, Effect = never> {
       request.done(request.failed(error === "NONE" ? "COORDINATOR_NOT_AVAILABLE" : error));
       return;
     }
+
     const { state } = this.#machine;
     const open = new OpenRequest(
       request.isAhead?.(state) === true ? this.#onceConfirmed(request) : request,
@@ -188,13 +192,16 @@ export class Shard<State, Rec, Timer, Effect = never> {
     const error = this.#requestError(write);
     if (error !== "NONE") return done(error);
     if (!this.#options.log.isWritable) return done("COORDINATOR_NOT_AVAILABLE");
+
     const { producerId, producerEpoch, coordinatorEpoch, outcome } = marker;
     this.#machine.replayTransactionEnd(producerId, outcome);
+
     const open = new OpenRequest({
       failed: (failure) => failure,
       done: (response) => done(response as ErrorName),
     });
     this.#open.add(open);
+
     const batch = buildEndTransactionBatch(
       { type: outcome, coordinatorEpoch },
       this.#options.clock.nowMs(),
@@ -241,12 +248,14 @@ export class Shard<State, Rec, Timer, Effect = never> {
       },
       batchBytes: (records) => this.#batchBytes(records, nowMs),
     });
+
     try {
       operation(step);
       for (const record of step.records) machine.check?.(record);
     } catch (error) {
       return this.#onOperationError(error);
     }
+
     for (const note of step.notes) logger.info(`${name}: ${note}`);
     if (step.oversized !== undefined) this.#warnOversized(step.oversized);
     for (const timer of step.timers) this.#timers.set(timer);

@@ -61,6 +61,7 @@ export class ShareMachine implements CoordinatorMachine<
       partitions.delete(id);
       return;
     }
+
     const { deliveryCompleteCount = UNSET } = record.value;
     if (record.type === "ShareSnapshot") {
       const value = { ...record.value, deliveryCompleteCount };

@@ -44,6 +44,7 @@ export function initializeState(
   if (before !== undefined && isFenced(stateEpoch, before.stateEpoch)) return fencedState;
   // A delayed duplicate must not discard the acknowledgements since the first request.
   if (before?.stateEpoch === stateEpoch && startOffset === UNSET) return success;
+
   writeSnapshot(step, key, {
     snapshotEpoch: UNSET,
     leaderEpoch: 0,
@@ -163,6 +164,7 @@ function writeUpdate(
     deliveryCompleteCount: (isOvertaken ? before : update).deliveryCompleteCount,
     stateBatches: mergeStateBatches([], update.stateBatches, startOffset),
   };
+
   if (updateCount < state.options.updatesPerSnapshot) {
     step.write({ type: "ShareUpdate", key, version: 0, value });
   } else {

@@ -16,6 +16,7 @@ export function mergeStateBatches(
     const to = batches.findLastIndex(({ firstOffset }) => firstOffset <= update.lastOffset) + 1;
     batches.splice(from, to - from, ...overlay(batches.slice(from, to), update));
   }
+
   const merged: StateBatch[] = [];
   for (const batch of batches) {
     if (batch.lastOffset < startOffset) continue;
@@ -27,6 +28,7 @@ export function mergeStateBatches(
       merged.push(isCut ? withRange(batch, startOffset, batch.lastOffset) : batch);
     }
   }
+
   return merged;
 }
 

@@ -28,12 +28,14 @@ export function addPartitions({ state, step }: TransactionContext, call: AddPart
   if (isPrepared(metadata.state)) return "CONCURRENT_TRANSACTIONS";
   const error = producerError(metadata, call);
   if (error !== undefined) return error;
+
   const isPresent = partitions.every((partition) => hasPartition(metadata.partitions, partition));
   if (metadata.state === "Ongoing" && isPresent) return "NONE";
   // Records of transaction.version 0 have no field for the client's version.
   if (clientTransactionVersion > 0 && state.config.transactionVersion === 0) {
     return "UNSUPPORTED_VERSION";
   }
+
   const ongoing = transition(metadata, "Ongoing", {
     partitions: withPartitions(metadata.partitions, partitions),
     startMs: isIdle(metadata.state) ? step.nowMs : metadata.startMs,

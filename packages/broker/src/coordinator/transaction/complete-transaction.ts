@@ -32,6 +32,7 @@ export function handleMarkerResult(
   // The result may be for a marker that was sent before the shard was reloaded.
   if (metadata === undefined || pending === undefined) return;
   if (!isMarkerOf(marker, metadata, state.coordinatorEpoch)) return;
+
   switch (outcome) {
     case "NONE":
     case "GONE":

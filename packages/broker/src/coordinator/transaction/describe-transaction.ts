@@ -13,6 +13,7 @@ export function describeTransaction(
   const metadata = state.transactions.get(transactionalId);
   if (metadata === undefined)
     return errorDescription(transactionalId, "TRANSACTIONAL_ID_NOT_FOUND");
+
   const partitions = state.pendingMarkers.get(transactionalId)?.partitions() ?? metadata.partitions;
   return {
     errorCode: 0,

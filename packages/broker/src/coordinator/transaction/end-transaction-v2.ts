@@ -59,6 +59,7 @@ function prepare(
   if (state.config.transactionVersion === 0) return noIdentity("UNSUPPORTED_VERSION");
   const nextProducerId = isEpochExhausted(metadata) ? state.newProducerId() : NO_PRODUCER_ID;
   if (nextProducerId === undefined) return noIdentity("COORDINATOR_LOAD_IN_PROGRESS");
+
   const prepared = transition(metadata, preparedFor(outcome), {
     producerEpoch: Math.min(metadata.producerEpoch + 1, EPOCH_MAX),
     lastProducerEpoch: metadata.producerEpoch,
@@ -67,6 +68,7 @@ function prepare(
     lastUpdateMs: step.nowMs,
     clientTransactionVersion: EPOCH_BUMP_VERSION,
   });
+
   step.write({ transactionalId, metadata: prepared });
   sendMarkers(context, transactionalId);
   return identityOf(completedState(prepared, step.nowMs));

@@ -66,11 +66,13 @@ function initializeProducer(
   const { transactionalId, expected } = call;
   if (isPrepared(metadata.state)) return "CONCURRENT_TRANSACTIONS";
   if (!isLastProducer(metadata, expected)) return "PRODUCER_FENCED";
+
   if (metadata.state === "Ongoing") {
     // The client retries after the abort, and then gets the next epoch.
     const error = abortOngoing(context, transactionalId);
     return error === "NONE" ? "CONCURRENT_TRANSACTIONS" : error;
   }
+
   const identity = nextIdentity(state, metadata, expected);
   if (typeof identity === "string") return identity;
   return transition(metadata, "Empty", {
@@ -109,6 +111,7 @@ function nextIdentity(
   const { producerEpoch, lastProducerEpoch } = metadata;
   const expectedEpoch = expected?.producerEpoch;
   const isPresent = expectedEpoch === undefined || expectedEpoch === producerEpoch;
+
   if (isEpochExhausted(metadata)) {
     // Matches a bug in Kafka: a retry of the request that reached the last epoch fails.
     if (!isPresent) return "UNKNOWN_SERVER_ERROR";
@@ -117,6 +120,7 @@ function nextIdentity(
     const last = expected === undefined ? NO_EPOCH : producerEpoch;
     return { producerId, producerEpoch: 0, lastProducerEpoch: last };
   }
+
   if (expectedEpoch === undefined) {
     return { producerEpoch: producerEpoch + 1, lastProducerEpoch: NO_EPOCH };
   }

@@ -156,6 +156,7 @@ export class TransactionCoordinator {
       });
       this.#notifyEnded(transactionalId);
     };
+
     if (partitions.length === 0) {
       runInShard((context) => completeWhenWritten(context, transactionalId));
     }

@@ -17,6 +17,7 @@ export function validateOwnBatches(records: Uint8Array): AppendError | ValidAppe
         message: `the bytes at ${position} are not a record batch (${frame})`,
       };
     }
+
     const batch = RecordBatch.at(records, position);
     const computed = batch.computeCrc();
     if (batch.crc !== computed) {
@@ -27,6 +28,7 @@ export function validateOwnBatches(records: Uint8Array): AppendError | ValidAppe
     }
     position = batch.endPosition;
   }
+
   return {
     error: "NONE",
     batches: position === records.length ? records : records.subarray(0, position),

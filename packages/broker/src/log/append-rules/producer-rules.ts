@@ -66,8 +66,10 @@ export function checkData(
     const duplicate = entry.findDuplicate(batch.producerEpoch, sequences);
     if (duplicate !== undefined) return { kind: "duplicate", of: duplicate };
   }
+
   const stale = checkEpoch(batch, entry);
   if (stale !== APPEND) return stale;
+
   if (batch.isTransactional && !isVerified(batch, claim, { entry, verification })) {
     return refuse("INVALID_TXN_STATE", "Record was not part of an ongoing transaction");
   }
@@ -75,6 +77,7 @@ export function checkData(
     const outOfOrder = checkSequence(batch, entry, verification);
     if (outOfOrder !== APPEND) return outOfOrder;
   }
+
   if (entry?.isInTransaction === true && !batch.isTransactional) {
     return refuse(
       "INVALID_TXN_STATE",
@@ -92,6 +95,7 @@ export function checkMarker(
   entry: ProducerEntry | undefined,
 ): ProducerVerdict {
   if (entry === undefined) return APPEND;
+
   const { producerEpoch } = marker;
   if (transactionVersion < EPOCH_BUMP_LEVEL) {
     if (producerEpoch < entry.producerEpoch) return staleEpoch(marker, entry);
@@ -101,6 +105,7 @@ export function checkMarker(
     const isHarmless = !entry.isInTransaction || producerEpoch === PRODUCER_EPOCH_MAX;
     if (producerEpoch < entry.producerEpoch || !isHarmless) return staleEpoch(marker, entry);
   }
+
   if (marker.coordinatorEpoch >= entry.coordinatorEpoch) return APPEND;
   return refuse(
     "TRANSACTION_COORDINATOR_FENCED",

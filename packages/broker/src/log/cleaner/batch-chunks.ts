@@ -29,6 +29,7 @@ export async function* readChunks(
       readBytes = chunkBytes;
       continue;
     }
+
     const frame = batchFrameAt(buffer, 0, read);
     // If the batch is larger than the chunk, read again with a buffer that fits it.
     const needed = frame === "truncated" && read >= 12 ? batchLengthBytes(buffer, 0) : 0;

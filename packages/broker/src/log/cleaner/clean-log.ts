@@ -151,8 +151,10 @@ class CleaningPass {
     const { decompressedBatchBytesMax, runtime } = core.parts;
     const map = new KeyMap(runtime.workers, { ...this.#options, decompressedBatchBytesMax });
     map.latestOffset = startOffset - 1;
+
     const transactions = new CleanedTransactions();
     transactions.add(abortedTransactions(core.segments, { startOffset, endOffset }));
+
     const dirty = core.segments.all.slice(core.segments.indexAt(startOffset), this.#endIndex());
     this.#sources = dirty;
     for (const [index, segment] of dirty.entries()) {
@@ -161,6 +163,7 @@ class CleaningPass {
       // Advance to the segment's end, even if an earlier pass removed its last records.
       map.latestOffset = (dirty[index + 1]?.baseOffset ?? endOffset) - 1;
     }
+
     this.#sources = [];
     return map;
   }
@@ -173,8 +176,10 @@ class CleaningPass {
     const { chunkBytes, cleanable } = this.#options;
     const startOffset = cleanable.firstDirtyOffset;
     const from = segment.locate(startOffset)?.position ?? segment.sizeBytes;
+
     for await (const { bytes, fault } of readChunks(segment, { from, chunkBytes })) {
       this.#checkInterrupted(fault);
+
       const counts: number[] = [];
       let records = 0;
       for (const batch of batchesIn(bytes)) {
@@ -182,6 +187,7 @@ class CleaningPass {
         counts.push(hasKeys ? 1 : 0);
         if (hasKeys) records += batch.count;
       }
+
       const read = bytes.length;
       this.#checkInterrupted(
         await map.add(bytes, { counts: Uint8Array.from(counts), records, startOffset }),
@@ -234,12 +240,14 @@ class CleaningPass {
     this.#cleaned = cleaned;
     this.#claimedBytes = 0;
     let isInPlace = false;
+
     try {
       const result = await this.#filterGroup(group, map, this.#transactions);
       cleaned.seal();
       await cleaned.sync({ indexes: true });
       this.#checkInterrupted();
       await core.syncFolder();
+
       // From here on `replaceSegments` checks that the segments have not changed.
       this.#sources = [];
       isInPlace = await replaceSegments(core, {

@@ -39,6 +39,7 @@ export function cleanableOf(log: CleanableState, nowMs: number): CleanableLog {
   const { segments, config } = log;
   const firstDirtyOffset = firstDirty(log);
   const end = firstUncleanable(log, { firstDirtyOffset, nowMs });
+
   let totalBytes = 0;
   let cleanableBytes = 0;
   const dirtyFrom = Math.min(segments.indexAt(firstDirtyOffset), end);
@@ -46,11 +47,13 @@ export function cleanableOf(log: CleanableState, nowMs: number): CleanableLog {
     totalBytes += segment.sizeBytes;
     if (index >= dirtyFrom) cleanableBytes += segment.sizeBytes;
   }
+
   const dirtyRatio = totalBytes === 0 ? 0 : cleanableBytes / totalBytes;
   const isOverdue = hasDirtyBefore(
     segments.all.slice(dirtyFrom, -1),
     nowMs - config.maxCompactionLagMs,
   );
+
   return {
     firstDirtyOffset,
     endOffset: segments.all[end]!.baseOffset,

@@ -85,14 +85,18 @@ function filterBatch(
   if (!batch.crcIsValid) return `${nameOf(batch)} is damaged: its CRC does not match.`;
   const records = decompressRecords(batch, filter.decompressedBatchBytesMax);
   if (typeof records === "string") return records;
+
   const found = keptRecords(batch, plan, { ...filter, records });
   if (typeof found === "string") return found;
+
   const { isKept, count, hasTombstone } = found;
   if (count === 0) {
     return { bytes: plan.whenEmpty === "retain-empty" ? emptyBatch(batch) : undefined, count };
   }
+
   const startsHorizon = (hasTombstone || plan.startsHorizon) && batch.deleteHorizonMs === undefined;
   if (count === batch.count && !startsHorizon) return { bytes: batch.batchBytes, count };
+
   const deleteHorizonMs = startsHorizon
     ? filter.nowMs + filter.deleteRetentionMs
     : batch.deleteHorizonMs;
@@ -116,10 +120,12 @@ function keptRecords(
       if (cursor.keyLength < 0) filter.removed.keylessCount += 1;
       continue;
     }
+
     isKept[index] = 1;
     count += 1;
     if (cursor.valueLength < 0) hasTombstone = true;
   }
+
   return { isKept, count, hasTombstone };
 }
 

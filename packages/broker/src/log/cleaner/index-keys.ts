@@ -38,6 +38,7 @@ export function indexKeys(input: IndexInput): IndexedKeys {
     if (typeof records === "string") {
       return { count: map.count, latestOffset, isFull: false, fault: records };
     }
+
     const cursor = new RecordCursor(records ?? new Uint8Array(0));
     while (cursor.next()) {
       const offset = batch.baseOffset + cursor.offsetDelta;
@@ -48,5 +49,6 @@ export function indexKeys(input: IndexInput): IndexedKeys {
     }
     latestOffset = Math.max(latestOffset, batch.lastOffset);
   }
+
   return { count: map.count, latestOffset, isFull: false };
 }

@@ -128,12 +128,14 @@ function encodeRecords(batch: RecordBatch, kept: KeptRecords, baseTimestamp: num
     const keyLength = Math.max(-1, cursor.keyLength);
     // The key, value and headers are copied unchanged.
     const rest = kept.records.subarray(cursor.keyAt, cursor.position);
+
     const body =
       1 +
       varlongBytes(delta) +
       varintBytes(cursor.offsetDelta) +
       varintBytes(keyLength) +
       rest.length;
+
     end = putVarint(encoded, end, body);
     encoded[end] = 0;
     end = putVarlong(encoded, end + 1, delta);
@@ -142,6 +144,7 @@ function encodeRecords(batch: RecordBatch, kept: KeptRecords, baseTimestamp: num
     encoded.set(rest, end);
     end += rest.length;
   }
+
   return encoded.subarray(0, end);
 }
 

@@ -20,6 +20,7 @@ export function groupSegments(segments: readonly Segment[], limits: GroupLimits)
       offsetEntries: size.offsetEntries + offsetIndex.file.bytes,
       timeEntries: size.timeEntries + timeIndex.file.bytes,
     };
+
     const group = groups.at(-1);
     const lastOffset = (segments[index + 1]?.baseOffset ?? limits.endOffset) - 1;
     const fits =
@@ -29,6 +30,7 @@ export function groupSegments(segments: readonly Segment[], limits: GroupLimits)
       grown.timeEntries <= limits.indexBytes &&
       // An empty segment has no offset that could overflow the index's relative offsets.
       (sizeBytes === 0 || lastOffset - group[0]!.baseOffset <= RELATIVE_OFFSET_MAX);
+
     if (fits) {
       group.push(segment);
       size = grown;
@@ -41,5 +43,6 @@ export function groupSegments(segments: readonly Segment[], limits: GroupLimits)
       };
     }
   }
+
   return groups;
 }

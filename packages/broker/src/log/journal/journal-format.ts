@@ -157,6 +157,7 @@ function takeEntries(frame: Buffer, entries: Entry[]): boolean {
     const position = frame.readInt32BE(at + 24);
     const lengthBytes = frame.readInt32BE(at + 28);
     if (position < 0 || lengthBytes < 0 || start + lengthBytes > frame.length) return false;
+
     entries.push({
       key: frame.readInt32BE(at),
       generation: frame.readInt32BE(at + 4),
@@ -168,6 +169,7 @@ function takeEntries(frame: Buffer, entries: Entry[]): boolean {
     });
     at = start + lengthBytes;
   }
+
   return true;
 }
 

@@ -207,6 +207,7 @@ async function replayLog(
       result.isComplete &&= baseOffset < logStartOffset;
       continue;
     }
+
     await withFile(disk, path, async (file) => {
       for (const entry of segmentEntries) {
         if (entry.position > file.bytes) result.isComplete = false;
@@ -215,6 +216,7 @@ async function replayLog(
       await file.sync();
     });
   }
+
   return result;
 }
 

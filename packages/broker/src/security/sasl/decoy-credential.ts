@@ -39,8 +39,10 @@ export function decoyCredential(
   const derive = (digest: DigestName, use: string): Uint8Array =>
     crypto.hmac(digest, server.decoyKey(), utf8(`${use} ${mechanism} ${user}`));
   const key = derive(scramDigests.get(mechanism)!, "key");
+
   const shapes = shapesOf(server.credentials()).filter((shape) => shape.mechanism === mechanism);
   const { iterations, saltBytes, isText } = shapes[key[0]! % shapes.length] ?? defaultShape;
+
   const blocks = Array.from({ length: Math.ceil(saltBytes / SHA_512_BYTES) }, (_, index) =>
     derive("sha512", `salt${index}`),
   );

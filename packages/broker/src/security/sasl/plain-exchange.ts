@@ -15,13 +15,16 @@ export function plainExchange(
   const digestOf = (password: string): Uint8Array => crypto.hash("sha256", utf8(password));
   const digests = new Map(Array.from(passwords, ([user, password]) => [user, digestOf(password)]));
   const unknownUserDigest = digestOf("");
+
   return (message) => {
     const tokens = message.split("\0", 4);
     if (tokens.length !== 3)
       return malformed(`Invalid SASL/PLAIN response: expected 3 tokens, got ${tokens.length}`);
+
     const [authorizationId, user, password] = tokens as [string, string, string];
     if (user === "") return malformed("Authentication failed: username not specified");
     if (password === "") return malformed("Authentication failed: password not specified");
+
     if (!crypto.isEqual(digestOf(password), digests.get(user) ?? unknownUserDigest)) {
       const reason = digests.has(user) ? "wrong password" : "unknown user";
       return {

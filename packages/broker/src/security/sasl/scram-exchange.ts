@@ -54,18 +54,22 @@ export function scramExchange(server: ScramServer): SaslExchange {
   return (message) => {
     const first = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FIRST.exec(message);
     if (first === null) return malformed;
+
     const [, header = "", authorizationId, bare, name = "", clientNonce] = first;
     if (/=(?!2C|3D)/.test(name)) return malformed;
     const user = name.replaceAll("=2C", ",").replaceAll("=3D", "=");
     if ((authorizationId ?? name) !== name) return otherAuthorizationId(user);
     if (message.includes(",tokenauth=true"))
       return { kind: "failure", reason: "delegation tokens are not supported", user };
+
     // Computed for known users too, so that timing does not reveal whether a user exists.
     const decoy = decoyCredential(server, user);
     const credential = server.credentials().get(user, server.mechanism) ?? decoy;
+
     const nonce =
       clientNonce + Buffer.from(server.random.bytes(new Uint8Array(NONCE_BYTES))).toString("hex");
     const reply = `r=${nonce},s=${base64(credential.salt)},i=${credential.iterations}`;
+
     // librdkafka before 2.6.1 prepends its own nonce again. Both forms contain the server's nonce.
     const nonces = [nonce, clientNonce + nonce];
     const exchange = { user, header, nonces, credential, authMessage: `${bare},${reply}` };
@@ -77,11 +81,13 @@ function finish(server: ScramServer, exchange: ExchangeState, message: string): 
   const { crypto, mechanism } = server;
   const { user, credential } = exchange;
   const failure = (reason: string): SaslFailure => ({ kind: "failure", reason, user });
+
   const last = message.length > MESSAGE_LENGTH_MAX ? null : CLIENT_FINAL.exec(message);
   if (last === null) return malformed;
   const [, withoutProof, binding, nonce = "", proof = ""] = last;
   if (!exchange.nonces.includes(nonce)) return failure("the nonce of another login");
   if (binding !== base64(utf8(exchange.header))) return malformed;
+
   const digest = scramDigests.get(mechanism)!;
   const authMessage = utf8(`${exchange.authMessage},${withoutProof}`);
   const signature = crypto.hmac(digest, credential.storedKey, authMessage);
@@ -89,9 +95,11 @@ function finish(server: ScramServer, exchange: ExchangeState, message: string): 
   // Look the credential up again, because the password may have changed since the first message.
   const { storedKey } = server.credentials().get(user, mechanism) ?? credential;
   const isProven = crypto.isEqual(crypto.hash(digest, clientKey), storedKey);
+
   const isRevoked = (): boolean => !server.credentials().has(user, mechanism);
   if (isRevoked()) return failure("unknown user");
   if (!isProven) return failure("wrong password");
+
   const reply = `v=${base64(crypto.hmac(digest, credential.serverKey, authMessage))}`;
   return { kind: "success", reply, identity: { user, isRevoked } };
 }

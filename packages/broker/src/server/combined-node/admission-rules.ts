@@ -40,6 +40,7 @@ export function admissionStep(self: Candidate, quorum: Quorum): AdmissionStep {
   const voter = quorum.voters.find(({ replicaId }) => replicaId === nodeId);
   if (voter === undefined && isStatic(quorum))
     return wait(`Node ${nodeId} is not in controller.quorum.voters of this static quorum.`);
+
   const isVoter = voter?.replicaDirectoryId === directoryId || isStatic(quorum);
   const replica = isVoter
     ? voter
@@ -48,7 +49,9 @@ export function admissionStep(self: Candidate, quorum: Quorum): AdmissionStep {
   if (replica === undefined || replica.logEndOffset < self.caughtUpOffset)
     return wait(`Controller ${nodeId} has not caught up with the leader.`);
   if (isVoter) return { action: "done" };
+
   if (voter === undefined) return { action: "add" };
+
   const running = runningVoters(quorum);
   if (running.includes(nodeId)) {
     return wait(

@@ -19,20 +19,24 @@ export async function becomeVoter(context: NodeContext, self: ControllerIdentity
     const report = await probePeer(context, serverOf(endpoint));
     return report.state === "unreachable" ? report.problem : report;
   });
+
   let caughtUpOffset: number | undefined;
   const quorum = await poll(context, `controller ${nodeId} to join the quorum`, async () => {
     const leader = await findUndisputedLeader(context, self.clusterId);
     if (typeof leader === "string") return leader;
+
     caughtUpOffset ??= leader.highWatermark;
     const step = admissionStep({ ...self, nodeId, caughtUpOffset }, leader);
     if (step.action === "done") return leader;
     if (step.action === "wait") return step.reason;
+
     const change =
       step.action === "add"
         ? add(context, self, leader)
         : removeVoter(context, { ...self, directoryId: step.directoryId });
     return change.then(() => "The voters have changed.", messageOf);
   });
+
   logger.info(`Controller ${nodeId} is one of the voters ${quorum.voterIds.join(", ")}.`);
   if (isStatic(quorum))
     advise(

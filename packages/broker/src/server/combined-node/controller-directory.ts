@@ -161,16 +161,19 @@ export async function prepareUsedDirectory(
   const { clusterId, nodeId, directoryId = randomUuid(runtime.random) } = meta;
   if (meta.directoryId === undefined) await writeIdentity(runtime, path, { ...meta, directoryId });
   const identity = { clusterId, directoryId, isStatic: false };
+
   const directory = `${path}/${METADATA_DIRECTORY}`;
   const state = readQuorumState(runtime.disk, directory);
   // Only the quorum state of kraft.version 0 lists voters.
   const staticIds = state?.voterIds ?? [];
   if (state !== undefined && staticIds.length === 0) return identity;
+
   const { quorum } = await readStoredMetadata(runtime.disk, directory, logger, {
     isReadOnly: true,
   });
   if (quorum.voters !== undefined) return identity;
   if (staticIds.join() !== String(nodeId)) return { ...identity, isStatic: true };
+
   const voter = { voterId: nodeId, voterDirectoryId: directoryId, endpoints: [endpoint] };
   await handOverQuorum(runtime, path, voter);
   logger.warn("Upgraded the single static voter to kraft.version 1, so that others can join it.");

@@ -45,6 +45,7 @@ export function controllerProperties(
   const shared = [...layers.fixed].filter(([key]) => isShared(key, settings));
   const isSecret = ([key]: readonly [string, string]): boolean =>
     brokerConfigTable.get(listenerConfigBase(key) ?? key)?.type === "password";
+
   const values = {
     "default.replication.factor": String(factor),
     "min.insync.replicas": String(minIsr),
@@ -60,6 +61,7 @@ export function controllerProperties(
       ? { "controller.quorum.voters": staticVoters(settings) }
       : { "controller.quorum.bootstrap.servers": controllerAddresses(config).join() }),
   };
+
   return { values, secrets: Object.fromEntries(shared.filter(isSecret)) };
 }
 

@@ -56,6 +56,7 @@ export async function probePeer(
   const { runtime, security, controllers, signal } = context;
   const { timeoutMs } = controllers;
   const timeouts = { connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
+
   try {
     const options = {
       runtime,

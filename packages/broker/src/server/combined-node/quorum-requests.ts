@@ -67,6 +67,7 @@ export async function configureReplication(context: NodeContext): Promise<void> 
     [TOPIC, "__transaction_state", config.transactionStateLogMinIsr],
     [TOPIC, "__share_group_state", config.shareCoordinatorStateTopicMinIsr],
   ] as const;
+
   const { responses } = await send(context, controllerCalls.incrementalAlterConfigs, {
     resources: values.map(([resourceType, resourceName, value]) => ({
       resourceType,
@@ -76,6 +77,7 @@ export async function configureReplication(context: NodeContext): Promise<void> 
     validateOnly: false,
   });
   for (const response of responses) check(response, "UNKNOWN_TOPIC_OR_PARTITION");
+
   const update = { feature: ELIGIBLE_LEADER_REPLICAS, maxVersionLevel: 1, upgradeType: UPGRADE };
   const request = { timeoutMs: TIMEOUT_MS, featureUpdates: [update] };
   check(await send(context, controllerCalls.updateFeatures, request));

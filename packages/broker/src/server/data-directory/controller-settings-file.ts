@@ -26,10 +26,12 @@ export function formatSettings(settings: ControllerSettings): string {
 export function readSettings(disk: Disk, file: string): ControllerSettings | undefined {
   const bytes = readIfExists(disk, file, FILE_BYTES_MAX);
   if (bytes === undefined) return undefined;
+
   try {
     const text = decodeText(bytes, file);
     if (!text.trimStart().startsWith("{")) throw new Error("it does not start with a brace");
     const entries = Object.entries(JSON.parse(text) as object);
+
     const settings = controllerSettingsOf(
       new Map(entries.map(([key, value]) => [key, String(value)])),
     );

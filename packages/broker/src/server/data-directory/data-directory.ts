@@ -111,9 +111,11 @@ export class DataDirectory {
     this.#runtime = options.runtime;
     this.#lock = lock;
     this.path = options.path;
+
     this.clusterId = found.meta.clusterId;
     this.nodeId = found.meta.nodeId;
     this.directoryId = found.meta.directoryId;
+
     this.isNew = found.isNew;
     this.isUnused =
       found.isNew ||
@@ -130,14 +132,17 @@ export class DataDirectory {
     const isMissing = disk.stat(options.path) === undefined;
     if (isMissing) await options.approve?.(undefined);
     const lock = options.held?.lock ?? (await lockDirectory(disk, options.path, options.logger));
+
     try {
       const existing = readMeta(options);
       checkLinks(disk, options.path);
       if (!isMissing) await options.approve?.(existing);
       const meta = existing ?? (await format(options));
       const known = await withDirectoryId(options, meta);
+
       const cleanShutdown = readCleanShutdown(disk, options.path);
       if (cleanShutdown !== undefined) await removeCleanShutdown(disk, options.path);
+
       return new DataDirectory(options, lock, {
         meta: known,
         isNew: options.held?.isNew ?? existing === undefined,
@@ -266,6 +271,7 @@ export function readMeta(options: DataDirectoryOptions): MetaProperties | undefi
     checkSafeToFormat(options);
     return undefined;
   }
+
   checkRebuildComplete(runtime.disk, path);
   const meta = readMetaProperties(runtime.disk, path);
   if (meta.nodeId !== nodeId) {
@@ -283,6 +289,7 @@ export function readMeta(options: DataDirectoryOptions): MetaProperties | undefi
         RESTORE_CONTROLLER,
     );
   }
+
   return meta;
 }
 
@@ -301,6 +308,7 @@ function checkSafeToFormat({ runtime, path }: DataDirectoryOptions): void {
         : name !== METADATA_DIRECTORY && !isSystemDirectory(disk, `${path}/${name}`),
     )
     .map(({ name }) => name);
+
   const origin = snapshotName({ endOffset: 0, epoch: 0 });
   const known = new Set([origin, `${origin}.tmp`, "partition.metadata", "partition.metadata.tmp"]);
   if (unexpected.length === 0 && disk.stat(metadata) !== undefined) {
@@ -310,6 +318,7 @@ function checkSafeToFormat({ runtime, path }: DataDirectoryOptions): void {
     );
   }
   if (unexpected.length === 0) return;
+
   const nested = nestedDataDirectory(disk, path);
   const advice =
     nested === undefined

@@ -62,6 +62,7 @@ export function checkOwnsMetadata(
         LOST_MAJORITY,
     );
   }
+
   const found =
     known === ""
       ? `a previously used directory without ${METADATA_DIRECTORY}, so its metadata is lost or its controllers run elsewhere,`

@@ -44,6 +44,7 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   const properties = parseProperties(text);
   const damaged = (finding: string): DataFolderError =>
     new DataFolderError("DAMAGED", `${path}: ${finding}`);
+
   const version = properties.get("version");
   if (version === "0" && disk.stat(`${directory}/${METADATA_DIRECTORY}`) === undefined) {
     throw damaged(
@@ -56,6 +57,7 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
   if (version !== "0" && version !== "1") {
     throw damaged(`found version=${version ?? "(none)"}, expected version=1.`);
   }
+
   return identityIn(properties, damaged);
 }
 

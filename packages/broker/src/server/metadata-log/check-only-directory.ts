@@ -18,6 +18,7 @@ export function checkOnlyDirectory(
       const directory = partition.directories[index];
       if (directory === undefined || noDirectories.includes(directory)) continue;
       if (directory === node.directoryId) continue;
+
       throw new DataFolderError(
         "WRONG_OWNER",
         `${node.path}: partition ${topic.name}-${number} of node ${node.id} is assigned to ` +

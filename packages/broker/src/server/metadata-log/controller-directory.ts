@@ -82,6 +82,7 @@ export async function handOverQuorum(
 ): Promise<void> {
   const directory = `${path}/${METADATA_DIRECTORY}`;
   const { quorum, end } = await readStoredMetadata(disk, directory, silentLogger);
+
   const joining = {
     ...successor,
     kRaftVersionFeature: { minSupportedVersion: 0, maxSupportedVersion: 1 },
@@ -93,6 +94,7 @@ export async function handOverQuorum(
       : [kraftVoters([...leaving, joining])],
     [kraftVoters([joining])],
   ];
+
   let baseOffset = end.offset;
   const batches = changes.map((records) => {
     const position = { baseOffset, epoch: end.epoch, timestampMs: clock.nowMs() };
@@ -100,6 +102,7 @@ export async function handOverQuorum(
     return encodeControlBatch(records, position);
   });
   await replaceFile(disk, newSegment(directory, end.offset).path, Buffer.concat(batches));
+
   // The quorum state still names the old voter as the leader.
   const state = `${directory}/${QUORUM_STATE}`;
   if (disk.stat(state) !== undefined) await disk.unlink(state);

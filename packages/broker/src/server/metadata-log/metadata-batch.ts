@@ -68,6 +68,7 @@ export function readMetadataBatch(bytes: Uint8Array, position: number): Metadata
   const frame = batchFrameAt(bytes, position);
   if (frame === "truncated") return frame;
   if (frame !== "whole") return `no record batch (${frame})`;
+
   const batch = RecordBatch.at(bytes, position);
   if (!batch.crcIsValid) {
     return `a record batch with CRC ${hex(batch.crc)}, expected ${hex(batch.computeCrc())}`;
@@ -77,8 +78,10 @@ export function readMetadataBatch(bytes: Uint8Array, position: number): Metadata
   if (batch.lastOffsetDelta !== batch.count - 1) {
     return `a record batch of ${batch.count} records whose last offset delta is ${batch.lastOffsetDelta}`;
   }
+
   const records = readRecords(batch);
   if (records === undefined) return "a record batch whose records cannot be read";
+
   return {
     baseOffset: batch.baseOffset,
     nextOffset: batch.nextOffset,

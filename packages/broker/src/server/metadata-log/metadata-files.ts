@@ -119,6 +119,7 @@ export class MetadataFiles {
       if (!isOld && open.bytes + bytes <= config.segmentBytes) return open;
       this.#roll();
     }
+
     const { segments } = this.snapshots;
     let segment = segments.at(-1);
     const isReused = !this.#isRolled || segment?.baseOffset === this.#end.offset;
@@ -126,6 +127,7 @@ export class MetadataFiles {
       segment = newSegment(directory, this.#end.offset);
       segments.push(segment);
     }
+
     this.#active = runtime.disk.open(segment.path, { mode: "any" });
     this.#isRolled = false;
     await runtime.disk.syncFolder(directory);

@@ -73,9 +73,11 @@ export class MetadataLog implements MetadataSource {
     this.#directory = directory;
     this.image = stored.image;
     this.#quorum = withEndpoint(stored.quorum, options.voterEndpoint);
+
     const state = readQuorumState(runtime.disk, directory);
     checkOnlyVoter(stored.quorum, state, { path, id: nodeId, directoryId });
     checkOnlyDirectory(stored.image, { path, id: nodeId, directoryId });
+
     this.#epoch = Math.max(stored.end.epoch, state?.leaderEpoch ?? 0);
     this.#files = new MetadataFiles({ ...options, directory }, stored);
     this.#reads = new MetadataReads({
@@ -116,11 +118,13 @@ export class MetadataLog implements MetadataSource {
     });
     await replaceFile(runtime.disk, `${this.#directory}/${QUORUM_STATE}`, Buffer.from(line));
     await this.#files.beginEpoch(this.#epoch);
+
     const records = [leaderChange(id)];
     const { kraftVersion: level, voters, isInLog } = this.#quorum;
     if (level >= 1 && voters !== undefined && !isInLog) {
       records.push(kraftVersion(level), kraftVoters(voters));
     }
+
     const outcome = await this.#write(records.length, (at) => encodeControlBatch(records, at));
     if (outcome === "disk-full") {
       throw new DiskError(
@@ -131,6 +135,7 @@ export class MetadataLog implements MetadataSource {
         },
       );
     }
+
     this.#quorum = { ...this.#quorum, isInLog: true };
   }
 

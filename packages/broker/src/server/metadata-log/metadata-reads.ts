@@ -122,6 +122,7 @@ export class MetadataReads {
     const { disk } = this.#options;
     const segment = this.#options.segments().findLast(({ baseOffset }) => baseOffset <= offset);
     if (segment === undefined) return [];
+
     const file = disk.open(segment.path, { mode: "existing" });
     let bytes: Uint8Array;
     try {
@@ -130,6 +131,7 @@ export class MetadataReads {
     } finally {
       file.close();
     }
+
     let from: number | undefined;
     let to = 0;
     for (const batch of batchesIn(bytes)) {
@@ -140,6 +142,7 @@ export class MetadataReads {
       if (to > from && batch.endPosition - from > maxBytes) break;
       to = batch.endPosition;
     }
+
     return from === undefined ? [] : [bytes.subarray(from, to)];
   }
 }

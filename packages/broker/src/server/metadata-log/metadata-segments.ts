@@ -63,10 +63,12 @@ export function readSegment(
   // most 1 GiB, and snapshots keep them far smaller.
   const bytes = new Uint8Array(file.bytes);
   file.readAt(bytes, 0);
+
   let end = start;
   for (let at = 0; ;) {
     const batch = readMetadataBatch(bytes, at);
     if (batch === "end") return end;
+
     const damage = typeof batch === "string" ? batch : continuityProblem(batch, end);
     if (typeof batch === "string" || damage !== undefined) {
       const finding = `${segment.path}: at byte ${at} found ${damage}.`;
@@ -78,6 +80,7 @@ export function readSegment(
             `write. Its records (topics, configurations) are lost. ${RESTORE_METADATA}`,
         );
       }
+
       logger.warn(
         `${finding} This is the result of an interrupted write. The log is intact up to offset ` +
           `${end.offset} and is truncated there (${bytes.length - at} bytes).`,
@@ -85,6 +88,7 @@ export function readSegment(
       if (!options.isReadOnly) file.truncate(at);
       return end;
     }
+
     onBatch(batch);
     end = endOf(batch);
     at += batch.bytes;

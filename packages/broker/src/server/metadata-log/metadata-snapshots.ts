@@ -103,6 +103,7 @@ export class MetadataSnapshots {
     const id = { endOffset: image.offset + 1, epoch: image.epoch };
     const bytesBefore = this.#bytesSince;
     this.#lastMs = runtime.clock.monotonicMs();
+
     const path = `${directory}/${snapshotName(id)}`;
     const file = runtime.disk.open(`${path}.part`, { mode: "any" });
     try {
@@ -123,8 +124,10 @@ export class MetadataSnapshots {
     } finally {
       file.close();
     }
+
     await renameWhenFree(runtime.disk, `${path}.part`, path);
     await runtime.disk.syncFolder(directory);
+
     this.#bytesSince -= bytesBefore;
     this.#snapshots.push(id);
     logger.info(`${path}: wrote a metadata snapshot up to offset ${image.offset}.`);

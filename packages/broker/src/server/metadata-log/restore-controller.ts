@@ -49,6 +49,7 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
       `${path}: found files, expected an empty directory. ${advice}`,
     );
   }
+
   const scratch = `${path}/restoring`;
   disk.makeFolder(scratch);
   let meta: MetaProperties;
@@ -59,16 +60,19 @@ export async function restoreController(options: RestoreOptions): Promise<void> 
         await candidateOf(options, { source, directory: `${scratch}/${candidates.length}` }),
       );
     }
+
     const best = candidates.reduce((leading, other) =>
       other.end.offset > leading.end.offset ? other : leading,
     );
     meta = identityOf(best, candidates);
+
     await inheritSettings(options, best, candidates);
     await renameWhenFree(disk, best.directory, `${path}/${METADATA_DIRECTORY}`);
     logger.warn(describe(best, candidates));
   } finally {
     await disk.removeFolder(scratch);
   }
+
   await disk.syncFolder(path);
   await replaceFile(disk, `${path}/${META_PROPERTIES}`, Buffer.from(formatMetaProperties(meta)));
   await disk.syncFolder(path.slice(0, path.lastIndexOf("/")) || "/");
@@ -106,6 +110,7 @@ async function candidateOf(
     );
   }
   const meta = readMetaProperties(disk, source);
+
   disk.makeFolder(directory);
   for (const { name } of disk.list(copy).filter((entry) => COPIED_FILES.test(entry.name))) {
     await replaceFile(
@@ -114,6 +119,7 @@ async function candidateOf(
       disk.readWhole(`${copy}/${name}`, SEGMENT_BYTES_MAX),
     );
   }
+
   return { ...(await readStoredMetadata(disk, directory, logger)), source, directory, meta };
 }
 
@@ -127,6 +133,7 @@ function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProp
       `${found}. Specify directories from a single cluster.`,
     );
   }
+
   const [voter, ...rest] = best.quorum.voters ?? [];
   if (voter === undefined || rest.length > 0) {
     const found = `${best.source}: found a quorum of Apache Kafka's controllers, expected one voter`;
@@ -136,6 +143,7 @@ function identityOf(best: Candidate, candidates: readonly Candidate[]): MetaProp
         LOST_MAJORITY,
     );
   }
+
   return { clusterId, nodeId: voter.voterId, directoryId: voter.voterDirectoryId };
 }
 

@@ -66,10 +66,12 @@ export async function readStoredMetadata(
 ): Promise<StoredMetadata> {
   const entries = disk.list(directory);
   if (!isReadOnly) await removeLeftovers(disk, directory, entries);
+
   const reader = new StoredMetadataReader(directory, logger);
   const snapshots = entries.flatMap(({ name }) => parseSnapshotName(name) ?? []);
   const snapshot = newestGoodSnapshot(disk, { directory, snapshots, logger });
   if (snapshot !== undefined) reader.snapshot(snapshot.id, snapshot.batches);
+
   let segments = segmentsIn(disk, directory);
   checkNoGap(directory, segments, reader.end.offset);
   const from = segments[0]?.baseOffset ?? reader.end.offset;
@@ -87,6 +89,7 @@ export async function readStoredMetadata(
       file.close();
     }
   }
+
   reader.checkKnown();
   if (end.offset < reader.end.offset && !isReadOnly) {
     // The snapshot was fetched from a leader, and is newer than the whole log.
@@ -188,6 +191,7 @@ class StoredMetadataReader {
   checkKnown(): void {
     const level = this.#replay.image.features.metadataVersion;
     if (level > METADATA_VERSION_MAX) this.#unknown.add(`metadata.version ${level}`);
+
     if (this.#unknown.size > 0) {
       throw new DataFolderError(
         "TOO_NEW",
@@ -197,6 +201,7 @@ class StoredMetadataReader {
           "Kafka version with this directory instead.",
       );
     }
+
     if (level > 0 && level < METADATA_VERSION_MIN) {
       throw new DataFolderError(
         "WRONG_OWNER",

@@ -69,6 +69,7 @@ export function checkOnlyVoter(
           : ""),
     );
   }
+
   const directoryId = quorum.voters?.[0]?.voterDirectoryId;
   if (directoryId !== undefined && directoryId !== node.directoryId) {
     throw new DataFolderError(

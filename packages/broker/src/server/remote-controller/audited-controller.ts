@@ -24,10 +24,12 @@ export function auditedController(
     ) {
       if (origin === undefined || !controllerApiOf(call).isPublished)
         return controller.request(call, draft, origin);
+
       const batches: Iterable<AuditedChange>[] = [];
       const stop = metadata.watchRecords((records, images) => {
         batches.push(auditedChanges(records, images));
       });
+
       let response: Response | undefined;
       try {
         response = await controller.request(call, draft, origin);

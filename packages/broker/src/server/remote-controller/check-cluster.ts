@@ -30,8 +30,10 @@ export function checkFeatures(
       return nearest === level ? [] : [{ name, level, nearest }];
     });
   if (unsupported.length === 0) return;
+
   const found = unsupported.map(({ name, level }) => `${name}=${level}`).join(", ");
   const sentences = [`The cluster has finalized ${found}, which Naru does not support.`];
+
   const isOld = unsupported.every(({ level, nearest }) => nearest > level);
   const flags = unsupported.map(({ name, nearest }) => `--feature ${name}=${nearest}`).join(" ");
   const command = `${featuresTool(controller)} ${isOld ? "upgrade" : "downgrade"} ${flags}`;
@@ -46,6 +48,7 @@ export function checkFeatures(
   } else {
     sentences.push(`Upgrade Naru, or lower the level if no application needs it: ${command}`);
   }
+
   throw new DataFolderError("TOO_NEW", sentences.join(" "));
 }
 
@@ -81,12 +84,14 @@ export async function checkNotOwnController(
   const directory = `${path}/${METADATA_DIRECTORY}`;
   const state = readQuorumState(disk, directory);
   if (state?.leaderId !== nodeId) return;
+
   const lock = disk.lock(`${path}/.lock`);
   const { quorum } = await readStoredMetadata(disk, directory, silentLogger).finally(() =>
     lock.release(),
   );
   const voterIds = quorum.voters?.map(({ voterId }) => voterId) ?? state.voterIds ?? [];
   if (voterIds.some((id) => id !== nodeId)) return;
+
   throw new DataFolderError(
     "WRONG_OWNER",
     `${directory}: found a controller's metadata log, expected a broker's copy. Start without ` +
@@ -122,6 +127,7 @@ export async function checkNodeId(
   if (other.directories.some((id) => id === self.directoryId)) return;
   // An unresponsive broker may be dead. The registration then waits for its session to expire.
   if ((await probePort(self.network, endpoint)) !== "accepted") return;
+
   throw new DataFolderError(
     "WRONG_OWNER",
     `Broker ${self.nodeId} is already running at ${endpoint.host}:${endpoint.port} with a ` +

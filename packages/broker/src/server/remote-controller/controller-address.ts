@@ -99,11 +99,13 @@ export class ControllerAddress {
     const { runtime, config } = this.#options;
     const known = [...new Set([...this.#configured, ...this.#voters])];
     const address = addressOf(this.#leader ?? known[this.#next++ % known.length]!);
+
     // With several controllers, the next one must be tried within the session.
     const connectTimeoutMs = this.hasSeveral
       ? this.timeoutMs
       : config.socketConnectionSetupTimeoutMs;
     const timeouts = { connectTimeoutMs, requestTimeoutMs: this.timeoutMs };
+
     try {
       const options = {
         runtime,
@@ -112,6 +114,7 @@ export class ControllerAddress {
         ...this.#options.security?.(),
       };
       const connection = await openConnection(address, options, signal);
+
       for (const each of this.#connections) if (!each.isOpen) this.#connections.delete(each);
       this.#connections.add(connection);
       return connection;

@@ -17,6 +17,7 @@ export async function describeSettings(
   // Skip Apache Kafka's controllers, because they hide super.users.
   if (isApacheKafka(connection) || !connection.versions.has(apis.DescribeConfigs.key))
     return undefined;
+
   const resource = {
     resourceType: configResourceTypes.BROKER,
     resourceName: String(nodeId),
@@ -25,6 +26,7 @@ export async function describeSettings(
   const request = { resources: [resource], includeSynonyms: true, includeDocumentation: false };
   const [result] = (await connection.request(describeConfigsCall, request)).results;
   if (result?.errorCode !== 0) return undefined;
+
   const entries = result.configs
     .flatMap(({ synonyms }) => synonyms)
     .filter(({ source }) => source === configSources.STATIC_BROKER_CONFIG)

@@ -117,6 +117,7 @@ export async function describeQuorum(
     request,
     options,
   );
+
   const partition = topics[0]?.partitions[0];
   if (partition?.errorCode !== 0 || partition.highWatermark < 0) {
     const error = errorCode === 0 ? "NOT_CONTROLLER" : errorByCode(errorCode);
@@ -125,6 +126,7 @@ export async function describeQuorum(
       `${serverOf(connection.address)} did not describe its quorum: ${error}.`,
     );
   }
+
   const { highWatermark, leaderId, currentVoters: voters, observers } = partition;
   const voterIds = voters.map(({ replicaId }) => replicaId);
   return { highWatermark, leaderId, voterIds, voters, observers, nodes };

@@ -316,6 +316,7 @@ export class FollowedMetadata {
       const values = batch.controlTypes === undefined ? batch.values : [];
       const records = values.map((value) => decodeMetadataRecord(value));
       const delta = replay.batch(records, { lastOffset: end.offset - 1, epoch: end.epoch });
+
       if (delta !== undefined && replay === this.#replay) {
         for (const watcher of this.#recordWatchers)
           watcher(records, { before: delta.previous, after: delta.image });

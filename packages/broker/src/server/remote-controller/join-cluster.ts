@@ -61,6 +61,7 @@ export async function joinCluster(
     findQuorum(address, shared?.clusterId),
   );
   checkClusterId(config, { owner: "the controller", clusterId });
+
   const node = { runtime, logger, nodeId, clusterId };
   const copy = new MetadataCopy({
     ...node,
@@ -74,6 +75,7 @@ export async function joinCluster(
   };
   const replicaId = shared === undefined ? nodeId : -1;
   const metadata = new FollowedMetadata({ ...node, replicaId, address, copy, onFailure });
+
   const approve = async (meta: MetaProperties | undefined): Promise<void> => {
     if (shared === undefined) checkNoVoter(voterIds, nodeId);
     await metadata.start();
@@ -88,6 +90,7 @@ export async function joinCluster(
       directoryId: meta?.directoryId,
     });
   };
+
   let directory: DataDirectory | undefined;
   try {
     directory = await DataDirectory.open({
@@ -121,12 +124,14 @@ function openedData(
   const controller = security.hasAuditFile
     ? auditedController(remote, metadata, security.audit)
     : remote;
+
   const close = (): Promise<void> => {
     security.close();
     remote.close();
     return metadata.close();
   };
   const { uncleanElections } = metadata;
+
   return {
     directory,
     controller,
@@ -144,6 +149,7 @@ function retryingUntilDeadline(
   timeoutMs: number,
 ): <Result>(attempt: () => Promise<Result>, signal?: AbortSignal) => Promise<Result> {
   const deadlineMs = clock.monotonicMs() + timeoutMs;
+
   return async (attempt, signal) => {
     for (;;) {
       try {
@@ -151,6 +157,7 @@ function retryingUntilDeadline(
       } catch (cause) {
         signal?.throwIfAborted();
         if (isErrorNamed(cause, "DataFolderError")) throw cause;
+
         if (clock.monotonicMs() >= deadlineMs) {
           throw new TimeoutError(
             `Could not register with a controller within ${timeoutMs} ms ` +

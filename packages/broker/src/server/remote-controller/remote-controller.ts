@@ -65,6 +65,7 @@ export class RemoteController implements ControllerChannel {
     origin?: RequestOrigin,
   ): Promise<Response> {
     if (call.api.key === apis.BrokerHeartbeat.key) return this.#heartbeat(call, draft);
+
     const timeoutMs = this.#options.config.controllerSocketTimeoutMs;
     const response = await (origin === undefined
       ? this.#sendOnce(this.#connection, (connection) =>
@@ -77,6 +78,7 @@ export class RemoteController implements ControllerChannel {
             timeoutMs,
           }),
         ));
+
     // The change is committed, so it succeeds even if this broker cannot fetch it now.
     if (controllerApiOf(call).isPublished) await this.catchUp();
     return response;
@@ -131,6 +133,7 @@ export class RemoteController implements ControllerChannel {
   ): Promise<Response> {
     const { address, clock, config } = this.#options;
     const deadlineMs = clock.monotonicMs() + config.requestTimeoutMs;
+
     for (;;) {
       let connection: BrokerConnection | undefined;
       try {
@@ -146,6 +149,7 @@ export class RemoteController implements ControllerChannel {
           );
         }
       }
+
       await clock.after(RETRY_MS);
     }
   }

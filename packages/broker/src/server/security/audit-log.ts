@@ -66,6 +66,7 @@ export class AuditLog {
       .toLowerCase()
       .replaceAll(/(?:^|_)(.)/g, (_, first: string) => first.toUpperCase());
     const name = truncateName(resourceName);
+
     this.#warn(
       `${principal} at ${host}`,
       `Principal = ${principal} is Denied operation = ${operation} from host = ${host} ` +

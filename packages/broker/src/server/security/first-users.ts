@@ -43,6 +43,7 @@ export async function createFirstUsers(
   if (firstUser !== undefined && (scramCredentials.size === 0 || firstUser.resets === true)) {
     await setPasswords(start, SHA_512, { [firstUser.name]: firstUser.password() });
   }
+
   const initialUsers = parseInitialUsers(start.config.naruScramInitialUsers) ?? {};
   if (scramCredentials.size === 0 && Object.keys(initialUsers).length > 0) {
     // A request may change only one credential of each user.
@@ -54,6 +55,7 @@ export async function createFirstUsers(
     (hasRemoteController(start.config) && scramCredentials.size + acls.size > 0)
   )
     return;
+
   const creations = (security.acls ?? [])
     .flatMap(aclsOf)
     .map((acl) => ({ ...acl, resourcePatternType: acl.patternType }));
@@ -83,6 +85,7 @@ async function setPasswords(
       return { name, mechanism, ...salted, saltedPassword };
     }),
   );
+
   throwFirstError(
     await controller.request(controllerCalls.alterUserScramCredentials, {
       deletions: [],

@@ -78,6 +78,7 @@ export class KeySet<Keys> {
         logger.error(
           `Could not load keys from sasl.oauthbearer.jwks.endpoint.url: ${messageOf(error)}. ${consequence}.`,
         );
+
       this.#dueMs =
         clock.monotonicMs() +
         exponentialBackoffMs(this.#failureCount, { initialMs: backoffMs, maxMs: backoffMaxMs });

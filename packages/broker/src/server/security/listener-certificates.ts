@@ -190,8 +190,10 @@ export class ListenerCertificates implements ListenerTls {
           "certificate would be accepted. Set ssl.truststore.location.",
       );
     }
+
     const options = { ...settings, clientAuth };
     const id = JSON.stringify(options);
+
     try {
       const server = servers.get(id) ?? runtime.crypto.tlsServer(options);
       servers.set(id, server);
@@ -199,6 +201,7 @@ export class ListenerCertificates implements ListenerTls {
     } catch (cause) {
       const { code } = cause as { code?: unknown };
       if (code === "UNSUPPORTED_RUNTIME") throw cause;
+
       // Java 8 encrypts PKCS#12 with RC2, which OpenSSL 3 no longer reads.
       const isOld = code === "ERR_CRYPTO_UNSUPPORTED_OPERATION";
       const expected = isOld

@@ -62,6 +62,7 @@ export class NodeSecurity implements ServerSecurity {
     const { runtime, logger, settings } = options;
     const { clock, crypto } = runtime;
     const { config } = settings;
+
     this.audit = new AuditLog({ clock, logger, append: auditFileOf(config) });
     this.#authorizer = authorizerOf(options, this.audit);
     this.quotas = new ClientQuotas({
@@ -74,6 +75,7 @@ export class NodeSecurity implements ServerSecurity {
         sampleMs: config.controllerQuotaWindowSizeSeconds * 1_000,
       },
     });
+
     this.listeners = new SecuredListeners({
       runtime,
       settings,
@@ -90,6 +92,7 @@ export class NodeSecurity implements ServerSecurity {
         options.metrics?.listeners.authenticated(login);
       },
     });
+
     options.metrics?.certificates.processes.set("naru", this.listeners.certificates);
   }
 
@@ -119,6 +122,7 @@ export class NodeSecurity implements ServerSecurity {
       );
     controller.subscribe((delta) => this.#follow(delta));
     if (this.listeners.hasTls) this.#watchStores();
+
     const names = [...this.layers.broker.keys(), ...this.layers.clusterDefault.keys()];
     for (const name of names.filter((key) => isLoginKey(listenerConfigBase(key) ?? key))) {
       advise(
@@ -221,6 +225,7 @@ function authorizerOf(
       );
     return undefined;
   }
+
   const problems = superUsers
     .filter((user) => !user.includes(":"))
     .map((value) => wrongValue({ key: "super.users", value, rule: "User:NAME" }));
@@ -230,6 +235,7 @@ function authorizerOf(
     );
   }
   if (problems.length > 0) throw new ConfigError(problems);
+
   return new Authorizer({
     superUsers: new Set(superUsers),
     allowsWithoutAcl: config.allowEveryoneIfNoAclFound,

@@ -58,6 +58,7 @@ export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
       `sasl.jaas.config: expected one module, as in CLASS required name="value"; but ${module.problem}.`,
     );
   }
+
   const known = [...Object.values(loginModules), ...ownHandlers];
   for (const name of [
     module?.className,
@@ -70,6 +71,7 @@ export function jaasOptions(config: BrokerConfig): ReadonlyMap<string, string> {
       `Naru cannot load the Java class ${name}. Use one of Kafka's built-in classes.`,
     );
   }
+
   return module?.options ?? new Map();
 }
 

@@ -49,10 +49,12 @@ export class SecuredListeners {
         return undefined;
       }
     };
+
     for (const endpoint of [...listeners.listeners, ...listeners.controllerListeners]) {
       if (endpoint.securityProtocol !== "PLAINTEXT")
         attempt(endpoint.listenerName, () => this.#add(endpoint));
     }
+
     const clientSecurityFor = (name: string, mechanism: string): (() => SecurityOptions) =>
       (name === "" || problems.length > 0
         ? undefined
@@ -66,6 +68,7 @@ export class SecuredListeners {
       controllers.toUpperCase(),
       config.saslMechanismControllerProtocol,
     );
+
     if (problems.length > 0) throw new ConfigError(problems);
   }
 
@@ -122,6 +125,7 @@ export class SecuredListeners {
     const { runtime, settings, parts, report } = this.#options;
     const { listenerName, securityProtocol } = endpoint;
     const config = this.#configOf(settings.layers, listenerName);
+
     if (securityProtocol.endsWith("SSL")) {
       const clientAuth = clientAuthOf(settings, endpoint);
       const { logger } = parts;
@@ -133,6 +137,7 @@ export class SecuredListeners {
           `As in Kafka, ssl.client.auth does not apply to a SASL_SSL listener. Set ${key} instead.`,
         );
       }
+
       const { interBrokerListenerName, controllerListeners } = settings.listeners;
       const isBetweenNodes =
         listenerName === interBrokerListenerName || controllerListeners.includes(endpoint);
@@ -140,6 +145,7 @@ export class SecuredListeners {
       const options = { runtime, logger, listenerName, clientAuth, isBetweenNodes, servers };
       this.#certificates.set(listenerName, new ListenerCertificates(options, config));
     }
+
     const mechanismEntry = (name: string): [string, SaslMechanism] => [
       name,
       saslMechanism(name, this.#configOf(settings.layers, listenerName, name), parts),
@@ -162,6 +168,7 @@ export class SecuredListeners {
     if (protocol === undefined)
       throw new Error("it is missing from listener.security.protocol.map.");
     if (protocol === "PLAINTEXT") return () => unsecured;
+
     const config = this.#configOf(settings.layers, name, mechanism);
     const sasl = protocol === "SSL" ? undefined : nodeSaslOptions(mechanism, config, parts.logger);
     if (protocol !== "SSL" && sasl === undefined) {
@@ -176,7 +183,9 @@ export class SecuredListeners {
         `Listener ${name}: ${problem} A single-node cluster does not need them.`,
       );
     }
+
     if (protocol === "SASL_PLAINTEXT") return () => ({ tls: undefined, sasl });
+
     const checksServerName = config.sslEndpointIdentificationAlgorithm !== "";
     const listenerCertificates = this.#certificates.get(name);
     const stores: () => TlsSettings =

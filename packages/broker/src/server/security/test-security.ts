@@ -86,6 +86,7 @@ export function testSecurityEntries({
     ([name, password]) => `${quoted(`user_${name}`)}=${quoted(password)}`,
   );
   const credentials = `username="${SUPERUSER}" password=${quoted(superuserPassword)}`;
+
   return Object.entries({
     "listener.security.protocol.map": "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
     "sasl.enabled.mechanisms": "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512",
@@ -141,6 +142,7 @@ export function aclsOf(rule: TestAcl): Acl[] {
     [resourceTypes.TRANSACTIONAL_ID, rule.transactionalId],
     [resourceTypes.CLUSTER, rule.cluster === true ? CLUSTER_NAME : undefined],
   ] as const;
+
   const entries = [
     ...allow.map((name) => ({
       operation: aclOperations[name],
@@ -151,6 +153,7 @@ export function aclsOf(rule: TestAcl): Acl[] {
       permissionType: permissionTypes.DENY,
     })),
   ];
+
   const acls = resources.flatMap(([resourceType, name]) => {
     if (name === undefined) return [];
     const isPrefix = name.length > 1 && name.endsWith("*");
@@ -166,6 +169,7 @@ export function aclsOf(rule: TestAcl): Acl[] {
       host: javaAddress(host),
     }));
   });
+
   if (acls.length > 0 && [...allow, ...deny].every((name) => name in aclOperations)) return acls;
   throw new TypeError(
     `security.acls: found ${JSON.stringify(rule)}, expected allow or deny with operations such as ` +

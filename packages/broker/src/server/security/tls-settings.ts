@@ -33,6 +33,7 @@ export function readTlsSettings(config: BrokerConfig, disk: Disk): TlsSettings {
       certificates: config.sslTruststoreCertificates,
     },
   );
+
   if (problems.length > 0) throw new Error(problems.map(({ problem }) => problem).join(" "));
   return { ...stores, ...protocolOf(config) };
 }
@@ -100,6 +101,7 @@ function protocolOf(
   const old = enabled.find((name) => !served.some(([version]) => version === name));
   if (old !== undefined)
     throw new Error(`ssl.enabled.protocols: found ${old}, expected TLSv1.2 and TLSv1.3 only.`);
+
   const ciphers = suites.length === 0 ? undefined : suites.map(openSslName).join(":");
   const versions = served
     .filter(([version]) => enabled.length === 0 || enabled.includes(version))
@@ -107,6 +109,7 @@ function protocolOf(
     .map(([version]) => version);
   if (versions.length === 0)
     throw new Error("ssl.cipher.suites: no suite matches a TLS version in ssl.enabled.protocols.");
+
   return { minVersion: versions[0], maxVersion: versions.at(-1), ciphers };
 }
 

@@ -43,6 +43,7 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
         "would be accepted.",
     );
   }
+
   const keySet = new KeySet<JWTVerifyGetKey>({
     clock,
     logger,
@@ -56,8 +57,10 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
   });
   // Fetch now, so that a wrong URL is reported at startup instead of at the first authentication.
   void keySet.current();
+
   const clockTolerance = config.saslOauthbearerClockSkewSeconds;
   const expected = { algorithms, issuer, audience, clockTolerance, requiredClaims: ["exp", "iat"] };
+
   return async (token) => {
     if (token.length > TOKEN_LENGTH_MAX)
       return `the token is longer than ${TOKEN_LENGTH_MAX} bytes`;
@@ -68,6 +71,7 @@ export function tokenVerifier(config: BrokerConfig, clock: Clock, logger: Logger
       const user = claims[claim];
       if (typeof user !== "string" || user.trim() === "")
         return `the token has no name in its "${claim}" claim`;
+
       const expiresAtMs = Math.floor(claims.exp! * 1_000);
       return {
         user,

@@ -59,17 +59,20 @@ export class ClusterDeadLetterTopics implements DeadLetterTopics {
     const { publisher, configs } = this.#options;
     const message = this.#misconfiguration(topic);
     if (message !== undefined) return { kind: "permanent", message };
+
     const created = publisher.image.topics.byName(topic) ? undefined : await this.#create(topic);
     const image = publisher.image.topics.byName(topic);
     if (image === undefined) {
       const error = created ?? { error: "UNKNOWN_TOPIC_OR_PARTITION", message: null };
       return failureOf(`The dead-letter topic ${topic} could not be created`, error);
     }
+
     const config = configs.topic(topic);
     if (!config.errorsDeadletterqueueGroupEnable) {
       const advice = `Set ${TOPIC_KEY}=true on it.`;
       return { kind: "permanent", message: `${topic} is not a dead-letter topic. ${advice}` };
     }
+
     const partition = sourcePartition % image.partitions.size;
     return { topic, topicId: image.id, partition, maxMessageBytes: config.maxMessageBytes };
   }

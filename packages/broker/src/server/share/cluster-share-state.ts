@@ -112,6 +112,7 @@ export class ClusterShareState implements ShareStatePersister {
   ): Promise<ShareStateResult<Value>> {
     const { clock, nodeId, local } = this.#options;
     const deadlineMs = clock.monotonicMs() + RETRY_MS_MAX;
+
     for (let attempt = 0; !this.#isClosed && clock.monotonicMs() < deadlineMs; attempt += 1) {
       const leader = this.#coordinatorOf(key);
       if (leader === undefined) break;
@@ -123,6 +124,7 @@ export class ClusterShareState implements ShareStatePersister {
       }
       if (!this.#isClosed) await this.#backOff(attempt);
     }
+
     return unavailable;
   }
 

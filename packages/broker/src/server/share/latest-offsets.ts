@@ -50,6 +50,7 @@ async function requestOffsets(
     partitionIndex,
     timestamp: LATEST_TIMESTAMP,
   }));
+
   try {
     const { topics } = await others.request(leader, listOffsetsCall, {
       replicaId: CONSUMER_REPLICA_ID,

@@ -28,6 +28,7 @@ export function shareCoordinatorOf(options: ShareLeadershipOptions): ShareCoordi
       publisher.image.topics.byId(topicId)?.partitions.has(partition) === true,
     prune: (index, beforeOffset) => void prune(options, { index, beforeOffset }),
   });
+
   const { shards } = coordinator;
   const loadBytes = (): number => configs.broker.shareCoordinatorLoadBufferSize;
   const commitTimeoutMs = (): number => configs.broker.shareCoordinatorWriteTimeoutMs;
@@ -36,6 +37,7 @@ export function shareCoordinatorOf(options: ShareLeadershipOptions): ShareCoordi
     const { deleted } = delta.topics;
     if (deleted.length > 0) coordinator.topicsDeleted(new Set(deleted.map(({ id }) => id)));
   });
+
   return coordinator;
 }
 

@@ -70,6 +70,7 @@ export class ShareStateSender<Fields, Value = unknown> {
       partitions: calls.map(({ key, fields }) => ({ ...fields, partition: key.partition })),
     }));
     let message = `Broker ${nodeId} returned no result for the share partition.`;
+
     try {
       const { results } = await this.#options.others.request(nodeId, this.#api, {
         groupId,
@@ -90,6 +91,7 @@ export class ShareStateSender<Fields, Value = unknown> {
     } catch (error) {
       message = `The request to broker ${nodeId} failed: ${String(error)}`;
     }
+
     for (const { resolve } of batch.values())
       resolve({ error: "COORDINATOR_NOT_AVAILABLE", message });
   }

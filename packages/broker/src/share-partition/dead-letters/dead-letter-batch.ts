@@ -47,6 +47,7 @@ export async function buildDeadLetterBatch(
   const limitBytes = Math.min(maxMessageBytes, BATCH_BYTES_MAX);
   const decompressedBytesMax = Math.max(maxMessageBytes, DECOMPRESSED_BYTES_MAX);
   const records = new SourceRecords(source.partition, decompressedBytesMax);
+
   let lastOffset = -1;
   try {
     for (const [offset, range] of offsetsOf(source.ranges)) {
@@ -61,6 +62,7 @@ export async function buildDeadLetterBatch(
   } finally {
     records.release();
   }
+
   return { bytes: builder.buildView(), count: builder.count, lastOffset };
 }
 

@@ -70,9 +70,11 @@ export class DeadLetterWriter {
     let { ranges } = write;
     let recordsMax = Infinity;
     let failedCount = 0;
+
     while (ranges.length > 0) {
       const { batch, failure } = await this.#attempt({ ...write, ranges }, recordsMax);
       if (this.#isCancelled(write)) return "cancelled";
+
       failedCount = failure?.kind === "retriable" ? failedCount + 1 : 0;
       if (failedCount > 0 && failedCount < ATTEMPTS_MAX) {
         await this.#backOff(failedCount - 1, write.signal);
@@ -102,11 +104,13 @@ export class DeadLetterWriter {
   async #attempt(write: DeadLetterWrite, recordsMax: number): Promise<Attempt> {
     const { clock, topics } = this.#options;
     await this.#inFlight.enter();
+
     try {
       if (this.#isCancelled(write)) return { failure: undefined };
       const config = this.#options.configOf(write.groupId);
       const target = await topics.resolve(config.deadLetterTopic, write.partition.index);
       if ("kind" in target) return { failure: target };
+
       const { bytes, ...batch } = await buildDeadLetterBatch(write, {
         timestamp: clock.nowMs(),
         copiesRecords: config.copiesDeadLetters,

@@ -37,6 +37,7 @@ export async function runTool<Name extends string>(
       io.out(KAFKA_VERSION);
       return 0;
     }
+
     return await run(options);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

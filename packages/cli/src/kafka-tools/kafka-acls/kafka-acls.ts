@@ -29,10 +29,12 @@ export function kafkaAcls(args: readonly string[], services: Services, io: Io): 
       const settings = await settingsOf(options.text("command-config"), { services, io });
       const controller = options.text("bootstrap-controller");
       const endpoints = controller === undefined ? "brokers" : "controllers";
+
       const cluster = await services.connect(controller ?? options.text("bootstrap-server")!, {
         ...settings,
         endpoints,
       });
+
       try {
         const action = options.has("add") ? add : options.has("remove") ? remove : list;
         await action(new PublicAdmin(cluster), options, io);
@@ -60,6 +62,7 @@ async function add(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<vo
       throw withUsage(
         "You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.",
       );
+
     const existing = new Set((await admin.describeAcls(pattern)).map(entryText));
     for (const text of entries.map(entryText)) {
       if (existing.has(text))
@@ -67,6 +70,7 @@ async function add(admin: PublicAdmin, options: ToolOptions, io: Io): Promise<vo
     }
     const missing = entries.filter((entry) => !existing.has(entryText(entry)));
     if (missing.length === 0) continue;
+
     printText(
       io,
       `Adding ACLs for resource \`${resourceText(pattern)}\`: \n ${entryLines(missing)}`,
@@ -79,6 +83,7 @@ async function remove(admin: PublicAdmin, options: ToolOptions, io: Io): Promise
   const answers = (async function* () {
     for await (const lines of textLines(io.input)) yield* lines;
   })();
+
   for (const { pattern, entries } of requestedAcls(options)) {
     if (!options.has("force")) {
       const action =
@@ -89,6 +94,7 @@ async function remove(admin: PublicAdmin, options: ToolOptions, io: Io): Promise
         io,
         `Are you sure you want to ${action} resource filter \`${resourceText(pattern)}\`? (y/n)`,
       );
+
       const answer = await answers.next();
       if (answer.done === true) throw new Error("found no answer, expected y or n, or --force.");
       if (answer.value.toLowerCase() !== "y") continue;

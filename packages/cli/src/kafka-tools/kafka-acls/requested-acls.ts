@@ -50,6 +50,7 @@ export function requestedAcls(options: ToolOptions): { pattern: Pattern; entries
         "or --group <group> or --delegation-token <Delegation Token ID>",
     );
   }
+
   const callers = (["allow", "deny"] as const).flatMap((permissionType) =>
     principalsOf(options, `${permissionType}-principal`).flatMap((principal) =>
       valuesOf(options, `${permissionType}-host`, "*").map((host) => ({
@@ -59,6 +60,7 @@ export function requestedAcls(options: ToolOptions): { pattern: Pattern; entries
       })),
     ),
   );
+
   return patterns.flatMap((pattern) => {
     const operations = operationsOf(options, pattern.resourceType);
     const entries = callers.flatMap((caller) =>

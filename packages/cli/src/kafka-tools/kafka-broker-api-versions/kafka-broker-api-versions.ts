@@ -24,6 +24,7 @@ export function kafkaBrokerApiVersions(
         if (servers === undefined)
           throw withUsage('Missing required argument "[bootstrap-server]"');
         const settings = await settingsOf(options.text("command-config"), { services, io });
+
         const cluster = await services.connect(servers, settings);
         await printBrokers(cluster, io).finally(() => cluster.close());
         return 0;

@@ -26,6 +26,7 @@ export async function alter(
   } else {
     await alterResource(admin, { type, name }, changes);
   }
+
   io.out(
     name === ""
       ? `Completed updating default config for ${type} in the cluster.`
@@ -47,14 +48,17 @@ async function alterUserOrClient(
   const type: EntityType = hasClient ? "clients" : "users";
   // List unknown keys before SCRAM mechanisms, as Kafka's tool does.
   const isKnownLast = (a: string, b: string): number => Number(isScram(a)) - Number(isScram(b));
+
   const notAdded = keys.filter((key) => !isKnown(key)).toSorted(isKnownLast);
   if (notAdded.length > 0) {
     throw onlyQuotas(kind, "added", [type, hasClient ? union(notAdded) : setText(notAdded)]);
   }
+
   const notDeleted = deleted.filter((key) => !isKnown(key)).toSorted(isKnownLast);
   if (notDeleted.length > 0) {
     throw onlyQuotas(kind, "deleted", [type, setText(notDeleted, "ArrayBuffer")]);
   }
+
   const hasQuota = [...keys, ...deleted].some(isClientQuota);
   if ([...keys, ...deleted].some(isScram)) {
     if (names.includes("")) {

@@ -23,11 +23,13 @@ export async function changedConfigs(
     }
   }
   for (const [key, value] of pairsOf(options.text("add-config"))) added.set(key, value);
+
   for (const key of added.keys()) {
     if (!/^[$a-zA-Z0-9._-]*$/.test(key)) {
       throw new Error(`Invalid character found for config key: ${key}`);
     }
   }
+
   const order = scalaOrder(stringKeyOrder([...added.keys()]));
   const deleted = options.all("delete-config").flatMap((list) => list.split(","));
   return {

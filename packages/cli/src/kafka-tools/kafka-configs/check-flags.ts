@@ -39,9 +39,11 @@ function checkTypes(options: ToolOptions): readonly EntityType[] {
   if (repeated.length > 0) {
     throw new Error(`Duplicate entity type(s) specified: ${repeated.join(",")}`);
   }
+
   if (!options.has("bootstrap-server") && !options.has("bootstrap-controller")) {
     throw new Error("Either --bootstrap-server or --bootstrap-controller must be specified.");
   }
+
   const invalid = types.find((type) => !isEntityType(type));
   if (invalid !== undefined) {
     throw new Error(
@@ -54,6 +56,7 @@ function checkTypes(options: ToolOptions): readonly EntityType[] {
   if (types.length > 1 && !(types.length === 2 && isUserAndClient)) {
     throw new Error("Only 'users' and 'clients' entity types may be specified together");
   }
+
   const long: readonly FlagName[] = ["entity-name", "entity-type", "entity-default"];
   if (long.some((flag) => options.has(flag)) && hasShortFlag(options)) {
     throw new Error(
@@ -82,6 +85,7 @@ async function checkNames(
       );
     }
   }
+
   if (!types.includes("ips")) return;
   for (const flag of ["entity-name", "ip"] as const) {
     const ip = options.text(flag);
@@ -137,6 +141,7 @@ function checkAlter(
   if (!hasDefaults && !names.some((name) => name !== "")) {
     throw new Error(`An entity name must be specified with --alter of ${types.join(",")}`);
   }
+
   if (options.has("add-config") && options.has("add-config-file")) {
     throw new Error("Only one of --add-config or --add-config-file must be specified");
   }

@@ -27,6 +27,7 @@ export async function describeResources(
     io.out(`The ${singular(type)} '${name}' doesn't exist and doesn't have dynamic config.`);
     return;
   }
+
   const names = name === undefined ? await namesOf(type, { admin, cluster }) : [name];
   for (const each of names) {
     io.out(

@@ -42,6 +42,7 @@ async function run(
       io.err(bareFailure(error));
       return 1;
     }
+
     io.err(`Error while executing config command with args '${args.join(" ")}'`);
     io.err(reason(error, options));
     return 1;
@@ -59,12 +60,14 @@ async function act(request: ConfigCommand, { options, services, io }: Call): Pro
   // Read the file first, so that a missing file is a NoSuchFileException and not a usage error.
   if (file !== undefined) await services.readText(file);
   const settings = await settingsOf(file, { services, io });
+
   const { action, types, names } = request;
   if (action === "alter" && types.length !== names.length) {
     throw new Error("An entity name must be specified for every entity type");
   }
   const changes = action === "alter" ? await changedConfigs(options, services) : undefined;
   const controllers = options.text("bootstrap-controller");
+
   const cluster = await services.connect(
     controllers ?? options.text("bootstrap-server") ?? "",
     controllers === undefined ? settings : { ...settings, endpoints: "controllers" },

@@ -27,6 +27,7 @@ export async function describeScram(
 ): Promise<void> {
   const request = admin.describeScramCredentials(users.length === 0 ? undefined : users);
   const described = await withApiName("DescribeUserScramCredentials", request);
+
   for (const { name, error, message, credentials } of described) {
     if (error === "RESOURCE_NOT_FOUND") continue;
     if (error === "NONE") {
@@ -70,6 +71,7 @@ function credentialOf(
     const enumName = mechanism.replaceAll("-", "_");
     throw new Error(`Invalid credential property ${enumName}=${text}`);
   }
+
   if (count === "" || count === "-") throw new Error(`For input string: "${count}"`);
   const iterations = count === undefined || count === "-1" ? DEFAULT_ITERATIONS : Number(count);
   if (iterations < ITERATIONS_MIN) {
@@ -80,5 +82,6 @@ function credentialOf(
   if (password === "") {
     throw new ProtocolError("UNACCEPTABLE_CREDENTIAL", "Password must not be empty");
   }
+
   return { mechanism, iterations, password };
 }

@@ -9,6 +9,7 @@ export async function withApiName<Response>(
     return await response;
   } catch (error) {
     if (!(error instanceof ProtocolError) || error.code !== "UNSUPPORTED_VERSION") throw error;
+
     const enumName = api.replaceAll(/(?<=[a-z])(?=[A-Z])/g, "_").toUpperCase();
     // Every broker supports Metadata, so that node is a controller and its version is irrelevant.
     const detail = api === "Metadata" ? "" : `. ${error.message}`;

@@ -89,6 +89,7 @@ export function settingsOfConsumer(
     const message = `Can't simultaneously specify --from-beginning and 'auto.offset.reset=${reset}', please remove one option`;
     throw new UsageError(message, { showsUsage: false });
   }
+
   const all = new Map([
     ["client.id", "console-consumer"],
     ["auto.offset.reset", options.has("from-beginning") ? "earliest" : "latest"],
@@ -96,6 +97,7 @@ export function settingsOfConsumer(
   ]);
   const isolation = options.text("isolation-level");
   if (isolation !== undefined) all.set("isolation.level", isolation);
+
   const group = options.text("group");
   if (group !== undefined) all.set("group.id", group);
   if (!all.has("group.id") && !options.has("partition")) {
@@ -103,6 +105,7 @@ export function settingsOfConsumer(
     // A generated group ID is never reused, so do not commit offsets by default.
     if (!all.has("enable.auto.commit")) all.set("enable.auto.commit", "false");
   }
+
   return clientSettings(all, "consumer", io);
 }
 

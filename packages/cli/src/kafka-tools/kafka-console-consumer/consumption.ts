@@ -61,6 +61,7 @@ export class Consumption {
   /** Prints records until one cannot be formatted. As in Kafka's tool, that record is counted. */
   async #write(records: readonly ConsumerRecord[]): Promise<number> {
     const { consumer, formatter, skipsErrors, io } = this.#options;
+
     const parts: Uint8Array[] = [];
     let done = 0;
     for (const record of records) {
@@ -76,6 +77,7 @@ export class Consumption {
         io.err(`Error processing message, skipping this message: ${bareFailure(error)}`);
       }
     }
+
     this.#count += done;
     await io.write(Buffer.concat(parts));
     return io.outputEnded.aborted ? 0 : done;

@@ -93,6 +93,7 @@ function offsetData(value: ValueOf<"OffsetCommit">, version: number): object {
 
 function groupData(value: ValueOf<"GroupMetadata">, version: number): object {
   const { protocolType, generation, protocol, leader, currentStateTimestamp } = value;
+
   return {
     protocolType,
     generation,

@@ -34,6 +34,7 @@ function columnsOf(properties: Properties): Column[] {
       return deserializer === undefined ? payload : Buffer.from(deserializer(payload));
     };
   };
+
   const [key, value, header] = [rendererFor("key"), rendererFor("value"), rendererFor("headers")];
   const text = (of: (record: ConsumerRecord & Partial<ShareDelivery>) => string): Column => {
     return (record) => [Buffer.from(of(record))];
@@ -50,6 +51,7 @@ function columnsOf(properties: Properties): Column[] {
     ["key", (record) => [key(record.key)]],
     ["value", (record) => [value(record.value)]],
   ];
+
   return all.filter(([name]) => isEnabled(properties, name)).map(([, column]) => column);
 }
 

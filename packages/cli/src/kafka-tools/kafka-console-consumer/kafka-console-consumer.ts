@@ -40,10 +40,12 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   const timeoutMs = options.integer("timeout-ms", Number.MAX_SAFE_INTEGER) ?? -1;
   const formatter = await selectedFormatter(options, services, io);
   const maxMessages = options.integer("max-messages") ?? -1;
+
   const server = options.text("bootstrap-server") ?? "";
   const cluster = await services.connect(server, settings);
   const isClassic = settings.consumer?.groupProtocol !== "consumer";
   if (isClassic && !options.has("partition")) io.err(CONSUMER_PROTOCOL_NOTE);
+
   try {
     const consumption = new Consumption({
       consumer: await consumerOf(cluster, { options, settings: settings.consumer, offset }),

@@ -20,6 +20,7 @@ const pairs = [
 /** Throws Kafka's message for conflicting flags, and warns about deprecated flags. */
 export function checkFlags(options: ToolOptions, io: Pick<Io, "out">): void {
   if (!options.has("topic")) throw withUsage('Missing required argument "[topic]"');
+
   for (const [older, newer] of pairs) {
     if (!options.has(older) || !options.has(newer)) continue;
     throw withUsage(`Options --${newer} and --${older} cannot be specified together.`);
@@ -31,6 +32,7 @@ export function checkFlags(options: ToolOptions, io: Pick<Io, "out">): void {
     io.out(warning("max-partition-memory-bytes", "in Apache Kafka 5.0", "batch-size"));
   }
   checkServer(options.text("bootstrap-server"));
+
   const reader = options.text("line-reader") ?? LINE_READER;
   if (reader !== LINE_READER) {
     throw new Error(

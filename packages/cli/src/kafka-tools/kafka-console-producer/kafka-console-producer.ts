@@ -54,6 +54,7 @@ async function producerSettings(
     },
     services,
   );
+
   const settings = clientSettings(mergedProperties(options, properties), "producer", io);
   if (settings.producer?.transactionalId !== undefined) {
     throw new Error(
@@ -76,9 +77,11 @@ async function deliver(
 ): Promise<void> {
   const server = options.text("bootstrap-server") ?? "";
   const cluster = await services.connect(server, settings);
+
   try {
     const producer = new Producer(cluster, settings.producer ?? {});
     const delivery = new Delivery(producer, settings.producer?.bufferMemory ?? Infinity, io);
+
     try {
       for await (const record of records) {
         await (options.has("sync") ? delivery.sendAndWait(record) : delivery.send(record));

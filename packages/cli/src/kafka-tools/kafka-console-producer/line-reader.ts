@@ -23,6 +23,7 @@ export function lineReader(topic: string, properties: Properties): LineReader {
   const { hasKey, hasHeaders, keySeparator, headersDelimiter, nullMarker } = format;
   const orNull = (text: string | undefined): string | null =>
     text === undefined || text === nullMarker ? null : text;
+
   return (line, lineNumber) => {
     const before = (start: number, separator: string, name: string): string | undefined => {
       const end = line.indexOf(separator, start);
@@ -30,11 +31,13 @@ export function lineReader(topic: string, properties: Properties): LineReader {
       if (format.ignoresErrors) return undefined;
       throw new Error(`No ${name} found on line number ${lineNumber}: '${line}'`);
     };
+
     const headers = hasHeaders ? before(0, headersDelimiter, "headers delimiter") : undefined;
     const keyStart = headers === undefined ? 0 : headers.length + headersDelimiter.length;
     const key = hasKey ? before(keyStart, keySeparator, "key separator") : undefined;
     const valueStart = key === undefined ? keyStart : keyStart + key.length + keySeparator.length;
     const text = orNull(headers);
+
     return {
       topic: properties.get("topic") ?? topic,
       key: orNull(key),
@@ -83,6 +86,7 @@ function headersOf(text: string, lineNumber: number, format: Format): [string, s
   const pairs = text.split(headersPattern);
   // Java's String.split drops trailing empty strings.
   while (pairs.length > 1 && pairs.at(-1) === "") pairs.pop();
+
   return pairs.map((pair) => {
     const at = pair.indexOf(headersKeySeparator);
     if (at < 0) {
@@ -91,12 +95,14 @@ function headersOf(text: string, lineNumber: number, format: Format): [string, s
         `No header key separator found in pair '${pair}' on line number ${lineNumber}`,
       );
     }
+
     const key = pair.slice(0, at);
     if (key === nullMarker) {
       throw new Error(
         `Header keys should not be equal to the null marker '${nullMarker}' as they can't be null`,
       );
     }
+
     const value = pair.slice(at + headersKeySeparator.length);
     return [key, value === nullMarker ? null : value];
   });

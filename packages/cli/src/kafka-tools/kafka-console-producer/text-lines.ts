@@ -11,6 +11,7 @@ export async function* textLines(
   let rest = "";
   /** Whether the previous chunk ended in a carriage return, so that a line feed is skipped. */
   let isAfterReturn = false;
+
   const linesOf = (text: string): string[] => {
     const fresh = isAfterReturn && text.startsWith("\n") ? text.slice(1) : text;
     if (text !== "") isAfterReturn = text.endsWith("\r");
@@ -18,10 +19,12 @@ export async function* textLines(
     rest = lines.pop() ?? "";
     return lines;
   };
+
   for await (const bytes of toUtf8(input)) {
     const lines = linesOf(decoder.decode(bytes, { stream: true }));
     if (lines.length > 0) yield lines;
   }
+
   const last = linesOf(decoder.decode());
   if (rest !== "") last.push(rest);
   if (last.length > 0) yield last;

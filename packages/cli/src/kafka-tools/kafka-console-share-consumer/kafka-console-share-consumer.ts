@@ -30,6 +30,7 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   const [topic, server] = [options.text("topic"), options.text("bootstrap-server")];
   if (topic === undefined) throw withUsage("--topic is a required argument");
   if (server === undefined) throw withUsage('Missing required argument "[bootstrap-server]"');
+
   const properties = new Map([
     ["client.id", NAME],
     ...(await consumerProperties(options, services, io)),
@@ -38,7 +39,9 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   const acquireMode = properties.get("share.acquire.mode");
   properties.delete("share.acquire.mode");
   const settings = clientSettings(properties, "consumer", io);
+
   const kafka = await services.kafka(server, settings);
+
   try {
     const consumer = kafka.shareConsumer({
       ...settings.consumer,

@@ -21,6 +21,7 @@ export async function printRecords(
   io: Io,
 ): Promise<void> {
   let count = 0;
+
   try {
     for await (const record of receive(consumer, options, io)) {
       count += 1;
@@ -32,6 +33,7 @@ export async function printRecords(
         io.err(`Error processing message, rejecting this message: ${bareFailure(error)}`);
         acknowledgement = "reject";
       }
+
       // A record that was not printed must stay in the queue.
       if (io.outputEnded.aborted) break;
       void consumer[acknowledgement](record);

@@ -25,6 +25,7 @@ export function checkFlags(options: ToolOptions, io: Pick<Io, "err">): Action {
   if (!options.has("bootstrap-server") && !options.has("validate-regex")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
+
   const selected = actions.filter((action) => options.has(action));
   const hasGroups = options.has("group") || options.has("all-groups");
   if (options.has("describe")) checkDescribe(options, hasGroups);
@@ -34,6 +35,7 @@ export function checkFlags(options: ToolOptions, io: Pick<Io, "err">): Action {
   }
   if (options.has("reset-offsets")) checkReset(options, { hasGroups }, io);
   checkClashes(options);
+
   const [action] = selected;
   if (action !== undefined && selected.length === 1) return action;
   throw withUsage(

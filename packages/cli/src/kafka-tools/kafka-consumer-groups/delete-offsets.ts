@@ -15,6 +15,7 @@ import { topicArgument } from "./topic-argument.ts";
 export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: Io): Promise<void> {
   const groupId = options.text("group") ?? "";
   const { partitions, unknown } = await resolvePartitions(admin, options.all("topic"));
+
   let outcomes: PartitionOutcome[];
   try {
     outcomes = await admin.deleteGroupOffsets(groupId, partitions);
@@ -32,6 +33,7 @@ export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: 
     io.out("");
     io.out(`Error: ${javaMessage(error.code)}`);
   }
+
   const all = [...outcomes, ...unknown].toSorted(comparePartitions);
   const rows = all.map(({ topic, partition, error }) => [
     topic,
@@ -39,6 +41,7 @@ export async function deleteOffsets(admin: ToolAdmin, options: ToolOptions, io: 
     error === "NONE" ? "Successful" : `Error: ${javaException(error)}`,
   ]);
   const topicWidth = Math.max(15, ...rows.map(([topic = ""]) => topic.length));
+
   io.out("");
   const table = [["TOPIC", "PARTITION", "STATUS"], ...rows];
   for (const row of table) for (const line of columns([row], [topicWidth, 10, 15])) io.out(line);

@@ -32,12 +32,14 @@ export function printDeletions(
     io.out(`Deletion of requested ${type} groups (${deleted}) was successful.`);
     return;
   }
+
   io.out("");
   io.out(`Error: Deletion of some ${type} groups failed:`);
   for (const { name, failure } of failed) {
     io.out(`* Group '${name}' could not be deleted due to: ${failure}`);
   }
   if (deleted === "") return;
+
   io.out("");
   io.out(`These ${type} groups were deleted successfully: ${deleted}`);
 }

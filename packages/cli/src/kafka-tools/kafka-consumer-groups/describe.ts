@@ -34,12 +34,14 @@ function print({ groupId, state }: GroupDescription, lines: readonly string[], i
 
 function offsetLines(rows: readonly LagRow[], isVerbose: boolean): string[] {
   if (rows.length === 0) return [];
+
   const epoch = (cell: string): string[] => (isVerbose ? [cell] : []);
   const titles = [
     ["GROUP", "TOPIC", "PARTITION"],
     epoch("LEADER-EPOCH"),
     ["CURRENT-OFFSET", "LOG-END-OFFSET", "LAG", "CONSUMER-ID", "HOST", "CLIENT-ID"],
   ].flat();
+
   const cells = rows.map((row) => [
     row.group,
     row.topic,
@@ -52,6 +54,7 @@ function offsetLines(rows: readonly LagRow[], isVerbose: boolean): string[] {
     row.member?.host ?? "-",
     row.member?.clientId ?? "-",
   ]);
+
   const widths = [15, 15, 10, ...(isVerbose ? [15] : []), 15, 15, 15, 15, 15, undefined];
   return columns([titles, ...cells], widths);
 }
@@ -63,6 +66,7 @@ function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
   const hasStatic = members.some(({ groupInstanceId }) => groupInstanceId !== null);
   const instance = (cell: string): string[] => (hasStatic ? [cell] : []);
   const verboseCells = (...cells: string[]): string[] => (isVerbose ? cells : [""]);
+
   const titles = [
     ["GROUP", "CONSUMER-ID"],
     instance("GROUP-INSTANCE-ID"),
@@ -70,6 +74,7 @@ function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
     verboseCells("CURRENT-EPOCH", "CURRENT-ASSIGNMENT", "TARGET-EPOCH", "TARGET-ASSIGNMENT"),
     isVerbose && isMixed ? ["UPGRADED"] : [],
   ].flat();
+
   const cells = members.map((member) => [
     groupId,
     member.memberId,
@@ -85,6 +90,7 @@ function memberLines(group: GroupDescription, isVerbose: boolean): string[] {
     ),
     ...(isVerbose && isMixed ? [String(!member.isClassic)] : []),
   ]);
+
   const widths = [15, 15, ...(hasStatic ? [17] : []), 15, 15, 15];
   const verboseWidths = isMixed ? [15, 20, 15, 20, undefined] : [15, 20, 15, 20];
   return columns([titles, ...cells], [...widths, ...(isVerbose ? verboseWidths : [0])]);

@@ -74,6 +74,7 @@ async function act(
     ...(timeoutMs === undefined ? {} : { requestTimeoutMs: timeoutMs }),
   });
   const admin = new ToolAdmin(cluster);
+
   try {
     switch (action) {
       case "list":

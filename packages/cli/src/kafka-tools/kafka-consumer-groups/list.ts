@@ -24,6 +24,7 @@ export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Prom
     for (const { groupId } of groups) io.out(groupId);
     return;
   }
+
   const cells = (group: string, type: string, state: string): string[] => [
     group,
     ...(options.has("type") ? [type] : []),
@@ -35,6 +36,7 @@ export async function list(admin: ToolAdmin, options: ToolOptions, io: Io): Prom
       cells(groupId, capitalized(groupType), groupState),
     ),
   ];
+
   const widest = Math.max(15, ...groups.map(({ groupId }) => groupId.length));
   for (const line of columns(rows, [widest + 10, 20, 20])) io.out(line);
 }

@@ -40,10 +40,12 @@ export function parseOffsets(
           "with whole numbers, as --export writes it.",
       );
     }
+
     const offsets = plan.get(groupId) ?? [];
     plan.set(groupId, offsets);
     offsets.push({ topic, partition: Number(partition), offset: Number(offset) });
   }
+
   return plan;
 }
 

@@ -34,6 +34,7 @@ export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promis
   const groupIds = options.has("all-groups")
     ? (await consumerGroups(admin)).map(({ groupId }) => groupId)
     : [...new Set(options.all("group"))];
+
   const plans: GroupPlan[] = [];
   for (const groupId of groupIds) {
     const state = await stateOf(admin, groupId);
@@ -41,6 +42,7 @@ export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promis
       plans.push([groupId, await resetGroup(admin, { ...call, groupId }, io)]);
       continue;
     }
+
     io.out("");
     io.out(
       `Error: Assignments can only be reset if the group '${groupId}' is inactive, ` +
@@ -48,6 +50,7 @@ export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promis
     );
     plans.push([groupId, []]);
   }
+
   if (options.has("export")) {
     const csv = formatOffsets(plans, { hasGroups: options.all("group").length !== 1 });
     // Write exact names to a file or pipe, but escape control characters on a terminal.
@@ -55,6 +58,7 @@ export async function resetOffsets(admin: ToolAdmin, call: Call, io: Io): Promis
     else await io.write(Buffer.from(`${csv}\n`));
     return;
   }
+
   io.out("");
   for (const line of tableLines(plans)) io.out(line);
 }
@@ -82,6 +86,7 @@ async function resetGroup(
     io.out(`Error: No reset plan for group ${groupId} found`);
     return [];
   }
+
   const { offsets, notes } = await planReset(cluster, { groupId, partitions, target });
   for (const { isWarning, text } of notes) {
     if (isWarning)
@@ -91,6 +96,7 @@ async function resetGroup(
     else for (const line of ["", `Warn: ${text}`]) io.out(line);
   }
   if (!options.has("execute")) return offsets;
+
   const outcomes = await admin.alterGroupOffsets(groupId, offsets);
   const failed = outcomes.find(({ error }) => error !== "NONE");
   if (failed !== undefined) throw new Error(javaException(failed.error));

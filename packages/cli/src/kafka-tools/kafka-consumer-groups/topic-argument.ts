@@ -9,6 +9,7 @@ export async function namedPartitions(
 ): Promise<TopicPartition[]> {
   const requested = args.map(topicArgument);
   const topics = await admin.describeTopics([...new Set(requested.map(({ topic }) => topic))]);
+
   const topicPartitions = new Map<string, TopicPartition>();
   const missing: string[] = [];
   for (const { topic, partitions } of requested) {
@@ -19,6 +20,7 @@ export async function namedPartitions(
       const wrapped = `java.util.concurrent.ExecutionException: ${javaException(error)}`;
       throw new Error(partitions === null ? javaMessage(error) : wrapped);
     }
+
     const all = found.partitions.map(({ index }) => index);
     for (const partition of partitions ?? all) {
       const name = `${topic}-${partition}`;
@@ -26,6 +28,7 @@ export async function namedPartitions(
       else missing.push(name);
     }
   }
+
   if (missing.length > 0) throw new Error(`The partitions "${missing.join(",")}" do not exist`);
   return [...topicPartitions.values()].toSorted(comparePartitions);
 }

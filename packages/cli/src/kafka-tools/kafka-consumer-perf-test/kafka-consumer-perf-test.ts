@@ -40,6 +40,7 @@ export function kafkaConsumerPerfTest(
         const properties = await propertiesOf(options, services);
         await using kafka = await clientOf(properties, "consumer", services, io);
         const consumer = await measure(kafka, options, services, io);
+
         const names = {
           group: "consumer-fetch-manager-metrics",
           clientId: properties.get("client.id")!,
@@ -114,10 +115,12 @@ async function measure(
   const isDetailed = options.has("show-detailed-stats");
   if (!options.has("hide-header"))
     io.out(`${isDetailed ? "time, threadId" : "start.time, end.time"}, ${COLUMNS}`);
+
   const now: Progress = { atMs: clock.nowMs(), records: 0, bytes: 0, rebalanceMs: 0 };
   const consumer = subscribe(kafka, options, now);
   let reported = { ...now };
   let receivedAtMs = now.atMs;
+
   while (now.records < recordCount && !stop.aborted) {
     const records = await consumer.poll({ lazy: true, timeoutMs: POLL_MS });
     now.atMs = clock.nowMs();
@@ -126,17 +129,20 @@ async function measure(
     for (const { serializedKeySize, serializedValueSize } of records) {
       now.bytes += Math.max(0, serializedKeySize) + Math.max(0, serializedValueSize);
     }
+
     if (receivedAtMs - reported.atMs >= intervalMs) {
       io.out(`${date(now.atMs)}, 0, ${columns(reported, now)}`);
       reported = { ...now };
     }
     if (now.atMs - receivedAtMs <= timeoutMs) continue;
+
     io.out(
       `WARNING: Exiting before consuming the expected number of records: timeout (${timeoutMs} ms) exceeded. ` +
         "You can use the --timeout option to increase the timeout.",
     );
     break;
   }
+
   if (!isDetailed) io.out(`${date(reported.atMs)}, ${date(now.atMs)}, ${columns(reported, now)}`);
   return consumer;
 }

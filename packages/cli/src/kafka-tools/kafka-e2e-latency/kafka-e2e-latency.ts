@@ -58,6 +58,7 @@ function checkFlags(options: ToolOptions): void {
       "Invalid value for --producer-acks. Latency testing requires synchronous acknowledgement. Please use '1' or 'all'.",
     );
   }
+
   const limits = [
     ["num-records", 1, "a positive integer"],
     ["record-size", 0, "a non-negative integer"],
@@ -76,12 +77,14 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
   checkFlags(options);
   const { clock, random } = services.runtime;
   const settings = await settingsOf(options.text("command-config"), { services, io });
+
   await using kafka = await services.kafka(options.text("bootstrap-server")!, settings);
   const consumer = await consumerAtEnd(kafka, options.text("topic")!, io);
   const producer = kafka.producer({
     acks: options.text("producer-acks") === "1" ? 1 : "all",
     lingerMs: 0,
   });
+
   const latencies = new Histogram();
   for (let index = 0; index < options.integer("num-records")!; index += 1) {
     const record = randomRecord(options, random);
@@ -89,6 +92,7 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
     await producer.send(record);
     const received = await consumer.poll({ timeoutMs: POLL_TIMEOUT_MS, signal: services.stop });
     const latencyMs = clock.monotonicMs() - fromMs;
+
     if (received.length === 0)
       throw new Error(`poll() timed out before finding a result (timeout:[${POLL_TIMEOUT_MS}ms])`);
     if (received.length > 1 || received[0]!.value?.equals(record.value) !== true) {
@@ -96,9 +100,11 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
         `topic ${record.topic}: found a record that was not sent, expected a topic without other producers.`,
       );
     }
+
     if (index % PRINT_EVERY === 0) io.out(`${index}\t${latencyMs.toFixed(6)}`);
     latencies.record(latencyMs);
   }
+
   const percentiles = [50, 99, 99.9].map(
     (percent) => `${percent}th = ${Math.floor(latencies.quantile(percent / 100))}`,
   );

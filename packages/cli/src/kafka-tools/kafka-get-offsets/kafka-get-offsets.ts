@@ -22,9 +22,11 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
   const settings = await settingsOf(options.text("command-config"), { services, io });
+
   try {
     const spec = offsetSpec(options.text("time") ?? "latest");
     const isWanted = partitionFilter(options);
+
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
       for (const line of await lines(cluster, { options, spec, isWanted })) io.out(line);
@@ -59,6 +61,7 @@ async function lines(
   if (topicPartitions.length === 0) {
     throw new Error("Could not match any topic-partitions with the specified filters");
   }
+
   const found: string[] = [];
   for (const { name, indexes } of topicPartitions) {
     const offsets = await admin.listOffsets(name, spec);
@@ -68,6 +71,7 @@ async function lines(
       if (offset >= 0) found.push(`${name}:${index}:${offset}`);
     }
   }
+
   return found;
 }
 

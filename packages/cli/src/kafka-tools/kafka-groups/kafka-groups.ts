@@ -18,8 +18,10 @@ async function run(options: ToolOptions, services: Services, io: Io): Promise<nu
   if (!options.has("bootstrap-server")) {
     throw withUsage('Missing required argument "[bootstrap-server]"');
   }
+
   const isWanted = groupFilter(options);
   const settings = await settingsOf(options.text("command-config"), { services, io });
+
   try {
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
     try {
@@ -47,12 +49,14 @@ function groupFilter(options: ToolOptions): (group: GroupListing) => boolean {
     if (other !== undefined)
       throw withUsage(`Option "[${kind}]" can't be used with option "[${other}]"`);
   }
+
   const type = options.text("group-type")?.toLowerCase();
   if (type !== undefined && !TYPES.includes(type)) {
     throw withUsage("--group-type must be a valid group type.");
   }
   const protocol = options.text("protocol");
   const [kind] = selected;
+
   return ({ type: groupType, protocol: protocolType }) => {
     const lowerCaseType = groupType.toLowerCase();
     if (kind === "consumer") {

@@ -31,15 +31,18 @@ async function run(
   checkFlags(options);
   const type = electionType(options.text("election-type")!);
   const partitions = await requestedPartitions(options, services);
+
   if (options.has("admin.config")) {
     io.out(
       "Option --admin.config has been deprecated and will be removed in a future version. " +
         "Use --command-config instead.",
     );
   }
+
   const file = options.text("command-config") ?? options.text("admin.config");
   const settings = await settingsOf(file, context);
   const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
+
   try {
     return await elect(cluster, { type, partitions }, io);
   } finally {
@@ -85,13 +88,16 @@ async function elect(
       .filter((outcome) => outcome.error === error)
       .map(({ name }) => name)
       .join(", ");
+
   const elected = namesOf("NONE");
   if (elected !== "") {
     io.out(`Successfully completed leader election (${type}) for partitions ${elected}`);
   }
+
   const alreadyElected = namesOf("ELECTION_NOT_NEEDED");
   if (alreadyElected !== "")
     io.out(`Valid replica already elected for partitions ${alreadyElected}`);
+
   const failed = outcomes.filter(
     ({ error }) => error !== "NONE" && error !== "ELECTION_NOT_NEEDED",
   );
@@ -99,6 +105,7 @@ async function elect(
     const reason = javaException(error, message ?? undefined);
     io.out(`Error completing leader election (${type}) for partition: ${name}: ${reason}`);
   }
+
   if (failed.length > 0) throw new Error(`${failed.length} replica(s) could not be elected`);
   return 0;
 }

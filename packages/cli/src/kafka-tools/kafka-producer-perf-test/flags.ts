@@ -60,9 +60,11 @@ export function readFlags(args: readonly string[]): ToolOptions {
     (name) => !options.has(name),
   );
   if (missing !== undefined) throw new Error(`argument --${missing} is required`);
+
   const among = (...names: Name[]): Name[] => names.filter((name) => options.has(name));
   const payloads = among("record-size", "payload-file", "payload-monotonic");
   const number = (name: Name): number => options.integer(name, Number.MAX_SAFE_INTEGER) ?? NaN;
+
   const rules: (readonly [boolean, string])[] = [
     [
       payloads.length === 0,
@@ -98,6 +100,7 @@ export function readFlags(args: readonly string[]): ToolOptions {
         ] as const,
     ),
   ];
+
   const violation = rules.find(([applies]) => applies);
   if (violation !== undefined) throw new Error(violation[1]);
   return options;

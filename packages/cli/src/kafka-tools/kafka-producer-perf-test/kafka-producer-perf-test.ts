@@ -47,6 +47,7 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
     );
   }
   const properties = await propertiesOf(options, services);
+
   const plan: PerfPlan = {
     topic: options.text("topic")!,
     recordCount: Number(options.text("num-records")),
@@ -58,6 +59,7 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
       : undefined,
     valueOf,
   };
+
   await using kafka = await clientOf(properties, "producer", services, io);
   const producer = kafka.producer();
   if (plan.warmUpCount > 0) {
@@ -67,6 +69,7 @@ async function measure(options: ToolOptions, services: Services, io: Io): Promis
   }
   await new PerfRun(plan, services.runtime.clock, io).run(producer, services.stop);
   if (!options.has("print-metrics")) return;
+
   const clientId = properties.get("client.id")!;
   for (const line of metricLines(producer.metrics(), { group: "producer-metrics", clientId }))
     io.out(line);
@@ -83,6 +86,7 @@ async function propertiesOf(options: ToolOptions, services: Services): Promise<P
     )),
     ...propertiesFromArgs([...options.all("command-property"), ...options.all("producer-props")]),
   ]);
+
   for (const servers of options.all("bootstrap-server"))
     properties.set("bootstrap.servers", servers);
   for (const id of options.all("transactional-id")) properties.set("transactional.id", id);
@@ -92,6 +96,7 @@ async function propertiesOf(options: ToolOptions, services: Services): Promise<P
       `performance-producer-${randomUuid(services.runtime.random)}`,
     );
   }
+
   return properties;
 }
 
@@ -112,7 +117,9 @@ async function valuesOf(
       return pool.subarray(at, at + size);
     };
   }
+
   if (file === undefined) return (index) => Buffer.from(String(index));
+
   io.out(`Reading payloads from: ${resolve(file)}`);
   const texts = (await services.readText(file)).split(
     // Line endings in the file have been converted to line feeds.
@@ -120,6 +127,7 @@ async function valuesOf(
   );
   if (texts.at(-1) === "") texts.pop();
   if (texts.length === 0) throw new Error("File does not exist or empty file provided.");
+
   io.out(`Number of records read: ${texts.length}`);
   const payloads = texts.map((text) => Buffer.from(text));
   return () => payloads[random.integer(payloads.length)]!;

@@ -83,10 +83,12 @@ export class PerfRun {
   #send(sender: Pick<Producer, "send">, sentMs: number): void {
     const { topic, valueOf, warmUpCount } = this.#plan;
     if (warmUpCount > 0 && this.#sentCount === warmUpCount) this.#steady = new SendStats(sentMs);
+
     const steady = this.#steady;
     const value = valueOf(this.#sentCount++);
     const bytes = value.length;
     this.#inFlightBytes += bytes + RECORD_OVERHEAD_BYTES;
+
     sender.send({ topic, value }).then(
       () => {
         this.#inFlightBytes -= bytes + RECORD_OVERHEAD_BYTES;
@@ -95,6 +97,7 @@ export class PerfRun {
         this.#total.record(record);
         this.#window.record(record);
         steady?.record(record);
+
         if (nowMs - this.#window.fromMs >= this.#plan.reportEveryMs) this.#report(nowMs);
       },
       (error: unknown) => {

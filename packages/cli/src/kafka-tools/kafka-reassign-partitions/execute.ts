@@ -37,6 +37,7 @@ export async function execute(tool: ReassignContext): Promise<void> {
   const plan = await readPlan(tool);
   const { partitions } = plan;
   checkPlan(plan);
+
   const inProgress = await admin.listPartitionReassignments();
   if (inProgress.length > 0 && !options.has("additional")) {
     throw new TerseError(
@@ -45,11 +46,13 @@ export async function execute(tool: ReassignContext): Promise<void> {
         "--additional flag can also be used to change the throttle by resubmitting the current reassignment.",
     );
   }
+
   const running = await runningBrokers(admin);
   const unknown = partitions
     .flatMap(({ replicas }) => replicas)
     .find((id) => !running.includes(id));
   if (unknown !== undefined) throw new Error(`Unknown broker id ${unknown}`);
+
   const found = new Map(
     (await partitionsOf(admin, topicsOf(partitions))).map((each) => [nameOf(each), each]),
   );
@@ -61,13 +64,16 @@ export async function execute(tool: ReassignContext): Promise<void> {
     );
   }
   const current = names.map((name) => found.get(name)!);
+
   printText(
     io,
     `Current partition replica assignment\n\n${await currentPlanText(admin, current)}\n`,
   );
   io.out("Save this to use as the --reassignment-json-file option during rollback");
+
   const copies = current.map((each, index) => copyOf(each, partitions[index]!.replicas));
   await throttle(tool, plan, withOthers(copies, inProgress));
+
   const failures = await reassign(
     tool,
     partitions.map((each) => ({ ...each, targetReplicas: each.replicas })),
@@ -84,6 +90,7 @@ export async function cancel(tool: ReassignContext): Promise<void> {
   const plan = await readPlan(tool);
   const inProgress = new Set((await admin.listPartitionReassignments()).map(nameOf));
   const active = plan.partitions.filter((each) => inProgress.has(nameOf(each)));
+
   const failures = await reassign(
     tool,
     active.map((each) => ({ ...each, targetReplicas: null })),
@@ -98,6 +105,7 @@ export async function cancel(tool: ReassignContext): Promise<void> {
       ? "None of the specified partition reassignments are active."
       : `Successfully cancelled partition reassignment${plural(active)} for: ${active.map(nameOf).join()}`,
   );
+
   const reverseMoves = (await admin.describeReplicaLogDirs(plan.logDirs)).flatMap((replica) => {
     const { currentReplicaLogDir: logDir, futureReplicaLogDir } = replica;
     return logDir === undefined || futureReplicaLogDir === undefined
@@ -144,6 +152,7 @@ async function throttle(
   const rate = options.integer("throttle", LONG_MAX) ?? -1;
   const logDirRate = options.integer("replica-alter-log-dirs-throttle", LONG_MAX) ?? -1;
   if (rate < 0 && logDirRate < 0) return;
+
   io.out(
     "Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.",
   );
@@ -151,6 +160,7 @@ async function throttle(
     await setThrottles(admin, copies, rate);
     io.out(`The inter-broker throttle limit was set to ${rate} B/s`);
   }
+
   if (logDirRate >= 0) {
     await setOnBrokers(admin, new Set(logDirs.map(({ brokerId }) => brokerId)), {
       [LOG_DIR_RATE]: String(logDirRate),
@@ -178,16 +188,19 @@ async function moveLogDirs(
 ): Promise<void> {
   const { clock } = services.runtime;
   const deadlineMs = clock.monotonicMs() + (options.integer("timeout", LONG_MAX) ?? TIMEOUT_MS);
+
   for (let pending = replicas; ; await clock.after(RETRY_BACKOFF_MS)) {
     const failures = await failuresOf(admin.alterReplicaLogDirs(pending));
     for (const [index, cause] of failures) {
       if (isProtocolError(cause) && cause.code === "REPLICA_NOT_AVAILABLE") continue;
       throw new Error(`Failed to alter dir for ${replicaName(pending[index]!)}`, { cause });
     }
+
     for (const replica of pending.filter((_, index) => !failures.has(index))) {
       const replicaLabel = `replica ${nameOf(replica)} with broker ${replica.brokerId}`;
       io.out(`Successfully started moving log directory to ${replica.logDir} for ${replicaLabel} `);
     }
+
     pending = pending.filter((_, index) => failures.has(index));
     if (pending.length === 0) return;
     if (clock.monotonicMs() >= deadlineMs) {

@@ -82,6 +82,7 @@ export function actionOf(options: ToolOptions): Action {
       `Command must include exactly one action: ${actions.map((name) => `--${name}`).join(", ")}`,
     );
   }
+
   if (options.has("bootstrap-server") === options.has("bootstrap-controller")) {
     throw withUsage(
       options.has("bootstrap-server")
@@ -89,8 +90,10 @@ export function actionOf(options: ToolOptions): Action {
         : "Please specify either --bootstrap-server or --bootstrap-controller",
     );
   }
+
   const missing = required[action].find((name) => !options.has(name));
   if (missing !== undefined) throw withUsage(`Missing required argument "[${missing}]"`);
+
   const table: Readonly<Record<string, Flag>> = flags;
   const foreign = options.order.find((name) => table[name]?.onlyWith?.includes(action) === false);
   if (foreign === undefined) return action;

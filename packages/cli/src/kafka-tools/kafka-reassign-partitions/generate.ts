@@ -14,6 +14,7 @@ export async function generate(tool: ReassignContext): Promise<void> {
   const duplicates = duplicatesIn(topics).join(", ");
   if (duplicates !== "")
     throw new Error(`List of topics to reassign contains duplicate entries: [${duplicates}]`);
+
   const current = await partitionsOf(admin, topics);
   const proposed = [...groupBy(current, ({ topic }) => topic)].flatMap(
     ([topic, topicPartitions]) => {
@@ -26,6 +27,7 @@ export async function generate(tool: ReassignContext): Promise<void> {
       return placed.map((replicas, partition) => ({ topic, partition, replicas }));
     },
   );
+
   printText(io, `Current partition replica assignment\n${await currentPlanText(admin, current)}\n`);
   io.out("Proposed partition reassignment configuration");
   io.out(planText({ partitions: proposed, logDirs: [] }));
@@ -39,14 +41,17 @@ async function listedBrokers({
   const idTexts = options.text("broker-list")!.split(",");
   const invalid = idTexts.find((id) => !/^[+-]?\d+$/.test(id));
   if (invalid !== undefined) throw new Error(`For input string: "${invalid}"`);
+
   const ids = idTexts.map(Number);
   const duplicates = duplicatesIn(ids).join(", ");
   if (duplicates !== "") throw new Error(`Broker list contains duplicate entries: [${duplicates}]`);
+
   const usesRacks = !options.has("disable-rack-aware");
   const brokers = (await admin.describeCluster()).nodes
     .filter(({ nodeId }) => ids.includes(nodeId))
     .map(({ nodeId, rack }) => ({ id: nodeId, rack: usesRacks ? rack : null, fenced: false }));
   if (new Set(brokers.map(({ rack }) => rack === null)).size < 2) return brokers;
+
   throw new Error(
     "Not all brokers have rack information. Add --disable-rack-aware in command line to make " +
       "replica assignment without rack information.",

@@ -26,6 +26,7 @@ export function kafkaReassignPartitions(
       const endpoints = options.has("bootstrap-controller") ? "controllers" : "brokers";
       const servers = options.text("bootstrap-controller") ?? options.text("bootstrap-server")!;
       const cluster = await services.connect(servers, { ...settings, endpoints });
+
       try {
         await action({ admin: new PublicAdmin(cluster), options, services, io });
         return 0;

@@ -54,6 +54,7 @@ export async function entriesIn(
   const text = await services.readText(file).catch((cause: unknown) => {
     throw new Error(`Unable to read file ${file}`, { cause });
   });
+
   let data: Record<string, unknown>;
   try {
     data = { ...(JSON.parse(text) as object) };
@@ -62,6 +63,7 @@ export async function entriesIn(
       cause,
     });
   }
+
   const { version = 1, [key]: entries = [] } = data;
   if (version !== 1)
     throw new Error(`Not supported version field value ${JSON.stringify(version)}`);
@@ -84,6 +86,7 @@ function assignmentIn(
       `found ${JSON.stringify(entry)}, expected {"topic": "orders", "partition": 1, "replicas": [1, 2]}`,
     );
   }
+
   const logDirs = [entry["log_dirs"] ?? replicas.map(() => ANY_LOG_DIR)].flat().map(String);
   if (logDirs.length === replicas.length) return { topic, partition, replicas, logDirs };
   throw new Error(

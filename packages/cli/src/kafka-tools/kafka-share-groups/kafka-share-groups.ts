@@ -35,6 +35,7 @@ export function kafkaShareGroups(
         error instanceof ItemError
           ? javaException(error.code, error.brokerMessage ?? undefined)
           : bareFailure(error);
+
       io.out("");
       io.out(`Error: Executing share group command failed due to ${reason}`);
     }
@@ -63,6 +64,7 @@ async function resetOffsets(cluster: Cluster, options: ToolOptions, io: Io): Pro
   const group = await admin.findShareGroup(groupId);
   if (group !== undefined && group.groupState !== "Empty")
     throw new UsageError(`Share group '${groupId}' is not empty.`, { showsUsage: false });
+
   const partitions = options.has("topic")
     ? await namedPartitions(admin, options.all("topic"))
     : await admin.listShareGroupOffsets(groupId);
@@ -74,6 +76,7 @@ async function resetOffsets(cluster: Cluster, options: ToolOptions, io: Io): Pro
     isShareGroup: true,
   });
   if (options.has("execute")) await admin.resetShareGroup(groupId, offsets);
+
   const warnings = notes.flatMap(({ text }) => ["", `Warn: ${text}`]);
   for (const line of [...warnings, "", ...tableLines([[groupId, offsets]])]) io.out(line);
 }

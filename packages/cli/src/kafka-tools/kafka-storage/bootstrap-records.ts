@@ -31,10 +31,12 @@ export function featuresOf(options: ToolOptions): { name: string; level: number 
       `Unknown metadata.version '${release}'. Supported metadata.version are: ${Object.values(metadataVersions).join(", ")}`,
     );
   }
+
   const metadataVersion = Number(known[0]);
   const levels = new Map<string, number>([[METADATA_VERSION, metadataVersion]]);
   for (const { name, level, since } of featureDefaults)
     if (metadataVersion >= since) levels.set(name, level);
+
   for (const arg of options.all("feature")) {
     const [, name = arg, level] = /^(.+)=(\d+)$/.exec(arg) ?? [];
     // kraft.version follows from the initial voters and has no FeatureLevelRecord.
@@ -47,10 +49,12 @@ export function featuresOf(options: ToolOptions): { name: string; level: number 
       ].toSorted();
       throw new Error(`Unsupported feature: ${name}. Supported features are: ${names.join(", ")}`);
     }
+
     if (Number(level) > feature.level)
       throw new Error(`No feature:${name} with feature level ${level}`);
     levels.set(name, Number(level));
   }
+
   return [...levels].filter(([, level]) => level > 0).map(([name, level]) => ({ name, level }));
 }
 
@@ -64,10 +68,12 @@ export async function scramUserOf(
     values.get(key),
   );
   if (name === undefined) throw new Error("You must supply 'name' to add-scram");
+
   const iterations = Number(count);
   if (!Number.isInteger(iterations) || iterations < 4_096 || iterations > 16_384) {
     throw new Error("The 'iterations' of add-scram must be from 4096 to 16384");
   }
+
   const salt =
     saltText === undefined ? random.bytes(new Uint8Array(24)) : Buffer.from(saltText, "base64");
   const user = { name, mechanism, iterations, salt };
@@ -83,6 +89,7 @@ export async function scramUserOf(
       }),
     };
   }
+
   if (saltText === undefined)
     throw new Error("You must supply 'salt' with 'saltedpassword' to add-scram");
   return { ...user, saltedPassword: Buffer.from(salted!, "base64") };

@@ -33,6 +33,7 @@ function checkFlags(options: ToolOptions, entries: readonly ConfigEntry[]): void
     throw new Error(
       `kafka-storage: error: argument --${second}: not allowed with argument --${flag}`,
     );
+
   const isStatic = listOf(entries, "controller.quorum.voters").length > 0;
   if (isStatic && flag !== undefined && flag !== "no-initial-controllers") {
     throw new Error(
@@ -47,6 +48,7 @@ function checkFlags(options: ToolOptions, entries: readonly ConfigEntry[]): void
         `the following: ${FLAGS_TEXT}.`,
     );
   }
+
   const wrongLevel = isStatic || flag === undefined ? 1 : 0;
   if (options.all("feature").includes(`kraft.version=${wrongLevel}`)) {
     throw new Error(

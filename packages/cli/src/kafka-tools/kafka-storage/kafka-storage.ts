@@ -64,6 +64,7 @@ async function configOf(options: ToolOptions, services: Services): Promise<Stora
     value,
     source,
   }));
+
   const logs = ["log.dirs", "log.dir"]
     .map((key) => listOf(entries, key))
     .find(({ length }) => length > 0);
@@ -71,6 +72,7 @@ async function configOf(options: ToolOptions, services: Services): Promise<Stora
     ...listOf(entries, "metadata.log.dir"),
     ...(logs ?? [DEFAULT_DIRECTORY]),
   ].map((directory) => path.resolve(directory));
+
   const nodeId = Number(listOf(entries, "node.id")[0]);
   if (!Number.isInteger(nodeId)) throw new Error(`${source}: expected a number in node.id.`);
   return {
@@ -89,6 +91,7 @@ function info({ directories }: StorageConfig, runtime: Runtime, io: Io): number 
   const found = directories.filter((directory) => runtime.disk.stat(directory) !== undefined);
   const identities = directories.map((directory) => readIdentity(runtime, directory));
   const first = identities.find((identity) => identity !== undefined);
+
   const problems = directories.flatMap((directory, index) => {
     const identity = identities[index];
     if (!found.includes(directory)) return `${directory} does not exist`;
@@ -99,6 +102,7 @@ function info({ directories }: StorageConfig, runtime: Runtime, io: Io): number 
       ? []
       : "Mismatched node IDs between storage directories.";
   });
+
   list(found, ["log directory", "log directories"]);
   if (first !== undefined) {
     printText(
@@ -126,9 +130,11 @@ async function format(
   const users = await Promise.all(options.all("add-scram").map((arg) => scramUserOf(arg, runtime)));
   const directories = config.directories.filter((directory) => isNew(directory, options, runtime));
   if (directories.length === 0) return io.out("All of the log directories are already formatted.");
+
   io.out(bootstrapLine(features, users));
   const version = metadataVersionName(features[0]!.level);
   const common = { clusterId, nodeId, features, users, voterEndpoint: null };
+
   for (const directory of directories) {
     const hasMetadata = directory === config.metadataDirectory;
     const voters = hasMetadata ? quorum : [];
@@ -137,6 +143,7 @@ async function format(
     io.out(
       `Formatting ${kind}${localVoter === undefined ? "" : " voter"} directory ${directory} with metadata.version ${version}.`,
     );
+
     runtime.disk.makeFolder(directory);
     const directoryId = localVoter?.voterDirectoryId ?? randomUuid(runtime.random);
     await formatDirectory(runtime, { ...common, path: directory, directoryId, voters });

@@ -47,6 +47,7 @@ export function kafkaStreamsApplicationReset(
       const [first, second] = targets.filter((name) => options.has(name));
       if (second !== undefined)
         throw withUsage(`Option "[${first}]" can't be used with option "[${second}]"`);
+
       const failures = { err: (line: string) => io.err(`ERROR: ${line}`) };
       return orFailure(failures, () =>
         withKafka(services, clusterOf(options), (kafka) =>
@@ -124,6 +125,7 @@ async function moveOffsets(call: Call, existing: readonly string[]): Promise<voi
     for (const topic of missing) io.out(`Topic: ${topic}`);
     return listOf(options, kind).filter((topic) => existing.includes(topic));
   };
+
   const inputs = found("input");
   const intermediates = found("intermediate");
   if (inputs.length + intermediates.length === 0) return;
@@ -132,12 +134,14 @@ async function moveOffsets(call: Call, existing: readonly string[]): Promise<voi
   const offsets = await plan(call, inputs, await inputTarget(call));
   for (const { topic, partition, offset } of offsets)
     io.out(`Topic: ${topic} Partition: ${partition} Offset: ${offset}`);
+
   const ends = await plan(call, intermediates, { to: "latest" });
   if (ends.length > 0)
     io.out(
       `Following intermediate topics offsets will be reset to end (for consumer group ${groupId})`,
     );
   for (const { topic } of ends) io.out(`Topic: ${topic}`);
+
   if (!options.has("dry-run"))
     await admin.alterConsumerGroupOffsets(groupId, [...offsets, ...ends]);
   io.out("Done.");

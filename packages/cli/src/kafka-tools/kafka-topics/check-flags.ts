@@ -29,12 +29,14 @@ export function checkFlags(options: TopicToolOptions, io: Pick<Io, "out" | "err"
       "Command must include exactly one action: --list, --describe, --create, --alter or --delete",
     );
   }
+
   if (options.has("delete-config")) {
     io.err(
       "delete-config option is no longer supported and deprecated since version 4.0. " +
         "The config will be fully removed in future releases.",
     );
   }
+
   checkRequired(options, action);
   if (isDescribedIfExists(options, action) && options.has("topic") && options.has("topic-id")) {
     io.out(
@@ -45,6 +47,7 @@ export function checkFlags(options: TopicToolOptions, io: Pick<Io, "out" | "err"
     if (flag.actions === undefined || flag.actions.includes(action)) continue;
     if (options.has(name as FlagName)) throw conflictError(name, action);
   }
+
   checkCombinations(options, action);
   return action;
 }

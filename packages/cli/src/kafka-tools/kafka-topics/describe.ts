@@ -71,12 +71,14 @@ function describeTopic(
   const minIsr = Number(entries.find(({ name }) => name === "min.insync.replicas")?.value ?? 1);
   const reassignmentOf = (index: number): PartitionReassignment | undefined =>
     reassignments.find((each) => each.topic === topic.name && each.partition === index);
+
   const isOverviewOnly = options.has("topics-with-overrides");
   if (!isReport(options) && (!isOverviewOnly || overrides.length > 0)) {
     const configText = overrides.map(({ name, value }) => `${name}=${value ?? "null"}`).join(",");
     io.out(topicLine(topic, reassignmentOf(0), configText));
   }
   if (isOverviewOnly) return;
+
   for (const partition of topic.partitions) {
     const reassignment = reassignmentOf(partition.index);
     if (!isShown(partition, { options, liveBrokers, minIsr, reassignment })) continue;

@@ -33,12 +33,15 @@ function specOfFlags(topicPartition: TopicPartition, options: ToolOptions): Abor
         "or with --producer-id, --producer-epoch, and --coordinator-epoch (for older brokers)",
     );
   }
+
   const producerEpoch = options.number("producer-epoch");
   if (producerEpoch === undefined) throw new Failure("Missing required argument --producer-epoch");
+
   const coordinatorEpoch = options.number("coordinator-epoch");
   if (coordinatorEpoch === undefined) {
     throw new Failure("Missing required argument --coordinator-epoch");
   }
+
   return {
     ...topicPartition,
     producerId,
@@ -56,6 +59,7 @@ async function specOfPartition(
     `Failed to validate producer state for partition ${nameOf(topicPartition)}`,
     () => admin.describeProducers([topicPartition]),
   );
+
   const producer = found
     .flatMap(({ producers }) => producers)
     .find(({ transactionStartOffset }) => transactionStartOffset === startOffset);
@@ -64,6 +68,7 @@ async function specOfPartition(
       `Could not find any open transactions starting at offset ${startOffset} on partition ${nameOf(topicPartition)}`,
     );
   }
+
   const { producerId, exactProducerId, producerEpoch, coordinatorEpoch } = producer;
   // The coordinator epoch is -1 until the first marker is written. Use 0, the lowest valid epoch.
   return {

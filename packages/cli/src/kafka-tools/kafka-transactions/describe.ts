@@ -23,6 +23,7 @@ export async function describe(
       return `DescribeTransactions request for transactionalId \`${id}\` failed ${reason}`;
     },
   );
+
   const { startMs } = found;
   const row = [
     String(found.coordinatorId),
@@ -67,10 +68,12 @@ export async function describeProducers(
   };
   const brokerId = options.number("broker-id");
   const on = brokerId === undefined ? "leader" : `broker ${brokerId}`;
+
   const found = await orFail(
     `Failed to describe producers for partition ${nameOf(topicPartition)} on ${on}`,
     () => admin.describeProducers([topicPartition], { brokerId }),
   );
+
   const rows = found
     .flatMap(({ producers }) => producers)
     .map((producer) => [

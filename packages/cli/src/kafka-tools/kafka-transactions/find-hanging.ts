@@ -23,6 +23,7 @@ export async function findHanging(
   if (partition !== undefined && topic === undefined) {
     throw new Failure("The --partition argument requires --topic to be provided");
   }
+
   const minutes = options.number("max-transaction-timeout") ?? DEFAULT_MINUTES;
   const hanging = await orFail("Failed to describe 1 topics", () =>
     findHangingTransactions(cluster, {
@@ -32,6 +33,7 @@ export async function findHanging(
       maxTimeoutMs: minutes * MINUTE_MS,
     }),
   );
+
   const rows = hanging.map(({ topic: name, partition: index, producer }) => [
     name,
     String(index),

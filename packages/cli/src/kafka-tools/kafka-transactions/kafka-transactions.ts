@@ -21,6 +21,7 @@ export async function kafkaTransactions(
   io: Io,
 ): Promise<number> {
   const invocation = parse(args);
+
   switch (invocation.kind) {
     case "version":
       io.out(`${KAFKA_VERSION} (Commit:${KAFKA_COMMIT})`);
@@ -51,6 +52,7 @@ async function run(
   try {
     const settings = await settingsOf(options.text("command-config"), { services, io });
     const cluster = await services.connect(options.text("bootstrap-server") ?? "", settings);
+
     try {
       await act(name, cluster, { options, io, nowMs: services.runtime.clock.nowMs() });
     } finally {

@@ -16,6 +16,7 @@ export async function list(admin: PublicAdmin, options: ToolOptions, io: Io): Pr
       }),
     ({ message }) => message.replace(/\.$/, ""),
   );
+
   const rows = listed.map(
     ({ transactionalId, coordinatorId, producerId, exactProducerId, state }) => [
       transactionalId,

@@ -61,12 +61,14 @@ function parseSubcommand(
   const { flags } = subcommands[name];
   const subcommandResult = takeFlags(queue, flags, values);
   if (subcommandResult === "help") return { kind: "help", lines: subcommandHelp(name) };
+
   const usage = subcommandUsage(name);
   if (subcommandResult !== undefined && subcommandResult !== "version")
     return usageError(usage, subcommandResult);
   if (queue.length > 0 || subcommandResult === "version") {
     return usageError(usage, `unrecognized arguments: '${queue.join(" ")}'`);
   }
+
   for (const [all, usageText] of [
     [flags, usage],
     [globalFlags, ROOT_USAGE],

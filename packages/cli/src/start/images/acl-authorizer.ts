@@ -29,6 +29,7 @@ export function withStandardAuthorizer(
   const entry = entries.findLast(({ key }) => key === KEY);
   const name = entry?.value.trim() ?? "";
   if (entry === undefined || !zooKeeperAuthorizers.includes(name)) return [...entries];
+
   const sign = signOfSeveralBrokers(entries, Object.keys(environment));
   if (sign !== undefined) {
     const problem =
@@ -37,6 +38,7 @@ export function withStandardAuthorizer(
       `For a single broker, set ${KEY}=${STANDARD_AUTHORIZER}.`;
     throw new ConfigError([{ key: KEY, source: entry.source, problem }]);
   }
+
   warn(
     `${entry.source}: using StandardAuthorizer in place of ${name}. ACLs stored in ZooKeeper are not imported. ` +
       "Create them again with kafka-acls.sh.",

@@ -46,6 +46,7 @@ export class Settings {
       lowered,
     );
     const listenerNames = lowered("listeners").map((listener) => listener.replace(/:.*/, ""));
+
     return Array.from(new Set([...listenerNames, ...controllers]), (name) => ({
       name,
       protocol: (protocols.get(name) ?? name).toUpperCase(),

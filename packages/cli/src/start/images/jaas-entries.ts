@@ -33,6 +33,7 @@ export async function jaasEntries(
       );
     return [];
   }
+
   const candidates = [
     configuredPath ?? [],
     bitnamiConfigPaths("kafka_jaas.conf", environment),
@@ -43,6 +44,7 @@ export async function jaasEntries(
       warn(`The JAAS file in KAFKA_OPTS is not applied, because ${configuredPath} does not exist.`);
     return [];
   }
+
   const sections = await readSections(source, context);
   return missing.flatMap(({ listener, mechanism, key }) => {
     const section = sections.get(`${listener.name}.KafkaServer`) ?? sections.get("KafkaServer");
@@ -55,6 +57,7 @@ export async function jaasEntries(
       );
       return [];
     }
+
     const options = mergedOptions(modules, { source, environment });
     return { key, value: formatLoginModule({ className, options }), source };
   });
@@ -71,6 +74,7 @@ async function readSections(
     const problem = `The JAAS file cannot be read: ${messageOf(cause)}`;
     throw new ConfigError([{ key: JAAS_PROPERTY, source, problem }], { cause });
   }
+
   const supported = ["PLAIN", "SCRAM-SHA-512", "OAUTHBEARER"].map(loginModuleOf);
   for (const [name, modules] of sections) {
     if (!/(^|\.)KafkaServer$/.test(name)) continue;
@@ -79,6 +83,7 @@ async function readSections(
         `${source}: the login module ${className} in ${name} is not applied. Naru cannot load Java classes.`,
       );
   }
+
   return sections;
 }
 

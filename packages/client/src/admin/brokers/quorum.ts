@@ -70,11 +70,13 @@ export function describeMetadataQuorum(
       topics: [{ topicName: METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }],
     });
     throwErrorOf("metadata quorum", response);
+
     const partition = response.topics[0]?.partitions[0];
     if (partition === undefined) {
       throw new ProtocolError("UNKNOWN_SERVER_ERROR", "The response does not include the quorum.");
     }
     throwErrorOf("metadata quorum", partition);
+
     return {
       leaderId: partition.leaderId,
       leaderEpoch: partition.leaderEpoch,

@@ -40,6 +40,7 @@ export function alterReplicaLogDirsOf(cluster: Cluster): BatchedCall<ReplicaLogD
         }),
       );
       const response = await cluster.requestNode(brokerId, alterReplicaLogDirsCall, { dirs });
+
       const topics = response.results.map(({ topicName, ...topic }) => {
         return { name: topicName, ...topic };
       });
@@ -78,6 +79,7 @@ function infoOf(
   );
   const current = found.find(({ isFuture }) => !isFuture);
   const future = found.find(({ isFuture }) => isFuture);
+
   return {
     topic,
     partition,

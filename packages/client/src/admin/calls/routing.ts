@@ -145,6 +145,7 @@ export function coordinatorOf<Item>(keyOf: (item: Item) => CoordinatorKey): Rout
         items.map(async (item) => {
           const key = keyOf(item);
           if (attempt > 1) cluster.coordinators.forget(key);
+
           try {
             return (await cluster.coordinators.find(key)).nodeId;
           } catch (error) {

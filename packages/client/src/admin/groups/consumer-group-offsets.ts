@@ -49,6 +49,7 @@ export function listConsumerGroupOffsetsOf(
   { requireStable = false }: ListGroupOffsetsOptions,
 ): BatchedCall<GroupOffsetsSpec, GroupOffset[]> {
   const route = coordinatorOf<GroupOffsetsSpec>(({ groupId }) => groupKey(groupId));
+
   return {
     failed: "groups did not return their offsets",
     // An offset is unstable until the transaction that commits it has completed.
@@ -80,6 +81,7 @@ export function offsetsIn(
   const all = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partitionIndex }) => ({ topic: name, partition: partitionIndex })),
   );
+
   const offsets = (requested ?? all).map(({ topic, partition }) => {
     const found = find({ topic, partition });
     return {
@@ -123,6 +125,7 @@ export function alterConsumerGroupOffsetsOf(
   const hasRetention = retentionMs !== undefined;
   const commitCall = hasRetention ? retentionCommitCall : offsetCommitCall;
   const route = { ...inGroup(groupId), isKnown: isKnownPartition };
+
   return {
     failed: `offsets of group ${groupId} were not altered`,
     // A member's generation ends with the rebalance, so its commit is not retried.
@@ -143,11 +146,13 @@ export function alterConsumerGroupOffsetsOf(
           committedMetadata: metadata,
         })),
       });
+
       const unknown = response.topics.filter(({ partitions }) =>
         partitions.some(({ errorCode }) => errorCode === codeOf("UNKNOWN_TOPIC_OR_PARTITION")),
       );
       // Fresh metadata distinguishes a missing topic from one that the coordinator has yet to load.
       if (unknown.length > 0) await cluster.refresh(unknown.map(({ name }) => name));
+
       return valuesOrErrors(offsets, {
         describe: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
         resultFor: partitionsIn(response.topics),
@@ -170,6 +175,7 @@ export function deleteConsumerGroupOffsetsOf(
         topics: byTopic(partitions, ({ partition }) => ({ partitionIndex: partition })),
       });
       throwErrorOf(`group ${groupId}`, response);
+
       return valuesOrErrors(partitions, {
         describe: (topicPartition) => `group ${groupId}, ${nameOfPartition(topicPartition)}`,
         resultFor: partitionsIn(response.topics),

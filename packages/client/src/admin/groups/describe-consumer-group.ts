@@ -29,9 +29,11 @@ export async function describeConsumerGroup(
       consumerGroupDescribeCall,
       request,
     );
+
     const group = response.groups.find((each) => each.groupId === groupId);
     if (group === undefined) throw missingGroupError(groupId);
     throwGroupError(groupId, group.errorCode, group.errorMessage);
+
     return {
       groupId,
       state: group.groupState,

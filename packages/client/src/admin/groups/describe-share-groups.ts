@@ -51,6 +51,7 @@ export function describeShareGroupsOf(
         groupIds,
         includeAuthorizedOperations,
       });
+
       return valuesOrErrors(groupIds, {
         describe: (groupId) => `share group ${groupId}`,
         resultFor: (groupId) => groups.find((each) => each.groupId === groupId),

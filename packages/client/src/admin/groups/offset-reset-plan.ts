@@ -60,6 +60,7 @@ export async function planOffsetReset(
   const selected = target.to === "offsets" ? target.offsets : request.partitions;
   const partitions = selected.toSorted(comparePartitions);
   if (target.to === "offsets") await rejectMissing(cluster, partitions);
+
   const list = async (spec: OffsetQuery["spec"]): Promise<number[]> => {
     const queries = partitions.map(({ topic, partition }) => ({ topic, partition, spec }));
     const listed = await admin.listOffsets(queries, options).catch((error: unknown) => {
@@ -74,6 +75,7 @@ export async function planOffsetReset(
     target.to === "time" ? await list({ timestamp: Math.max(0, target.timestampMs) }) : [];
   const listed = await currentOffsets(admin, request, options);
   const current = new Map(listed.map((each) => [nameOfPartition(each), each]));
+
   const notes: ResetPlan["notes"] = [];
   const offsets = partitions.map(({ topic, partition }, index) => {
     const [startOffset, endOffset] = [starts[index]!, ends[index]!];
@@ -87,6 +89,7 @@ export async function planOffsetReset(
     const before = { topic, partition, committed: origin, startOffset, endOffset };
     return { ...before, committed, offset: newOffset(target, before, times[index] ?? -1, notes) };
   });
+
   return { offsets, notes };
 }
 
@@ -125,6 +128,7 @@ function newOffset(
 ): number {
   const { topic, partition, committed, startOffset, endOffset } = before;
   const name = nameOfPartition(before);
+
   switch (target.to) {
     case "earliest":
       return startOffset;

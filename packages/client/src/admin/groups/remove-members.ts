@@ -55,6 +55,7 @@ function leaveGroupOf(
         })),
       });
       throwErrorOf(`group ${groupId}`, response);
+
       return valuesOrErrors(members, {
         describe: ({ memberId, groupInstanceId }) => `member ${groupInstanceId ?? memberId}`,
         resultFor: ({ memberId, groupInstanceId }) =>

@@ -95,6 +95,7 @@ export function alterShareGroupOffsetsOf(
         topics,
       });
       throwErrorOf(`share group ${groupId}`, response);
+
       return valuesOrErrors(offsets, {
         describe: (offset) => `share group ${groupId}, ${nameOfPartition(offset)}`,
         resultFor: partitionsIn(
@@ -121,6 +122,7 @@ export function deleteShareGroupOffsetsOf(
         topics,
       });
       throwErrorOf(`share group ${groupId}`, response);
+
       return valuesOrErrors(names, {
         describe: (name) => `share group ${groupId}, topic ${name}`,
         resultFor: (name) => response.responses.find(({ topicName }) => topicName === name),

@@ -34,6 +34,7 @@ export function deleteRecordsOf(
         })),
         timeoutMs: requestTimeoutMs(cluster, options),
       });
+
       const resultFor = partitionsIn(response.topics);
       return valuesOrErrors(partitions, {
         describe: nameOfPartition,

@@ -71,6 +71,7 @@ export async function requestElections(
     timeoutMs: requestTimeoutMs(cluster, options),
   });
   throwErrorOf("election of leaders", response);
+
   const results = new Map<string, ElectedLeader | Error>();
   for (const { topic, partitionResult } of response.replicaElectionResults) {
     for (const { partitionId, ...result } of partitionResult) {
@@ -79,12 +80,14 @@ export async function requestElections(
       const error = isNeeded ? errorOf(nameOfPartition(topicPartition), result) : undefined;
       // A ZooKeeper broker that is not the controller reports this for each partition.
       if (error?.code === "NOT_CONTROLLER") throw error;
+
       results.set(
         nameOfPartition(topicPartition),
         error ?? { ...topicPartition, isElected: isNeeded },
       );
     }
   }
+
   return results;
 }
 

@@ -125,6 +125,7 @@ async function queryOnce(
     isCommittedOnly: options.isolationLevel === "read_committed",
     timeoutMs: requestTimeoutMs(cluster, options),
   });
+
   return valuesOrErrors(partitions, {
     describe: nameOfPartition,
     resultFor,

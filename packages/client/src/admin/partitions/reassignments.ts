@@ -45,6 +45,7 @@ export function alterReassignmentsOf(
         })),
       });
       throwErrorOf("reassignments", response);
+
       return valuesOrErrors(partitions, {
         describe: nameOfPartition,
         resultFor: partitionsIn(response.responses),

@@ -94,12 +94,14 @@ export async function readPartitions(
   const reassignments = await withFallback(admin.listPartitionReassignments(), () => []);
   const moves = new Map(reassignments.map((each) => [nameOfPartition(each), each]));
   const names = topics ?? (await admin.listTopics({ listInternal: true })).map(({ name }) => name);
+
   return (await describeExisting(admin, names.toSorted())).flatMap(({ name: topic, partitions }) =>
     partitions.map(({ partition, leader, isr, ...described }) => {
       const move = moves.get(nameOfPartition({ topic, partition }));
       const { replicas } = move ?? described;
       const target = replicas.filter((id) => move?.removingReplicas.includes(id) !== true);
       const adding = move?.addingReplicas ?? [];
+
       return {
         topic,
         partition,

@@ -140,6 +140,7 @@ class ShiftFinder {
   find(from: number, to: number, chain: readonly Shift[]): Shift | undefined {
     const failed = this.#failed.get(from) ?? new Set();
     if (failed.has(to)) return undefined;
+
     const canShift = (each: Placement): boolean =>
       !each.isFixed &&
       this.#rules.canShift(each, from, to) &&
@@ -151,9 +152,11 @@ class ShiftFinder {
       // Prefer the most recently moved unit, because moving it again adds no move to the plan.
       const placement = topic.get(from)?.findLast(canShift);
       if (placement === undefined) continue;
+
       this.#lastIndex = index;
       return { topic, placement, from, to };
     }
+
     this.#failed.set(from, failed.add(to));
     return undefined;
   }

@@ -30,6 +30,7 @@ export function planReassignment(
   const chooser = new ReplicaChooser(layout);
   const moves: Move[] = [];
   const unplaced: PlacedPartition[] = [];
+
   for (const partition of partitions.filter(({ leader }) => leader !== undefined)) {
     const { target } = partition;
     const unregistered = unregisteredReplicas(layout, partition);
@@ -41,6 +42,7 @@ export function planReassignment(
     if (targetReplicas === undefined) unplaced.push(partition);
     else moves.push({ ...partition, targetReplicas });
   }
+
   return { moves: "count" in goal ? withEvenLeaders(layout, moves) : moves, unplaced };
 }
 

@@ -35,6 +35,7 @@ export class ReplicaChooser {
     const inRack = (id: number): number =>
       chosen.filter((each) => this.#rackOf(each) === this.#rackOf(id)).length;
     const loads = (id: number): number[] => this.#replicaCounts.of(topic, id);
+
     while (chosen.length > count) {
       const dropped = lowest(chosen, (id) => [
         isr.includes(id),
@@ -52,6 +53,7 @@ export class ReplicaChooser {
       if (open.length === 0) return undefined;
       chosen.push(lowest(open, (id) => [inRack(id), ...loads(id)]));
     }
+
     this.#count(topic, target, -1);
     // Draining a broker moves leadership immediately, so the first replica must be in sync.
     const cannotLead = (id: number): boolean => without !== undefined && !isr.includes(id);

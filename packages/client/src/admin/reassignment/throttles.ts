@@ -47,6 +47,7 @@ export async function setThrottles(
     },
   );
   await admin.incrementalAlterConfigs(topics);
+
   const involved = new Set(
     copies.flatMap(({ sources, destinations }) => [...sources, ...destinations]),
   );

@@ -71,6 +71,7 @@ export function createAclsOf(cluster: Cluster): BatchedCall<AclBinding, void> {
           permissionType: permissionTypes[binding.permissionType],
         })),
       });
+
       const results = new Map(bindings.map((binding, at) => [binding, response.results[at]]));
       return valuesOrErrors(bindings, {
         describe: ({ resourceType, resourceName }) => `ACL of ${resourceType} ${resourceName}`,

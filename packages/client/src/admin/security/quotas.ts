@@ -84,6 +84,7 @@ export function alterClientQuotasOf(
         })),
         validateOnly: options.validateOnly ?? false,
       });
+
       const results = new Map(response.entries.map((entry) => [keyOf(entry.entity), entry]));
       return valuesOrErrors(alterations, {
         describe: ({ entity }) => `quotas of ${JSON.stringify(entity)}`,

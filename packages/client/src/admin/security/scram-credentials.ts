@@ -63,6 +63,7 @@ export async function requestCredentials(
     users: requested,
   });
   throwErrorOf("SCRAM credentials", response);
+
   return valuesOrErrors(users ?? response.results.map(({ user }) => user), {
     describe: (user) => `user ${user}`,
     resultFor: (user) => response.results.find((each) => each.user === user),
@@ -87,10 +88,12 @@ export function alterUserScramCredentialsOf(
       const deletions = alterations
         .filter(({ password }) => password === null)
         .map(({ user, mechanism }) => ({ name: user, mechanism: scramMechanisms[mechanism] }));
+
       const response = await requestAt(cluster, nodeId, alterUserScramCredentialsCall, {
         deletions,
         upsertions,
       });
+
       return valuesOrErrors(alterations, {
         describe: ({ user }) => `user ${user}`,
         resultFor: ({ user }) => response.results.find((each) => each.user === user),
@@ -120,6 +123,7 @@ async function credentialOf(
       `user ${user}: the password is missing. Pass a string, or null to delete the credential.`,
     );
   }
+
   const { iterations = DEFAULT_ITERATIONS } = rest;
   const salt = rest.salt ?? runtime.random.bytes(new Uint8Array(SALT_BYTES));
   const saltedPassword = await runtime.crypto.pbkdf2(digests[mechanism], {

@@ -41,6 +41,7 @@ export function deleteTopicsOf(
         topics,
         timeoutMs: requestTimeoutMs(cluster, options),
       });
+
       return valuesOrErrors(topics, {
         describe: nameOfTopic,
         resultFor: (topic) =>

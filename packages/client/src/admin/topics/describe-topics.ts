@@ -58,6 +58,7 @@ export function describeTopicsOf(
         allowAutoTopicCreation: false,
         includeTopicAuthorizedOperations: options.includeAuthorizedOperations ?? false,
       });
+
       return valuesOrErrors(topics, {
         describe: nameOfTopic,
         resultFor: (topic) =>

@@ -40,6 +40,7 @@ export function abortTransaction(
       const response = await cluster.requestNode(nodeId, writeTxnMarkersCall, {
         markers: [marker],
       });
+
       return valuesOrErrors([topicPartition!], {
         describe: nameOfPartition,
         resultFor: partitionsIn(response.markers.flatMap(({ topics }) => topics)),
@@ -47,5 +48,6 @@ export function abortTransaction(
       });
     },
   };
+
   return callForOne(cluster, spec, call, options);
 }

@@ -38,6 +38,7 @@ export function describeProducersOf(
 ): BatchedCall<TopicPartition, PartitionProducers> {
   const find = (_: Cluster, items: readonly TopicPartition[]): Promise<number[]> =>
     Promise.resolve(items.map(() => brokerId!));
+
   return {
     failed: "partitions did not return their producers",
     // A named broker without the replica would return NOT_LEADER_OR_FOLLOWER until the timeout.
@@ -46,6 +47,7 @@ export function describeProducersOf(
       const response = await cluster.requestNode(nodeId, describeProducersCall, {
         topics: indexesByTopic(partitions),
       });
+
       const resultFor = partitionsIn(response.topics);
       return valuesOrErrors(partitions, {
         describe: nameOfPartition,

@@ -31,6 +31,7 @@ export function describeTransactionsOf(
     async send(nodeId, transactionalIds) {
       const request = { transactionalIds };
       const response = await cluster.requestNode(nodeId, describeTransactionsCall, request);
+
       return valuesOrErrors(transactionalIds, {
         describe: (id) => `transactional id ${id}`,
         resultFor: (id) => response.transactionStates.find((each) => each.transactionalId === id),

@@ -42,6 +42,7 @@ export async function findHangingTransactions(
     old.push(...(await openAndOld(cluster, chunk, search)));
   }
   if (old.length === 0) return [];
+
   const producerIds = [...new Set(old.map(({ producer }) => producerIdOf(producer)))];
   const listed = await listTransactions(cluster, { producerIds });
   const tracked = new Map<ProducerId, ReadonlySet<string>>();
@@ -49,6 +50,7 @@ export async function findHangingTransactions(
     const transaction = await findTransaction(cluster, each.transactionalId);
     tracked.set(producerIdOf(each), new Set(transaction?.partitions.map(nameOfPartition)));
   }
+
   return old.filter(
     (each) => tracked.get(producerIdOf(each.producer))?.has(nameOfPartition(each)) !== true,
   );

@@ -37,6 +37,7 @@ export function listTransactions(
     durationFilter: durationMs,
     transactionalIdPattern,
   };
+
   return withOptions(cluster, "list of transactions", options, async () => {
     const { brokers } = await cluster.refresh([]);
     const found: ListedTransaction[] = [];
@@ -49,6 +50,7 @@ export function listTransactions(
           `broker ${coordinatorId}: ListTransactions failed with ${error}.`,
         );
       }
+
       for (const { transactionState: state, ...ids } of response.transactionStates) {
         found.push({ ...ids, coordinatorId, state });
       }

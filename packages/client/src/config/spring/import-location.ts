@@ -30,6 +30,7 @@ export function importLocations(location: string, origin: Origin): ImportLocatio
     origin.warn(origin.property, problem);
     return [];
   };
+
   const [, scheme, rest = ""] = /^(?:optional:)?(?:([a-z][\w*-]+):)?(.*)$/is.exec(location) ?? [];
   if (![undefined, "file", "classpath"].includes(scheme) || rest.includes("*")) {
     // The rest of a URL may contain a password.
@@ -38,6 +39,7 @@ export function importLocations(location: string, origin: Origin): ImportLocatio
       `cannot import ${kind} location: only files are supported. If it has no Kafka settings, list it in the skipImports option.`,
     );
   }
+
   const path = pathOf(scheme, rest, origin);
   if (path === undefined) {
     // Only a warning, for compatibility with callers that do not set the path option.
@@ -47,6 +49,7 @@ export function importLocations(location: string, origin: Origin): ImportLocatio
     );
     return [];
   }
+
   if (path.endsWith("/")) {
     return [".yaml", ".yml", ".properties"].map((format) => {
       return { stem: `${path}application`, extension: format, format, isOptional: true };

@@ -51,6 +51,7 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
     settings.has(id),
   );
   if (hasStreams && !hasId && name !== undefined) settings.set("streams.application-id", name);
+
   const readings = Array.from(settings, ([path, property]): ParsedSetting => {
     try {
       return readSetting(path, property, { sources, settings, mainFile });
@@ -59,6 +60,7 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
       return { problem: { ...error.problems[0]!, key: path } };
     }
   });
+
   const entriesOf = (wanted: Part): ConfigEntry[] => {
     const partReadings = readings.filter(({ part }) => part === wanted);
     const [raw, typedSettings] = [true, false].map((isRaw) =>
@@ -66,6 +68,7 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
     );
     return [...typedSettings!, ...raw!].flatMap(({ entry }) => entry ?? []);
   };
+
   const binder = cloudStreamSettings(sources);
   const isBinderOnly = !settings.has("bootstrap-servers");
   readings.push(
@@ -74,6 +77,7 @@ export function kafkaSettings(sources: Sources, mainFile: string | undefined): K
     ),
   );
   readings.push(misplacedServers(sources, settings));
+
   const empty = `${mainFile ?? "The file"} has no spring.kafka settings in effect, so the defaults apply.`;
   return {
     common: entriesOf("common"),
@@ -121,6 +125,7 @@ function readOther(path: string, property: SpringProperty, context: Context): Pa
   const unsupported = (advice: string): ParsedSetting => {
     return { problem: { key: path, source, problem: `it is not supported. ${advice}` } };
   };
+
   if (path.endsWith("ssl.bundle")) {
     if (usableValue(property, context) === "") return {};
     return unsupported("Set ssl.trust-store-location and ssl.key-store-location to PEM files.");
@@ -133,6 +138,7 @@ function readOther(path: string, property: SpringProperty, context: Context): Pa
   // An empty YAML section, such as `consumer:`. A mistyped separator also leaves no value.
   if (property.value === "" && /^[\w.-]+$/.test(path)) return {};
   if (!handedOn.test(path)) return readUnknown(path, property, context);
+
   const value = usableValue(property, context).trim();
   if (/^streams\..*cache-max-size/.test(path)) return { handedOn: [path, sizeInBytes(value)] };
   return { handedOn: [path, value] };
@@ -149,6 +155,7 @@ function readUnknown(
     .filter((each) => each.startsWith(part))
     .map((each) => each.slice(part.length));
   const key = path.slice(part.length);
+
   // Only a misspelled client setting is an error. Other unknown keys cause a warning.
   const nearest = nearestKey(key, Object.keys(springKeys[side ?? "common"]));
   if (nearest === undefined || settings.has(part + nearest)) {
@@ -162,6 +169,7 @@ function readUnknown(
       unboundSource: side === undefined ? undefined : source,
     };
   }
+
   const problem = `${key} is not a key of Spring Boot. Did you mean ${nearest}?`;
   return { problem: { key: path, source, problem } };
 }

@@ -14,12 +14,14 @@ export function resolveValue(property: SpringProperty, sources: Sources): string
     if (begin < 0) return text;
     const end = indexOutsideBraces(text, "}", begin + 2);
     if (end < 0) throw invalidProperty(property, "a placeholder has no closing brace.");
+
     const head =
       text[begin - 1] === "\\"
         ? text.slice(0, begin - 1) + text.slice(begin, end + 1)
         : text.slice(0, begin) + valueOf(text.slice(begin + 2, end));
     return head + resolve(text.slice(end + 1));
   };
+
   const valueOf = (inner: string): string => {
     const colon = indexOutsideBraces(inner, ":", 0);
     const name = resolve(colon < 0 ? inner : inner.slice(0, colon));
@@ -27,10 +29,12 @@ export function resolveValue(property: SpringProperty, sources: Sources): string
     if (lookups > LOOKUPS_MAX) {
       throw invalidProperty(property, `\${${name}} is a circular placeholder reference.`);
     }
+
     const found = lookUp(name, sources) ?? (colon < 0 ? undefined : inner.slice(colon + 1));
     if (found === undefined) throw invalidProperty(property, noValue(name));
     return resolve(found);
   };
+
   return resolve(property.value);
 }
 

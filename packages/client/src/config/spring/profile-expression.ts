@@ -11,6 +11,7 @@ export function matchesProfiles(
     .map((token) => token.trim())
     .filter((token) => token !== "");
   let isMalformed = false;
+
   const operand = (): boolean => {
     const token = tokens.shift() ?? ")";
     if (token === "!") return !operand();
@@ -22,6 +23,7 @@ export function matchesProfiles(
     if (/[)&|]/.test(token)) isMalformed = true;
     return active.includes(token);
   };
+
   const operation = (): boolean => {
     const values = [operand()];
     const operator = tokens[0] === "&" ? "&" : "|";
@@ -31,6 +33,7 @@ export function matchesProfiles(
     }
     return operator === "&" ? values.every(Boolean) : values.some(Boolean);
   };
+
   const value = operation();
   return isMalformed || tokens.length > 0 ? undefined : value;
 }

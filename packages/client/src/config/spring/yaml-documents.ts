@@ -21,6 +21,7 @@ export function readYaml(text: string, path: string | undefined): PropertySource
     // Pretty errors quote the line, which may contain a password.
     prettyErrors: false,
   });
+
   const problems = [...documents].flatMap(({ errors }) =>
     errors.map(({ message, pos }) => {
       // Some messages end with the text of a token.
@@ -34,6 +35,7 @@ export function readYaml(text: string, path: string | undefined): PropertySource
     throw new ConfigError([{ key: "", source: locationOf(space), problem }]);
   }
   if (problems.length > 0) throw new ConfigError(problems);
+
   return [...documents].map((document) => new Flattener(document, locationOf).read());
 }
 

@@ -74,6 +74,7 @@ export class CommitCalls {
     const { signal, timeoutMs, topicIds } = options;
     const member = options.member();
     const { groupId, memberId, generationId, groupInstanceId } = member;
+
     const topics = groupBy(offsets, ({ topic }) => topic);
     const request = {
       groupId,
@@ -91,6 +92,7 @@ export class CommitCalls {
         })),
       })),
     };
+
     const call = [...topicIds.values()].includes(undefined) ? commitByNameCall : offsetCommitCall;
     const response = await this.#options.coordinator.requestWithErrorCodes(call, request, {
       signal,
@@ -100,8 +102,10 @@ export class CommitCalls {
       errorsOf: (commitResponse) =>
         outcomesOf(commitResponse, topicIds).map(({ errorCode }) => errorCode),
     });
+
     const failed = outcomesOf(response, topicIds).find(({ errorCode }) => errorCode !== 0);
     if (failed === undefined) return undefined;
+
     const error = errorByCode(failed.errorCode);
     const refusal = new ProtocolError(
       error,
@@ -109,6 +113,7 @@ export class CommitCalls {
         `committed, the coordinator returned ${error}.`,
       failed,
     );
+
     if (error === "UNKNOWN_TOPIC_ID") {
       // The topic was deleted, or is too new to be in the coordinator's metadata.
       await this.#options.cluster.updates.update([failed.topic]);

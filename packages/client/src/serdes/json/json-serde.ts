@@ -57,6 +57,7 @@ export function json(first?: StandardSchema | JsonOptions, second?: JsonOptions)
   const { largeIntegers, stripUnknown = false, lossy = false } = checkedOptions(options);
   if (stripUnknown && schema === undefined)
     throw new TypeError("serdes.json: stripUnknown requires a schema.");
+
   const format = largeIntegers === "bigint" ? exact : standard;
   const textOf = (bytes: Buffer, topic: string): string => {
     const text = bytes.toString();
@@ -67,6 +68,7 @@ export function json(first?: StandardSchema | JsonOptions, second?: JsonOptions)
     schema === undefined
       ? plainSerdes(format, textOf, { lossy })
       : schemaSerdes(schema, format, textOf, { stripUnknown, lossy });
+
   const mark = { value: { hasSchema: schema !== undefined, lossy, ...format, forState } };
   Object.defineProperty(forState, JSON_SERDE, mark);
   return Object.defineProperty(serde, JSON_SERDE, mark);

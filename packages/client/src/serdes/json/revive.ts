@@ -36,6 +36,7 @@ export function validateReviving(
 ): SchemaResult {
   let result = validate(parsed);
   if (result.issues === undefined) return result;
+
   let closest = result;
   const root = { parsed };
   const searches = new Map<string, { readonly fields: Switch[][]; subset: number }>();
@@ -50,11 +51,13 @@ export function validateReviving(
       hasChanged = true;
     }
     if (!hasChanged) break;
+
     result = validate(root.parsed);
     if (result.issues === undefined) return result;
     // The first attempt revives the fields that the errors name, so its errors are the real ones.
     if (attempt === 1 || result.issues.length < closest.issues.length) closest = result;
   }
+
   return closest;
 }
 

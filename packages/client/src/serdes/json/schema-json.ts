@@ -55,6 +55,7 @@ export class SchemaJson {
     const input = this.inputFor(value, topic);
     const text = this.#format.stringify(input);
     if (this.#options.lossy || isPlainData(input, "not allowed")) return text;
+
     const part = isKey ? "key" : "value";
     const corruption = corruptionIn(input, part);
     // Corruption is harmless in a field that the schema strips.
@@ -63,8 +64,10 @@ export class SchemaJson {
       if (!this.#readsAs(text, output, topic))
         throw corruptionError(topic, corruption, LOSSY_SERDE);
     }
+
     const { issues } = this.read(text, topic);
     if (issues === undefined) return text;
+
     throw new TypeError(
       `topic ${topic}: the ${part} matches its schema, but its JSON does not, so consumers could ` +
         `not read it. ${describeIssues(issues)}. Declare a JSON type, with a transform or a ` +

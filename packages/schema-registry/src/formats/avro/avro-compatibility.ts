@@ -57,11 +57,13 @@ export class AvroCompatibility {
         `The type is named ${reader.name} in the reader and ${writer.name} in the writer. ` +
           "Add the writer's name to the reader's aliases.",
       );
+
     if (reader.kind === "record")
       return [...reader.fields.values()].flatMap((field) =>
         withPathPrefix(field.name, this.#field(field, writer as AvroRecord)),
       );
     if (reader.kind === "enum") return this.#enum(reader, writer as AvroEnum);
+
     const { size } = writer as typeof reader;
     return reader.size === size
       ? []

@@ -14,6 +14,7 @@ export function checkDefaults(types: Iterable<NamedType>): void {
       throw new InvalidSchemaError(
         `Checking the default values exceeds the limit of ${DEFAULT_STEPS_MAX} steps. Simplify them.`,
       );
+
     if (type.kind === "union") return type.branches.some((branch) => fits(branch, value));
     if (Array.isArray(value))
       return type.kind === "array" && value.every((item) => fits(type.element, item));
@@ -28,6 +29,7 @@ export function checkDefaults(types: Iterable<NamedType>): void {
       )
     );
   };
+
   for (const record of types) {
     for (const field of record.kind === "record" ? record.fields.values() : []) {
       if (field.default === undefined || fits(field.type, field.default)) continue;

@@ -146,6 +146,7 @@ export class AvroParser {
       dialectNamespace: dialectNamespaceOf(json, outer),
       location: record.name,
     };
+
     const fieldsJson = json.get("fields");
     if (!Array.isArray(fieldsJson) || !fieldsJson.every((field) => field instanceof Map))
       fail(scope, '"fields" must be an array of objects');
@@ -154,6 +155,7 @@ export class AvroParser {
       fields.map(({ name }) => name),
       scope,
     );
+
     for (const field of fields) record.fields.set(field.name, field);
     return record;
   }
@@ -162,12 +164,14 @@ export class AvroParser {
     const name = requiredText(json, "name", record);
     this.#checkNames([name], record);
     const scope = { ...record, location: `${record.location}.${name}` };
+
     const order = json.has("order")
       ? requiredText(json, "order", scope).toLowerCase()
       : "ascending";
     if (!/^(ascending|descending|ignore)$/.test(order))
       fail(scope, '"order" must be ascending, descending or ignore');
     const type = this.#type(json.get("type"), scope);
+
     return {
       name,
       type,

@@ -65,6 +65,7 @@ export class AvroPrinter {
   #namedType(type: NamedType, outer: string): Json {
     if (this.#known.has(type.name)) return this.#relative(type.name, { namespace: outer });
     this.#known.add(type.name);
+
     const namespace = namespaceOf(type.name);
     const kind = type.kind === "record" && type.isError ? "error" : type.kind;
     const isImplied = namespace === outer || (this.#isNormalized && namespace !== "");
@@ -77,6 +78,7 @@ export class AvroPrinter {
           ["type", kind],
           ["name", simpleNameOf(type.name)],
         ];
+
     const aliases = type.aliases.map((alias) =>
       namespace !== "" && !alias.includes(".") ? `.${alias}` : this.#relative(alias, { namespace }),
     );

@@ -37,6 +37,7 @@ export class SchemaDocuments {
     for (const { name, text } of references)
       if (!this.#byName.has(name)) this.#byName.set(name, parseJson(text));
     this.#visitDocuments();
+
     // Resolving can add schemas under unknown keywords, and this loop then reaches them too.
     for (const [schema, location] of this.locations) {
       const ref = referenceKeywords

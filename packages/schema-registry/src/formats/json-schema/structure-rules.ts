@@ -63,6 +63,7 @@ function propertyProblems(name: string, pair: SchemaPair): Problems {
   );
   if (read !== undefined && written !== undefined)
     return [...pair.compare(read, written), ...patternProblems(name, written, pair)];
+
   if (read === undefined) {
     const problems = undeclaredSchemas(pair.reader, name).flatMap((schema) =>
       pair.compare(schema, written!),
@@ -73,10 +74,12 @@ function propertyProblems(name: string, pair: SchemaPair): Problems {
       `The reader does not allow the writer's property ${quoted(name)}. Keep the property, ${OR_LENIENT}`,
     );
   }
+
   const allowed = undeclaredSchemas(pair.writer, name);
   if (allowed.some((schema) => pair.compare(read, schema).length === 0)) return [];
   if (allowed[0] !== true) return pair.compare(read, allowed[0]!);
   if (pair.isLenient) return [];
+
   return problem(
     "PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL",
     `The writer allows any value for the undeclared property ${quoted(name)}, but the reader restricts it. ` +

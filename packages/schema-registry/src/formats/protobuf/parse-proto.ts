@@ -54,6 +54,7 @@ export function parseWithReferences({
       files.set(name, parseProto(text, { name, imports, isStored: true }));
     return new ProtoSymbols(parseProto(text, { imports, isStored }), imports);
   };
+
   const firsts = Array.from(groupBy(references, ({ name }) => name).values(), ([first]) => first!);
   try {
     return parse(firsts);
@@ -72,6 +73,7 @@ export function parseProto(
   file.name = name;
   const symbols = new ProtoSymbols(file, withBuiltIns(imports));
   linkProto(symbols);
+
   const interpreter = new ProtoOptions(symbols);
   for (const option of options) {
     try {
@@ -80,12 +82,14 @@ export function parseProto(
       if (!isStored) throw error;
     }
   }
+
   if (!isStored) {
     checkingDescriptor(() => {
       validateProto(symbols);
       registryOf(symbols);
     });
   }
+
   return file;
 }
 

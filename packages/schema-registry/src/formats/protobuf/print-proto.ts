@@ -75,6 +75,7 @@ class ProtoPrinter {
       const weak = file.weakDependency.includes(index) ? "weak " : "";
       return `import ${file.publicDependency.includes(index) ? "public " : weak}${stringLiteral(path)};`;
     });
+
     return `${sections([
       scope === "" ? [syntax] : [syntax, `package ${file.package};`],
       this.#style.isNormalized ? imports.sort() : imports,
@@ -145,6 +146,7 @@ class ProtoPrinter {
         .filter(({ type }) => type === Type.GROUP)
         .flatMap((field) => this.#generatedType(field) ?? []);
     const generated = new Set(parts.flat().flatMap(generatedBy));
+
     // The declared messages, split at each group.
     const runs: string[][] = [[]];
     for (const type of types) {
@@ -156,6 +158,7 @@ class ProtoPrinter {
           .push(`message ${type.name} ${this.#messageBody(type, `${scope}.${type.name}`)}`);
     }
     runs.reverse();
+
     const printed = parts.map((members) =>
       members.flatMap((member) => [
         ...generatedBy(member).flatMap(() => runs.pop() ?? []),

@@ -86,6 +86,7 @@ export class ProtoParser {
     const tokens = this.#tokens;
     const message = create(pb.DescriptorProtoSchema, { name });
     const mapEntries: pb.DescriptorProto[] = [];
+
     const outer = this.#scope;
     this.#scope = `${outer}.${name}`;
     tokens.block(() => {
@@ -100,6 +101,7 @@ export class ProtoParser {
       else message.field.push(this.#labeledField(message.nestedType));
     });
     this.#scope = outer;
+
     message.nestedType = [...message.nestedType, ...mapEntries];
     addSyntheticOneofs(message);
     return message;
@@ -124,10 +126,12 @@ export class ProtoParser {
         );
       return this.#field(siblings);
     }
+
     if (
       label === Label.REQUIRED ? syntax !== "" : label === Label.OPTIONAL && syntax === "editions"
     )
       tokens.fail(`'${tokens.token}' is not allowed in ${syntax}. Remove the label.`);
+
     tokens.take();
     const field = this.#field(siblings);
     field.label = label;
@@ -174,10 +178,12 @@ export class ProtoParser {
     tokens.expect(",");
     const value = Object.assign(newField(tokens.name(), "value"), { number: 2 });
     tokens.expect(">");
+
     const fieldName = tokens.identifier();
     const name = mapEntryNameOf(fieldName);
     const field = this.#numberAndOptions(newField(name, fieldName));
     tokens.expect(";");
+
     field.label = Label.REPEATED;
     message.field.push(field);
     return create(pb.DescriptorProtoSchema, {

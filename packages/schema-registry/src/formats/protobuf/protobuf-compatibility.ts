@@ -33,8 +33,10 @@ export class ProtobufCompatibility {
         "PACKAGE_CHANGED",
         `The package is '${read}' in the reader and '${written}' in the writer. Keep the package name.`,
       );
+
     return this.#writer.own().flatMap((symbol) => {
       if (symbol.kind !== "message" || symbol.proto.options?.mapEntry) return [];
+
       const reader = this.#reader.get(symbol.fullName);
       return withPathPrefix(
         symbol.fullName.slice(1),
@@ -57,6 +59,7 @@ export class ProtobufCompatibility {
             "Only one of the schemas has this required field. Add and remove only optional fields.",
           )
         : [];
+
     return [
       ...writer.field.flatMap((field) => {
         const match = read.get(field.number);
@@ -80,6 +83,7 @@ export class ProtobufCompatibility {
         rule,
         `Field ${reader.number} is ${describe(reader)} in the reader and ${describe(writer)} in the writer. ${NEW_NUMBER}`,
       );
+
     if (kind !== kindOf(writer, this.#writer)) return changed("FIELD_KIND_CHANGED");
     if (kind === "scalar") {
       if (encodingOf(reader) !== encodingOf(writer)) return changed("FIELD_SCALAR_KIND_CHANGED");
@@ -91,6 +95,7 @@ export class ProtobufCompatibility {
         ? changed("FIELD_NUMERIC_LABEL_CHANGED")
         : [];
     }
+
     if (kind !== "map") {
       if (reader.typeName !== writer.typeName) return changed("FIELD_NAMED_TYPE_CHANGED");
       // The file's own messages are compared by name.

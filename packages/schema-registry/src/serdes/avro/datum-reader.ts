@@ -153,6 +153,7 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
   const reads: Read[] = [];
   const call = (read: Read): string => `reads[${reads.push(read) - 1}](input)`;
   const uses = new Map<AvroField, string[]>();
+
   const members = Array.from(reader.fields.values(), (field, index) => {
     const location = `${reader.name}.${field.name}`;
     const key = field.name === "__proto__" ? '["__proto__"]' : literal(field.name);
@@ -162,6 +163,7 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
     uses.set(source, [...(uses.get(source) ?? []), `const field${index} = ${call(read)};`]);
     return `${key}: field${index}`;
   });
+
   const steps = Array.from(writer.fields.values(), (field) => {
     const { type, name: location } = field;
     const statements = uses.get(field);
@@ -170,6 +172,7 @@ const recordReader = oncePerPair((writer: AvroRecord, reader: AvroRecord): Read 
     // Through aliases, several of the reader's fields can have the same source.
     return `start = input.position; ${statements.join("input.position = start;")}`;
   });
+
   return generateFunction(
     `(input) => { let start; input.spend(1); ${steps.join("\n")} return { ${members.join()} }; }`,
     { reads },

@@ -209,11 +209,13 @@ function recordWriter(target: AvroRecord, localType: AvroRecord): Write {
       name in Object.prototype ? "propertyOf(value, name)" : `value[${literal(name)}]`;
     return `if ((name = ${literal(name)}, item = ${property}) !== undefined) ${call(datumWriter(field.type, type))} else`;
   };
+
   const steps = Array.from(target.fields.values(), (field) => {
     const source = ownFieldOf(field, localType) ?? field;
     const sources = source.name === field.name ? [source] : [field, source];
     return `${sources.map((each) => ifSupplied(field, each)).join(" ")} ${call(missingFieldWriter(field, source))}`;
   });
+
   return generateFunction(
     `(output, value) => {
       if (!isRecord(value)) throw new InvalidValue(value, target);

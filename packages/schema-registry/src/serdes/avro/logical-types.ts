@@ -86,9 +86,11 @@ function decimal({
 }: AnnotatedSchema): Conversion | undefined {
   if (!Number.isInteger(scale) || scale < 0 || Math.max(scale, size ?? 0) > DECIMAL_DIGITS_MAX)
     return undefined;
+
   // Connectors omit the precision of an unbounded column, or set it to 0.
   const precision = declared > 0 ? declared : DECIMAL_DIGITS_MAX;
   const shape = { precision, scale, size };
+
   return {
     expected: `a decimal string with precision ${precision} and scale ${scale}`,
     read: (bytes: Buffer) => decimalText(bytes, scale),

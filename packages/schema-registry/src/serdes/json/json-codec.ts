@@ -79,6 +79,7 @@ function encoder(documents: SchemaDocuments, validate: Validate | undefined): En
   const { root } = documents;
   let bundle: SchemaBundle | undefined;
   const title = root instanceof Map ? root.get("title") : undefined;
+
   return {
     recordName: typeof title === "string" ? title : undefined,
     parseJson(text, fields) {
@@ -94,6 +95,7 @@ function encoder(documents: SchemaDocuments, validate: Validate | undefined): En
       const text = stringify(copy ?? value);
       if (text === undefined) throw new TypeError("the value has no JSON form");
       check(validate?.(copy ?? JSON.parse(text)));
+
       const bytes = Buffer.allocUnsafe(prefix.length + Buffer.byteLength(text));
       bytes.set(prefix);
       bytes.write(text, prefix.length);

@@ -72,11 +72,13 @@ export class SchemaBundle {
 
   #translate(schema: Json, outer: Scope): unknown {
     if (!(schema instanceof Map)) return toPlainValue(schema);
+
     const { draft, resource } = this.#documents.locations.get(schema)!;
     const scope = this.#enter(resource, outer);
     const result = annotationsOf(schema);
     for (const [keyword, value] of schema)
       if (applies(keyword, draft)) result[keyword] = this.#keyword(keyword, value, scope);
+
     const target = this.#targetOf(schema, scope, draft);
     if (target !== undefined) addConstraint(result, this.#refer(target, scope));
     // `nullable` is an OpenAPI keyword.
@@ -88,6 +90,7 @@ export class SchemaBundle {
       const names = Object.keys(result["properties"] ?? {});
       addConstraint(result, { required: names.filter((name) => hasDefault(schema, name)) });
     }
+
     return upgrade(result);
   }
 

@@ -36,6 +36,7 @@ export function typedJsonFormat(schema: object, use: "topic" | "state"): SerdeFo
         settings.jsonFailInvalidSchema === false ? undefined : validate,
         parse ?? defaultsFiller(bundle),
       );
+
       return {
         encoder(target) {
           const encoder = untyped.encoder(target);

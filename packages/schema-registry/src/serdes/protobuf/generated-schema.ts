@@ -10,10 +10,12 @@ export function generatedSchema({
 }: SchemaOptions): { schema: string; message: string; references: SchemaReference[] } | undefined {
   const type = schema as DescMessage | undefined;
   if (type?.kind !== "message") return undefined;
+
   const files = new Map([[type.file.proto.name, type.file]]);
   // The map grows while it is iterated.
   for (const { dependencies } of files.values())
     for (const each of dependencies) files.set(each.proto.name, each);
+
   const print = ({ proto }: DescFile): string =>
     printProto(proto, { imports: (path) => files.get(path)?.proto });
   const imported = [...files]

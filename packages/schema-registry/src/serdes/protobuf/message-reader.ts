@@ -150,11 +150,13 @@ function singularReader(field: DescField): ReadField {
   const closedEnum = field.enum?.open === false ? field.enum.value : undefined;
   if (oneof === undefined && !isMessage && closedEnum === undefined)
     return (input, message) => void (message[name] = read(input));
+
   const previousIn = (message: Fields): unknown => {
     if (oneof === undefined) return Object.hasOwn(message, name) ? message[name] : undefined;
     const selected = message[oneof] as { case: unknown; value: unknown };
     return selected.case === name ? selected.value : undefined;
   };
+
   return (input, message) => {
     const value = read(input, isMessage ? previousIn(message) : undefined);
     if (closedEnum !== undefined && closedEnum[value as number] === undefined) return false;
@@ -168,6 +170,7 @@ function entryReader(field: DescField, keyType: ScalarType): ReadField {
   const keys = scalarOf(keyType);
   const [keyTag, valueTag] = [wireTag(1, keys.wireType), wireTag(2, wireTypeOf(field))];
   const read = valueReader(field);
+
   return (input, message) => {
     let key: unknown = scalarZeroValue(keyType, false);
     let value: unknown;
@@ -181,6 +184,7 @@ function entryReader(field: DescField, keyType: ScalarType): ReadField {
         hasOtherType ||= tag >>> 3 <= 2;
       }
     }
+
     if (hasOtherType) return false;
     input.budget.use(sizeBytes.hashEntry + sizeBytes.value);
     return setEntry(message[field.localName] as Fields, String(key), value ?? zeroOf(field, input));

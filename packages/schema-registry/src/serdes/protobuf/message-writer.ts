@@ -55,6 +55,7 @@ export class MessageWriter {
     this.#localType = localType;
     this.#mappings = mappings;
     this.#writes = mappings.map(fieldWriter);
+
     for (const [slot, { source }] of mappings.entries()) {
       const name = propertyOf(source);
       if (source.oneof === undefined) this.#fieldSlots.set(name, slot);
@@ -64,6 +65,7 @@ export class MessageWriter {
           (this.#oneofSlots.get(name) ?? new Map<unknown, number>()).set(source.localName, slot),
         );
     }
+
     const byTarget = groupBy(
       [...mappings.keys()],
       (slot) => mappings[slot]!.target.oneof ?? mappings[slot]!.target,
@@ -214,6 +216,7 @@ function listWriter(mapping: FieldMapping): Write {
 function mapWriter(mapping: FieldMapping, keyType: ScalarType): Write {
   const keys = scalarOf(keyType);
   const writeValue = valueWriter(mapping, 2);
+
   return (writer, entries) => {
     if (!isRecord(entries)) throw new InvalidField(entries, "an object");
     for (const name of Object.keys(entries)) {
@@ -223,6 +226,7 @@ function mapWriter(mapping: FieldMapping, keyType: ScalarType): Write {
           entries,
           `${ScalarType[keyType].toLowerCase()} keys, not ${quoted(name)}`,
         );
+
       writer.tag(mapping.target.number, WireType.LengthDelimited).fork();
       keys.write(writer.tag(1, keys.wireType), key as never);
       try {

@@ -30,6 +30,7 @@ export class ProtoFile {
     const { file } = symbols;
     this.registry = registryOf(symbols);
     for (const type of this.registry) if (type.kind === "message") separateProperties(type);
+
     // The parser lists implicit map entry types last, so they shift no index.
     const visit = (
       protos: readonly DescriptorProto[],

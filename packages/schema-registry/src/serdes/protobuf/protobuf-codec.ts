@@ -22,6 +22,7 @@ export function protobufFormat(message: string | undefined): SerdeFormat {
     codec(source, { protobufMaxDecodedBytes }) {
       const localType = source && ProtoFile.of(source).named(message).type;
       const name = localType?.typeName ?? message;
+
       return {
         encoder: (schema) => encoder(ProtoFile.of(schema), name, localType),
         decoder(writer) {
@@ -60,6 +61,7 @@ function encoder(
     MessageWriter.of(localType ?? type, type),
     MessageWriter.of(type, type),
   ];
+
   return {
     recordName: type.typeName,
     messageIndexes: indexes,

@@ -27,6 +27,7 @@ export function protobufJson(
 ): string {
   const bytesToJson = (desc: DescMessage, bytes: Uint8Array): unknown =>
     messageToJson(reflect(desc, MessageReader.of(desc).decode(bytes, 0, budget)));
+
   const messageToJson = (each: ReflectMessage): unknown => {
     try {
       if (each.desc.typeName === "google.protobuf.Any") {
@@ -41,6 +42,7 @@ export function protobufJson(
     } catch {
       // An Any of an unknown type, or a Timestamp that is out of range, is shown by its fields.
     }
+
     const visibleFields = each.fields.filter(
       (field) => each.isSet(field) || field.presence === FeatureSet_FieldPresence.IMPLICIT,
     );
@@ -49,6 +51,7 @@ export function protobufJson(
       visibleFields.map((field) => [field.name, fieldToJson(field, each.get(field))]),
     );
   };
+
   const fieldToJson = (field: DescField, value: unknown): unknown => {
     if (isReflectMessage(value)) return messageToJson(value);
     if (isReflectList(value)) return Array.from(value, (item) => fieldToJson(field, item));
@@ -58,5 +61,6 @@ export function protobufJson(
       );
     return field.enum?.value[value as number]?.name ?? value;
   };
+
   return jsonOf(bytesToJson(type, data));
 }

@@ -50,6 +50,7 @@ export function replayClassicGroup(group: ClassicGroup, value: GroupMetadataValu
   group.generationId = value.generation;
   group.protocolType = value.protocolType === "" ? null : value.protocolType;
   group.protocolName = value.protocol;
+
   group.members = new Map(
     value.members.map((stored) => {
       const member = storedMember(stored, value.protocol);
@@ -62,6 +63,7 @@ export function replayClassicGroup(group: ClassicGroup, value: GroupMetadataValu
       groupInstanceId === null ? [] : [[groupInstanceId, memberId]],
     ),
   );
+
   group.leaderId = value.leader;
   const sinceMs = value.currentStateTimestamp ?? -1;
   group.enter(group.members.size === 0 ? "Empty" : "Stable", sinceMs < 0 ? undefined : sinceMs);

@@ -83,9 +83,11 @@ export class ClassicGroup {
       `${groupId}: generation ${generationId} follows ${this.#checkedGenerationId}`,
     );
     this.#checkedGenerationId = generationId;
+
     const needsLeader = this.#state === "CompletingRebalance" || this.#state === "Stable";
     const hasLeader = leaderId !== null && members.has(leaderId);
     assert(!needsLeader || hasLeader, `${groupId}: its leader ${leaderId} is not a member`);
+
     let staticCount = 0;
     for (const { groupInstanceId, memberId } of members.values()) {
       if (groupInstanceId === null) continue;

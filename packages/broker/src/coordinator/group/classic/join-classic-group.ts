@@ -84,11 +84,13 @@ function joinAgain(context: GroupContext, group: ClassicGroup, call: JoinCall): 
   const { step } = context;
   const { request, to } = call;
   const { memberId } = request;
+
   if (group.pendingMembers.has(memberId)) {
     return addMember(context, group, call, memberId);
   }
   const error = memberError(group, request);
   if (error !== undefined) return step.reply(to, failedJoin(memberId, error));
+
   const member = group.members.get(memberId)!;
   const isSame = hasProtocols(member, request.protocols);
   switch (group.state) {

@@ -28,10 +28,12 @@ export function prepareRebalance(context: GroupContext, group: ClassicGroup, rea
   const { config } = context.state;
   const { step } = context;
   const { groupId, state } = group;
+
   if (state === "CompletingRebalance") failSyncs(step, group, "REBALANCE_IN_PROGRESS");
   cancelSyncTimer(step, group);
   group.enter("PreparingRebalance", step.nowMs);
   step.note(`group ${groupId} is rebalancing after generation ${group.generationId}: ${reason}.`);
+
   if (state === "Empty") {
     group.isInitialRebalance = true;
     group.newMemberAdded = false;
@@ -80,6 +82,7 @@ export function completeIfAllJoined(step: GroupStep, group: ClassicGroup): void 
 export function completeJoin(step: GroupStep, group: ClassicGroup): void {
   const { groupId } = group;
   if (group.state !== "PreparingRebalance") return;
+
   step.cancel(timerKeys.join(groupId));
   for (const member of group.members.values()) {
     if (member.awaitingJoin !== undefined || member.groupInstanceId !== null) continue;
@@ -89,12 +92,14 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
       `group ${groupId}: removing ${member.memberId}, which did not rejoin within the rebalance timeout.`,
     );
   }
+
   if (group.members.size > 0 && !electJoinedLeader(group)) {
     // Only static members remain and none has rejoined. Wait until one does or their sessions
     // expire.
     armJoin(step, group);
     return;
   }
+
   group.generationId += 1;
   if (group.members.size === 0) {
     group.protocolName = null;
@@ -102,9 +107,11 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
     step.note(`group ${groupId} is empty with generation ${group.generationId}.`);
     return;
   }
+
   group.protocolName = chooseProtocol(group);
   group.enter("CompletingRebalance", step.nowMs);
   group.check();
+
   group.pendingSyncs.clear();
   for (const member of group.members.values()) {
     replyToJoin(step, member, joinResponse(group, member));
@@ -112,6 +119,7 @@ export function completeJoin(step: GroupStep, group: ClassicGroup): void {
     member.isNew = false;
     group.pendingSyncs.add(member.memberId);
   }
+
   const { generationId } = group;
   const event = { kind: "sync", groupId, generationId } as const;
   step.arm(timerKeys.sync(groupId), group.rebalanceTimeoutMs, event);

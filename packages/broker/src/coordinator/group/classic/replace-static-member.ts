@@ -33,11 +33,13 @@ export function replaceStaticMember(
   const leaderBefore = group.leaderId;
   const old = group.members.get(replacedId)!;
   const member = { ...newMember(call, memberId), assignment: old.assignment, isNew: old.isNew };
+
   fence(step, old);
   endSession(step, group, replacedId);
   swapMember(group, replacedId, member);
   member.awaitingJoin = call.to;
   armSession(step, group, member);
+
   switch (group.state) {
     case "Stable":
       if (chooseProtocol(group) === group.protocolName) {
@@ -87,6 +89,7 @@ function takeOver(
 ): void {
   const { step } = context;
   const { member, call, leaderBefore } = replacement;
+
   const assignments = new Map(
     Array.from(group.members.values(), ({ memberId, assignment }) => [memberId, assignment]),
   );
@@ -95,6 +98,7 @@ function takeOver(
     const reason = `static member ${member.memberId} rejoined, and the group's metadata is too large for a batch`;
     return prepareRebalance(context, group, reason);
   }
+
   step.write(record);
   const response = joinResponse(group, member);
   if (call.apiVersion < SKIP_ASSIGNMENT_SINCE_VERSION) {
@@ -102,6 +106,7 @@ function takeOver(
     // which a stable group would ignore.
     return replyToJoin(step, member, { ...response, leader: leaderBefore ?? "", members: [] });
   }
+
   const isLeader = group.leaderId === member.memberId;
   const members = isLeader ? membersFor(group) : [];
   replyToJoin(step, member, { ...response, skipAssignment: isLeader, members });

@@ -23,6 +23,7 @@ export function syncClassicGroup(
   const { step } = context;
   const error = syncError(group, request);
   if (error !== undefined) return step.reply(to, failedSync(error));
+
   const member = group.members.get(request.memberId)!;
   group.pendingSyncs.delete(member.memberId);
   if (group.state === "Stable") {
@@ -34,6 +35,7 @@ export function syncClassicGroup(
     member.awaitingSync = to;
     if (group.leaderId === member.memberId) assign(context, group, request);
   }
+
   if (group.pendingSyncs.size === 0) cancelSyncTimer(step, group);
 }
 
@@ -63,12 +65,14 @@ function assign(context: GroupContext, group: ClassicGroup, request: SyncGroupRe
   const byMember = new Map(
     request.assignments.map(({ memberId, assignment }) => [memberId, Uint8Array.from(assignment)]),
   );
+
   const record = groupRecord(group, step.nowMs, byMember);
   if (!step.fits(record, `group ${group.groupId} with ${group.members.size} members`)) {
     failSyncs(step, group, "UNKNOWN_SERVER_ERROR");
     const reason = "its members and their assignments are too large for a batch";
     return prepareRebalance(context, group, reason);
   }
+
   step.write(record);
   step.note(
     `group ${group.groupId} is stable with generation ${group.generationId} ` +

@@ -76,6 +76,7 @@ export function consumerHeartbeat(
 ): ConsumerGroupHeartbeatResponseDraft {
   const { request } = call;
   const { memberId } = updated;
+
   replaceStaticMember(context.step, group, found);
   const last = group.lastResolved;
   const change = writeSubscription(context.step, group, { before: found.member, updated });
@@ -85,14 +86,17 @@ export function consumerHeartbeat(
     mayDescribe: call.mayDescribe,
   });
   const { isResolved: hasChanged } = change;
+
   if (hasChanged || group.isMetadataStale) {
     const reason = `${memberId} joined or changed its subscription`;
     refreshGroupEpoch(context, group, { hasChanged, reason });
   }
   updateTarget(context, group);
+
   const hasSubscriptionChanged = change.hasChanged;
   const member = stepTowardsTarget(context, group, { memberId, reported, hasSubscriptionChanged });
   armConsumerSession(context, group.groupId, member);
+
   const sendsAssignment =
     request.memberEpoch === JOIN_EPOCH ||
     isFull(request) ||
@@ -127,6 +131,7 @@ export function stepTowardsTarget(
   const member = group.members.get(memberId)!;
   // Fast path: most heartbeats return here, without any topic lookup.
   if (!hasSubscriptionChanged && isReconciled(member, group.assignmentEpoch)) return member;
+
   const next = reconcile(member, {
     target: group.targetOf(memberId),
     targetEpoch: group.assignmentEpoch,
@@ -140,6 +145,7 @@ export function stepTowardsTarget(
     isHeld: (topicId, partition) => group.held.isHeld(topicId, partition),
   });
   if (isSameProgress(member, next)) return member;
+
   step.write(currentRecord(group.groupId, next));
   armRevocation(step, group.groupId, next);
   return next;

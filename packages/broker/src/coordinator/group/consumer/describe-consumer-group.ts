@@ -58,6 +58,7 @@ function describedMember(
   ];
   const topicIds = new Set([...assigned.keys(), ...pendingRevocation.keys()]);
   const target = group.targetOf(memberId);
+
   return {
     memberId,
     instanceId: member.instanceId,

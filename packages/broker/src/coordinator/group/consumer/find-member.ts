@@ -123,12 +123,14 @@ function epochError(
         "The member must abandon all its partitions and rejoin.",
     };
   }
+
   if (memberEpoch === JOIN_EPOCH || memberEpoch === member.memberEpoch) return undefined;
   const isLost =
     memberEpoch < member.memberEpoch &&
     memberEpoch === member.previousMemberEpoch &&
     isSubset(reported, member.assigned);
   if (isLost) return undefined;
+
   const size = memberEpoch > member.memberEpoch ? "greater" : "smaller";
   return {
     error: "FENCED_MEMBER_EPOCH",

@@ -22,11 +22,13 @@ export function leaveHeartbeat(
   const { groupId, instanceId, memberId, memberEpoch } = request;
   const group = findConsumerGroup(context.state, groupId);
   if ("error" in group) return group;
+
   const member =
     instanceId === null
       ? memberById(group, memberId)
       : memberByInstance(group, instanceId, memberId);
   if ("error" in member) return member;
+
   if (memberEpoch === STATIC_LEAVE_EPOCH) leaveTemporarily(context.step, group, member);
   else removeConsumerMembers(context, group, [member]);
   return {
@@ -95,11 +97,13 @@ export function removeConsumerMembers(
     convertToClassicGroup(context, group, { without: members, generationId, reason });
     return;
   }
+
   for (const { memberId } of members) {
     for (const record of memberTombstones(groupId, memberId)) step.write(record);
     endConsumerSession(step, group, memberId);
   }
   removeUnusedPatterns(step, group, members);
+
   const reason = `${members.map(({ memberId }) => memberId).join(", ")} left`;
   refreshGroupEpoch(context, group, { hasChanged: true, reason });
 }

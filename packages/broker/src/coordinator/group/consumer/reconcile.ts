@@ -53,6 +53,7 @@ function towardsTarget(member: ConsumerMember, inputs: ReconcileInputs): Consume
       pendingRevocation: revoked,
     };
   }
+
   const { all, isSomeHeld } = withFreePartitions(member, assigned, inputs);
   return {
     ...atEpoch(member, inputs.targetEpoch),
@@ -87,6 +88,7 @@ function withFreePartitions(
   let isSomeHeld = false;
   for (const [topicId, partitions] of target) {
     if (!inputs.isSubscribed(topicId)) continue;
+
     const free = new Map<number, number>();
     for (const partition of partitions) {
       if (kept.get(topicId)?.has(partition) === true) continue;
@@ -96,6 +98,7 @@ function withFreePartitions(
     }
     if (free.size > 0) all.set(topicId, new Map([...(kept.get(topicId) ?? []), ...free]));
   }
+
   return { all, isSomeHeld };
 }
 

@@ -32,6 +32,7 @@ export function joinAsStaticMember(
     const member = group.members.get(memberId) ?? newConsumerMember(memberId);
     return { member, replaces: undefined };
   }
+
   if (present.memberEpoch !== STATIC_LEAVE_EPOCH && present.classic === null) {
     return {
       error: "UNRELEASED_INSTANCE_ID",

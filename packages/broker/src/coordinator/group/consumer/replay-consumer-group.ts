@@ -116,6 +116,7 @@ function replayCurrent(
     });
     return;
   }
+
   const member = group.members.get(memberId);
   // The tombstone of the member's metadata record follows this one.
   if (member !== undefined) {

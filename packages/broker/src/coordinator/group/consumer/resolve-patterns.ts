@@ -30,16 +30,19 @@ export function resolvePatternsSoon(
   const { config, topics } = context.state;
   const { step } = context;
   const { groupId, patterns, resolvedPatterns } = group;
+
   if (patterns.size === 0 || group.isResolving) return;
   // The clock may have gone backwards.
   const sinceMs = Math.abs(step.nowMs - (last?.timestampMs ?? -Infinity));
   if (sinceMs <= RESOLVE_INTERVAL_MS) return;
+
   const isDue =
     isNew ||
     patterns.size !== resolvedPatterns.size ||
     (last?.version ?? 0) < topics.newestTopicVersion ||
     sinceMs > config.consumerRegexRefreshIntervalMs;
   if (!isDue) return;
+
   group.isResolving = true;
   group.searchFilter = heartbeat.mayDescribe;
   armSearch(step, groupId);
@@ -59,6 +62,7 @@ export function resolvePatterns(context: GroupContext, group: ConsumerGroup): vo
     group.search = search;
     return armSearch(step, groupId);
   }
+
   group.search = undefined;
   group.isResolving = false;
   let hasChanged = false;
@@ -69,6 +73,7 @@ export function resolvePatterns(context: GroupContext, group: ConsumerGroup): vo
     if (before.join() !== resolved.topics.join()) hasChanged = true;
     step.write(patternRecord(groupId, pattern, resolved));
   }
+
   refreshGroupEpoch(context, group, { hasChanged, reason: "a pattern matches different topics" });
 }
 

@@ -89,11 +89,13 @@ export function writeSubscription(
   const isShared = pattern !== undefined && patterns.of(pattern) > 0;
   const namesChanged = !sameTexts(before.subscribedTopicNames, updated.subscribedTopicNames);
   if (!isSameMember(before, updated)) step.write(memberRecord(groupId, updated));
+
   const last = patternOf(before);
   if (last === pattern) {
     return { hasChanged: namesChanged, isResolved: namesChanged, isNewPattern: false };
   }
   if (last !== undefined && patterns.of(last) === 0) step.write(patternTombstone(groupId, last));
+
   const isKnown = pattern === undefined || (isShared && resolvedPatterns.has(pattern));
   return {
     hasChanged: true,

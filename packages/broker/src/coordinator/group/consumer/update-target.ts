@@ -65,12 +65,14 @@ function groupToAssign(state: GroupShardState, group: ConsumerGroup): GroupToAss
   const [anyMember] = group.members.values();
   // Members with the same subscription share one set.
   const common = isHomogeneous && anyMember !== undefined ? topicIdsOf(anyMember) : undefined;
+
   const asMember = (member: ConsumerMember): MemberToAssign => ({
     instanceId: member.instanceId,
     rackId: member.rackId,
     topicIds: common ?? topicIdsOf(member),
     target: group.targetOf(member.memberId),
   });
+
   return {
     members: new Map(
       Array.from(group.members, ([memberId, member]) => [memberId, asMember(member)]),

@@ -110,6 +110,7 @@ function hashLong(input: DataView): bigint {
     PRIME64_5,
     PRIME32_1,
   ];
+
   // The last stripe is hashed separately: it may overlap the one before.
   const stripeCount = Math.floor((length - 1) / STRIPE_BYTES);
   for (let stripe = 0; stripe < stripeCount; stripe += 1) {
@@ -119,6 +120,7 @@ function hashLong(input: DataView): bigint {
   }
   const lastSecretAt = SECRET.byteLength - STRIPE_BYTES - 7;
   accumulate(lanes, input, { at: length - STRIPE_BYTES, secretAt: lastSecretAt });
+
   let hash = BigInt(length) * PRIME64_1;
   for (let lane = 0; lane < 8; lane += 2) {
     const secretAt = 11 + lane * 8;
@@ -127,6 +129,7 @@ function hashLong(input: DataView): bigint {
       lanes[lane + 1]! ^ word(SECRET, secretAt + 8),
     );
   }
+
   return avalanche(toUint64(hash));
 }
 

@@ -47,26 +47,31 @@ function join(
   const { request, apiVersion } = call;
   const isUnknown = request.memberId === "";
   const memberId = isUnknown ? state.newShortUuid() : request.memberId;
+
   const refused = joinError(state, group, call, memberId);
   if (refused !== undefined) return refused;
   const isDynamic = request.groupInstanceId === null;
   if (isUnknown && isDynamic && apiVersion >= MEMBER_ID_FIRST_SINCE_VERSION) {
     return failedJoin(memberId, "MEMBER_ID_REQUIRED");
   }
+
   const found = findClassicMember(group, {
     memberId,
     instanceId: request.groupInstanceId,
     isNew: isUnknown,
   });
   if ("error" in found) return found;
+
   const subscription = readSubscription(request.protocols[0]!.metadata);
   if (subscription === undefined) {
     const message = "Malformed embedded consumer protocol in subscription deserialization.";
     return { error: "UNKNOWN_SERVER_ERROR", message };
   }
+
   const updated = withJoinRequest(found.member, call, subscription);
   const tooLarge = recordSizeError(step, group, { before: found.member, updated });
   if (tooLarge !== undefined) return tooLarge;
+
   // All checks have passed. No records are written before this point.
   const member = applyJoin(context, group, { call, found, updated, subscription });
   return {
@@ -94,8 +99,10 @@ function joinError(
         "because the group migration is disabled.",
     };
   }
+
   const full = groupSizeError(state, group, memberId);
   if (full !== undefined) return full;
+
   if (supportsSome(group, request.protocolType, request.protocols)) return undefined;
   return {
     error: "INCONSISTENT_GROUP_PROTOCOL",
@@ -127,6 +134,7 @@ function withJoinRequest(
   const isSame =
     member.classic?.sessionTimeoutMs === sessionTimeoutMs &&
     hasProtocols({ protocols: member.classic.supportedProtocols }, request.protocols);
+
   return {
     ...member,
     instanceId: request.groupInstanceId ?? member.instanceId,
@@ -164,6 +172,7 @@ function applyJoin(
   const last = instanceId === null ? undefined : group.staticMember(instanceId);
   const isDowngrade =
     last?.classic === null && canDowngrade(state, group, { without: [last], joiningCount: 1 });
+
   replaceStaticMember(step, group, found);
   const lastResolved = group.lastResolved;
   const change = writeSubscription(step, group, { before: found.member, updated });
@@ -177,8 +186,10 @@ function applyJoin(
     const reason = `${memberId} joined or changed its subscription`;
     refreshGroupEpoch(context, group, { hasChanged, reason });
   }
+
   const reported = partitionsById(subscription.ownedPartitions, state.topics);
   const next = { memberId, reported, hasSubscriptionChanged: hasChanged };
+
   if (isDowngrade) {
     const isStale = group.assignmentEpoch < group.groupEpoch;
     const member = isStale ? found.member : stepTowardsTarget(context, group, next);
@@ -186,8 +197,10 @@ function applyJoin(
     convertToClassicGroup(context, group, { without: [], generationId, reason });
     return member;
   }
+
   updateTarget(context, group);
   const member = stepTowardsTarget(context, group, next);
+
   cancelRejoin(step, group, memberId);
   armConsumerSession(context, groupId, member);
   armSync(step, group, member);

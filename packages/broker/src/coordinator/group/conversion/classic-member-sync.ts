@@ -17,6 +17,7 @@ export function syncInConsumerGroup(
   const { state, step } = context;
   const member = classicMemberOf(group, request);
   if ("error" in member) return member;
+
   const { memberId } = member;
   if (isOtherProtocol(member, request)) {
     const message = `Member ${memberId} requested a protocol other than the one selected for it.`;
@@ -27,8 +28,10 @@ export function syncInConsumerGroup(
     const message = `Member ${memberId} must rejoin because there is a newer assignment.`;
     return { error: "REBALANCE_IN_PROGRESS", message };
   }
+
   cancelSync(step, group, memberId);
   armConsumerSession(context, group.groupId, member);
+
   const { protocolType, protocolName } = request;
   const { topics } = state;
   const subscription = member.classic?.supportedProtocols[0]?.metadata ?? EMPTY_BYTES;

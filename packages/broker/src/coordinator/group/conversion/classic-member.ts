@@ -18,6 +18,7 @@ export function classicMemberOf(
       ? memberById(group, memberId)
       : memberByInstance(group, groupInstanceId, memberId);
   if ("error" in member) return member;
+
   const { classic, memberEpoch } = member;
   if (classic === null) {
     const message = `Member ${memberId} does not use the classic protocol.`;

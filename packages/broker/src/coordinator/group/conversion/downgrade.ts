@@ -57,13 +57,16 @@ export function convertToClassicGroup(
   const { groupId } = group;
   const removed = new Set(without.map(({ memberId }) => memberId));
   const converted = classicGroupFrom(state, group, removed, generationId);
+
   for (const memberId of group.members.keys()) endConsumerSession(step, group, memberId);
   for (const record of consumerGroupTombstones(group)) step.write(record);
+
   const assignments = Array.from(
     converted.members.values(),
     ({ memberId, assignment }) => [memberId, assignment] as const,
   );
   step.write(groupRecord(converted, step.nowMs, new Map(assignments)));
+
   const classic = state.classicGroupOf(groupId);
   for (const member of classic.members.values()) {
     // The record stores only one protocol per member. Keep the others in memory for later
@@ -71,6 +74,7 @@ export function convertToClassicGroup(
     member.protocols = converted.members.get(member.memberId)!.protocols;
     armSession(step, classic, member);
   }
+
   step.note(`group ${groupId} was converted to a classic group.`);
   if (reason !== undefined) prepareRebalance(context, classic, reason);
 }
@@ -87,12 +91,14 @@ function classicGroupFrom(
   for (const member of group.members.values()) {
     if (!removed.has(member.memberId)) converted.add(classicMember(member));
   }
+
   converted.protocolName = chooseProtocol(converted);
   for (const member of converted.members.values()) {
     const subscription = metadataOf(member, converted.protocolName);
     const target = group.targetOf(member.memberId);
     member.assignment = writeAssignment(target, { topics, subscription });
   }
+
   return converted;
 }
 

@@ -63,6 +63,7 @@ export function convertToConsumerGroup(
 ): void {
   const { step } = context;
   const { groupId } = classic;
+
   for (const member of classic.members.values()) {
     replyToJoin(step, member, failedJoin(member.memberId, "REBALANCE_IN_PROGRESS"));
   }
@@ -70,8 +71,10 @@ export function convertToConsumerGroup(
   for (const memberId of classic.pendingMembers) endSession(step, classic, memberId);
   cancelSyncTimer(step, classic);
   step.cancel(timerKeys.join(groupId));
+
   step.write(groupTombstone(groupId));
   for (const record of upgrade.records) step.write(record);
+
   for (const member of upgrade.group.members.values()) {
     armConsumerSession(context, groupId, member);
   }
@@ -143,6 +146,7 @@ function consumerMember(
       "to a default assignor before re-attempting the upgrade."
     );
   }
+
   return {
     ...newConsumerMember(member.memberId),
     memberEpoch: epoch,

@@ -36,8 +36,10 @@ export function commitOffsets(context: GroupContext, call: OffsetCommitCall): vo
     step.reply(to, failedCommit(request, error));
     return;
   }
+
   keepAlive(context, request);
   const { offsetMetadataBytesMax } = state.config;
+
   step.reply(to, {
     topics: request.topics.map((topic) => ({
       name: topic.name,

@@ -36,6 +36,7 @@ export function commitTransactionalOffsets(
     step.reply(to, failedTxnOffsetCommit(request, error));
     return;
   }
+
   const { offsetMetadataBytesMax } = state.config;
   step.reply(to, {
     throttleTimeMs: 0,
@@ -46,6 +47,7 @@ export function commitTransactionalOffsets(
         if ((committedMetadata ?? "").length > offsetMetadataBytesMax) {
           return { partitionIndex, errorCode: codeOf("OFFSET_METADATA_TOO_LARGE") };
         }
+
         const { nowMs } = step;
         // Kafka 4.3 writes no topic id here, so it cannot detect a recreated topic.
         const topicId = state.topics.byName(name)?.id ?? ZERO_UUID;

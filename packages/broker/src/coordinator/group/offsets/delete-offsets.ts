@@ -22,6 +22,7 @@ export function deleteOffsets(
     step.reply(to, failedOffsetDelete("NON_EMPTY_GROUP"));
     return;
   }
+
   const topics = request.topics.map(({ name, partitions }) => {
     const isRead = group.isSubscribedTo(name);
     const errorCode = codeOf(isRead ? "GROUP_SUBSCRIBED_TO_TOPIC" : "NONE");
@@ -36,6 +37,7 @@ export function deleteOffsets(
       }),
     };
   });
+
   step.reply(to, { errorCode: 0, throttleTimeMs: 0, topics });
 }
 

@@ -54,8 +54,10 @@ function expireGroup({ state, step }: GroupContext, group: Group): void {
       if (isDue && !offsets.isPending(groupId, topic, partition)) due.push({ topic, partition });
     }
   }
+
   for (const { topic, partition } of due) step.write(offsetTombstone(groupId, topic, partition));
   if (due.length > 0) step.note(`group ${groupId}: ${due.length} offsets have expired.`);
+
   const hasNoOffsets = offsets.topicsOf(groupId).size === 0 && !offsets.hasPending(groupId);
   if (hasNoOffsets && group.state === "Empty" && !hasPendingMembers(group))
     removeEmptyGroup(step, group);

@@ -64,6 +64,7 @@ export function fetchOffsets(
       name,
       partitionIndexes: [...partitions.keys()].filter((index) => find(name, index) !== undefined),
     })).filter(({ partitionIndexes }) => partitionIndexes.length > 0);
+
   return requested.map(({ name, partitionIndexes }) => ({
     name,
     partitions: Array.from(partitionIndexes, (index) =>

@@ -20,6 +20,7 @@ export function describeGroup(
     const errorMessage = `Group ${groupId} ${problem}.`;
     return { ...errorDescription(groupId, "GROUP_ID_NOT_FOUND", "Dead"), errorMessage };
   }
+
   const isStable = group.state === "Stable";
   return {
     ...errorDescription(groupId, "NONE", group.state),

@@ -22,8 +22,10 @@ export function completeOperation(
   const group = state.groups.get(groupId);
   // The shard was reloaded in the meantime, which failed the waiting requests.
   if (group?.type !== "share" || group.operation !== operation) return;
+
   group.operation = undefined;
   recordResults(context, group, results);
+
   const failure = results.find(({ error }) => error !== "NONE");
   if (to === undefined) {
     if (failure === undefined) group.failureCount = 0;
@@ -34,6 +36,7 @@ export function completeOperation(
   } else {
     step.reply(to, results);
   }
+
   if (group.state === "Empty") return;
   refreshGroup(context, group);
   completeJoins(context, group);

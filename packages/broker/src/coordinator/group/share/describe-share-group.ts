@@ -8,6 +8,7 @@ import { findShareGroup } from "./find-share-group.ts";
 export function describeShareGroup(state: GroupShardState, groupId: string): DescribedGroup {
   const group = findShareGroup(state, groupId);
   if ("error" in group) return undescribedShareGroup(groupId, group.error, group.message);
+
   const { topics } = state;
   return {
     errorCode: 0,

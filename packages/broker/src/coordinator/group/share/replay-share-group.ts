@@ -31,6 +31,7 @@ export function isShareGroupRecord(record: GroupRecord): record is ShareGroupRec
 export function replayShareGroup(state: GroupShardState, record: ShareGroupRecord): void {
   const { groupId } = record.key;
   if (record.value === null && state.groups.get(groupId)?.type !== "share") return;
+
   const group = state.shareGroupOf(groupId);
   switch (record.type) {
     case "ShareGroupMetadata":

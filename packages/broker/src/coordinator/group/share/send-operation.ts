@@ -51,6 +51,7 @@ function latestResolver(
   // A client often sets `earliest` through another broker just before it joins. Storing the latest
   // offset because of a stale config would skip the existing records permanently.
   const caughtUp = unresolved.length > 0 ? services.catchUp() : undefined;
+
   return async ({ topicId, partition }) => {
     await caughtUp;
     if (services.shareGroupConfig(groupId).autoOffsetReset !== "latest") return UNSET;

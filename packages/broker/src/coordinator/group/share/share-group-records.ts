@@ -79,6 +79,7 @@ export function stateTopicsRecord(
 ): GroupRecord {
   const topics = Array.from(stateTopics, ([topicId, topic]) => ({ topicId, ...topic }));
   const isNew = (topic: StateTopic): boolean => topic.initialized.size === 0 && !topic.isDeleting;
+
   const [initializingTopics = [], initializedTopics = []] = (
     ["initializing", "initialized"] as const
   ).map((phase) =>
@@ -90,6 +91,7 @@ export function stateTopicsRecord(
         partitions: [...partitions],
       })),
   );
+
   const deletingTopics = topics.filter(({ isDeleting }) => isDeleting);
   const value = { initializingTopics, initializedTopics, deletingTopics };
   return { type: "ShareGroupStatePartitionMetadata", key: { groupId }, version: 0, value };

@@ -46,6 +46,7 @@ export function shareGroupHeartbeat(
   const { groupId, memberId, memberEpoch, subscribedTopicNames } = call.request;
   const error = checkShareMember(state, call.request) ?? updateMember(context, call);
   if (error !== undefined) return step.reply(to, failedHeartbeat(error));
+
   const group = state.shareGroupOf(groupId);
   if (memberEpoch === LEAVE_EPOCH) {
     removeShareMember(context, group, memberId, "left");
@@ -57,8 +58,10 @@ export function shareGroupHeartbeat(
       heartbeatIntervalMs: 0,
     });
   }
+
   armSession(context, groupId, memberId);
   if (group.isMetadataStale) refreshGroup(context, group);
+
   const { waitingJoins, operation } = group;
   if (memberEpoch === JOIN_EPOCH && operation !== undefined && !waitingJoins.has(memberId)) {
     if (waitingJoins.size === 0)
@@ -115,6 +118,7 @@ function updateMember(context: GroupContext, call: ShareHeartbeatCall): ApiError
   const { state, step } = context;
   const { groupId, memberId, memberEpoch } = call.request;
   if (memberEpoch === LEAVE_EPOCH) return undefined;
+
   const existing = state.groups.get(groupId);
   const before = existing?.type === "share" ? existing.members.get(memberId) : undefined;
   const after = metadataOf(call, before);
@@ -122,6 +126,7 @@ function updateMember(context: GroupContext, call: ShareHeartbeatCall): ApiError
     before !== undefined && isSameSet(before.subscribedTopicNames, after.subscribedTopicNames);
   const clientFields = ["rackId", "clientId", "clientHost"] as const;
   if (hasSameTopics && clientFields.every((name) => before[name] === after[name])) return undefined;
+
   const record = memberRecord({ groupId, memberId }, after);
   if (!step.fits(record, `the subscription of member ${memberId} of group ${groupId}`)) {
     return {
@@ -129,12 +134,14 @@ function updateMember(context: GroupContext, call: ShareHeartbeatCall): ApiError
       message: "The subscription is too large to store. Subscribe to fewer topics.",
     };
   }
+
   step.isDivisible = true;
   const group = state.shareGroupOf(groupId);
   addCreatedTopics(context, group);
   addExistingTopics(context, group, after.subscribedTopicNames);
   step.write(record);
   if (hasSameTopics) return undefined;
+
   group.isMetadataStale = true;
   const change = before === undefined ? "joined" : "changed its subscription";
   bumpGroupEpoch(context, group, `member ${memberId} ${change}`);
@@ -189,12 +196,14 @@ export function removeShareMember(
 ): void {
   const { step } = context;
   const { groupId, waitingJoins } = group;
+
   // Initialize new partitions before the member is removed. It may be the last subscriber of a
   // topic that was created after the member's last heartbeat.
   initializeNewPartitions(context, group);
   for (const record of memberTombstones(groupId, memberId)) step.write(record);
   bumpGroupEpoch(context, group, `member ${memberId} ${reason}`);
   step.cancel(timerKeys.session(groupId, memberId));
+
   const join = waitingJoins.get(memberId);
   if (join === undefined) return;
   step.reply(join, failedHeartbeat(unknownMember({ groupId, memberId })));

@@ -33,6 +33,7 @@ export function assignShared(
     load: 0,
     totalLoad: 0,
   }));
+
   const bySubscribers = groupBy(assignable, ([topicId]) =>
     members.map(({ topicIds }) => Number(topicIds.has(topicId))).join(""),
   );
@@ -43,6 +44,7 @@ export function assignShared(
     );
     distribute(partitions, subscribers);
   }
+
   return new Map(members.map(({ memberId, assigned }) => [memberId, assigned]));
 }
 
@@ -51,6 +53,7 @@ function distribute(partitions: readonly Partition[], members: readonly Member[]
   const quota = Math.floor((sharing * partitions.length) / members.length);
   // This many members get one partition more than the quota.
   let extraCount = (sharing * partitions.length) % members.length;
+
   for (const member of members) {
     const kept = partitions
       .filter(({ topicId, index }) => member.target.get(topicId)?.has(index))
@@ -60,6 +63,7 @@ function distribute(partitions: readonly Partition[], members: readonly Member[]
     member.load = 0;
     for (const partition of kept) assign(partition, member);
   }
+
   for (const partition of partitions) {
     while (partition.members.size < sharing) {
       const leastLoaded = members

@@ -94,6 +94,7 @@ export function startOperation(
       );
     }
   }
+
   step.write(stateTopicsRecord(groupId, topics));
   group.operation = { ...operation, groupId, stateEpoch: groupEpoch };
   step.effect(group.operation);
@@ -109,6 +110,7 @@ export function recordResults(
   for (const [topicId, topicPartitions] of groupBy(results, (each) => each.topicId)) {
     const topic = topics.get(topicId);
     if (topic === undefined) continue;
+
     const done = topicPartitions
       .filter(({ error }) => error === "NONE")
       .map(({ partition }) => partition);
@@ -121,6 +123,7 @@ export function recordResults(
       topics.delete(topicId);
     }
   }
+
   step.write(stateTopicsRecord(group.groupId, topics));
 }
 

@@ -56,6 +56,7 @@ export class ClassicMember implements GroupMember {
     const { assignors } = settings;
     const { clock } = cluster.runtime;
     this.#options = options;
+
     this.#rules = new ClassicRules({
       groupId: settings.groupId,
       isCooperative: assignors.every(({ isCooperative }) => isCooperative === true),
@@ -64,6 +65,7 @@ export class ClassicMember implements GroupMember {
     });
     this.#coordinator = new GroupCoordinator(cluster, settings.groupId);
     this.#commits = new CommitCalls({ cluster, settings, coordinator: this.#coordinator });
+
     this.#heartbeats = new HeartbeatTimer({
       clock,
       logger: loggerOf({ cluster, settings }),
@@ -78,6 +80,7 @@ export class ClassicMember implements GroupMember {
     });
     this.#leader = new GroupLeader({ cluster, assignors, watch: this.#watch });
     this.#backoff = new RejoinBackoff(cluster, settings);
+
     this.#loop = new MemberLoop({
       clock: cluster.testHooks.closeClock,
       next: () => this.#rules.next(),
@@ -145,6 +148,7 @@ export class ClassicMember implements GroupMember {
 
   async #take(step: ClassicStep, signal: AbortSignal): Promise<void> {
     const { owner } = this.#options;
+
     switch (step.kind) {
       case "join":
         // After a backoff, the state machine may require another step first.
@@ -180,11 +184,13 @@ export class ClassicMember implements GroupMember {
     const { groupId, sessionTimeoutMs, groupInstanceId, maxPollIntervalMs } = settings;
     const { memberId, joinReason, lastAssignment, owned, topics } = this.#rules;
     const leaveCount = this.#leaveCount;
+
     if (owned.length === 0) this.#heartbeats.stop();
     if (this.#staleMemberId !== undefined) void this.#leaveAs(this.#staleMemberId, "it rejoins");
     this.#rules.joining();
     this.#options.owner.lease?.joining();
     this.#options.owner.joining?.();
+
     const subscription = {
       topics: topics.toSorted(compareText),
       ownedPartitions: owned,
@@ -196,6 +202,7 @@ export class ClassicMember implements GroupMember {
       const userData = assignor.userData?.(lastAssignment) ?? null;
       return { name: assignor.name, metadata: subscriptionBytes({ ...subscription, userData }) };
     });
+
     const response = await this.#coordinator.request(
       joinGroupCall,
       {
@@ -212,12 +219,14 @@ export class ClassicMember implements GroupMember {
     );
     // The member left while the request was in flight. Heartbeats would keep it in the group.
     if (leaveCount !== this.#leaveCount) return;
+
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       this.#rules.joinRefused(error, response.memberId);
       this.#backoff.rejected(error);
       return;
     }
+
     this.#joined = response;
     this.#rules.joined(response);
     this.#options.owner.joined?.(response);
@@ -243,6 +252,7 @@ export class ClassicMember implements GroupMember {
     const { memberId, generationId } = this.#rules;
     const isLeader = joined.leader === memberId;
     if (!isLeader) this.#leader.resign();
+
     const sentMs = this.#options.cluster.runtime.clock.monotonicMs();
     const response = await this.#coordinator.request(
       syncGroupCall,
@@ -257,14 +267,17 @@ export class ClassicMember implements GroupMember {
       },
       { waitsMs: maxPollIntervalMs, signal },
     );
+
     const error = errorByCode(response.errorCode);
     if (error !== "NONE") {
       this.#rules.syncRefused(error);
       this.#backoff.rejected(error);
       return;
     }
+
     this.#backoff.synced();
     this.#renewLease(sentMs, "NONE");
+
     const assignment = readAssignment(response.assignment);
     const { assignors } = this.#options.settings;
     const assignor = assignors.find(({ name }) => name === joined.protocolName);
@@ -276,6 +289,7 @@ export class ClassicMember implements GroupMember {
     const { groupId, groupInstanceId, sessionTimeoutMs: timeoutMs } = this.#options.settings;
     const { memberId, generationId, needsHeartbeats } = this.#rules;
     if (!needsHeartbeats) return;
+
     const request = { groupId, generationId, memberId, groupInstanceId };
     const { cluster, owner } = this.#options;
     const sentMs = cluster.runtime.clock.monotonicMs();
@@ -284,6 +298,7 @@ export class ClassicMember implements GroupMember {
         timeoutMs,
         rules: errorRules.heartbeat,
       });
+
       const error = errorByCode(response.errorCode);
       if (error !== "NONE") this.#rules.heartbeatRefused(error, generationId);
       this.#backoff.heartbeatAnswered(error);
@@ -293,6 +308,7 @@ export class ClassicMember implements GroupMember {
       // The coordinator is unreachable. A later response will show whether the member was removed.
       owner.heartbeatFailed?.(toError(error));
     }
+
     this.#loop.wake();
   }
 

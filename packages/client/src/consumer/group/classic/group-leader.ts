@@ -51,12 +51,14 @@ export class GroupLeader {
     const names = isOpaque
       ? (assignor.topicsOf?.(joined) ?? this.#options.watch.names)
       : [...new Set(members.flatMap(({ topics }) => topics))];
+
     await this.#refreshMetadata(names);
     this.#lastAssigned = { names, snapshot: "" };
     this.#lastAssigned = { names, snapshot: this.#snapshot() };
     // A static leader has rejoined, and the coordinator still has the assignment (KIP-814).
     if (skipAssignment) return [];
     if (isOpaque) return assignor.assignBytes(joined);
+
     const assignment = assignor.assign({ members, topics: this.#racks(names) });
     if (assignor.isCooperative === true) checkCooperation(assignor.name, members, assignment);
     return members.map(({ memberId }) => ({
@@ -113,10 +115,12 @@ function checkCooperation(
       owners.set(`${topic}-${partition}`, memberId);
     }
   }
+
   for (const [memberId, partitions] of assignment) {
     for (const { topic, partition } of partitions) {
       const owner = owners.get(`${topic}-${partition}`);
       if (owner === undefined || owner === memberId) continue;
+
       throw new TypeError(
         `assignor ${name}: it assigned ${topic}-${partition} to ${memberId} while ${owner} ` +
           "owns it. A cooperative assignor must leave a partition unassigned until its owner " +

@@ -63,6 +63,7 @@ export class ConsumerProtocolMember implements GroupMember {
     );
     this.#memberId = settings.previousMemberId ?? randomUuid(cluster.runtime.random);
     this.#mayHoldInstanceId = settings.previousMemberId !== undefined;
+
     this.#rules = new ConsumerProtocolRules({
       groupId: settings.groupId,
       memberId: this.#memberId,
@@ -77,6 +78,7 @@ export class ConsumerProtocolMember implements GroupMember {
     this.#sessionTimeout =
       owner.lease &&
       new SessionTimeout({ settings, coordinator: this.#coordinator, lease: owner.lease });
+
     this.#heartbeats = new HeartbeatTimer({
       clock,
       logger: loggerOf({ cluster, settings }),
@@ -88,6 +90,7 @@ export class ConsumerProtocolMember implements GroupMember {
       onUpdate: () => this.#onChanged(),
       onError: (error) => owner.membershipFailed(error),
     });
+
     this.#loop = new MemberLoop({
       clock: cluster.testHooks.closeClock,
       next: () => this.#rules.next(),
@@ -185,6 +188,7 @@ export class ConsumerProtocolMember implements GroupMember {
 
   async #beat(): Promise<void> {
     if (!this.#rules.needsHeartbeats) return;
+
     const { request, snapshot } = this.#rules.heartbeat();
     const { cluster, owner } = this.#options;
     const sentMs = cluster.runtime.clock.monotonicMs();
@@ -194,6 +198,7 @@ export class ConsumerProtocolMember implements GroupMember {
       });
       // The member left while the request was in flight.
       if (!this.#rules.needsHeartbeats) return;
+
       const error = errorByCode(response.errorCode);
       owner.heartbeatAnswered?.(error);
       if (error === "NONE") {
@@ -201,6 +206,7 @@ export class ConsumerProtocolMember implements GroupMember {
         this.#errorReporter.recovered();
         if (request.memberEpoch === 0) this.#watchSlowJoin();
         this.#rules.onResponse(response, snapshot, cluster.runtime.clock.monotonicMs());
+
         const { isAwaitingAssignment } = this.#rules;
         const intervalMs = response.heartbeatIntervalMs;
         this.#heartbeats.start(
@@ -214,6 +220,7 @@ export class ConsumerProtocolMember implements GroupMember {
       else this.#rules.failed(toError(error));
       owner.heartbeatFailed?.(toError(error));
     }
+
     this.#onChanged();
   }
 

@@ -199,6 +199,7 @@ export class ConsumerProtocolRules {
       subscribedTopicNames: names,
       subscribedTopicRegex: pattern ?? this.#noPattern,
     };
+
     return {
       snapshot,
       request: {

@@ -23,6 +23,7 @@ function assign({ members, topics }: GroupToAssign): Map<string, PartitionsByTop
   for (const [, { topicIds }] of inOrder) {
     for (const id of topicIds) subscribers.set(id, (subscribers.get(id) ?? 0) + 1);
   }
+
   const cursors = new Map<string, RangeCursor>();
   for (const [id, subscriberCount] of subscribers) {
     const { partitionCount } = topics.get(id)!;
@@ -33,6 +34,7 @@ function assign({ members, topics }: GroupToAssign): Map<string, PartitionsByTop
       next: 0,
     });
   }
+
   return new Map(
     inOrder.map(([memberId, { topicIds }]) => {
       const ranges = new Map<string, ReadonlySet<number>>();

@@ -41,6 +41,7 @@ function topicAssignments({ members, topics }: GroupToAssign): TopicAssignment[]
     }
     index += 1;
   }
+
   return Array.from(subscribers, ([id, memberIndexes]) => ({
     id,
     idBits: uuidBits(id),

@@ -43,6 +43,7 @@ function unassignedPartitions(
       for (const partition of partitions) owned.add(partition);
     }
   }
+
   const unassigned: UnassignedPartition[] = [];
   for (const topicId of topicIds) {
     const owned = ownedBy.get(topicId);
@@ -50,6 +51,7 @@ function unassignedPartitions(
       if (owned?.has(partition) !== true) unassigned.push({ topicId, partition });
     }
   }
+
   return unassigned;
 }
 
@@ -65,22 +67,26 @@ function keep(
   const minQuota = Math.floor(partitionCount / members.size);
   let extras = partitionCount % members.size;
   let membersLeft = members.size;
+
   const shares: Share[] = [];
   for (const [memberId, { target }] of members) {
     let mayHaveExtra = extras > 0;
     const quota = minQuota + (mayHaveExtra ? 1 : 0);
     const { kept, count } = keepUpToQuota(target, { topicIds, quota, unassigned });
     let missing = quota - count;
+
     // While more members than extra partitions remain, leave the extra for a later member that may
     // already own one. This avoids moving a partition.
     if (missing > 0 && mayHaveExtra && membersLeft > extras) {
       missing -= 1;
       mayHaveExtra = false;
     }
+
     if (mayHaveExtra) extras -= 1;
     membersLeft -= 1;
     shares.push({ memberId, kept, missing });
   }
+
   return shares;
 }
 
@@ -93,22 +99,26 @@ function keepUpToQuota(
   const kept = new Map<string, ReadonlySet<number>>();
   let count = 0;
   let keepsAll = true;
+
   for (const [topicId, partitions] of target) {
     if (!topicIds.has(topicId)) {
       keepsAll = false;
       continue;
     }
+
     const retained = [...partitions].slice(0, quota - count);
     count += retained.length;
     if (retained.length === partitions.size) {
       kept.set(topicId, partitions);
       continue;
     }
+
     keepsAll = false;
     if (retained.length > 0) kept.set(topicId, new Set(retained));
     for (const partition of [...partitions].slice(retained.length))
       unassigned.push({ topicId, partition });
   }
+
   return { kept: keepsAll ? target : kept, count };
 }
 

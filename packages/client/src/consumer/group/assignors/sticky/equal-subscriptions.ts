@@ -112,9 +112,11 @@ class EqualDivision {
         turn = this.#belowMinQuota.length === 0 ? 0 : next % this.#belowMinQuota.length;
         return false;
       }
+
       const evenIndex = this.#nearest(this.#atMinQuota, partition, 0);
       const memberAtMin = this.#atMinQuota[evenIndex];
       if (memberAtMin === undefined) return true;
+
       this.#atMinQuota.splice(evenIndex, 1);
       this.#countExtraQuota();
       this.#assign(partition, memberAtMin);
