@@ -20,43 +20,43 @@ export function checkLock(tree: Tree): Finding[] {
   const file = tree.find((each) => each.path === lockName);
   if (file === undefined) return [{ file: lockName, message: "is missing. Run npm install." }];
   const lock: { packages: Record<string, LockEntry> } = JSON.parse(file.text);
-  return Object.entries(lock.packages).flatMap(([packagePath, entry]) => [
-    ...addressFinding(packagePath, entry),
-    ...missingFindings(lock.packages, packagePath, entry),
+  return Object.entries(lock.packages).flatMap(([key, entry]) => [
+    ...addressFinding(key, entry),
+    ...missingFindings(lock.packages, key, entry),
   ]);
 }
 
-function addressFinding(packagePath: string, entry: LockEntry): Finding[] {
+function addressFinding(key: string, entry: LockEntry): Finding[] {
   if (entry.resolved === undefined || !/^[a-z+]+:\/\//.test(entry.resolved)) return [];
   return [
     {
       file: lockName,
-      message: `${packagePath} has a download address. .npmrc must say omit-lockfile-registry-resolved=true; write the lock again.`,
+      message: `${key} has a download address. .npmrc must say omit-lockfile-registry-resolved=true; write the lock again.`,
     },
   ];
 }
 
 function missingFindings(
   packages: Readonly<Record<string, LockEntry>>,
-  packagePath: string,
+  key: string,
   entry: LockEntry,
 ): Finding[] {
   const needed = Object.keys({ ...entry.dependencies, ...entry.optionalDependencies });
   return needed
-    .filter((name) => !isLocked(packages, packagePath, name))
+    .filter((name) => !isLocked(packages, key, name))
     .map((name) => ({
       file: lockName,
-      message: `${packagePath || "the root"} needs ${name}, which the lock lacks: npm ci will refuse it. Pin a version whose packages all exist.`,
+      message: `${key || "the root"} needs ${name}, which the lock lacks: npm ci will refuse it. Pin a version whose packages all exist.`,
     }));
 }
 
 /** Follows Node.js module resolution: the package's directory, then each parent directory. */
 function isLocked(
   packages: Readonly<Record<string, LockEntry>>,
-  packagePath: string,
+  key: string,
   name: string,
 ): boolean {
-  for (let directory = packagePath; ; directory = parentOf(directory)) {
+  for (let directory = key; ; directory = parentOf(directory)) {
     if (packages[`${directory === "" ? "" : `${directory}/`}node_modules/${name}`] !== undefined)
       return true;
     if (directory === "") return false;

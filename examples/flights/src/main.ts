@@ -52,7 +52,7 @@ async function main(): Promise<number> {
 /** Returns the exit code, which is 0 if both topics match the file. */
 async function compare(bootstrapServers: string, count: number): Promise<number> {
   const file = await openFlights();
-  const expected = await step(`counting ${formatNumber(count)} flights in the file`, async () => {
+  const expected = await step(`counting ${format(count)} flights in the file`, async () => {
     const tally = new Tally(PARTITIONS);
     const partitionOf = partitionerOf("flights", PARTITIONS);
     for await (const chunk of readFlights(file, count)) {
@@ -70,14 +70,14 @@ async function compare(bootstrapServers: string, count: number): Promise<number>
     const tally = await step(`reading ${topic} with naru consume`, () =>
       consumeAndCount(bootstrapServers, topic, PARTITIONS),
     );
-    console.log(`\n${chartOf(`${topic}, ${formatNumber(tally.count)} records`, tally)}\n`);
+    console.log(`\n${chartOf(`${topic}, ${format(tally.count)} records`, tally)}\n`);
     found.push(...differences(topic, expected, tally));
   }
   for (const line of found) console.error(line);
   const airports = expected.partitions.reduce((sum, keys) => sum + keys.size, 0);
   if (found.length > 0) return 1;
   console.log(
-    `Both topics hold the ${formatNumber(count)} flights of the file: the same for each of ${airports} airports and ${PARTITIONS} partitions.`,
+    `Both topics hold the ${format(count)} flights of the file: the same for each of ${airports} airports and ${PARTITIONS} partitions.`,
   );
   return 0;
 }
@@ -89,7 +89,7 @@ async function step<T>(description: string, work: () => Promise<T>): Promise<T> 
   return result;
 }
 
-function formatNumber(value: number): string {
+function format(value: number): string {
   return value.toLocaleString("en-US");
 }
 

@@ -70,7 +70,7 @@ export class GroupClient {
     return errorByCode(response.members[0]?.errorCode ?? response.errorCode);
   }
 
-  /** Commits an offset for partition 0 of a topic. Without `member`, commits like an admin client. */
+  /** Commits an offset for partition 0 of a topic. Without `member`, acts as an admin client. */
   async commit(
     groupId: string,
     what: { topic: string; offset: number; topicId?: string; member?: Joined },

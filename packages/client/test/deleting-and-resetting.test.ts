@@ -28,15 +28,13 @@ async function withRecords(
       [first, 3, 20],
       [second, 5, 12],
     ] as const) {
-      await kafka
-        .producer()
-        .send(
-          Array.from({ length }, (_, index) => ({
-            ...topicPartition,
-            value: "",
-            timestamp: 10 * index,
-          })),
-        );
+      await kafka.producer().send(
+        Array.from({ length }, (_, index) => ({
+          ...topicPartition,
+          value: "",
+          timestamp: 10 * index,
+        })),
+      );
       const deleted = await admin.deleteRecords([{ ...topicPartition, beforeOffset }]);
       assert.deepEqual(deleted, [{ ...topicPartition, lowWatermark: beforeOffset }]);
     }

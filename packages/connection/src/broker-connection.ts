@@ -126,7 +126,7 @@ export class BrokerConnection implements Receiver {
   #connection: Connection | undefined;
   #correlationId = 0;
   /** Requests held until authentication completes. Undefined if none is in progress. */
-  #corkedWrites: Uint8Array[][] | undefined;
+  #heldWrites: Uint8Array[][] | undefined;
   /** Aborts authentication when the connection closes, even while it waits for a token. */
   #abortLogin: ((error: Error) => void) | undefined;
   /** Whether the broker has responded to any request other than ApiVersions. */
@@ -234,9 +234,8 @@ export class BrokerConnection implements Receiver {
       writer.reset();
       return Promise.reject(encodingError(this.#name, call.api, version, error));
     }
-    if (this.#corkedWrites === undefined || options.isLogin === true)
-      this.#connection?.write(chunks);
-    else this.#corkedWrites.push(chunks);
+    if (this.#heldWrites === undefined || options.isLogin === true) this.#connection?.write(chunks);
+    else this.#heldWrites.push(chunks);
 
     const response = new Promise<Response>((resolve, reject) => {
       const timeoutMs = options.timeoutMs ?? this.#options.requestTimeoutMs;
@@ -273,8 +272,8 @@ export class BrokerConnection implements Receiver {
     const { renewLoginBeforeMs = Infinity } = this.#options;
     if (sasl === undefined) return;
     this.#renewAtMs = Number.POSITIVE_INFINITY;
-    const corkedWrites: Uint8Array[][] = [];
-    this.#corkedWrites = corkedWrites;
+    const heldWrites: Uint8Array[][] = [];
+    this.#heldWrites = heldWrites;
     const beganMs = runtime.clock.monotonicMs();
 
     const onTimeout = (): void =>
@@ -304,8 +303,8 @@ export class BrokerConnection implements Receiver {
     }
 
     this.#hasAuthenticated = true;
-    this.#corkedWrites = undefined;
-    for (const chunks of corkedWrites) this.#connection?.write(chunks);
+    this.#heldWrites = undefined;
+    for (const chunks of heldWrites) this.#connection?.write(chunks);
   }
 
   /**

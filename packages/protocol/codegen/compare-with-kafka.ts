@@ -46,8 +46,8 @@ export function parseKafkaJson(text: string): KafkaMessage {
 }
 
 /**
- * Returns one sentence per difference between `naruMessages` and Kafka's definitions, which are given as
- * text by file name. Documentation is not compared.
+ * Returns one sentence per difference between `naruMessages` and Kafka's definitions, which are
+ * given as text by file name. Documentation is not compared.
  */
 export function compareMessages(
   naruMessages: readonly Message[],

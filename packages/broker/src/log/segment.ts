@@ -429,8 +429,8 @@ export class Segment {
   }
 
   /**
-   * Sets the log file's temporary suffix, or removes it if `fileSuffix` is empty. Returns the new path
-   * in an array, which is empty if nothing was renamed. Current readers keep the open file.
+   * Sets the log file's temporary suffix, or removes it if `fileSuffix` is empty. Returns the new
+   * path in an array, which is empty if nothing was renamed. Current readers keep the open file.
    */
   renameLog(fileSuffix: string): Promise<string[]> {
     return renameSegmentFiles(this.#context.disk, [this], fileSuffix);

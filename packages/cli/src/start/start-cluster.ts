@@ -43,24 +43,11 @@ export async function startCluster(
   }
   const { shared, firstMetricsPort } = await readSettings(options, services, secure);
 
-  const begin = (
-    name: string,
-    port: number,
-    roleArgs: readonly string[],
-    index = brokers,
-  ): Member => {
-    const storageArgs = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
+  const begin = (name: string, port: number, role: readonly string[], index = brokers): Member => {
+    const storage = options.memory ? ["--memory"] : ["--data-dir", `${dataDir}/${name}`];
     const metricsPort = firstMetricsPort && firstMetricsPort + index;
     const metrics = metricsPort === undefined ? [] : ["--metrics-port", String(metricsPort)];
-    const args = [
-      "start",
-      ...roleArgs,
-      "--port",
-      String(port),
-      ...metrics,
-      ...storageArgs,
-      ...shared,
-    ];
+    const args = ["start", ...role, "--port", String(port), ...metrics, ...storage, ...shared];
     const node = startProcess(
       name,
       options.resetPassword && name === "broker-1" ? [...args, "--reset-password"] : args,

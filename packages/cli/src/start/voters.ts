@@ -36,7 +36,7 @@ export function votersIn(entries: readonly ConfigEntry[]): Voters | undefined {
   return localVoter && { own: localVoter, others: all.filter((each) => each !== localVoter) };
 }
 
-/** Returns the settings of --voters. `userEntries` are the other settings that the user has passed. */
+/** Returns the settings of --voters. `userEntries` are the user's other settings. */
 export function voterEntries(
   { voters, host }: Pick<StartOptions, "voters" | "host">,
   userEntries: readonly ConfigEntry[],

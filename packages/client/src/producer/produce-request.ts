@@ -82,18 +82,18 @@ export function partitionResponses(
 
 /** Returns the error for a rejected batch, with the broker's message if it sent one. */
 export function produceError(
-  errorLocation: ErrorPlace,
+  source: ErrorPlace,
   { errorCode, errorMessage }: PartitionResponse,
 ): ProtocolError {
   const error = errorByCode(errorCode);
   const reason = errorMessage ?? `Produce failed with ${error}.`;
-  const message = `${errorLocation.topic}-${errorLocation.partition}: ${reason}${idempotenceAdvice(error)}`;
-  return new ProtocolError(error, message, errorLocation);
+  const message = `${source.topic}-${source.partition}: ${reason}${idempotenceAdvice(error)}`;
+  return new ProtocolError(error, message, source);
 }
 
 /** Returns a lookup of each record's error, if the broker identified invalid records (KIP-467). */
 export function recordErrorOf(
-  errorLocation: ErrorPlace,
+  source: ErrorPlace,
   { errorCode, recordErrors }: PartitionResponse,
 ): (index: number) => Error | undefined {
   if (recordErrors.length === 0) return () => undefined;
@@ -101,18 +101,16 @@ export function recordErrorOf(
   const reasons = new Map(
     recordErrors.map((record) => [record.batchIndex, record.batchIndexErrorMessage]),
   );
-  const name = `${errorLocation.topic}-${errorLocation.partition}`;
+  const name = `${source.topic}-${source.partition}`;
   const code = errorByCode(errorCode);
   const ownError = (index: number): Error => {
     const reason = reasons.get(index) ?? "the broker rejected this record as invalid.";
-    return new ProtocolError(code, `${name}: ${reason}`, errorLocation);
+    return new ProtocolError(code, `${name}: ${reason}`, source);
   };
 
   // Only the errors of valid records have a `cause`, so callers can distinguish them.
   const cause = ownError(recordErrors[0]!.batchIndex);
   const message = `${name}: not written, because another record in its batch was invalid.`;
   return (index) =>
-    reasons.has(index)
-      ? ownError(index)
-      : new ProtocolError(code, message, { ...errorLocation, cause });
+    reasons.has(index) ? ownError(index) : new ProtocolError(code, message, { ...source, cause });
 }

@@ -28,8 +28,8 @@ export function requestTimeoutMs(
 
 /**
  * Runs `attempt` and retries it after retriable errors. Rejects on timeout or abort, even while a
- * request is in flight. `operation` is the prefix of the timeout error's message. A call that is still
- * retried after the grace period logs an outage.
+ * request is in flight. `operation` is the prefix of the timeout error's message. A call that is
+ * still retried after the grace period logs an outage.
  */
 export async function withOptions<T>(
   cluster: Cluster,

@@ -113,11 +113,11 @@ class EqualDivision {
         return false;
       }
 
-      const evenIndex = this.#nearest(this.#atMinQuota, partition, 0);
-      const memberAtMin = this.#atMinQuota[evenIndex];
+      const indexAtMin = this.#nearest(this.#atMinQuota, partition, 0);
+      const memberAtMin = this.#atMinQuota[indexAtMin];
       if (memberAtMin === undefined) return true;
 
-      this.#atMinQuota.splice(evenIndex, 1);
+      this.#atMinQuota.splice(indexAtMin, 1);
       this.#countExtraQuota();
       this.#assign(partition, memberAtMin);
       return false;
