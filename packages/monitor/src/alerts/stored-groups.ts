@@ -11,7 +11,7 @@ type Facts = Pick<
   "state" | "type" | "subscribedTopics" | "coveredTopics" | "startsMs" | "outage"
 >;
 
-/** Releases up to 68c72ddd store only the active period and `usualGapMs`. */
+/** Releases up to 0.5.0 store only the active period and `usualGapMs`. */
 interface StoredGroup extends Lifespan {
   /** The longest typical commit interval of the group's partitions. */
   readonly usualGapMs: number;

@@ -20,7 +20,7 @@ export interface ParsedSchema {
   canonical(): string;
   /** Returns the canonical text with qualified names and with unordered parts sorted. */
   normalized(): string;
-  /** Returns the normalized text of releases up to 68c72ddd, which sorted fewer parts. */
+  /** Returns the normalized text of releases up to 0.5.0, which sorted fewer parts. */
   legacyNormalized(): string;
   /** Returns the text for a `format` query parameter, or undefined if it does not apply. */
   formatted(format: string): string | undefined;

@@ -8,7 +8,7 @@ const WRITES_AT_ONCE = 16;
 const BLOCK_BYTES = 4_096;
 
 /**
- * Gives each log its own `partition.metadata`. Release 68c72ddd wrote hard links, which
+ * Gives each log its own `partition.metadata`. Release 0.5.0 wrote hard links, which
  * `kubectl cp` copies as empty files. Each replacement is atomic, and a failure is only logged.
  */
 export async function replaceHardLinks(
