@@ -10,10 +10,7 @@ const runners: Readonly<Record<string, TestRunner>> = {
   "vitest.test.mjs": vitest,
   "node.test.mjs": nodeTest,
   "blocking.test.mjs": nodeTest,
-  "folder.test.mjs": vitest,
-  "fake-timers.test.js": jestCommonJs,
   "cluster.test.js": jestCommonJs,
-  "cluster-vitest.test.mjs": vitest,
   "cluster-node.test.mjs": nodeTest,
 };
 
@@ -24,10 +21,12 @@ export interface TestFile {
   readonly runner: TestRunner;
 }
 
-/** Returns the code blocks of the testing guide, keyed by the file name in their first line. */
+/** Returns the code blocks of the testing pages, keyed by the file name in their first line. */
 function guideFiles(): Map<string, string> {
-  const page = fs.readFileSync(path.join(root, "docs/guides/testing.md"), "utf8");
-  const blocks = page.matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms);
+  const pages = ["docs/guides/testing.md", "docs/reference/testing.md"].map((page) =>
+    fs.readFileSync(path.join(root, page), "utf8"),
+  );
+  const blocks = pages.join("").matchAll(/^```js\n\/\/ (\S+)\n(.*?)^```$/gms);
   return new Map(Array.from(blocks, ([, name = "", text = ""]) => [name, text]));
 }
 
@@ -62,10 +61,11 @@ export function guideTests(): TestFile[] {
   });
 }
 
-/** Returns a Jest test from `programs/test-runners`, for a case that the documentation omits. */
-export function ownTest(name: "client.test.js" | "compacted.test.js"): TestFile {
+/** Returns a test from `programs/test-runners`, for a case that the documentation omits. */
+export function ownTest(name: string): TestFile {
   const text = fs.readFileSync(path.join(root, "conformance/programs/test-runners", name), "utf8");
-  return { name, text, runner: jestCommonJs };
+  const runner = name.endsWith(".mjs") ? vitest : jestCommonJs;
+  return { name, text: runner.imports + text, runner };
 }
 
 /** Returns the README's test file, with its imports. */

@@ -54,6 +54,9 @@ export const testRunners: Suite = {
     await check("the client produces and consumes under Jest", () =>
       runTest(ownTest("client.test.js")),
     );
+    for (const name of ["folder.test.mjs", "fake-timers.test.js", "cluster-vitest.test.mjs"]) {
+      await check(`${name} passes`, () => runTest(ownTest(name)));
+    }
     for (const test of guideTests()) {
       await check(`the guide's ${test.name} passes`, () => runTest(test));
     }
