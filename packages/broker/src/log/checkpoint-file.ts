@@ -100,7 +100,7 @@ export async function replaceFile(disk: Disk, path: string, bytes: Uint8Array): 
   const temporary = `${path}.tmp`;
   const file = disk.open(temporary, { mode: "any" });
   try {
-    file.truncate(0);
+    if (file.bytes > 0) file.truncate(0);
     file.append([bytes]);
     await file.sync();
   } finally {

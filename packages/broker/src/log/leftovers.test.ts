@@ -120,6 +120,18 @@ test("tidyLeftovers ignores a directory named *.deleted, and syncs nothing if it
   assert.deepEqual([await tidyLeftovers(disk, DIRECTORY), calls], [[], []]);
 });
 
+test("opening a log lists its directory once if it has no leftovers, and never if it is new", async () => {
+  const disk = new SimulatedDisk();
+  const calls = recordCalls(disk, "list");
+
+  const { log } = await LogRig.open({ disk });
+  assert.equal(calls.length, 0);
+
+  await log.close({ clean: true });
+  await LogRig.open({ disk });
+  assert.equal(calls.length, 1);
+});
+
 test("an unknown file is not deleted", async () => {
   const { disk } = await fourSegments();
   put(disk, "notes.txt", Buffer.from("do not delete"));

@@ -11,7 +11,7 @@
  * Every step can be repeated safely after a crash.
  */
 import { batchBaseOffset, batchLastOffset } from "@naru/protocol";
-import { renameWhenFree, type Disk } from "@naru/runtime";
+import { renameWhenFree, type Disk, type DiskEntry } from "@naru/runtime";
 
 import {
   CLEANED_SUFFIX,
@@ -26,15 +26,21 @@ import { isLogStartMarker } from "./log-start-marker.ts";
 import { walkHeaders } from "./segment-scan.ts";
 
 /** Cleans up the directory. Returns the names of the deleted and renamed files. */
-export async function tidyLeftovers(disk: Disk, directory: string): Promise<string[]> {
+export async function tidyLeftovers(
+  disk: Disk,
+  directory: string,
+  entries: readonly DiskEntry[] = disk.list(directory),
+): Promise<string[]> {
   const touched: string[] = [];
+  const currentNames = (): string[] =>
+    fileNames(touched.length > 0 ? disk.list(directory) : entries);
   const remove = async (name: string): Promise<void> => {
     touched.push(name);
     await disk.unlink(`${directory}/${name}`);
   };
-  for (const name of unfinishedFiles(names(disk, directory))) await remove(name);
+  for (const name of unfinishedFiles(currentNames())) await remove(name);
 
-  const swaps = names(disk, directory).filter((name) => name.endsWith(SWAP_SUFFIX));
+  const swaps = currentNames().filter((name) => name.endsWith(SWAP_SUFFIX));
   for (const name of replacedFiles(disk, directory, swaps)) await remove(name);
   for (const name of swaps) {
     touched.push(name);
@@ -44,16 +50,13 @@ export async function tidyLeftovers(disk: Disk, directory: string): Promise<stri
       `${directory}/${name.slice(0, -SWAP_SUFFIX.length)}`,
     );
   }
-  for (const name of orphans(names(disk, directory))) await remove(name);
+  for (const name of orphans(currentNames())) await remove(name);
   if (touched.length > 0) await disk.syncFolder(directory);
   return touched;
 }
 
-function names(disk: Disk, directory: string): string[] {
-  return disk
-    .list(directory)
-    .filter(({ kind }) => kind === "file")
-    .map(({ name }) => name);
+function fileNames(entries: readonly DiskEntry[]): string[] {
+  return entries.filter(({ kind }) => kind === "file").map(({ name }) => name);
 }
 
 function unfinishedFiles(all: readonly string[]): string[] {
@@ -88,7 +91,7 @@ function replacedFiles(disk: Disk, directory: string, swaps: readonly string[]):
     });
     file.close();
 
-    for (const name of names(disk, directory)) {
+    for (const name of fileNames(disk.list(directory))) {
       const parsed = parseOffsetFileName(name);
       if (parsed === undefined || !isSegmentFile(name)) continue;
       if (parsed.offset >= base && parsed.offset <= lastOffset && !removed.includes(name))

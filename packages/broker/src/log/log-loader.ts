@@ -8,7 +8,7 @@
  * - Segments after a truncation are set aside, unless they hold the only copy of committed records.
  * - In both cases, producer state is rebuilt from the newest valid snapshot and the later batches.
  */
-import type { Workers } from "@naru/runtime";
+import type { DiskEntry, Workers } from "@naru/runtime";
 import type { BufferPool } from "./buffer-pool.ts";
 import { CorruptLogError } from "./corrupt-log-error.ts";
 import type { EpochCheckpoint } from "./epoch-checkpoint.ts";
@@ -26,6 +26,8 @@ import type { SegmentContext, SegmentFiles } from "./segment.ts";
 
 export interface LoadOptions extends Pick<LogOptions, "highWatermark" | "setAside" | "saveRest"> {
   readonly context: SegmentContext;
+  /** The contents of the log's directory. Empty if the directory is new. */
+  readonly entries: readonly DiskEntry[];
   readonly pool: BufferPool;
   readonly recoveryWorkers?: Workers | undefined;
   readonly cleanShutdown: boolean;
@@ -83,10 +85,12 @@ class LogLoader {
   async load(): Promise<LoadedLog> {
     const { context, cleanShutdown, epochs, snapshots } = this.#options;
     const startedMs = context.clock.monotonicMs();
-    const leftovers = await tidyLeftovers(context.disk, context.directory);
-    this.#found = findSegments(context);
+    const leftovers = await tidyLeftovers(context.disk, context.directory, this.#options.entries);
+    const entries =
+      leftovers.length > 0 ? context.disk.list(context.directory) : this.#options.entries;
+    this.#found = findSegments(context, entries);
     const isNew = this.#found.length === 0;
-    snapshots.find();
+    snapshots.find(entries);
     const epochsRead = this.#options.epochCheckpoint.read();
     epochs.load(epochsRead ?? []);
 
@@ -348,10 +352,8 @@ function missingRecordsError(
 }
 
 /** Returns the segments in a directory, oldest first, with their file sizes. */
-function findSegments(context: SegmentContext): FoundSegment[] {
-  const sizes = new Map(
-    context.disk.list(context.directory).map(({ name, bytes }) => [name, bytes] as const),
-  );
+function findSegments(context: SegmentContext, entries: readonly DiskEntry[]): FoundSegment[] {
+  const sizes = new Map(entries.map(({ name, bytes }) => [name, bytes] as const));
   const found: FoundSegment[] = [];
   for (const name of sizes.keys()) {
     const parsed = parseOffsetFileName(name);

@@ -6,7 +6,7 @@
  * Apache Kafka and older versions of Naru remove `*.deleted` files before they load a log, so the
  * marker never applies to a log that they have truncated.
  */
-import { renameWhenFree, type Disk } from "@naru/runtime";
+import { renameWhenFree, type Disk, type DiskEntry } from "@naru/runtime";
 
 const namePattern = /^naru-log-start\.(\d{1,16})\.deleted$/;
 
@@ -22,13 +22,10 @@ export class LogStartMarker {
   readonly #disk: Disk;
   readonly #directory: string;
 
-  constructor(disk: Disk, directory: string) {
+  constructor(disk: Disk, directory: string, entries: readonly DiskEntry[] = disk.list(directory)) {
     this.#disk = disk;
     this.#directory = directory;
-    [this.offset] = disk
-      .list(directory)
-      .flatMap(({ name }) => namePattern.exec(name)?.[1] ?? [])
-      .map(Number);
+    [this.offset] = entries.flatMap(({ name }) => namePattern.exec(name)?.[1] ?? []).map(Number);
   }
 
   async raise(offset: number): Promise<void> {

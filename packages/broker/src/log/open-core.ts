@@ -21,8 +21,10 @@ export async function openCore(
   const { disk, clock } = runtime;
   const name = `${options.topic}-${options.partition}`;
 
-  if (disk.stat(directory) === undefined) disk.makeFolder(directory);
+  const existed = disk.stat(directory) !== undefined;
+  if (!existed) disk.makeFolder(directory);
   await claimDirectory(disk, directory, options.topicId);
+  const entries = existed ? disk.list(directory) : [];
 
   const warn = (message: string): void => logger.warn(message);
   const epochs = new LeaderEpochCache();
@@ -63,10 +65,10 @@ export async function openCore(
     checkpointLogStart: async () => await options.checkpointLogStart?.(),
     onSegmentSynced: () => options.onSegmentSynced?.(),
     syncParent: options.syncParent,
-    startMarker: new LogStartMarker(disk, directory),
+    startMarker: new LogStartMarker(disk, directory, entries),
   };
   const logStartOffset = Math.max(options.logStartOffset, parts.startMarker.offset ?? 0);
-  const loaded = await loadLog({ ...options, ...parts, logStartOffset });
+  const loaded = await loadLog({ ...options, ...parts, entries, logStartOffset });
   const recoveryPoint = loaded.logEndOffset;
   const core = new LogCore(parts, loaded, { config: options.config, recoveryPoint });
   core.cleanedOffset = options.cleanedOffset;

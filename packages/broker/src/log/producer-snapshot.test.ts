@@ -40,7 +40,7 @@ function snapshotsIn(disk: SimulatedDisk, warnings: string[]): ProducerSnapshots
     directory: "/log",
     warn: (message) => warnings.push(message),
   });
-  snapshots.find();
+  snapshots.find(disk.list("/log"));
   return snapshots;
 }
 

@@ -1,5 +1,5 @@
 import { isDiskError } from "@naru/runtime";
-import type { Disk } from "@naru/runtime";
+import type { Disk, DiskEntry } from "@naru/runtime";
 
 import { SNAPSHOT_SUFFIX, offsetFileName, parseOffsetFileName } from "./file-names.ts";
 import type { ProducerEntry } from "./producer-entry.ts";
@@ -28,10 +28,10 @@ export class ProducerSnapshots {
     return this.#offsets;
   }
 
-  /** Scans the directory for snapshot files. */
-  find(): void {
+  /** Finds the snapshot files among the directory's entries. */
+  find(entries: readonly DiskEntry[]): void {
     this.#offsets = [];
-    for (const { name } of this.#disk.list(this.#directory)) {
+    for (const { name } of entries) {
       const parsed = parseOffsetFileName(name);
       if (parsed !== undefined && name === offsetFileName(parsed.offset, SNAPSHOT_SUFFIX)) {
         this.#offsets.push(parsed.offset);

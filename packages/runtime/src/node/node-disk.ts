@@ -1,6 +1,5 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import { promisify } from "node:util";
 
 import { DiskError } from "../disk.ts";
 import type { Disk, DiskEntry, DiskFile, DiskLock, DiskSpace, OpenOptions } from "../disk.ts";
@@ -117,9 +116,13 @@ export class NodeDisk implements Disk {
     if (process.platform === "win32") return;
     try {
       // Yarn Plug'n'Play replaces the handles of `fs.promises` with ones that cannot sync.
-      const descriptor = await promisify(fs.open)(directory, "r");
+      const descriptor = await new Promise<number>((resolve, reject) => {
+        fs.open(directory, "r", (error, opened) => (error ? reject(error) : resolve(opened)));
+      });
       try {
-        await promisify(fs.fsync)(descriptor);
+        await new Promise<void>((resolve, reject) => {
+          fs.fsync(descriptor, (error) => (error ? reject(error) : resolve()));
+        });
       } finally {
         fs.closeSync(descriptor);
       }
