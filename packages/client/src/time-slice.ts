@@ -26,6 +26,11 @@ export class TimeSlice {
     this.#durationMs = durationMs;
   }
 
+  /** The number of steps in the current slice. */
+  get stepCount(): number {
+    return this.#stepCount;
+  }
+
   /** Counts a step, and returns whether the slice is over. The first step may always run. */
   isSpent(nowMs: number = this.#clock.monotonicMs()): boolean {
     if (this.#endMs === undefined) {

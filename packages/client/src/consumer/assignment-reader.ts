@@ -2,6 +2,7 @@ import { toError, type Timer } from "@naru/runtime";
 import { ClosedError } from "@naru/protocol";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { MetadataFollower } from "../cluster/metadata-updates.ts";
+import type { ConsumerRecord } from "../records/consumer-record.ts";
 import type { Topic } from "../serdes/topic.ts";
 import { TimeSlice } from "../time-slice.ts";
 import { AddedPartitions } from "./added-partitions.ts";
@@ -176,6 +177,15 @@ export class AssignmentReader implements MetadataFollower {
     });
     if (batch !== undefined) RecordView.detach(batch.records);
     return batch;
+  }
+
+  /**
+   * Keeps only the bytes of a batch's records, and returns a function that recreates the next one.
+   * Objects in a long queue survive garbage collections, which makes V8 enlarge the heap.
+   */
+  pack(this: void, records: readonly ConsumerRecord[]): () => ConsumerRecord | undefined {
+    const views = RecordView.pack(records as readonly unknown[] as readonly RecordView[]);
+    return () => views.next().value as ConsumerRecord | undefined;
   }
 
   /** Counts the bytes in a listener's queue of a partition toward the memory budget. */

@@ -30,14 +30,13 @@ export abstract class RecordData implements AnyRecord {
   declare readonly raw: AnyRecord["raw"];
   abstract readonly timestamp: number;
   readonly #view: AnyRecord;
+  /** Inherited from Object. It adds an enumerable getter, and is faster than `defineProperty`. */
+  declare protected readonly __defineGetter__: (name: string, getter: () => unknown) => void;
 
   /** An accessor, because it copies the bytes and is rarely read. */
-  static readonly #raw: PropertyDescriptor = {
-    enumerable: true,
-    get(this: RecordData) {
-      return withDeserializedKey(this.#view.raw, readable(this, "key"));
-    },
-  };
+  static #raw(this: RecordData): AnyRecord["raw"] {
+    return withDeserializedKey(this.#view.raw, readable(this, "key"));
+  }
 
   constructor(view: AnyRecord, parts: RecordParts = view) {
     this.#view = view;
@@ -47,7 +46,7 @@ export abstract class RecordData implements AnyRecord {
     this.leaderEpoch = view.leaderEpoch;
     this.serializedKeySize = view.serializedKeySize;
     this.serializedValueSize = view.serializedValueSize;
-    Object.defineProperty(this, "raw", RecordData.#raw);
+    this.__defineGetter__("raw", RecordData.#raw);
 
     try {
       this.key = suppressUnhandledRejection(parts.key);

@@ -4,6 +4,7 @@ import type { ProducerRecord } from "@naru/client";
 import { recordAttempts, type Call, type FailureOutcome } from "./attempts.ts";
 import { ForwardingWriter } from "./forwarding-writer.ts";
 import { deliveryOf, ListenerScene, recordOf } from "./listener-scene.fixture.ts";
+import { outcomeOf } from "./work-queue.ts";
 
 const failure = new Error("fails");
 const throwing = (): never => assert.fail(failure);
@@ -20,7 +21,8 @@ function setUp(scene: ListenerScene, call: Call, outcome: FailureOutcome) {
     },
   };
   const copies = new ForwardingWriter(scene.kafka({ producer: () => ({ send }) }), scene.logger);
-  return { seen, delivery: deliveryOf(recordOf()), process: recordAttempts(call, policy, copies) };
+  const process = recordAttempts(call, policy, copies);
+  return { seen, delivery: deliveryOf(recordOf()), process: (each) => outcomeOf(process(each)) };
 }
 
 test("a synchronous handler is done at once, and an asynchronous one when it resolves", () =>

@@ -1,6 +1,6 @@
 import type { ForwardingWriter } from "./forwarding-writer.ts";
 import type { Copy, Delivery } from "./delivery.ts";
-import type { PlainProcess, Verdict } from "./work-queue.ts";
+import { RunningAttempt, type PlainProcess, type Verdict } from "./work-queue.ts";
 
 /** Calls the handler once for a delivery. An exception or a rejection is a failed attempt. */
 export type Call = (delivery: Delivery) => unknown;
@@ -30,25 +30,14 @@ export function recordAttempts(
     return isCopy(outcome) ? forwarder.write(delivery, outcome) : outcome;
   };
 
-  const awaitHandler = async (
-    delivery: Delivery,
-    result: PromiseLike<unknown>,
-  ): Promise<Verdict> => {
-    try {
-      await result;
-      return "done";
-    } catch (error) {
-      return handleFailure(delivery, error);
-    }
-  };
-
   return (delivery) => {
     if (isCopy(delivery.failureOutcome)) return forwarder.write(delivery, delivery.failureOutcome);
 
     delivery.beginAttempt();
     try {
       const result = call(delivery);
-      return isPromise(result) ? awaitHandler(delivery, result) : "done";
+      if (!isPromise(result)) return "done";
+      return new RunningAttempt(result, (error) => handleFailure(delivery, error));
     } catch (error) {
       return handleFailure(delivery, error);
     }

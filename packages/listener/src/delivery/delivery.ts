@@ -46,7 +46,7 @@ export interface BatchMemory {
 export class Delivery {
   /** The record, or the first record of a batch. */
   readonly record: RawRecord;
-  /** The consumer batch that contains the record. */
+  /** The consumer batch of the record. It keeps its `records` only for a batch listener. */
   readonly batch: DeliveredBatch;
   /** The offset after its last record. */
   readonly nextOffset: number;

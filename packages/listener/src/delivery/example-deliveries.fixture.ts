@@ -1,6 +1,7 @@
 // Delivery fixtures for the tests in this directory.
 import type { ConsumerBatch } from "@naru/client";
 import { Delivery, type RawRecord } from "./delivery.ts";
+import { queuedRecords, type QueuedBatch } from "./queued-batch.ts";
 
 export interface LogRecord {
   readonly offset: number;
@@ -21,4 +22,9 @@ export function deliveriesOf(records: readonly LogRecord[]): Delivery[] {
   }) as unknown as RawRecord[];
   const batch = { records: all } as unknown as ConsumerBatch<RawRecord>;
   return all.map((record) => new Delivery(record, batch, record.offset + 1));
+}
+
+/** A batch that creates its deliveries on demand. */
+export function queuedBatchOf(records: readonly LogRecord[]): QueuedBatch {
+  return queuedRecords(deliveriesOf(records)[0]!.batch as ConsumerBatch<RawRecord>);
 }

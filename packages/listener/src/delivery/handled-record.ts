@@ -13,13 +13,10 @@ export class HandledRecord extends RecordData implements Attempt {
   readonly #delivery: Delivery;
 
   /** An accessor, because an AbortSignal is expensive to create. */
-  static readonly #signal: PropertyDescriptor = {
-    enumerable: true,
-    get(this: HandledRecord) {
-      // A later attempt has its own signal.
-      return this.attempt === this.#delivery.attempt ? this.#delivery.signal : AbortSignal.abort();
-    },
-  };
+  static #signal(this: HandledRecord): AbortSignal {
+    // A later attempt has its own signal.
+    return this.attempt === this.#delivery.attempt ? this.#delivery.signal : AbortSignal.abort();
+  }
 
   static {
     // Strict deep equality compares constructors, and a record must equal its copy.
@@ -52,7 +49,7 @@ export class HandledRecord extends RecordData implements Attempt {
     this.failure = delivery.failure;
     this.#timestamp = record.timestamp;
     this.#delivery = delivery;
-    Object.defineProperty(this, "signal", HandledRecord.#signal);
+    this.__defineGetter__("signal", HandledRecord.#signal);
   }
 
   get timestamp(): number {

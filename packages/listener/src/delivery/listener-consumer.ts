@@ -23,10 +23,11 @@ import {
   type Logger,
 } from "@naru/runtime";
 import { PartitionWorkers, nameOf } from "./partition-workers.ts";
-import { Delivery, type RawRecord } from "./delivery.ts";
+import type { RawRecord } from "./delivery.ts";
 import type { ContainerOptions } from "./container-options.ts";
 import { OffsetCommits } from "./offset-commits.ts";
-import { DELIVERY_BYTES, type PartitionWorker } from "./partition-worker.ts";
+import type { PartitionWorker } from "./partition-worker.ts";
+import { DELIVERY_BYTES, queuedRecords } from "./queued-batch.ts";
 import { WorkQueue } from "./work-queue.ts";
 
 /** Backoff after a consumer error. The delay doubles with each consecutive error. */
@@ -260,7 +261,11 @@ export class ListenerConsumer {
       const isCatchingUp = !this.#hasGroup && this.#catchUpOffsets === undefined;
       try {
         const batches = this.#consumer.batches(isCatchingUp ? { until: "end" } : {});
-        for await (const batch of batches) this.#enqueue(batch);
+        for await (const batch of batches) {
+          const recordCount = batch.records.length;
+          this.#enqueue(batch);
+          if (!this.#options.isBatch) await this.#queue.pace(recordCount);
+        }
         if (isCatchingUp) this.#onReadToEnd();
       } catch (error) {
         const failure: Error & { code?: unknown } = toError(error);
@@ -274,8 +279,7 @@ export class ListenerConsumer {
   }
 
   #enqueue(batch: ConsumerBatch<RawRecord>): void {
-    const { records } = batch;
-    const first = records[0]!;
+    const first = batch.records[0]!;
     let worker = this.workers.find(batch);
     // The partition was lost while this batch was in flight.
     if (worker === undefined || !batch.origin.isOwned()) return;
@@ -287,11 +291,9 @@ export class ListenerConsumer {
 
     // Add the records even if the worker is closed. They then count as unprocessed, so no commit
     // advances past them.
-    worker.add(
-      this.#options.isBatch
-        ? worker.batchDeliveries(batch)
-        : records.map((record) => new Delivery(record, batch, record.offset + 1)),
-    );
+    if (this.#options.isBatch) worker.add(worker.batchDeliveries(batch));
+    else if (worker.isDone) worker.enqueue(queuedRecords(batch));
+    else worker.enqueue(queuedRecords(batch, readerBehind(this.#consumer).pack));
 
     this.#failureCount = 0;
     this.#outages.recovered(this.#name);

@@ -7,7 +7,7 @@ import fc from "fast-check";
 import type { Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata } from "./offset-metadata.ts";
 import { PartitionWorker, type Ordering, type Progress } from "./partition-worker.ts";
-import { deliveriesOf, epochAt, type LogRecord } from "./example-deliveries.fixture.ts";
+import { epochAt, queuedBatchOf, type LogRecord } from "./example-deliveries.fixture.ts";
 
 /** Successive members process one log, and each step is checked against the processed set. */
 class Model {
@@ -68,7 +68,7 @@ class Model {
   #read(count: number): void {
     const records = this.#log.slice(this.#readCount, this.#readCount + count);
     this.#readCount += records.length;
-    if (records.length > 0) this.#worker.add(deliveriesOf(records));
+    if (records.length > 0) this.#worker.enqueue(queuedBatchOf(records));
   }
 
   #start(): void {
@@ -118,7 +118,9 @@ class Model {
   }
 
   #check(): void {
-    const { offset, leaderEpoch, metadata }: Progress = this.#worker.progress();
+    const { offset, leaderEpoch, metadata }: Progress = this.#worker.progress(
+      this.#worker.position,
+    );
     const noted = decodeOffsetMetadata(offset, metadata);
     const isNoted = (at: number): boolean => noted.some(({ from, to }) => from <= at && at < to);
     for (const each of this.#log) {

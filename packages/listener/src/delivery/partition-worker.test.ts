@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { singlesOf, type Delivery } from "./delivery.ts";
 import { decodeOffsetMetadata, METADATA_SPAN_MIN, type OffsetRange } from "./offset-metadata.ts";
-import { DELIVERY_BYTES, PartitionWorker, type Ordering } from "./partition-worker.ts";
+import { DELIVERY_BYTES } from "./queued-batch.ts";
+import { PartitionWorker, type Ordering } from "./partition-worker.ts";
 import { deliveriesOf, epochAt } from "./example-deliveries.fixture.ts";
 
 for (const [what, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 })) {

@@ -1,12 +1,13 @@
 import type { TopicPartition } from "@naru/client";
 import { assert, Fifo } from "@naru/runtime";
-import { Delivery, recordsOf, type Lane, type RawRecord } from "./delivery.ts";
+import { Delivery, recordsOf, type BatchMemory, type Lane, type RawRecord } from "./delivery.ts";
 import {
   encodeOffsetMetadata,
   METADATA_RANGES_MIN,
   METADATA_SPAN_MIN,
   type OffsetRange,
 } from "./offset-metadata.ts";
+import { bytesOf, dropCopies, dropCopiesOf, type QueuedBatch } from "./queued-batch.ts";
 import { ReadyDeliveries } from "./ready-deliveries.ts";
 
 /** The order in which the records of one partition are processed. */
@@ -37,10 +38,12 @@ export interface StartPosition {
  *   unprocessed      2     5 6            progress: offset 2, with metadata for 3-4 and 7-9
  *
  * Only unprocessed deliveries are stored, sorted by offset. All offsets between them are processed.
+ * Later records stay in their queued batches until they could be the next to start.
  *
  * Invariants:
  *   - a delivery is ready only when the previous one in its lane is processed
  *   - progress never passes an unprocessed delivery
+ *   - while records are queued, there is an unprocessed delivery, so progress never passes them
  *   - the offset metadata always fits. Deliveries other than the first wait if it would not
  */
 export class PartitionWorker implements TopicPartition {
@@ -59,13 +62,14 @@ export class PartitionWorker implements TopicPartition {
   /** Returns whether another member may own the partition by now. */
   mayHaveMoved = (): boolean => false;
   readonly #ordering: Ordering;
+  readonly #queued = new Fifo<QueuedBatch>();
   readonly #ready = new ReadyDeliveries();
   /** One lane for the partition, or one per key. A key's lane is removed when it is empty. */
   readonly #lanes = new Map<string, Lane>();
   #doneByPreviousOwner: readonly OffsetRange[] = [];
   #first: Delivery | undefined;
   #last: Delivery | undefined;
-  /** The offset after the last received record, and its leader epoch. */
+  /** The offset after the last record that left the queue, and its leader epoch. */
   #position = -1;
   #positionEpoch = -1;
   /** The number of processed ranges beyond the first unprocessed delivery. */
@@ -99,10 +103,10 @@ export class PartitionWorker implements TopicPartition {
 
   /** The offset after the last received record. */
   get position(): number {
-    return this.#position;
+    return this.#queued.last()?.nextOffset ?? this.#position;
   }
 
-  /** The memory that the deliveries use, in bytes. */
+  /** The memory that the deliveries and queued batches use, in bytes. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -131,7 +135,7 @@ export class PartitionWorker implements TopicPartition {
     return this.#isClosed;
   }
 
-  /** Yields the unprocessed deliveries in offset order. */
+  /** Yields the unprocessed deliveries in offset order. Queued records have none yet. */
   *unprocessed(): Iterable<Delivery> {
     for (let each = this.#first; each !== undefined; each = each.next) yield each;
   }
@@ -160,34 +164,18 @@ export class PartitionWorker implements TopicPartition {
 
   /** Adds the deliveries of one batch, except those that the previous member processed. */
   add(deliveries: readonly Delivery[]): void {
-    const memory = { bytes: 0, deliveryCount: 0 };
+    const bytes = bytesOf(deliveries[0]?.batch.records ?? []);
+    const memory = { bytes, deliveryCount: deliveries.length };
 
-    for (const delivery of deliveries) {
-      const { record, nextOffset } = delivery;
-      assert(record.offset >= this.#position, "records of a partition arrive in order");
-      delivery.previousEnd = this.#position;
-      delivery.previousEpoch = this.#positionEpoch;
+    this.#bytes += bytes;
+    for (const delivery of deliveries) this.#track(delivery, memory);
+  }
 
-      const isDone = this.#isDoneByPreviousOwner(record.offset, nextOffset);
-      if (isDone && this.#last !== undefined && !this.#isDoneAfter(this.#last)) {
-        this.#rangeCount += 1;
-      }
-
-      this.#position = nextOffset;
-      const isSingleRecord = nextOffset === record.offset + 1;
-      this.#positionEpoch = (isSingleRecord ? record : recordsOf(delivery).at(-1)!).leaderEpoch;
-      if (isDone) continue;
-
-      delivery.memory = memory;
-      memory.deliveryCount += 1;
-      this.#append(delivery);
-    }
-    if (memory.deliveryCount === 0) return;
-
-    // The records of a batch share one buffer, which is freed only when all of them are done.
-    for (const record of deliveries[0]!.batch.records)
-      memory.bytes += sizeOf(record) + DELIVERY_BYTES;
-    this.#bytes += memory.bytes;
+  /** Like `add`, but creates the deliveries on demand. A worker uses only one of the two. */
+  enqueue(batch: QueuedBatch): void {
+    this.#queued.push(batch);
+    this.#bytes += batch.memory.bytes;
+    this.#readAhead();
   }
 
   /** Returns the next ready delivery, and marks it as in progress. */
@@ -203,6 +191,7 @@ export class PartitionWorker implements TopicPartition {
 
     delivery.isInProgress = true;
     this.#inProgress += 1;
+    this.#readAhead();
     return delivery;
   }
 
@@ -221,14 +210,13 @@ export class PartitionWorker implements TopicPartition {
   finish(delivery: Delivery): void {
     this.#startedCount -= 1;
 
-    // The batch retains this record, whose copies would survive each garbage collection.
-    (delivery.record as OwnRecord).dropCopies?.();
-    const memory = delivery.memory!;
-    memory.deliveryCount -= 1;
-    if (memory.deliveryCount === 0) this.#bytes -= memory.bytes;
+    // The batch may retain this record, whose copies would survive each garbage collection.
+    dropCopiesOf(delivery.record);
+    this.#release(delivery.memory!);
 
     if (delivery.lane !== undefined) this.#advanceLane(delivery.lane);
     this.#remove(delivery);
+    this.#readAhead();
     this.#endInProgress(delivery);
   }
 
@@ -294,6 +282,46 @@ export class PartitionWorker implements TopicPartition {
       this.#endInProgress(delivery);
     }
     return inProgress;
+  }
+
+  /** Takes deliveries from the queue until no later one could be the next to start. */
+  #readAhead(): void {
+    while (this.#queued.size > 0 && this.#needsDelivery()) {
+      const batch = this.#queued.peek()!;
+      const delivery = batch.next();
+      if (delivery === undefined) this.#queued.shift();
+      else this.#track(delivery, batch.memory);
+    }
+  }
+
+  #needsDelivery(): boolean {
+    // Records that the previous member processed must free their memory immediately.
+    if (this.#doneByPreviousOwner.length > 0) return true;
+    return this.#ordering === "partition" ? this.#first === undefined : this.#ready.size === 0;
+  }
+
+  #track(delivery: Delivery, memory: BatchMemory): void {
+    const { record, nextOffset } = delivery;
+    assert(record.offset >= this.#position, "records of a partition arrive in order");
+    delivery.previousEnd = this.#position;
+    delivery.previousEpoch = this.#positionEpoch;
+    delivery.memory = memory;
+
+    const isDone = this.#isDoneByPreviousOwner(record.offset, nextOffset);
+    if (isDone && this.#last !== undefined && !this.#isDoneAfter(this.#last)) this.#rangeCount += 1;
+
+    this.#position = nextOffset;
+    const isSingleRecord = nextOffset === record.offset + 1;
+    this.#positionEpoch = (isSingleRecord ? record : recordsOf(delivery).at(-1)!).leaderEpoch;
+
+    if (isDone) this.#release(memory);
+    else this.#append(delivery);
+  }
+
+  /** The records of a batch share one buffer, which is freed only when all of them are done. */
+  #release(memory: BatchMemory): void {
+    memory.deliveryCount -= 1;
+    if (memory.deliveryCount === 0) this.#bytes -= memory.bytes;
   }
 
   #append(delivery: Delivery): void {
@@ -423,19 +451,4 @@ export class PartitionWorker implements TopicPartition {
 
     return ranges;
   }
-}
-
-/** The approximate memory of a record and its delivery, excluding the key and value. */
-export const DELIVERY_BYTES = 400;
-
-/** Only the consumer's own records have these members. Their size includes the headers. */
-type OwnRecord = RawRecord & { readonly sizeBytes?: number; dropCopies?(): void };
-
-/** Frees the keys, values and headers that an attempt copied, which `bytes` does not count. */
-export function dropCopies(delivery: Delivery): void {
-  for (const record of recordsOf(delivery)) (record as OwnRecord).dropCopies?.();
-}
-
-function sizeOf(record: OwnRecord): number {
-  return record.sizeBytes ?? record.serializedKeySize + record.serializedValueSize;
 }

@@ -2,6 +2,7 @@ import { TimeSlice } from "@naru/client/parts";
 import { Fifo, toError, type Clock } from "@naru/runtime";
 import type { Delivery } from "./delivery.ts";
 import type { PartitionWorker } from "./partition-worker.ts";
+import { PollPacer } from "./poll-pacer.ts";
 
 /** The result of an attempt. */
 export type Verdict =
@@ -20,11 +21,30 @@ export interface PartlyDone {
 
 export type Outcome = Verdict | PartlyDone;
 
+/** An attempt whose handler returned a promise. Awaiting that directly saves one per record. */
+export class RunningAttempt {
+  /** The delivery is done when this resolves. */
+  readonly result: PromiseLike<unknown>;
+  readonly onRejected: (error: unknown) => Promise<Verdict>;
+
+  constructor(result: PromiseLike<unknown>, onRejected: RunningAttempt["onRejected"]) {
+    this.result = result;
+    this.onRejected = onRejected;
+  }
+}
+
+type ProcessResult = Outcome | Promise<Outcome> | RunningAttempt;
+
+export function outcomeOf(attempt: ProcessResult): Outcome | Promise<Outcome> {
+  if (!(attempt instanceof RunningAttempt)) return attempt;
+  return Promise.resolve(attempt.result).then(() => "done", attempt.onRejected);
+}
+
 /** Processes a delivery. An exception is an internal error, and stops the partition. */
-export type Process = (delivery: Delivery, worker: PartitionWorker) => Outcome | Promise<Outcome>;
+export type Process = (delivery: Delivery, worker: PartitionWorker) => ProcessResult;
 
 /** A `Process` without transactions, which needs no partition. */
-export type PlainProcess = (delivery: Delivery) => Outcome | Promise<Outcome>;
+export type PlainProcess = (delivery: Delivery) => ProcessResult;
 
 export interface WorkQueueOptions {
   readonly clock: Clock;
@@ -45,6 +65,7 @@ export class WorkQueue {
   readonly #options: WorkQueueOptions;
   readonly #readyWorkers = new Fifo<PartitionWorker>();
   readonly #slice: TimeSlice;
+  readonly #pacer = new PollPacer();
   #isYielding = false;
   /** The number of concurrency slots in use. */
   #usedSlotCount = 0;
@@ -64,6 +85,11 @@ export class WorkQueue {
   wake(worker: PartitionWorker): void {
     this.#enqueue(worker);
     this.#fillSlots();
+  }
+
+  /** Returns a promise if the poll after a batch of this size must wait for the handlers. */
+  pace(recordCount: number): Promise<void> | undefined {
+    return this.#isIdle() ? undefined : this.#pacer.after(recordCount);
   }
 
   /** Starts the deliveries that `isBlocked` held back. */
@@ -102,11 +128,19 @@ export class WorkQueue {
     ) {
       const delivery = worker.take()!;
       this.#enqueue(worker);
+      this.#pacer.deliveryStarted();
 
       let outcome: Outcome;
       try {
-        const result = this.#options.process(delivery, worker);
-        outcome = result instanceof Promise ? await result : result;
+        const attempt = this.#options.process(delivery, worker);
+        if (attempt instanceof RunningAttempt) {
+          try {
+            await attempt.result;
+            outcome = "done";
+          } catch (error) {
+            outcome = await attempt.onRejected(error);
+          }
+        } else outcome = attempt instanceof Promise ? await attempt : attempt;
       } catch (error) {
         outcome = "stop";
         if (!delivery.isAbandoned) this.#reportInternalError(worker, delivery, toError(error));
@@ -114,25 +148,33 @@ export class WorkQueue {
       // `abandon` has already released this slot.
       if (delivery.isAbandoned) return;
 
-      if (typeof outcome === "object" && "remaining" in outcome) {
-        worker.split(delivery, outcome.remaining);
-        this.#options.onDone(worker);
-        this.#applyVerdict(worker, outcome.remaining[0]!, outcome.verdict);
-      } else {
-        this.#applyVerdict(worker, delivery, outcome);
-      }
-
+      this.#applyOutcome(worker, delivery, outcome);
       this.#options.onSlotFree?.();
       // Finishing one delivery may have unblocked several others.
       if (this.#readyWorkers.size > 0) this.#fillSlots();
     }
 
     this.#usedSlotCount -= 1;
+    if (this.#isIdle()) this.#pacer.resume();
+  }
+
+  #isIdle(): boolean {
+    return this.#usedSlotCount === 0 && !this.#isYielding;
   }
 
   #reportInternalError(worker: PartitionWorker, { record }: Delivery, error: Error): void {
     worker.stoppedBy ??= { offset: record.offset, reason: error.message };
     this.#options.onInternalError(worker, error);
+  }
+
+  #applyOutcome(worker: PartitionWorker, delivery: Delivery, outcome: Outcome): void {
+    if (typeof outcome === "object" && "remaining" in outcome) {
+      worker.split(delivery, outcome.remaining);
+      this.#options.onDone(worker);
+      this.#applyVerdict(worker, outcome.remaining[0]!, outcome.verdict);
+    } else {
+      this.#applyVerdict(worker, delivery, outcome);
+    }
   }
 
   #applyVerdict(worker: PartitionWorker, delivery: Delivery, verdict: Verdict): void {
@@ -172,8 +214,13 @@ export class WorkQueue {
 
   async #yieldToEventLoop(): Promise<void> {
     this.#isYielding = true;
+    this.#pacer.sliceSpent(this.#slice.stepCount);
     await this.#slice.pause();
+
     this.#isYielding = false;
+    this.#options.clock.atEndOfTurn(() => {
+      if (!this.#isYielding) this.#pacer.stop();
+    });
     this.#fillSlots();
   }
 

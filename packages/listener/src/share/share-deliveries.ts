@@ -14,8 +14,13 @@ import type { ContainerOptions } from "../delivery/container-options.ts";
 import { Delivery } from "../delivery/delivery.ts";
 import { failureOf } from "../delivery/failure.ts";
 import { hasCode } from "../delivery/forwarding-producer.ts";
-import { dropCopies } from "../delivery/partition-worker.ts";
-import type { Outcome, PlainProcess, Verdict } from "../delivery/work-queue.ts";
+import { dropCopies } from "../delivery/queued-batch.ts";
+import {
+  outcomeOf,
+  type Outcome,
+  type PlainProcess,
+  type Verdict,
+} from "../delivery/work-queue.ts";
 import { FailureBackpressure } from "./failure-backpressure.ts";
 import type { GroupLimits } from "./group-limits.ts";
 import { HandlerQueue } from "./handler-queue.ts";
@@ -138,7 +143,7 @@ export class ShareDeliveries {
     let outcome: Outcome;
     job.isRunning = true;
     try {
-      outcome = await (job.isLocked ? process(delivery) : "stop");
+      outcome = await (job.isLocked ? outcomeOf(process(delivery)) : "stop");
     } catch (error) {
       kafka.logger.error(
         `listener ${name}: retrying ${job.name} after an internal error. ${messageOf(error)}`,

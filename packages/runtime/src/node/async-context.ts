@@ -27,7 +27,21 @@ export function asyncContext<Value>(name: string): AsyncContext<Value> {
 /** Returns a function that runs callbacks with the current values of every AsyncLocalStorage. */
 export function captureAsyncContext(): <Result>(callback: () => Result) => Result {
   const captured = new AsyncResource("naru.context");
-  // Before Node 24, `enterWith` stores its value on the resource, so calls cannot share one.
+  if (!resourcesKeepValues()) return (callback) => captured.runInAsyncScope(callback);
+
   return (callback) =>
     captured.runInAsyncScope(() => new AsyncResource("naru.call").runInAsyncScope(callback));
+}
+
+/** Before Node 24, `enterWith` stores its value on the resource, so calls cannot share one. */
+function resourcesKeepValues(): boolean {
+  const storage = new AsyncLocalStorage<true>();
+  const resource = new AsyncResource("naru.probe");
+
+  resource.runInAsyncScope(() => storage.enterWith(true));
+  return resource.runInAsyncScope(() => {
+    const isKept = storage.getStore() === true;
+    storage.disable();
+    return isKept;
+  });
 }

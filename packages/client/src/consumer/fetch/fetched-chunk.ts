@@ -253,10 +253,6 @@ class OpenBatch {
   readonly #batch: RecordBatch;
   readonly #cursor: RecordCursor;
   readonly #source: RecordSource;
-  readonly #baseOffset: number;
-  readonly #baseTimestamp: number;
-  /** With LogAppendTime, every record has the batch's maximum timestamp. */
-  readonly #appendTime: number | undefined;
   #remainingCount: number;
 
   constructor(
@@ -266,15 +262,23 @@ class OpenBatch {
     serdes: Topic | undefined,
   ) {
     const bytes = Buffer.from(records.buffer, records.byteOffset, records.byteLength);
-    const { timestampType, partitionLeaderEpoch: leaderEpoch } = batch;
-    const copies = new PayloadCopies(bytes);
+    const { timestampType } = batch;
 
     this.#batch = batch;
-    this.#source = { topic, topicId, partition, timestampType, leaderEpoch, bytes, copies, serdes };
+    this.#source = {
+      topic,
+      topicId,
+      partition,
+      timestampType,
+      leaderEpoch: batch.partitionLeaderEpoch,
+      baseOffset: batch.baseOffset,
+      baseTimestamp: batch.baseTimestamp,
+      appendTime: timestampType === "LogAppendTime" ? batch.maxTimestamp : undefined,
+      bytes,
+      copies: new PayloadCopies(bytes),
+      serdes,
+    };
     this.#cursor = new RecordCursor(bytes);
-    this.#baseOffset = batch.baseOffset;
-    this.#baseTimestamp = batch.baseTimestamp;
-    this.#appendTime = timestampType === "LogAppendTime" ? batch.maxTimestamp : undefined;
     this.#remainingCount = batch.count;
     this.lengthBytes = batch.lengthBytes;
     this.decompressedBytes = batch.compressionType === "none" ? 0 : records.length;
@@ -293,10 +297,9 @@ class OpenBatch {
           `cannot be read, ${cursor.fault ?? "it is missing"}. Seek past it to continue.`,
       );
     }
-    this.#remainingCount -= 1;
 
-    const timestamp = this.#appendTime ?? this.#baseTimestamp + cursor.timestampDelta;
-    return new RecordView(this.#source, cursor, this.#baseOffset + cursor.offsetDelta, timestamp);
+    this.#remainingCount -= 1;
+    return new RecordView(this.#source, cursor);
   }
 }
 

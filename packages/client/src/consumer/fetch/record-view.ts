@@ -17,6 +17,10 @@ export interface RecordSource {
   readonly partition: number;
   readonly timestampType: TimestampType;
   readonly leaderEpoch: number;
+  readonly baseOffset: number;
+  readonly baseTimestamp: number;
+  /** With LogAppendTime, every record has the batch's maximum timestamp. */
+  readonly appendTime: number | undefined;
   /** The uncompressed records of the batch. */
   readonly bytes: Buffer;
   readonly copies: PayloadCopies;
@@ -56,10 +60,10 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
   #value: unknown = UNREAD;
   #headers: RecordHeaders | undefined;
 
-  constructor(source: RecordSource, cursor: RecordCursor, offset: number, timestamp: number) {
+  constructor(source: RecordSource, cursor: RecordCursor) {
     this.#source = source;
-    this.offset = offset;
-    this.timestamp = timestamp;
+    this.offset = source.baseOffset + cursor.offsetDelta;
+    this.timestamp = source.appendTime ?? source.baseTimestamp + cursor.timestampDelta;
     this[HAS_LAZY_FIELDS] = cursor.keyLength >= 0 || cursor.headerCount > 0;
     this.#keyAt = cursor.keyAt;
     this.#keyLength = cursor.keyLength;
@@ -84,6 +88,27 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
         view.#keyAt -= start;
         view.#valueAt -= start;
         view.#headersAt -= start;
+      }
+    }
+  }
+
+  /**
+   * Returns an iterator over consecutive records that retains only the first of each batch. It
+   * parses the others again when they are requested.
+   */
+  static pack(records: readonly RecordView[]): Iterator<RecordView, undefined> {
+    const batches = groupBy(records, (view) => view.#source).values();
+    return RecordView.#unpack(Array.from(batches, (views) => [views[0]!, views.length]));
+  }
+
+  static *#unpack(batches: [first: RecordView, count: number][]): Generator<RecordView, undefined> {
+    for (const [first, count] of batches) {
+      yield first;
+
+      const cursor = new RecordCursor(first.#source.bytes, first.#keyAt + first.#sizeBytes);
+      for (let index = 1; index < count; index += 1) {
+        cursor.next();
+        yield new RecordView(first.#source, cursor);
       }
     }
   }
