@@ -6,7 +6,6 @@ import { endAllProcesses } from "@naru/harness/processes";
 import { Report } from "./measure/report.ts";
 import type { Benchmark } from "./benchmark.ts";
 import { benchmarks } from "./benchmarks/all.ts";
-import { serviceBenchmark } from "./benchmarks/service.ts";
 import { saveResults, saveRun } from "./results/save.ts";
 import { sections } from "./results/sections.ts";
 import { partNames, speedTable } from "./table/speed-table.ts";
@@ -18,9 +17,9 @@ const USAGE = `Usage: npm run bench -- [--quick] [--only PARTS] [options]    the
 
   --quick          fewer rounds and sizes, for the table (ten minutes at most), keyed and service
   --only PARTS     a comma-separated list of: ${partNames.join(", ")}
-                   For service: ${serviceBenchmark.parts?.join(", ")}
+${benchmarks.flatMap(({ name, parts }) => (parts ? `${" ".repeat(19)}For ${name}: ${parts.join(", ")}` : [])).join("\n")}
   --without-kafka  omits Apache Kafka from the table
-  --rounds N       default: 5 for the table and keyed benchmarks, 3 for the others
+  --rounds N       default: 3 or 5, depending on the benchmark
   --json FILE      writes the figures to a file. Only the benchmarks of the results page support it
   --save           measures everything in bench/RESULTS.md, and rewrites it and the README's table.
                    It needs an idle machine and no uncommitted code, and resumes if interrupted

@@ -10,6 +10,7 @@ import { listenerBenchmark } from "./listener.ts";
 import { metricsBenchmark } from "./metrics.ts";
 import { networkBenchmark } from "./network.ts";
 import { monitorBenchmark } from "./monitor.ts";
+import { parallelBenchmark } from "./parallel.ts";
 import { recoveryBenchmark } from "./recovery.ts";
 import { replicationBenchmark } from "./replication.ts";
 import { loginTimeBenchmark } from "./login-time.ts";
@@ -27,6 +28,7 @@ export const benchmarks: readonly Benchmark[] = [
   labBenchmark,
   kafkajsBenchmark,
   listenerBenchmark,
+  parallelBenchmark,
   monitorBenchmark,
   streamsRestartBenchmark,
   streamsRestoreBenchmark,

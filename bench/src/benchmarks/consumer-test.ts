@@ -1,8 +1,10 @@
 import { output } from "@naru/harness/processes";
 import { apacheKafka, present, startAll } from "../brokers/contestants.ts";
 import { compiled } from "../load/compiled.ts";
-import { Spreads } from "../measure/spread.ts";
+import { CONTROL } from "../measure/report.ts";
+import { percentile, Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
+import { interleave } from "../table/setting.ts";
 
 const columns = ["first test, ms", "later tests, ms"] as const;
 
@@ -12,24 +14,32 @@ export const consumerTestBenchmark: Benchmark = {
   about: "Duration of one test of a KafkaJS consumer, including setup and teardown",
   async run(report, { rounds }) {
     const program = await compiled("consumer-test");
-    const rows: string[][] = [];
-    const measure = async (name: string, args: readonly string[]): Promise<void> => {
-      const spreads = new Spreads();
-      for (let round = 0; round < rounds; round += 1) {
-        const timesMs: number[] = JSON.parse(await output(process.execPath, [program, ...args]));
-        for (const [index, ms] of timesMs.entries())
-          spreads.of(columns[index === 0 ? 0 : 1]).add(ms);
-      }
-      for (const column of columns) report.record(column, name, spreads.of(column));
-      rows.push([name, ...columns.map((column) => spreads.of(column).toString())]);
-    };
-    await measure("startTestBroker, a new broker for each test", ["20"]);
-    const others = await present(report, [apacheKafka]);
+    const argsByName = new Map([
+      ["startTestBroker, a new broker for each test", ["20"]],
+      [CONTROL, ["20"]],
+    ]);
     const settings = { "group.initial.rebalance.delay.ms": "0" };
-    for (const { contestant, broker } of await startAll(others, settings)) {
-      await measure(`${contestant.name}, already running`, ["2", broker.bootstrap]);
-      await measure("The same, with maxWaitTimeInMs: 20", ["20", broker.bootstrap, "20"]);
-      await broker.stop();
+    const running = await startAll(await present(report, [apacheKafka]), settings);
+    for (const { contestant, broker } of running) {
+      argsByName.set(`${contestant.name}, already running`, ["2", broker.bootstrap]);
+      argsByName.set("The same, with maxWaitTimeInMs: 20", ["20", broker.bootstrap, "20"]);
+      // Creates the offsets topic and warms up the broker.
+      await output(process.execPath, [program, "40", broker.bootstrap, "20"]);
+    }
+
+    const spreads = new Spreads();
+    for (const [name, args] of interleave([...argsByName], rounds)) {
+      const text = await output(process.execPath, [program, ...args]);
+      const [firstMs, ...laterMs] = JSON.parse(text) as [number, ...number[]];
+      spreads.of(name, columns[0]).add(firstMs);
+      spreads.of(name, columns[1]).add(percentile(laterMs, 0.5));
+    }
+    for (const { broker } of running) await broker.stop();
+
+    const rows: string[][] = [];
+    for (const name of argsByName.keys()) {
+      for (const column of columns) report.record(column, name, spreads.of(name, column));
+      rows.push([name, ...columns.map((column) => spreads.of(name, column).toString())]);
     }
     report.table([["", ...columns], ...rows]);
   },

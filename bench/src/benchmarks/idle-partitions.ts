@@ -1,7 +1,14 @@
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
 import type { Benchmark } from "../benchmark.ts";
-import { apacheKafka, naruBefore, naruOnDisk, present, startAll } from "../brokers/contestants.ts";
+import {
+  apacheKafka,
+  naruBefore,
+  naruControl,
+  naruOnDisk,
+  present,
+  startAll,
+} from "../brokers/contestants.ts";
 import { startThreeBrokers } from "../brokers/three-brokers.ts";
 import { idleLoad, type IdleTopic } from "../load/idle-load.ts";
 import { JavaClient } from "../load/java-client.ts";
@@ -37,7 +44,7 @@ export const idlePartitionsBenchmark: Benchmark = {
 
     const trials: Trial[] = [];
     for (const { contestant, broker } of await startAll(
-      await present(report, [naruOnDisk, apacheKafka]),
+      await present(report, [naruOnDisk, naruControl, apacheKafka]),
     )) {
       stack.adopt(broker, remove);
       for (const count of PARTITION_COUNTS) {

@@ -2,9 +2,10 @@ import * as path from "node:path";
 import { Kafka } from "@naru/client";
 import { repository, startNaru } from "@naru/harness/brokers/naru";
 import { output } from "@naru/harness/processes";
-import type { Report } from "../measure/report.ts";
+import { CONTROL, type Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
+import { interleave } from "../table/setting.ts";
 
 const program = path.join(import.meta.dirname, "../load/kafkajs-program.mjs");
 const READ_RECORDS = 1_000_000;
@@ -37,8 +38,10 @@ export const kafkajsBenchmark: Benchmark = {
   about: "KafkaJS, @naru/kafkajs and Confluent's client with 100 B values and 6 partitions",
   async run(report, { rounds }) {
     await output(process.execPath, [path.join(repository, "tools/kafkajs-bundle.mjs")]);
+    const dropIn = path.join(repository, "packages/kafkajs/dist/bundle.js");
     const packages = Object.entries({
-      "@naru/kafkajs": path.join(repository, "packages/kafkajs/dist/bundle.js"),
+      "@naru/kafkajs": dropIn,
+      [CONTROL]: dropIn,
       kafkajs: "kafkajs",
     });
     const confluent = process.env["CONFLUENT_KAFKA_JAVASCRIPT"];
@@ -65,23 +68,16 @@ export const kafkajsBenchmark: Benchmark = {
     await fill(broker.bootstrap);
     for (const { kind, name: title, topic, records, fewer } of cases) {
       const spreads = new Spreads();
-      for (let round = 0; round < rounds; round += 1) {
-        for (const [name, file] of round % 2 === 0 ? packages : packages.toReversed()) {
-          const words = [
-            program,
-            file,
-            kind,
-            broker.bootstrap,
-            topic,
-            String(file === confluent ? fewer : records),
-          ];
-          const figures: Record<string, number> = JSON.parse(
-            await output(process.execPath, words, { limitMs: LIMIT_MS }),
-          );
-          for (const [column, figure] of Object.entries(figures))
-            spreads.of(name, column).add(figure);
-        }
+      for (const [name, file] of interleave(packages, rounds)) {
+        const count = file === confluent ? fewer : records;
+        const args = [program, file, kind, broker.bootstrap, topic, String(count)];
+        const figures: Record<string, number> = JSON.parse(
+          await output(process.execPath, args, { limitMs: LIMIT_MS }),
+        );
+        for (const [column, figure] of Object.entries(figures))
+          spreads.of(name, column).add(figure);
       }
+
       report.line(`\n${title} (${records} records; confluent: ${fewer})`);
       reportCase(report, { title, spreads, names: packages.map(([name]) => name) });
     }

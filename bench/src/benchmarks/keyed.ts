@@ -2,9 +2,11 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { Kafka } from "@naru/client";
 import { silentLogger } from "@naru/runtime";
+import { installKafkaTools } from "../brokers/apache-kafka.ts";
 import {
   apacheKafka,
   naruBefore,
+  naruControl,
   naruInPageCache,
   naruOnDisk,
   present,
@@ -101,8 +103,11 @@ async function startOneBroker(contestant: Contestant): Promise<Cluster> {
 async function compare(report: Report, plan: Plan): Promise<void> {
   await using stack = new AsyncDisposableStack();
   const variants: Variant[] = [];
+  if (plan.client === "Java") await installKafkaTools();
   const java = plan.client === "Java" ? stack.use(new JavaClient()) : undefined;
-  const contestants = [naruOnDisk, ...naruBefore, naruInPageCache, apacheKafka];
+  // Only the single broker is published, so only it needs a control.
+  const control = plan.start === startOneBroker ? [naruControl] : [];
+  const contestants = [naruOnDisk, ...control, ...naruBefore, naruInPageCache, apacheKafka];
   for (const contestant of await present(report, contestants)) {
     const cluster = stack.adopt(await plan.start(contestant), stop);
     const variant = { name: contestant.name, cluster, configs: {}, java };

@@ -5,7 +5,7 @@ import { agentProcesses } from "@naru/lab/node";
 import { GB, layeredSettings, SpeedBench, type Agents } from "@naru/lab/tools";
 import { nodeRuntime } from "@naru/runtime/node";
 import { output } from "@naru/harness/processes";
-import { toolArgs } from "../brokers/apache-kafka.ts";
+import { installKafkaTools, toolArgs } from "../brokers/apache-kafka.ts";
 import { apacheKafka, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import type { ClientFigures } from "../load/clients/client-load.ts";
@@ -35,7 +35,7 @@ export const labBenchmark: Benchmark = {
   name: "lab",
   about: "The lab's load generator compared with Kafka's perf tools, on 6 partitions",
   async run(report, { rounds }) {
-    // Apache Kafka is needed for its tools only.
+    await installKafkaTools();
     await present(report, [apacheKafka, naruInPageCache]);
     const settings = {
       "group.initial.rebalance.delay.ms": "0",

@@ -8,6 +8,7 @@ import { startLatencyProxy } from "../load/network/latency-proxy.ts";
 import type { NetworkFigures } from "../load/network/network-figures.ts";
 import { untilServing } from "../load/serving.ts";
 import { temporaryTopic } from "../load/topics.ts";
+import { CONTROL } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
 import type { Benchmark } from "../benchmark.ts";
 import { remove } from "../table/testbed.ts";
@@ -59,7 +60,11 @@ async function javaScriptClients(): Promise<Map<string, RunClient>> {
     const text = await output(process.execPath, args, { limitMs: LIMIT_MS });
     return JSON.parse(text.trimEnd().split("\n").at(-1)!) as NetworkFigures;
   };
-  return new Map(clientNames.map((name) => [name, (...words) => run(name, ...words)]));
+
+  const clients = new Map<string, RunClient>();
+  for (const name of [CONTROL, ...clientNames])
+    clients.set(name, (...args) => run(name === CONTROL ? "naru" : name, ...args));
+  return clients;
 }
 
 function javaClient(java: JavaClient): RunClient {

@@ -4,7 +4,7 @@ import { describeFailure, output, run } from "@naru/harness/processes";
 import type { Benchmark } from "../benchmark.ts";
 import { naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
-import { confluentVersion } from "../load/clients/confluent.ts";
+import { hasConfluent } from "../load/clients/confluent.ts";
 import { compiled } from "../load/compiled.ts";
 import {
   type ClientName,
@@ -20,8 +20,9 @@ import {
   type Trial,
 } from "../load/service/service-load.ts";
 import { withTopic } from "../load/topics.ts";
-import type { Report } from "../measure/report.ts";
+import { CONTROL, type Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
+import { interleave } from "../table/setting.ts";
 
 const LIMIT_MS = 180_000;
 const QUICK_DIVISOR = 10;
@@ -35,6 +36,7 @@ interface Case extends Pick<Trial, "task" | "codec" | "recordCount"> {
 export const serviceBenchmark: Benchmark = {
   name: "service",
   about: "Clients with 700 B JSON events and three headers: CPU, event-loop stalls and memory",
+  rounds: 5,
   hasQuickForm: true,
   parts: [...tasks, ...codecs, ...clientNames],
   async run(report, { rounds, isQuick, only }) {
@@ -77,14 +79,8 @@ function selectCases(
     .filter(({ clients }) => clients.length > 0);
 }
 
-function hasConfluent(report: Report): boolean {
-  try {
-    report.line(confluentVersion());
-    return true;
-  } catch (error) {
-    report.warn((error as Error).message);
-    return false;
-  }
+function withControl(clients: readonly ClientName[]): (ClientName | typeof CONTROL)[] {
+  return clients.flatMap((name) => (name === "naru" ? [name, CONTROL] : [name]));
 }
 
 function measureCase(
@@ -99,11 +95,12 @@ function measureCase(
     if (task === "consume") await runTrial(program, { ...trial, client: "naru" });
 
     const spreads = new Spreads();
-    for (let round = 0; round < rounds; round += 1) {
-      for (const client of round % 2 === 0 ? clients : clients.toReversed()) {
-        const figures = await runTrial(program, { ...trial, client });
-        for (const metric of metrics) spreads.of(client, metric).add(figures[metric]);
-      }
+    for (const name of interleave(withControl(clients), rounds)) {
+      const figures = await runTrial(program, {
+        ...trial,
+        client: name === CONTROL ? "naru" : name,
+      });
+      for (const metric of metrics) spreads.of(name, metric).add(figures[metric]);
     }
     return spreads;
   });
@@ -125,7 +122,7 @@ function reportCase(
   spreads: Spreads,
 ): void {
   const rows = [["", ...metrics]];
-  for (const client of clients) {
+  for (const client of withControl(clients)) {
     rows.push([client, ...metrics.map((metric) => spreads.of(client, metric).toString())]);
     for (const metric of metrics)
       report.record(measurementName(task, codec, metric), client, spreads.of(client, metric));

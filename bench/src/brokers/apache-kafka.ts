@@ -26,6 +26,12 @@ const TOOL_HEAP = "-Xmx512M";
 const TOOL_LIMIT_MS = 240_000;
 const CLUSTER_ID = randomUuid();
 
+/** Downloads Kafka's tools and Java client once. Throws if they are unavailable. */
+export async function installKafkaTools(): Promise<void> {
+  const reason = await apacheKafkaMissing();
+  if (reason !== undefined) throw new Error(`This benchmark needs Apache Kafka's tools. ${reason}`);
+}
+
 /** Returns the `java` arguments that run one of Kafka's tools. */
 export function toolArgs(className: string, words: readonly string[]): string[] {
   return javaArgs([className, ...words], { heap: TOOL_HEAP, tuning: tuning() });
@@ -35,8 +41,10 @@ export function toolArgs(className: string, words: readonly string[]): string[] 
 export type RunTool = (className: string, words: readonly string[]) => Promise<string>;
 
 /** Runs the tool in a new JVM, as Kafka's scripts do. */
-export const runTool: RunTool = (className, words) =>
-  output("java", toolArgs(className, words), { limitMs: TOOL_LIMIT_MS });
+export const runTool: RunTool = async (className, words) => {
+  await installKafkaTools();
+  return output("java", toolArgs(className, words), { limitMs: TOOL_LIMIT_MS });
+};
 
 function tuning(): string[] {
   // A killed JVM leaves its native libraries and performance counters in the temporary directory.

@@ -1,18 +1,20 @@
 import * as path from "node:path";
 import { untilServing } from "../load/serving.ts";
-import type { Report } from "../measure/report.ts";
+import { CONTROL, type Report } from "../measure/report.ts";
 import { apacheKafka } from "./apache-kafka.ts";
 import type { Contestant, MeasuredBroker } from "./measured-broker.ts";
 import { naru } from "./naru.ts";
 
 export const naruOnDisk = naru("Naru");
+export const naruControl = naru(CONTROL);
 export const naruInPageCache = naru("Naru, page cache", { "naru.acks.all.flush": "page-cache" });
 export { apacheKafka };
 
-const checkoutBefore = process.env["NARU_BENCH_BESIDE"];
+const beside = process.env["NARU_BENCH_BESIDE"];
 /** The other checkout of Naru that NARU_BENCH_BESIDE names, if it is set. */
+export const checkoutBefore = beside === undefined ? undefined : path.resolve(beside);
 export const naruBefore: readonly Contestant[] =
-  checkoutBefore === undefined ? [] : [naru("Naru before", {}, path.resolve(checkoutBefore))];
+  checkoutBefore === undefined ? [] : [naru("Naru before", {}, checkoutBefore)];
 
 /**
  * Returns the brokers that can run on this machine, and reports the skipped ones. `naruBefore`

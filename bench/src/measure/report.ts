@@ -4,6 +4,9 @@ import type { Spread, Summary } from "./spread.ts";
 /** Summaries by measurement name, and then by contestant. */
 export type Figures = Record<string, Record<string, Summary>>;
 
+/** The name of a second, identical contestant. Its difference from the first is only noise. */
+export const CONTROL = "Naru again";
+
 /** What `--json` writes. */
 export interface ReportData {
   readonly figures: Figures;

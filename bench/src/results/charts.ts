@@ -52,14 +52,14 @@ export function svgOf(chart: Chart, results: Results): string {
 }
 
 function advantages(section: Section, results: Results): Plot.PlotOptions {
-  const colors = { better: BLUE, worse: ORANGE, similar: GRAY };
+  const colors = { better: BLUE, worse: ORANGE, similar: GRAY, "within noise": GRAY };
   const bars = section.rows.map((row) => {
-    const { advantage, verdict, overlaps } = compare(row, cellsOf(results, section, row));
-    const mark = overlaps && verdict !== "similar" ? " *" : "";
+    const { advantage, verdict } = compare(results, section, row);
+    const mark = verdict === "within noise" ? " (noise)" : "";
     return { label: plain(row.label) + mark, advantage, color: colors[verdict] };
   });
   return {
-    marginLeft: 400,
+    marginLeft: 440,
     height: 340,
     x: {
       type: "log",

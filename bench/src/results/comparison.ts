@@ -1,5 +1,6 @@
-import type { Cell } from "./results.ts";
-import type { Row } from "./sections.ts";
+import type { Summary } from "../measure/spread.ts";
+import { cellsOf, controlOf, type Results } from "./results.ts";
+import type { Row, Section } from "./sections.ts";
 
 /** Medians that differ by less than this factor count as similar. */
 const SIMILAR = 1.1;
@@ -8,27 +9,38 @@ const SIMILAR = 1.1;
 export interface Comparison {
   /** The ratio of the medians, oriented so that above 1 is better for Naru. */
   readonly advantage: number;
-  readonly verdict: "better" | "worse" | "similar";
-  /** Whether the ranges overlap, so that the difference may be noise. */
-  readonly overlaps: boolean;
+  readonly verdict: "better" | "worse" | "similar" | "within noise";
 }
 
-export function compare(
-  { better }: Row,
-  [naru, ...others]: readonly [Cell, ...Cell[]],
-): Comparison {
-  const [median, min, max] = naru.summary;
-  const comparisons = others
+export function compare(results: Results, section: Section, row: Row): Comparison {
+  const [{ summary: naru }, ...others] = cellsOf(results, section, row);
+  const control = controlOf(results, section, row);
+
+  // Both runs measure the same thing, so both count.
+  const median = Math.sqrt(naru[0] * control[0]);
+  const { peer, advantage } = others
     .filter(({ column }) => column.isVariant !== true)
-    .map(({ summary: [peerMedian, peerMin, peerMax] }) => ({
-      advantage: better === "higher" ? median / peerMedian : peerMedian / median,
-      overlaps: min <= peerMax && peerMin <= max,
-    }));
-  const withBest = comparisons.reduce((a, b) => (a.advantage <= b.advantage ? a : b));
-  return { ...withBest, verdict: verdictOf(withBest.advantage) };
+    .map(({ summary }) => ({
+      peer: summary,
+      advantage: row.better === "higher" ? median / summary[0] : summary[0] / median,
+    }))
+    .reduce((a, b) => (a.advantage <= b.advantage ? a : b));
+
+  const [factor, controlFactor] = [factorOf(advantage), factorOf(naru[0] / control[0])];
+  if (Math.max(factor, controlFactor) < SIMILAR) return { advantage, verdict: "similar" };
+  if (factor <= controlFactor || !areApart(naru, peer) || !areApart(control, peer))
+    return { advantage, verdict: "within noise" };
+  return { advantage, verdict: advantage > 1 ? "better" : "worse" };
 }
 
-function verdictOf(advantage: number): Comparison["verdict"] {
-  if (advantage >= SIMILAR) return "better";
-  return advantage <= 1 / SIMILAR ? "worse" : "similar";
+/** Returns a ratio or its inverse, whichever is at least 1. */
+export function factorOf(ratio: number): number {
+  return Math.max(ratio, 1 / ratio);
+}
+
+/** Returns whether each median lies outside the other's range. */
+function areApart(a: Summary, b: Summary): boolean {
+  const isOutside = ([median]: Summary, [, min, max]: Summary): boolean =>
+    median < min || median > max;
+  return isOutside(a, b) && isOutside(b, a);
 }

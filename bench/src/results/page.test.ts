@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { CONTROL } from "../measure/report.ts";
 import { resultsPage } from "./page.ts";
 import type { Results } from "./results.ts";
 import { keyed, type Section, sections, startup } from "./sections.ts";
@@ -9,9 +10,10 @@ function resultsWith(changed: Section, figures: object): Results {
   const runs: Record<string, Record<string, object>> = {};
   for (const { run, rows, columns } of sections) {
     const equal = Object.fromEntries(columns.map((each) => [each.contestant, [100, 100, 100]]));
-    for (const { measurement } of rows) (runs[run] ??= {})[measurement] = equal;
+    for (const { measurement } of rows)
+      (runs[run] ??= {})[measurement] = { ...equal, [CONTROL]: [100, 100, 100] };
   }
-  runs[changed.run]![changed.rows[0]!.measurement] = figures;
+  runs[changed.run]![changed.rows[0]!.measurement] = { [CONTROL]: figures.Naru, ...figures };
   return { commit: "abc", date: "2026-01-01", machine: "2 cores", peers: "Kafka", runs } as Results;
 }
 
@@ -23,7 +25,7 @@ function firstRow(section: Section, figures: object): string | undefined {
 test("a lower time is a win, shown with its range and its factor", () => {
   assert.equal(
     firstRow(startup, { Naru: [200, 150, 250], Kafka: [6_000, 5_000, 7_000] }),
-    "| First start, ms | 200 (150–250) | 6,000 (5,000–7,000) | 30× better |",
+    "| First start, ms | 200 (150–250) | 200 (150–250) | 6,000 (5,000–7,000) | 30× better |",
   );
 });
 
@@ -45,12 +47,27 @@ test("Naru with other settings does not count as a peer", () => {
   assert.match(firstRow(keyed, figures)!, / 2\.0× better \|$/);
 });
 
-test("medians within 10% are similar, and overlapping ranges get an asterisk", () => {
-  const against = (kafka: number[]) => firstRow(startup, { Naru: [100, 90, 120], Kafka: kafka })!;
-  assert.match(against([109, 109, 109]), / similar \|$/);
-  assert.match(against([91, 91, 91]), / similar \|$/);
-  assert.match(against([150, 120, 160]), / 1\.5× better\\\* \|$/);
-  assert.match(against([150, 121, 160]), / 1\.5× better \|$/);
+test("a difference that the control could produce gets no verdict", () => {
+  const verdict = (control: number[], Kafka: number[]) =>
+    firstRow(startup, { Naru: [100, 90, 120], [CONTROL]: control, Kafka })!
+      .split("|")
+      .at(-2)!
+      .trim();
+
+  assert.equal(verdict([100, 90, 120], [109, 109, 109]), "similar");
+  assert.equal(verdict([100, 90, 120], [91, 91, 91]), "similar");
+  assert.equal(verdict([100, 90, 120], [150, 101, 160]), "1.5× better");
+  assert.equal(verdict([100, 90, 120], [150, 100, 160]), "within noise");
+  assert.equal(verdict([100, 90, 150], [150, 140, 160]), "within noise");
+  assert.equal(verdict([100, 60, 120], [60, 60, 60]), "within noise");
+  for (const peer of [71, 130])
+    assert.equal(verdict([50, 50, 50], [peer, peer, peer]), "within noise");
+  assert.equal(verdict([50, 50, 50], [212, 212, 212]), "3.0× better");
+});
+
+test("a row without a control is an error", () => {
+  const figures = { Naru: [1, 1, 1], [CONTROL]: undefined, Kafka: [2, 2, 2] };
+  assert.throws(() => firstRow(startup, figures), /'--only start' has no control for/);
 });
 
 test("a row without Naru's figure, or without any peer's, is an error", () => {

@@ -1,7 +1,7 @@
 import { short, type Summary } from "../measure/spread.ts";
 import { type Chart, charts } from "./charts.ts";
-import { compare, type Comparison } from "./comparison.ts";
-import { cellsOf, type Provenance, type Results } from "./results.ts";
+import { compare, factorOf, type Comparison } from "./comparison.ts";
+import { cellsOf, controlOf, type Provenance, type Results } from "./results.ts";
 import { type Section, sections } from "./sections.ts";
 
 /** Renders bench/RESULTS.md. */
@@ -15,9 +15,12 @@ export function resultsPage(results: Results): string {
 Unless a section names another commit, figures are from commit ${commit}, measured on ${date}
 on an otherwise idle machine: ${machine}. The peers are ${peers}.
 
-Each cell is a median, with the range of the rounds in parentheses. The last column compares Naru
-with the best peer in the row, and **the rows where Naru loses are in bold**. "Similar" means within
-10%. An asterisk means that the ranges overlap, so the difference may be noise. MB is 2^20 bytes.
+Each cell is a median, with the range of the rounds in parentheses. MB is 2^20 bytes. The control is
+the first column measured again, with separate processes in the same run, so it differs only by noise.
+
+The last column compares the geometric mean of those two with the best peer, and **the rows where Naru
+loses are in bold**. "Similar" means within 10%. A row is "within noise" if the control differs as much
+as the peer, or if a median of one side lies in a range of the other.
 [The method](README.md#reading-the-results) explains what carries over to other machines.
 
 ${measured.map((section) => sectionText(results, section)).join("\n")}`;
@@ -26,17 +29,19 @@ ${measured.map((section) => sectionText(results, section)).join("\n")}`;
 function sectionText(results: Results, section: Section): string {
   const rows = section.rows.map((row) => {
     const cells = cellsOf(results, section, row);
-    const comparison = compare(row, cells);
+    const comparison = compare(results, section, row);
     const emphasis = comparison.verdict === "worse" ? "**" : "";
     return [
       emphasis + row.label + emphasis,
-      ...section.columns.map((column) =>
-        cellText(cells.find((cell) => cell.column === column)?.summary),
-      ),
+      ...section.columns
+        .map((column) => cellText(cells.find((cell) => cell.column === column)?.summary))
+        .toSpliced(1, 0, cellText(controlOf(results, section, row))),
       emphasis + comparisonText(comparison) + emphasis,
     ];
   });
-  const header = ["", ...section.columns.map(({ heading }) => heading), "Naru is"];
+
+  const headings = section.columns.map(({ heading }) => heading).toSpliced(1, 0, "Control");
+  const header = ["", ...headings, "Naru is"];
   const provenance = results.separateRuns?.[section.run];
   const paragraphs = [
     `## ${section.title}`,
@@ -59,10 +64,11 @@ function cellText(summary: Summary | undefined): string {
   return `${median} (${min}–${max})`;
 }
 
-function comparisonText({ advantage, verdict, overlaps }: Comparison): string {
-  if (verdict === "similar") return verdict;
-  const factor = Math.max(advantage, 1 / advantage);
-  return `${factor.toFixed(factor < 10 ? 1 : 0)}× ${verdict}${overlaps ? "\\*" : ""}`;
+function comparisonText({ advantage, verdict }: Comparison): string {
+  if (verdict !== "better" && verdict !== "worse") return verdict;
+
+  const factor = factorOf(advantage);
+  return `${factor.toFixed(factor < 10 ? 1 : 0)}× ${verdict}`;
 }
 
 function image({ title, file }: Chart): string {

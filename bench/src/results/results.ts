@@ -1,6 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { Figures } from "../measure/report.ts";
+import { CONTROL, type Figures } from "../measure/report.ts";
 import type { Summary } from "../measure/spread.ts";
 import type { Column, Row, Section } from "./sections.ts";
 
@@ -43,4 +43,12 @@ export function cellsOf(results: Results, section: Section, row: Row): [Cell, ..
   if (naru === undefined || naru.column !== section.columns[0] || others.length === 0)
     throw new Error(`'${section.run}' has no comparison for '${row.measurement}'.`);
   return [naru, ...others];
+}
+
+/** Returns the figure of the second, identical run of the section's first column. */
+export function controlOf(results: Results, section: Section, row: Row): Summary {
+  const summary = results.runs[section.run]?.[row.measurement]?.[CONTROL];
+  if (summary === undefined)
+    throw new Error(`'${section.run}' has no control for '${row.measurement}'.`);
+  return summary;
 }

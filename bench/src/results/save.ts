@@ -9,10 +9,17 @@ import { newDirectory } from "@naru/harness/temp-directories";
 import { confluentVersion } from "../load/clients/confluent.ts";
 import { peerClientVersions } from "../load/clients/versions.ts";
 import { machineCpuSeconds } from "../measure/process-usage.ts";
-import { type Figures, machine, type ReportData } from "../measure/report.ts";
+import { CONTROL, type Figures, machine, type ReportData } from "../measure/report.ts";
 import { writeResultFiles } from "./files.ts";
-import { cellsOf, type Provenance, readResults, type Results, RESULTS_FILE } from "./results.ts";
-import { sections, SERVICE_RUN } from "./sections.ts";
+import {
+  cellsOf,
+  controlOf,
+  type Provenance,
+  readResults,
+  type Results,
+  RESULTS_FILE,
+} from "./results.ts";
+import { sections } from "./sections.ts";
 
 /** Holds the finished runs until all are done, so that an interruption changes no page. */
 const PROGRESS_FILE = path.join(repository, ".cache/bench-results.json");
@@ -73,7 +80,8 @@ function resumedOrNew(provenance: Provenance): Results {
 function provenanceOf(runs: readonly string[]): Provenance {
   const date = new Date().toISOString().slice(0, 10);
   const peers = [`Apache Kafka ${kafkaVersion}`, peerClientVersions];
-  if (runs.includes(SERVICE_RUN)) peers.push(confluentVersion());
+  const columns = sections.flatMap((each) => (runs.includes(each.run) ? each.columns : []));
+  if (columns.some(({ contestant }) => contestant === "confluent")) peers.push(confluentVersion());
   return { commit: cleanCommit(), date, machine: machine(), peers: peers.join(", ") };
 }
 
@@ -104,9 +112,11 @@ function publishedFigures(provenance: Provenance, run: string, figures: Figures)
   const published: Figures = {};
   for (const section of sections.filter((each) => each.run === run)) {
     for (const row of section.rows) {
-      published[row.measurement] = Object.fromEntries(
-        cellsOf(measured, section, row).map(({ column, summary }) => [column.contestant, summary]),
-      );
+      const cells = cellsOf(measured, section, row);
+      published[row.measurement] = {
+        ...Object.fromEntries(cells.map(({ column, summary }) => [column.contestant, summary])),
+        [CONTROL]: controlOf(measured, section, row),
+      };
     }
   }
   return published;

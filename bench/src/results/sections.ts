@@ -1,5 +1,11 @@
 /** The contents of the results page: which measurements it shows, and what they mean. */
 import {
+  CONCURRENCIES,
+  HANDLER_MS,
+  KEY_COUNT,
+  PARALLEL_PARTITION_COUNT,
+} from "../load/parallel/parallel-load.ts";
+import {
   CALLER_COUNT,
   codecs,
   measurementName,
@@ -52,10 +58,31 @@ const variant = (heading: string, contestant: string): Column => ({
   isVariant: true,
 });
 
-export const SERVICE_RUN = "service";
-const LOADS = "--only produce,small,durable,fetch,latency,client --rounds 7";
+const SERVICE_RUN = "service";
+const LOADS = "--only commits,produce,small,durable,fetch,latency,client --rounds 7";
 const FIRST_RECORD = "ms from process start to first record";
 const KAFKA_SYNCING = "Kafka with `flush.messages=1`";
+
+export const parallel: Section = {
+  title: "Parallel processing",
+  run: "parallel",
+  description:
+    `A handler waits ${HANDLER_MS} ms for each record of a backlog with ${KEY_COUNT.toLocaleString("en")} random keys on ${PARALLEL_PARTITION_COUNT} partitions. ` +
+    "A run fails if the records of a key overlap, or are reordered, repeated or skipped. " +
+    "The limit is the listener's concurrency divided by the handler's time. " +
+    `The peers run \`eachMessage\` with \`partitionsConsumedConcurrently: ${PARALLEL_PARTITION_COUNT}\` in every row, because they handle one record of a partition at a time. ` +
+    "For more, an application has to schedule keys and track offsets itself, in `eachBatch`.",
+  columns: [
+    column("Naru's listener", "naru"),
+    column("KafkaJS", "kafkajs"),
+    column("Confluent", "confluent"),
+    variant("Limit", "limit"),
+  ],
+  rows: [
+    higher(`Partition order, concurrency ${CONCURRENCIES.partition}, records/s`, "partition order"),
+    higher(`Key order, concurrency ${CONCURRENCIES.key}, records/s`, "key order"),
+  ],
+};
 
 export const startup: Section = {
   title: "Startup and idle cost",
@@ -231,6 +258,15 @@ const serviceConsuming: Section = {
   rows: serviceRows("consume"),
 };
 
+const listener: Section = {
+  title: "A listener's overhead",
+  run: "listener --only calls --rounds 5",
+  description:
+    "An empty asynchronous handler receives a million records of 100 B from 6 partitions. KafkaJS uses `eachMessage`.",
+  columns: [column("Naru's listener", "naru"), column("KafkaJS", "kafkajs")],
+  rows: [higher("Records per CPU-second", "records/CPU-s"), lower("Peak MB", "peak MB")],
+};
+
 const peerClients = [
   column("KafkaJS", "kafkajs"),
   column("kafka-ts"),
@@ -289,6 +325,7 @@ const dropIn: Section = {
 };
 
 export const sections: readonly Section[] = [
+  parallel,
   startup,
   consumerTest,
   broker,
@@ -296,6 +333,7 @@ export const sections: readonly Section[] = [
   idlePartitions,
   serviceSending,
   serviceConsuming,
+  listener,
   clients,
   network,
   dropIn,

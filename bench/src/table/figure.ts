@@ -1,8 +1,9 @@
+import { CONTROL } from "../measure/report.ts";
 import { Spread } from "../measure/spread.ts";
 
 /** The contestant names that are used as keys in a Figure. */
 export const OURS = "Naru";
-export const OURS_AGAIN = "Naru again";
+export const OURS_AGAIN = CONTROL;
 export const BEFORE = "Naru before";
 export const KAFKA = "Kafka";
 export const KAFKA_FLUSHING = "Kafka, flush.messages=1";
@@ -45,9 +46,8 @@ export class Figure {
     return spread;
   }
 
-  /** The contestants other than the two Naru brokers. */
-  get peers(): string[] {
-    return [...this.#values.keys()].filter((name) => name !== OURS && name !== OURS_AGAIN);
+  get contestants(): string[] {
+    return [...this.#values.keys()];
   }
 
   get ours(): Spread {

@@ -22,6 +22,8 @@ export interface Load {
   readonly countsMachine?: boolean;
   /** Whether trials take long. The quick table runs only one round of such a load. */
   readonly isLong?: boolean;
+  /** The length of the warm-up, in trials. Default: 0.5. */
+  readonly warmUpShare?: number;
   prepare?(trial: Trial): Promise<unknown>;
   run(trial: Trial): Promise<Work>;
 }

@@ -9,6 +9,7 @@ import { Testbed } from "./testbed.ts";
 import { BEFORE, Figure, KAFKA, OURS, OURS_AGAIN } from "./figure.ts";
 import type { Measured } from "./load.ts";
 import { clientRows } from "./parts/client.ts";
+import { commitRows } from "./parts/commits.ts";
 import { durableRows } from "./parts/durable.ts";
 import { fetchRows } from "./parts/fetch.ts";
 import { growthRows } from "./parts/growth.ts";
@@ -23,6 +24,7 @@ import { warmUp } from "./warm-up.ts";
 const loadedParts: Readonly<
   Record<string, (testbed: Testbed, setting: Setting) => AsyncIterable<Row>>
 > = {
+  commits: commitRows,
   produce: produceRows,
   small: smallRequestRows,
   durable: durableRows,
@@ -76,8 +78,7 @@ function recordRows(report: Report, rows: readonly Row[]): void {
   for (const { label, figure, isLoadBound } of rows) {
     // An indented row is identified only by the row above it.
     if (isLoadBound === true || label.startsWith(" ")) continue;
-    report.record(label, OURS, figure.ours);
-    for (const peer of figure.peers) report.record(label, peer, figure.of(peer));
+    for (const name of figure.contestants) report.record(label, name, figure.of(name));
   }
 }
 

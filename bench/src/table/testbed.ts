@@ -71,7 +71,8 @@ export class Testbed {
     const targets = await this.#targets(load, stack);
     for (const target of targets) {
       await load.prepare?.({ ...target, share: 1 });
-      await load.run({ ...target, share: WARM_SHARE });
+      await output("sync", []);
+      await load.run({ ...target, share: load.warmUpShare ?? WARM_SHARE });
     }
     for (const target of interleave(targets, load.isLong === true ? longRounds : rounds)) {
       await this.untilIdle();
@@ -134,12 +135,14 @@ export class Testbed {
 }
 
 async function runTrial(load: Load, target: Target, measured: Measured): Promise<void> {
-  const writeBack = async (): Promise<unknown> => load.countsMachine && output("sync", []);
-  await writeBack();
+  // Unsynced writes from the previous trial would stall the writes and syncs of this one.
+  await output("sync", []);
+
   const [brokerSeconds, machineSeconds] = [countCpu(target.broker.pid), machineCpuSeconds()];
   const work = await load.run({ ...target, share: 1 });
   const broker = brokerSeconds();
-  await writeBack();
+  if (load.countsMachine === true) await output("sync", []);
+
   measured.add(target.name, work, { broker, machine: machineCpuSeconds() - machineSeconds });
 }
 

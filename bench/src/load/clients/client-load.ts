@@ -17,18 +17,6 @@ export type OpenClient = (bootstrap: string, topic: string) => Promise<MeasuredC
 export const clientNames = ["naru", "kafkajs", "kafka-ts", "platformatic"] as const;
 export type ClientName = (typeof clientNames)[number];
 
-const modules: Record<ClientName, () => Promise<{ open: OpenClient }>> = {
-  naru: () => import("./naru.ts"),
-  kafkajs: () => import("./kafkajs.ts"),
-  "kafka-ts": () => import("./kafka-ts.ts"),
-  platformatic: () => import("./platformatic.ts"),
-};
-
-/** Loads only the named client, so that the others use no memory. */
-export async function loadClient(name: ClientName): Promise<OpenClient> {
-  return (await modules[name]()).open;
-}
-
 /** The measurements of one client process. */
 export interface ClientFigures {
   readonly seconds: number;

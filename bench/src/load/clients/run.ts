@@ -2,13 +2,8 @@
 //   node --conditions=@naru/source bench/src/load/clients/run.ts CLIENT CASE BOOTSTRAP TOPIC COUNT
 import { memoryOf } from "../../measure/process-usage.ts";
 import { percentile } from "../../measure/spread.ts";
-import {
-  loadClient,
-  type ClientFigures,
-  type ClientName,
-  type MeasuredClient,
-  type Take,
-} from "./client-load.ts";
+import type { ClientFigures, ClientName, MeasuredClient, Take } from "./client-load.ts";
+import { loadClient } from "./load-client.ts";
 
 const OUTSTANDING_SINGLE = 1_000;
 const OUTSTANDING_CALLS = 8;

@@ -4,8 +4,6 @@ export type ListenerKind =
   | "naru"
   /** An empty handler in KafkaJS's `eachMessage`. */
   | "kafkajs"
-  /** A handler that sleeps, with different keys processed concurrently. */
-  | "by-key"
   /** Many listeners on topics that receive no records. */
   | "idle";
 
@@ -13,5 +11,6 @@ export type ListenerKind =
 export interface ListenerFigures {
   readonly seconds: number;
   readonly cpuSeconds: number;
-  readonly rssMb: number;
+  readonly nowMb: number;
+  readonly peakMb: number;
 }

@@ -1,25 +1,21 @@
 // Runs one listener program in its own process, and prints ListenerFigures as JSON.
 //   node --conditions=@naru/source bench/src/load/listeners/run.ts KIND BOOTSTRAP TOPIC COUNT
 import { Kafka } from "@naru/client";
-import { KafkaListeners, type ListenerOptions } from "@naru/listener";
+import { KafkaListeners } from "@naru/listener";
+import { memoryOf } from "../../measure/process-usage.ts";
 import type { ListenerFigures, ListenerKind } from "./listener-load.ts";
 
-const HANDLER_MS = 5;
 const IDLE_BEFORE_MS = 15_000;
 const IDLE_MS = 30_000;
 
-const [kind = "", bootstrap = "", topic = "", words = ""] = process.argv.slice(2);
-const count = Number(words);
+const [kind = "", bootstrap = "", topic = "", countText = ""] = process.argv.slice(2);
+const count = Number(countText);
 const groupId = `bench-${process.pid}`;
 const consumer = { autoOffsetReset: "earliest" } as const;
 
 const programs: Record<ListenerKind, () => Promise<void>> = {
-  naru: () => listen({}, async () => {}),
+  naru: listen,
   kafkajs: eachMessage,
-  "by-key": () =>
-    listen({ ordering: "key", concurrency: 100 }, async () => {
-      await new Promise((resolve) => setTimeout(resolve, HANDLER_MS));
-    }),
   idle,
 };
 
@@ -29,7 +25,7 @@ const { user, system } = process.cpuUsage(began.cpu);
 const figures: ListenerFigures = {
   seconds: (performance.now() - began.atMs) / 1_000,
   cpuSeconds: (user + system) / 1e6,
-  rssMb: process.memoryUsage.rss() / 2 ** 20,
+  ...memoryOf(process.pid),
 };
 console.log(JSON.stringify(figures));
 process.exit(0);
@@ -39,13 +35,10 @@ function now(): { readonly cpu: NodeJS.CpuUsage; readonly atMs: number } {
 }
 
 /** Resolves when the handler was called `count` times. */
-async function listen(options: ListenerOptions, work: () => Promise<void>): Promise<void> {
+async function listen(): Promise<void> {
   const listeners = new KafkaListeners(new Kafka({ bootstrapServers: bootstrap }));
   await called((countOne) => {
-    listeners.listen(topic, { groupId, consumer, ...options }, async () => {
-      await work();
-      countOne();
-    });
+    listeners.listen(topic, { groupId, consumer }, async () => countOne());
     return listeners.start();
   });
 }

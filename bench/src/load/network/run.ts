@@ -1,6 +1,7 @@
 // Runs one JavaScript client in its own process, and prints NetworkFigures as JSON.
 //   run.js CLIENT BOOTSTRAP TOPIC SENDS RECORDS_PER_SEND
-import { loadClient, type ClientName } from "../clients/client-load.ts";
+import type { ClientName } from "../clients/client-load.ts";
+import { loadClient } from "../clients/load-client.ts";
 import type { NetworkFigures } from "./network-figures.ts";
 
 const [name = "", bootstrap = "", topic = "", ...numbers] = process.argv.slice(2);

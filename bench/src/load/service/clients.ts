@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import type * as NaruClient from "@naru/client";
 import type * as NaruListener from "@naru/listener";
 import type * as KafkaJs from "kafkajs";
-import { requireConfluent } from "../clients/confluent.ts";
+import { confluentConsumer, confluentKafka } from "../clients/confluent.ts";
 import { createEvents, type handleEvent, type ServiceEvent } from "./events.ts";
 import type { ClientName, Trial } from "./service-load.ts";
 
@@ -25,16 +25,6 @@ type Handler = typeof handleEvent;
 interface ServiceClient {
   connectProducer?(): Promise<Send>;
   consume(handler: Handler): Promise<unknown>;
-}
-
-/** The part of Confluent's API that the benchmark uses. */
-interface Confluent {
-  KafkaJS: {
-    Kafka: new (config: object) => {
-      producer(config: object): KafkaJs.Producer;
-      consumer(config: object): KafkaJs.Consumer;
-    };
-  };
 }
 
 /** Each function loads only its own client, so that the others use no memory. */
@@ -110,18 +100,12 @@ function kafkaJs({ bootstrap, topic, codec }: Trial, specifier: string): Service
 }
 
 function confluent({ bootstrap, topic, codec }: Trial): ServiceClient {
-  const { Kafka } = (requireConfluent() as Confluent).KafkaJS;
-  const kafka = new Kafka({ "bootstrap.servers": bootstrap });
+  const kafka = confluentKafka(bootstrap);
   const producerConfig = { "compression.codec": compressions[codec].name };
-  const consumerConfig = {
-    "group.id": groupId,
-    "auto.offset.reset": "earliest",
-    // By default, librdkafka stops fetching for a second whenever its queue is full.
-    "fetch.queue.backoff.ms": 10,
-  };
   return {
     connectProducer: () => connect(kafka.producer(producerConfig), { topic }),
-    consume: (handler) => eachMessage(kafka.consumer(consumerConfig), { topics: [topic] }, handler),
+    consume: (handler) =>
+      eachMessage(confluentConsumer(bootstrap, groupId), { topics: [topic] }, handler),
   };
 }
 

@@ -1,7 +1,7 @@
 import type { Testbed } from "../testbed.ts";
 import { KAFKA_FLUSHING } from "../figure.ts";
 import type { Measured } from "../load.ts";
-import { LARGE_RECORDS, rawCommits, rawProduce, toolProduce } from "../loads.ts";
+import { LARGE_RECORDS, rawProduce, toolProduce } from "../loads.ts";
 import type { Row } from "../row.ts";
 
 /** Measures acks=all. Naru acknowledges after fsync. Kafka does so only with `flush.messages=1`. */
@@ -22,9 +22,6 @@ export async function* durableRows(testbed: Testbed): AsyncGenerator<Row> {
     });
     yield* rowsOf(await testbed.measure({ ...tool, ...options }));
   }
-  const commits = await testbed.measure(rawCommits("offset commits, raw, 20 groups", 20));
-  yield { ...commits.row("commits/s", commits.perSecond), aim: { atLeast: 1 } };
-  yield { ...commits.row("commits/CPU-s", commits.perCpuSecond), aim: { atLeast: 1.5 } };
 }
 
 function rowsOf(found: Measured): Row[] {
