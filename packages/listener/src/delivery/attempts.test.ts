@@ -22,7 +22,11 @@ function setUp(scene: ListenerScene, call: Call, outcome: FailureOutcome) {
   };
   const copies = new ForwardingWriter(scene.kafka({ producer: () => ({ send }) }), scene.logger);
   const process = recordAttempts(call, policy, copies);
-  return { seen, delivery: deliveryOf(recordOf()), process: (each) => outcomeOf(process(each)) };
+  return {
+    seen,
+    delivery: deliveryOf(recordOf()),
+    process: (each: Parameters<Call>[0]) => outcomeOf(process(each)),
+  };
 }
 
 test("a synchronous handler is done at once, and an asynchronous one when it resolves", () =>

@@ -25,6 +25,9 @@ const DISCARDED_RATIO_MAX = 0.25;
 /** A partition needs memory for two fetched batches, and for as much in its queue. */
 const BATCHES_PER_PARTITION = 4;
 const PARTITION_FETCH_BYTES_MIN = 1_024;
+/** The unread bytes that keep a record listener busy for a round trip. */
+const RESERVE_BYTES = 4 * 2 ** 20;
+const SMALL_REQUEST_BYTES = 2 ** 20;
 /** A grown fetch holds the records that the network and the application handle in this time. */
 const GROWN_FETCH_MS = 500;
 /** The limit of all partitions' grown fetches together. */
@@ -44,6 +47,8 @@ export class FetchMemory {
   readonly #queues = new Map<AssignedPartition, number>();
   #queuedBytes = 0;
   #freeBytes = 0;
+  /** The fetched bytes that the application could read now. */
+  #readableBytes = 0;
   #largestBatchBytes = PARTITION_FETCH_BYTES_MIN;
   /** The time since which each partition has waited for memory. */
   readonly #waitingSinceMs = new WeakMap<AssignedPartition, number>();
@@ -66,7 +71,8 @@ export class FetchMemory {
 
   /** Returns which partitions may be fetched now, after discarding records if necessary. */
   admit(plan: Pick<FetchPlan, "waiting" | "sources">, nowMs: number): Admission {
-    const { bufferedBytes, blocked, hasReadable } = this.#usage();
+    const { bufferedBytes, blocked, readableBytes } = this.#usage();
+    this.#readableBytes = readableBytes;
     this.#freeBytes = this.#budgetBytes - this.#queuedBytes - bufferedBytes;
 
     // A backlog is fetched if each broker's two requests fit, and the copy of a response.
@@ -76,7 +82,7 @@ export class FetchMemory {
     if (bufferedBytes === 0 || this.#freeBytes >= neededBytes) return "all";
 
     const { lagging, hasCaughtUp } = plan.waiting();
-    const isStarved = this.#isAnyStarved(lagging, nowMs) && !hasReadable;
+    const isStarved = this.#isAnyStarved(lagging, nowMs) && readableBytes === 0;
     this.isAwaited = lagging.length > 0;
 
     const wantedBytes = isStarved ? neededBytes : 1;
@@ -93,8 +99,15 @@ export class FetchMemory {
     const { fetchMaxBytes, flowControl } = this.#settings;
     if (flowControl === undefined) return Math.max(0, this.#freeBytes);
 
-    const bytes = Math.max(this.#fetchBytes, this.#freeBytes / (brokerCount + 1));
-    return Math.floor(Math.max(1, Math.min(bytes, this.#freeBytes, fetchMaxBytes)));
+    // With records in reserve, small requests of equal size keep up, and can reuse their buffers.
+    const hasReserve =
+      flowControl.batchConcurrency === undefined && this.#readableBytes >= RESERVE_BYTES;
+    const fetchBytes = Math.max(1, this.#fetchBytes);
+    const smallBytes = Math.ceil(SMALL_REQUEST_BYTES / fetchBytes) * fetchBytes;
+
+    const limitBytes = Math.min(this.#freeBytes, fetchMaxBytes, hasReserve ? smallBytes : Infinity);
+    const bytes = Math.max(fetchBytes, this.#freeBytes / (brokerCount + 1));
+    return Math.floor(Math.max(1, Math.min(bytes, limitBytes)));
   }
 
   /** Returns a partition's fetch size. Only a listener reads many partitions at the same time. */
@@ -223,13 +236,13 @@ export class FetchMemory {
   }
 
   /** `blocked` lists the buffered partitions that are paused or have a full queue. */
-  #usage(): { bufferedBytes: number; blocked: AssignedPartition[]; hasReadable: boolean } {
-    const usage = { bufferedBytes: 0, blocked: [] as AssignedPartition[], hasReadable: false };
+  #usage(): { bufferedBytes: number; blocked: AssignedPartition[]; readableBytes: number } {
+    const usage = { bufferedBytes: 0, blocked: [] as AssignedPartition[], readableBytes: 0 };
     for (const partition of this.#buffered) {
       // The application owns these records. A slow handler must not block other partitions.
       if (partition.isChunkInProcess) continue;
 
-      if (partition.isReadable) usage.hasReadable = true;
+      if (partition.isReadable) usage.readableBytes += partition.bufferedBytes;
       else {
         partition.detachBuffered();
         usage.blocked.push(partition);

@@ -4,7 +4,7 @@ import { batchOf } from "@naru/harness/wire/topic";
 import type { RecordCursor } from "@naru/protocol";
 import { serdes } from "../../serdes/serdes.ts";
 import { topic } from "../../serdes/topic.ts";
-import { FetchedChunk } from "./fetched-chunk.ts";
+import { FetchedChunk, type ChunkOptions } from "./fetched-chunk.ts";
 import { PayloadCopies } from "./payload-copies.ts";
 import { RecordView } from "./record-view.ts";
 
@@ -15,6 +15,9 @@ test("a record that fails to deserialize can be logged, with its raw bytes", () 
     partition: 0,
     timestampType: "CreateTime",
     leaderEpoch: 0,
+    baseOffset: 7,
+    baseTimestamp: 0,
+    appendTime: undefined,
     bytes,
     copies: new PayloadCopies(bytes),
     serdes: topic("orders", { value: serdes.json() }),
@@ -42,8 +45,10 @@ test("packed records equal the originals, wherever they start and end in their b
 
   for (let start = 0; start < 6; start += 1) {
     for (let end = start + 1; end <= 6; end += 1) {
-      const data = { records: Buffer.concat(batches) };
-      const chunk = new FetchedChunk({ topic: "t", partition: 0 }, data, { fetchOffset: start });
+      const data = { records: Buffer.concat(batches), abortedTransactions: null };
+      const chunk = new FetchedChunk({ topic: "t", partition: 0 }, data, {
+        fetchOffset: start,
+      } as ChunkOptions);
       const records = Array.from({ length: end - start }, () => chunk.next()!);
       const expected = JSON.stringify(records);
 

@@ -96,7 +96,7 @@ export class RecordView implements ConsumerRecord<string, unknown, unknown> {
    * Returns an iterator over consecutive records that retains only the first of each batch. It
    * parses the others again when they are requested.
    */
-  static pack(records: readonly RecordView[]): Iterator<RecordView, undefined> {
+  static pack(records: readonly RecordView[]): Generator<RecordView, undefined> {
     const batches = groupBy(records, (view) => view.#source).values();
     return RecordView.#unpack(Array.from(batches, (views) => [views[0]!, views.length]));
   }
