@@ -1,20 +1,19 @@
+import { Kafka } from "@naru/client";
 import { output } from "@naru/harness/processes";
 import type { Benchmark } from "../benchmark.ts";
 import { checkoutBefore, naruInPageCache, present, startAll } from "../brokers/contestants.ts";
 import type { MeasuredBroker } from "../brokers/measured-broker.ts";
 import { compiled } from "../load/compiled.ts";
 import type { ListenerFigures, ListenerKind } from "../load/listeners/listener-load.ts";
-import { rawLoad } from "../load/raw/raw-load.ts";
-import { produceRequests } from "../load/raw/raw-requests.ts";
-import { temporaryTopic } from "../load/topics.ts";
 import { CONTROL, type Report } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
 import { BEFORE } from "../table/figure.ts";
-import { SMALL_RECORDS } from "../table/loads.ts";
 import { interleave } from "../table/setting.ts";
 
 const LIMIT_MS = 180_000;
 const RECORD_COUNT = 1_000_000;
+/** About 16 KiB, as from Java's producer. */
+const BATCH_RECORD_COUNT = 148;
 const PARTITION_COUNT = 6;
 const IDLE_LISTENER_COUNT = 20;
 const COLUMNS = ["records/CPU-s", "records/s", "peak MB"] as const;
@@ -41,10 +40,7 @@ async function measureCalls(report: Report, broker: MeasuredBroker, rounds: numb
     programs.set(BEFORE, await compiled("listeners", [], checkoutBefore));
 
   const topic = "measured";
-  await using _topic = await temporaryTopic(broker, { topic, partitions: PARTITION_COUNT });
-  const requests = produceRequests(topic, { ...SMALL_RECORDS, partitions: PARTITION_COUNT });
-  const count = Math.ceil(RECORD_COUNT / SMALL_RECORDS.recordCount);
-  await rawLoad(broker, requests, { connections: 1, depth: 5, count });
+  await fill(broker, topic);
 
   const spreads = new Spreads();
   for (const [name, file] of interleave([...programs], rounds)) {
@@ -62,6 +58,17 @@ async function measureCalls(report: Report, broker: MeasuredBroker, rounds: numb
   }
   report.line(`\nAn empty handler, ${RECORD_COUNT.toLocaleString("en")} records of 100 B`);
   report.table(rows);
+}
+
+async function fill({ bootstrap }: MeasuredBroker, topic: string): Promise<void> {
+  await using kafka = new Kafka({ bootstrapServers: bootstrap });
+  await kafka.admin().createTopic({ name: topic, numPartitions: PARTITION_COUNT });
+
+  const producer = kafka.producer();
+  for (let index = 0; index * BATCH_RECORD_COUNT < RECORD_COUNT; index += 1) {
+    const record = { topic, partition: index % PARTITION_COUNT, value: "x".repeat(100) };
+    await producer.send(Array.from({ length: BATCH_RECORD_COUNT }, () => record));
+  }
 }
 
 async function measureIdle(report: Report, { bootstrap }: MeasuredBroker): Promise<void> {

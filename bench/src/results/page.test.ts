@@ -13,7 +13,10 @@ function resultsWith(changed: Section, figures: object): Results {
     for (const { measurement } of rows)
       (runs[run] ??= {})[measurement] = { ...equal, [CONTROL]: [100, 100, 100] };
   }
-  runs[changed.run]![changed.rows[0]!.measurement] = { [CONTROL]: figures.Naru, ...figures };
+  runs[changed.run]![changed.rows[0]!.measurement] = {
+    [CONTROL]: Reflect.get(figures, "Naru"),
+    ...figures,
+  };
   return { commit: "abc", date: "2026-01-01", machine: "2 cores", peers: "Kafka", runs } as Results;
 }
 

@@ -16,5 +16,5 @@ test("Figure.highest finds the peak of each named contestant, even under differe
   const highest = Figure.highest(loads, [OURS, KAFKA]);
   assert.equal(highest.ours.median, 200);
   assert.equal(highest.of(KAFKA).median, 600);
-  assert.deepEqual(highest.peers, [KAFKA]);
+  assert.deepEqual(highest.contestants, [OURS, KAFKA]);
 });
