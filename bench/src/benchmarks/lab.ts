@@ -100,8 +100,8 @@ function trialsOn(
       "produce 1 KB: the lab's load": () => labLoad(broker, agents, 1_024),
       "produce 108 B: the lab's load": () => labLoad(broker, agents, 108),
       async "produce 108 B: the client's benchmark (8 are a key)"() {
-        const words = [clientProgram, "naru", "hundred", broker.bootstrap, topic, `${SMALL_COUNT}`];
-        const figures: ClientFigures = JSON.parse(await output(process.execPath, words, limits));
+        const args = [clientProgram, "naru", "hundred", broker.bootstrap, topic, `${SMALL_COUNT}`];
+        const figures: ClientFigures = JSON.parse(await output(process.execPath, args, limits));
         return { warm: SMALL_COUNT / figures.seconds };
       },
     },
@@ -156,7 +156,7 @@ function perfTool(
   { bootstrap }: MeasuredBroker,
   flags: readonly string[],
 ): Promise<string> {
-  const words = [
+  const args = [
     `--bootstrap-server=${bootstrap}`,
     `--topic=${topic}`,
     `--num-records=${LARGE_COUNT}`,
@@ -164,6 +164,6 @@ function perfTool(
   ];
   const script = `../../../bin/kafka-${side.toLowerCase()}-perf-test.sh`;
   return whose === "ours"
-    ? output(path.join(import.meta.dirname, script), words, limits)
-    : output("java", toolArgs(`org.apache.kafka.tools.${side}Performance`, words), limits);
+    ? output(path.join(import.meta.dirname, script), args, limits)
+    : output("java", toolArgs(`org.apache.kafka.tools.${side}Performance`, args), limits);
 }

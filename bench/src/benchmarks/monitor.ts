@@ -13,7 +13,7 @@ const TOPICS = 500;
 const PARTITIONS = 20;
 const GROUPS = 1_000;
 const INTERVAL_MS = 10_000;
-const places = Array.from({ length: TOPICS * PARTITIONS }, (_, index) => ({
+const topicPartitions = Array.from({ length: TOPICS * PARTITIONS }, (_, index) => ({
   topic: `topic-${Math.floor(index / PARTITIONS)}`,
   partition: index % PARTITIONS,
 }));
@@ -28,13 +28,13 @@ export const monitorBenchmark: Benchmark = {
     await createManyTopics(kafka, { count: TOPICS, numPartitions: PARTITIONS });
     await moveAll(kafka, 0);
     const probe = `NODE_OPTIONS=--import=${import.meta.resolve("../measure/longest-turn.mjs")}`;
-    const words = [
+    const args = [
       "monitor",
       `--bootstrap-server=${broker.bootstrap}`,
       `--history=${newDirectory("bench")}/history`,
       "--listen",
     ];
-    await using monitor = await serve("env", [probe, naruCommand, ...words], "/burrow/admin/ready");
+    await using monitor = await serve("env", [probe, naruCommand, ...args], "/burrow/admin/ready");
     const figures = new Spreads();
     const names = new Set<string>();
     const add = (found: Record<string, number>): void => {
@@ -62,12 +62,14 @@ export const monitorBenchmark: Benchmark = {
 /** Produces a record to every partition, and commits offsets for each group's 100 partitions. */
 async function moveAll(kafka: Kafka, offset: number): Promise<void> {
   await using producer = kafka.producer({ batchSize: 256, enableIdempotence: false });
-  await producer.send(places.map((place) => ({ ...place, value: "x" })));
+  await producer.send(topicPartitions.map((topicPartition) => ({ ...topicPartition, value: "x" })));
   const commits = Array.from({ length: GROUPS }, (_, group) => {
-    const first = (group * 100) % places.length;
+    const first = (group * 100) % topicPartitions.length;
     return kafka.admin().alterConsumerGroupOffsets(
       `group-${group}`,
-      places.slice(first, first + 100).map((place) => ({ ...place, offset })),
+      topicPartitions
+        .slice(first, first + 100)
+        .map((topicPartition) => ({ ...topicPartition, offset })),
     );
   });
   await Promise.all(commits);
@@ -94,7 +96,7 @@ async function oneInterval(
 async function scrape({ url, process: running }: Served): Promise<Record<string, number>> {
   const [beganMs, cpuSeconds] = [performance.now(), cpuSecondsOf(running.pid)];
   const done = new AbortController();
-  const others = slowestAnswerMs(`${url}/v3/kafka/default/consumer/group-7/lag`, done.signal);
+  const others = slowestResponseMs(`${url}/v3/kafka/default/consumer/group-7/lag`, done.signal);
   let bytes = 0;
   for await (const chunk of (await fetch(`${url}/metrics`)).body!) bytes += chunk.length;
   done.abort();
@@ -106,7 +108,7 @@ async function scrape({ url, process: running }: Served): Promise<Record<string,
   };
 }
 
-async function slowestAnswerMs(url: string, signal: AbortSignal): Promise<number> {
+async function slowestResponseMs(url: string, signal: AbortSignal): Promise<number> {
   let slowestMs = 0;
   while (!signal.aborted) {
     const beganMs = performance.now();

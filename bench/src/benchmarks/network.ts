@@ -55,8 +55,8 @@ export const networkBenchmark: Benchmark = {
 
 async function javaScriptClients(): Promise<Map<string, RunClient>> {
   const program = await compiled("network");
-  const run = async (name: string, ...words: string[]): Promise<NetworkFigures> => {
-    const args = [program, name, ...words, String(SEND_COUNT), String(RECORDS_PER_SEND)];
+  const run = async (name: string, ...programArgs: string[]): Promise<NetworkFigures> => {
+    const args = [program, name, ...programArgs, String(SEND_COUNT), String(RECORDS_PER_SEND)];
     const text = await output(process.execPath, args, { limitMs: LIMIT_MS });
     return JSON.parse(text.trimEnd().split("\n").at(-1)!) as NetworkFigures;
   };

@@ -66,8 +66,8 @@ async function measure(report: Report, command: string[]): Promise<number[]> {
   await kafka.producer().sendAll(changelog());
   await kafka.producer().send({ topic: "left", key: "last", value: "" });
 
-  const words = [...command.slice(1), broker.bootstrap, "app", newDirectory("bench-streams")];
-  const program = new RunningProcess(command[0]!, words);
+  const args = [...command.slice(1), broker.bootstrap, "app", newDirectory("bench-streams")];
+  const program = new RunningProcess(command[0]!, args);
   while (program.stdout === "") {
     if (!program.isRunning) throw new Error(`The application exited.\n${program.output}`);
     await timers.setTimeout(20);

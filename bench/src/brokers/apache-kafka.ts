@@ -33,17 +33,17 @@ export async function installKafkaTools(): Promise<void> {
 }
 
 /** Returns the `java` arguments that run one of Kafka's tools. */
-export function toolArgs(className: string, words: readonly string[]): string[] {
-  return javaArgs([className, ...words], { heap: TOOL_HEAP, tuning: tuning() });
+export function toolArgs(className: string, args: readonly string[]): string[] {
+  return javaArgs([className, ...args], { heap: TOOL_HEAP, tuning: tuning() });
 }
 
 /** Runs one of Kafka's tools and returns its output. */
-export type RunTool = (className: string, words: readonly string[]) => Promise<string>;
+export type RunTool = (className: string, args: readonly string[]) => Promise<string>;
 
 /** Runs the tool in a new JVM, as Kafka's scripts do. */
-export const runTool: RunTool = async (className, words) => {
+export const runTool: RunTool = async (className, args) => {
   await installKafkaTools();
-  return output("java", toolArgs(className, words), { limitMs: TOOL_LIMIT_MS });
+  return output("java", toolArgs(className, args), { limitMs: TOOL_LIMIT_MS });
 };
 
 function tuning(): string[] {
@@ -58,7 +58,7 @@ export const apacheKafka: Contestant = {
   missing: apacheKafkaMissing,
   async spawn(options) {
     const launch = { clusterId: CLUSTER_ID, heap: SERVER_HEAP, tuning: tuning() };
-    const { command, words, ...place } = await prepareKafka({ ...options, ...launch });
-    return spawnBroker([command, ...words], place);
+    const { command, args, ...location } = await prepareKafka({ ...options, ...launch });
+    return spawnBroker([command, ...args], location);
   },
 };

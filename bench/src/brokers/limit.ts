@@ -11,9 +11,9 @@ export const limit: Contestant = {
   missing: async () => undefined,
   async spawn({ directory = newDirectory("bench-limit"), port } = {}) {
     const script = path.join(import.meta.dirname, "limit-server.mjs");
-    const place = { directory, port: port ?? (await freePort()) };
+    const location = { directory, port: port ?? (await freePort()) };
     // The script loads CRC32C from the sources, and a fresh clone has no compiled packages.
-    const args = ["--conditions=@naru/source", script, String(place.port), directory];
-    return spawnBroker([process.execPath, ...args], place);
+    const args = ["--conditions=@naru/source", script, String(location.port), directory];
+    return spawnBroker([process.execPath, ...args], location);
   },
 };

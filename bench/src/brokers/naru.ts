@@ -23,10 +23,10 @@ export function naru(
       bundle(checkout);
       const directory = options.directory ?? newDirectory("bench-naru");
       const port = options.port ?? (await freePort());
-      const words = ["start", "--data-dir", directory, "--port", String(port)];
-      words.push(...setFlags({ ...settings, ...options.settings }));
-      const place = { port, directory, env: options.env ?? {} };
-      return spawnBroker([path.join(checkout, "bin", "naru"), ...words], place);
+      const args = ["start", "--data-dir", directory, "--port", String(port)];
+      args.push(...setFlags({ ...settings, ...options.settings }));
+      const location = { port, directory, env: options.env ?? {} };
+      return spawnBroker([path.join(checkout, "bin", "naru"), ...args], location);
     },
   };
 }
@@ -41,8 +41,8 @@ export function bundle(checkout = repository): void {
 }
 
 function commit(checkout: string): string {
-  const git = (...words: string[]): string =>
-    execFileSync("git", ["-C", checkout, ...words], { encoding: "utf8" }).trim();
+  const git = (...args: string[]): string =>
+    execFileSync("git", ["-C", checkout, ...args], { encoding: "utf8" }).trim();
   const changed = git("status", "--porcelain", "--", "packages") === "" ? "" : " with changes";
   return git("rev-parse", "--short", "HEAD") + changed;
 }

@@ -10,8 +10,8 @@ export function spawnBroker(
   options: { port: number; directory: string; env?: Readonly<Record<string, string>> },
 ): MeasuredBroker {
   const { port, directory, env } = options;
-  const [program, ...words] = command;
-  const child = new RunningProcess(program, words, env === undefined ? {} : { env });
+  const [program, ...args] = command;
+  const child = new RunningProcess(program, args, env === undefined ? {} : { env });
   const end = async (signal: NodeJS.Signals): Promise<void> => {
     child.signal(signal);
     await within("the end of a broker", STOP_LIMIT_MS, child.exited);

@@ -19,8 +19,8 @@ export interface ThreeBrokers {
 
 /** Starts a cluster with replication factor 3, `min.insync.replicas=2` and otherwise defaults. */
 export async function startThreeBrokers(contestant: Contestant): Promise<ThreeBrokers> {
-  const places = await placesOf(contestant);
-  const processes = await Promise.all(places.map((place) => contestant.spawn(place)));
+  const startOptions = await startOptionsOf(contestant);
+  const processes = await Promise.all(startOptions.map((options) => contestant.spawn(options)));
   const kafka = new Kafka({ bootstrapServers: processes[0]!.bootstrap, logger: silentLogger });
   const untilThree = (): Promise<unknown> =>
     until(
@@ -30,20 +30,20 @@ export async function startThreeBrokers(contestant: Contestant): Promise<ThreeBr
     );
   await untilThree();
   const restartThird = async (): Promise<void> => {
-    processes[2] = await contestant.spawn(places[2]);
+    processes[2] = await contestant.spawn(startOptions[2]);
     await untilThree();
   };
   return { name: contestant.name, processes, kafka, restartThird };
 }
 
-async function placesOf(contestant: Contestant): Promise<StartOptions[]> {
+async function startOptionsOf(contestant: Contestant): Promise<StartOptions[]> {
   const controllerPort = await freePort();
   const common = {
     "default.replication.factor": "3",
     "min.insync.replicas": "2",
     "controller.quorum.bootstrap.servers": `127.0.0.1:${controllerPort}`,
   };
-  const places: StartOptions[] = [];
+  const startOptions: StartOptions[] = [];
   for (const nodeId of ["1", "2", "3"]) {
     const port = await freePort();
     const listeners = `PLAINTEXT://127.0.0.1:${port}`;
@@ -51,15 +51,15 @@ async function placesOf(contestant: Contestant): Promise<StartOptions[]> {
       contestant === apacheKafka && nodeId === "1"
         ? { listeners: `${listeners},CONTROLLER://127.0.0.1:${controllerPort}` }
         : { listeners, "process.roles": "broker" };
-    places.push({
+    startOptions.push({
       port,
       directory: newDirectory("bench-node"),
       settings: { ...common, ...role, "node.id": nodeId },
     });
   }
-  if (contestant === apacheKafka) return places;
+  if (contestant === apacheKafka) return startOptions;
   return [
-    ...places,
+    ...startOptions,
     { port: controllerPort, settings: { ...common, "process.roles": "controller" } },
   ];
 }

@@ -14,8 +14,8 @@ export async function consumerPerfTest(
     "--topic": topic,
     "--messages": String(records),
   };
-  const words = Object.entries(options).flat();
-  const text = await run(CLASS, words);
+  const args = Object.entries(options).flat();
+  const text = await run(CLASS, args);
   const [head = "", line = ""] = text.trimEnd().split("\n").slice(-2);
   const column = head.split(", ").findIndex((name) => name.startsWith("fetch.nMsg.sec"));
   const found = Number(line.split(", ")[column]);

@@ -37,10 +37,10 @@ export async function producerPerfTest(
     "--throughput": "-1",
   };
   const properties = producer.map(([key, value]) => `${key}=${value}`);
-  const words = [...Object.entries(options).flat(), "--producer-props", ...properties];
-  if (load.transactionMs !== undefined) words.push(...transactionWords(load.transactionMs));
+  const args = [...Object.entries(options).flat(), "--producer-props", ...properties];
+  if (load.transactionMs !== undefined) args.push(...transactionArgs(load.transactionMs));
   const before = cpuPartsOf(broker.pid);
-  const text = await run(CLASS, words);
+  const text = await run(CLASS, args);
   const after = cpuPartsOf(broker.pid);
   const found = /^(\d+) records sent, ([\d.]+) records\/sec.* (\d+) ms 50th.* (\d+) ms 99th/m.exec(
     text,
@@ -58,7 +58,7 @@ export async function producerPerfTest(
   };
 }
 
-function transactionWords(durationMs: number): string[] {
+function transactionArgs(durationMs: number): string[] {
   const id = ["--transactional-id", "bench"];
   return [...id, "--transaction-duration-ms", String(durationMs), "--print-metrics"];
 }

@@ -30,12 +30,12 @@ export async function untilAcknowledged(address: Address, topic: string): Promis
   while (performance.now() < endMs) {
     try {
       using connection = await WireConnection.open(address);
-      for (let tries = 1; performance.now() < endMs; tries += 1) {
+      for (let attempt = 1; performance.now() < endMs; attempt += 1) {
         last = await tryToProduce(connection, topic);
         if (last === "NONE") return;
         if (last === "closed") break;
         // The first attempt creates the topic. A delay here would count as broker startup time.
-        if (tries > 1) await after(STEP_MS);
+        if (attempt > 1) await after(STEP_MS);
       }
     } catch {
       // The broker is not listening yet.

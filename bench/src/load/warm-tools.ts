@@ -19,12 +19,12 @@ export class WarmTools {
   }
 
   /** Runs a tool and returns its output. Arguments must not contain spaces. */
-  readonly run = async (className: string, words: readonly string[]): Promise<string> => {
-    this.#java.write(`${[className, ...words].join(" ")}\n`);
+  readonly run = async (className: string, args: readonly string[]): Promise<string> => {
+    this.#java.write(`${[className, ...args].join(" ")}\n`);
     const lines: string[] = [];
     while (lines.at(-1) !== "done") {
-      const what = `${className}, after '${lastLines(lines.join("\n"), 3)}'`;
-      lines.push(await within(what, LIMIT_MS, this.#java.line(this.#lineIndex++)));
+      const description = `${className}, after '${lastLines(lines.join("\n"), 3)}'`;
+      lines.push(await within(description, LIMIT_MS, this.#java.line(this.#lineIndex++)));
     }
     return lines.slice(0, -1).join("\n");
   };

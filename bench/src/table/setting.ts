@@ -12,7 +12,7 @@ export interface Setting {
   /** Selects the sizes to measure in the growth rows. */
   readonly sizesOf: <Size>(all: readonly Size[]) => readonly Size[];
   /** Prints the name of the current measurement. */
-  readonly progress: (what: string) => void;
+  readonly progress: (description: string) => void;
 }
 
 /**

@@ -105,8 +105,8 @@ async function settingOf(report: Report, options: TableOptions): Promise<Setting
     rounds: rounds ?? (isQuick ? 2 : 5),
     longRounds: rounds ?? (isQuick ? 1 : 5),
     sizesOf: (all) => (isQuick ? [all[0]!, all.at(-1)!] : all),
-    progress: (what) =>
-      console.error(`${Math.round((performance.now() - startMs) / 1_000)} s: ${what}`),
+    progress: (description) =>
+      console.error(`${Math.round((performance.now() - startMs) / 1_000)} s: ${description}`),
   };
 }
 

@@ -97,7 +97,7 @@ export class RestartableCluster implements AsyncDisposable {
     const { args, ...location } = this.#nodeSpecs[nodeId - 1]!;
     this.#running.set(
       nodeId,
-      await startBrokerProcess({ command: naruCommand, words: args, ...location }),
+      await startBrokerProcess({ command: naruCommand, args, ...location }),
     );
   }
 

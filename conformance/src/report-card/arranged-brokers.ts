@@ -95,7 +95,7 @@ export class ArrangedBrokers implements AsyncDisposable {
       port: this.#ports.get(`NODES ${nodeId}`)!,
       directory: this.#dataDir(nodeId),
     };
-    this.#running.set(nodeId, await startBrokerProcess({ command, words: args, ...location }));
+    this.#running.set(nodeId, await startBrokerProcess({ command, args, ...location }));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

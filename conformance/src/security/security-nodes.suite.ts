@@ -100,7 +100,7 @@ async function startNode(target: TargetName, pair: BrokerPair): Promise<RunningB
   if (target === "naru")
     return startBrokerProcess({
       command: naruCommand,
-      words: ["start", "--config", file],
+      args: ["start", "--config", file],
       port,
       directory,
     });
@@ -108,7 +108,7 @@ async function startNode(target: TargetName, pair: BrokerPair): Promise<RunningB
   const allowed = `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${urls.join()}`;
   return startBrokerProcess({
     command: "java",
-    words: kafkaNodeArguments(file, { jvmFlags: [allowed] }),
+    args: kafkaNodeArguments(file, { jvmFlags: [allowed] }),
     port,
     directory,
   });

@@ -128,7 +128,7 @@ const procedures: Record<string, (site: Site) => Promise<void>> = {
     ];
     await using old = await startBrokerProcess({
       command: process.execPath,
-      words: args,
+      args,
       port,
       directory,
     });

@@ -49,7 +49,7 @@ export async function prepareKafka(options: KafkaStartOptions): Promise<BrokerPr
   }
 
   const args = kafkaNodeArguments(properties, { heap: "-Xms256M -Xmx1G", ...options });
-  return { command: "java", words: args, port, directory };
+  return { command: "java", args, port, directory };
 }
 
 function kafkaSettings(directory: string, port: number, controllerPort: number): Settings {

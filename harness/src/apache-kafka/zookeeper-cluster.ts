@@ -74,7 +74,7 @@ async function startBroker(
     ...settings,
   });
   const args = kafkaNodeArguments(properties, { version, jvmFlags: [LOGGING] });
-  return startBrokerProcess({ command: "java", words: args, port, directory });
+  return startBrokerProcess({ command: "java", args, port, directory });
 }
 
 /** Waits until a broker's metadata has all brokers and a controller. Returns the controller ID. */

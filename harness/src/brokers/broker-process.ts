@@ -5,7 +5,7 @@ import { within } from "../waiting.ts";
 
 export interface BrokerProcess {
   readonly command: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   readonly port: number;
   readonly directory: string;
 }
@@ -17,7 +17,7 @@ const ENDED_BY_SIGTERM = 143;
 /** Starts a broker process and waits until it responds to requests. */
 export async function startBrokerProcess(options: BrokerProcess): Promise<RunningBroker> {
   const { port, directory } = options;
-  const child = new RunningProcess(options.command, options.words);
+  const child = new RunningProcess(options.command, options.args);
   const host = "127.0.0.1";
   await untilServing({ host, port }, child);
   const kill = async (): Promise<void> => {

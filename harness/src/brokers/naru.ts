@@ -17,14 +17,14 @@ export async function startNaru(options: StartOptions = {}): Promise<RunningBrok
   const directory = options.directory ?? newDirectory("naru");
   const port = options.port ?? (await freePort());
   const args = startArgs(directory, port, options.settings);
-  return startBrokerProcess({ command: naruCommand, words: args, port, directory });
+  return startBrokerProcess({ command: naruCommand, args, port, directory });
 }
 
 /** Starts Naru as a child process with in-memory storage. */
 export async function startNaruInMemory(): Promise<RunningBroker> {
   const port = await freePort();
   const args = ["start", "--memory", "--port", String(port)];
-  return startBrokerProcess({ command: naruCommand, words: args, port, directory: "" });
+  return startBrokerProcess({ command: naruCommand, args, port, directory: "" });
 }
 
 /** Runs `naru start` without waiting for it to become ready. */

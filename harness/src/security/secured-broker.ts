@@ -50,7 +50,7 @@ export async function startSecured(
   const directory = newDirectory(target);
   const args = ["start", "--data-dir", directory, ...setFlags(settings)];
   const broker = await (target === "naru"
-    ? startBrokerProcess({ command: naruCommand, words: args, port, directory })
+    ? startBrokerProcess({ command: naruCommand, args, port, directory })
     : startKafka({ port, directory, settings }));
   const kafka = new Kafka({ bootstrapServers: broker.bootstrap });
   for (const mechanism of ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const) {

@@ -145,14 +145,14 @@ export class ClusterNode {
     for (const end of this.#endFaults.splice(0)) end();
   }
 
-  #fault(what: string, begin: (disk: SimulatedDisk) => () => void): void {
+  #fault(description: string, begin: (disk: SimulatedDisk) => () => void): void {
     const { disk } = this.#machine;
     if (disk === undefined) {
       throw new TypeError(
         "disk faults cannot be injected into real files. Omit dataDir to use a simulated disk.",
       );
     }
-    this.#note(what);
+    this.#note(description);
     this.#endFaults.push(begin(disk));
   }
 

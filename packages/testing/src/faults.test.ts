@@ -29,7 +29,7 @@ test("the cluster state comes from brokers that can reach the controller", slow,
   withShop({}, async ({ cluster, untilLedBy }) => {
     cluster.disconnect([1], ["controller"]);
     await untilLedBy(2);
-    for (let look = 0; look < 20; look += 1)
+    for (let poll = 0; poll < 20; poll += 1)
       assert.equal((await cluster.leader("orders", 0)).id, 2);
     await assert.rejects(
       cluster.until(() => false, { timeoutMs: 100 }),

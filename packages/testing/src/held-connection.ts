@@ -64,14 +64,14 @@ export class HeldReceiver implements Receiver {
 
   #deliver(bytes: Uint8Array): void {
     for (let at = 0; at < bytes.length && this.#holding.isOn();) {
-      const place = this.#receiver.receiveInto();
-      if (place === undefined) {
+      const target = this.#receiver.receiveInto();
+      if (target === undefined) {
         this.#receiver.received(bytes.subarray(at));
         return;
       }
-      const part = bytes.subarray(at, at + place.length);
-      place.set(part);
-      this.#receiver.received(place.subarray(0, part.length));
+      const part = bytes.subarray(at, at + target.length);
+      target.set(part);
+      this.#receiver.received(target.subarray(0, part.length));
       at += part.length;
     }
   }

@@ -149,11 +149,11 @@ class RealMachine implements Machine {
       listen: async (address, accept) => {
         const listener = await network.listen(address, (connection) => {
           this.#connections.add(connection);
-          const answering = withHeldWrites(connection, {
+          const heldWrites = withHeldWrites(connection, {
             isHeld: () => this.#world.isBlocked(this.name, connection.remotePort),
             onceHealed: (callback) => this.#world.onceHealed(callback),
           });
-          return this.#receiver(() => connection, accept(answering));
+          return this.#receiver(() => connection, accept(heldWrites));
         });
         this.#world.registerPort(listener.port, this.name);
         this.#listeners.add(listener);

@@ -79,8 +79,8 @@ export class TestSession {
       interceptor.faults.push(fault);
       return fault;
     };
-    const send = (...given: Parameters<SendRecords>): unknown =>
-      this.#run(() => observer.producer.send(...given));
+    const send = (...args: Parameters<SendRecords>): unknown =>
+      this.#run(() => observer.producer.send(...args));
     return {
       schemaRegistryUrl: this.#registry?.url,
       send: send as SendRecords,
@@ -147,10 +147,10 @@ export class TestSession {
   }
 
   async #waitForGroup(
-    given: string | readonly string[],
+    groups: string | readonly string[],
     options: WaitForGroupOptions,
   ): Promise<void> {
-    const groupIds = groupIdsOf("waitForGroup", given);
+    const groupIds = groupIdsOf("waitForGroup", groups);
     checkOptionNames("waitForGroup", options, ["members", "timeoutMs"]);
     const { members = 1 } = options;
     checkIntegers("waitForGroup", { members });
@@ -169,10 +169,10 @@ export class TestSession {
   }
 
   async #waitUntilConsumed(
-    given: string | readonly string[],
+    groups: string | readonly string[],
     options: WaitUntilConsumedOptions,
   ): Promise<void> {
-    const groupIds = groupIdsOf("waitUntilConsumed", given);
+    const groupIds = groupIdsOf("waitUntilConsumed", groups);
     checkOptionNames("waitUntilConsumed", options, ["timeoutMs", "skippedRecords"]);
     const { skippedRecords: action = "warn" } = options;
     if (!["warn", "fail", "ignore"].includes(action))
@@ -284,10 +284,10 @@ function newTopicOf(topic: string | Topic | NewTopic): NewTopic {
   return rest;
 }
 
-function groupIdsOf(method: string, given: string | readonly string[]): readonly string[] {
-  const groupIds = [given].flat();
+function groupIdsOf(method: string, groups: string | readonly string[]): readonly string[] {
+  const groupIds = [groups].flat();
   if (groupIds.length > 0 && groupIds.every((each) => typeof each === "string")) return groupIds;
   throw new TypeError(
-    `${method}: found ${JSON.stringify(given)}, expected a group ID or an array of group IDs.`,
+    `${method}: found ${JSON.stringify(groups)}, expected a group ID or an array of group IDs.`,
   );
 }

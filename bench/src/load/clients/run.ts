@@ -11,8 +11,8 @@ const RECORDS_A_CALL = 100;
 const KEY_COUNT = 50_000;
 const LIVE_PER_SECOND = 200;
 
-const [name = "", kind = "", bootstrap = "", topic = "", words = ""] = process.argv.slice(2);
-const count = Number(words);
+const [name = "", kind = "", bootstrap = "", topic = "", countText = ""] = process.argv.slice(2);
+const count = Number(countText);
 const value = Buffer.alloc(100, "x");
 const keys = Array.from({ length: KEY_COUNT }, (_, index) => `k${String(index).padStart(7, "0")}`);
 

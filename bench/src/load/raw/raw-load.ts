@@ -105,7 +105,7 @@ class RawStream {
 
   #take(bytes: number): boolean {
     const head = this.#head;
-    let answered = 0;
+    let responseCount = 0;
     for (let at = 0; at < bytes;) {
       if (this.#headBytes < head.length) {
         while (at < bytes && this.#headBytes < head.length)
@@ -120,11 +120,11 @@ class RawStream {
       this.#restBytes -= skipped;
       if (this.#restBytes > 0) break;
       this.#headBytes = 0;
-      answered += 1;
+      responseCount += 1;
     }
     this.#run.receivedBytes += bytes;
-    this.#inFlight -= answered;
-    this.#send(answered);
+    this.#inFlight -= responseCount;
+    this.#send(responseCount);
     return true;
   }
 }

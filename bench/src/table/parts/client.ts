@@ -49,13 +49,13 @@ export async function* clientRows(testbed: Testbed, setting: Setting): AsyncGene
   const programs = new Map([OURS, OURS_AGAIN, ...peers].map((name) => [name, program]));
   if (setting.before !== undefined)
     programs.set(BEFORE, await compiled("clients", [], setting.before));
-  const race = (each: Case) => raceOf(each, { testbed, setting, programs });
+  const measure = (each: Case) => measureClients(each, { testbed, setting, programs });
   for (const [name, each] of [
     ["produce, 1 record per send", single],
     ["produce, 100 records per send", hundred],
     ["consume", consume],
   ] as const) {
-    const { perSecond: figure, memoryMb } = await race(each);
+    const { perSecond: figure, memoryMb } = await measure(each);
     const peer = best(figure, (rate) => rate);
     yield { label: `client, ${name}: records/s`, figure, peer, aim: { atLeast: 1.5 } };
     if (each.hasJava) yield { label: "  the same", figure, peer: JAVA, aim: { atLeast: 1 } };
@@ -66,7 +66,7 @@ export async function* clientRows(testbed: Testbed, setting: Setting): AsyncGene
     ["each send awaited", { kind: "awaited", records: 1_000 }],
     ["end to end at 200 records/s", { kind: "live", records: 300 }],
   ] as const) {
-    const { p50: figure } = await race(each);
+    const { p50: figure } = await measure(each);
     const peer = best(figure, (ms) => -ms);
     yield { label: `client, ${name}: p50 ms`, figure, peer, aim: { atMost: 1 } };
   }
@@ -76,7 +76,7 @@ function best(figure: Figure, score: (median: number) => number): string {
   return peers.reduce((a, b) => (score(figure.of(a).median) > score(figure.of(b).median) ? a : b));
 }
 
-async function raceOf(
+async function measureClients(
   each: Case,
   by: { testbed: Testbed; setting: Setting; programs: ReadonlyMap<string, string> },
 ): Promise<Record<"perSecond" | "memoryMb" | "p50", Figure>> {
@@ -101,8 +101,8 @@ async function raceOf(
       }
       const records = each.fewer?.[name] ?? each.records;
       const client = peers.find((peer) => peer === name) ?? "naru";
-      const words = [programs.get(name)!, client, each.kind, broker.bootstrap, topic, `${records}`];
-      const text = await output(process.execPath, words, { limitMs: LIMIT_MS });
+      const args = [programs.get(name)!, client, each.kind, broker.bootstrap, topic, `${records}`];
+      const text = await output(process.execPath, args, { limitMs: LIMIT_MS });
       const figures = JSON.parse(text.trimEnd().split("\n").at(-1)!) as ClientFigures;
       found.perSecond.add(name, records / figures.seconds);
       found.memoryMb.add(name, figures.rssMb);

@@ -177,8 +177,8 @@ async function grown(
 
 async function inProcess(setting: Setting): Promise<{ later: Figure; earliest: Figure }> {
   const [later, earliest] = [new Figure(), new Figure()];
-  const ours = await compiled("in-process");
-  const programs = new Map([OURS, OURS_AGAIN].map((name) => [name, ours]));
+  const currentProgram = await compiled("in-process");
+  const programs = new Map([OURS, OURS_AGAIN].map((name) => [name, currentProgram]));
   if (setting.before !== undefined)
     programs.set(BEFORE, await compiled("in-process", [], setting.before));
   for (const [name, program] of interleave([...programs], setting.rounds)) {

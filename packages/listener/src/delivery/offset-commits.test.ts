@@ -21,8 +21,8 @@ function setUp({ clock, logger }: ListenerScene, { isTransactional = false } = {
   const errors = new Map<string, Error>();
   const positions = new Map<string, number>();
   const commit = async (offsets: readonly OffsetToCommit[], group?: GroupMetadata) => {
-    const places = offsets.map((it) => `${it.topic}@${it.offset}${it.metadata ? "+" : ""}`);
-    requests.push(places.join(" ") + (group ? ` in generation ${group.generationId}` : ""));
+    const descriptions = offsets.map((it) => `${it.topic}@${it.offset}${it.metadata ? "+" : ""}`);
+    requests.push(descriptions.join(" ") + (group ? ` in generation ${group.generationId}` : ""));
     await clock.after(10);
     const error = offsets.map(({ topic }) => errors.get(topic)).find(Boolean);
     if (error !== undefined) throw error;

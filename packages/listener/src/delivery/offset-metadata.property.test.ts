@@ -118,8 +118,8 @@ test("each format uses the whole 4,096 characters before it omits a range", () =
 });
 
 test("decoding ignores an empty, incomplete or oversized range, and a newer format version", () => {
-  const decoded = (...given: Parameters<typeof metadataOf>) =>
-    decodeOffsetMetadata(0, metadataOf(...given));
+  const decoded = (...args: Parameters<typeof metadataOf>) =>
+    decodeOffsetMetadata(0, metadataOf(...args));
   assert.deepEqual(decoded("naru1r", 1, 0, 2, 1, 5), [{ from: 3, to: 4 }]);
   assert.deepEqual(decoded("naru1r", 1, ...Array<number>(8).fill(0xff), 1), []);
   assert.deepEqual(decoded("naru2r", 1, 1), []);

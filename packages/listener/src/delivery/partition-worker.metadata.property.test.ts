@@ -40,18 +40,18 @@ function assertCapacity(worker: PartitionWorker, startedCount: number): void {
 }
 
 test("each processed range and each started record reserves one range in the offset metadata", () => {
-  const fates = fc.array(fc.constantFrom("done before", "done", "running", "retried"));
-  const property = fc.property(fates, fc.boolean(), (fateOf, isReversed) => {
-    const done = fateOf.flatMap((fate, from) =>
-      fate === "done before" ? { from, to: from + 1 } : [],
+  const stateLists = fc.array(fc.constantFrom("done before", "done", "running", "retried"));
+  const property = fc.property(stateLists, fc.boolean(), (states, isReversed) => {
+    const done = states.flatMap((state, from) =>
+      state === "done before" ? { from, to: from + 1 } : [],
     );
     const worker = workerAt(0, done);
-    worker.add(keyless(0, fateOf.length));
+    worker.add(keyless(0, states.length));
     const taken = takeAll(worker);
     for (const delivery of isReversed ? taken.toReversed() : taken) {
-      const fate = fateOf[delivery.record.offset];
-      if (fate === "done") worker.finish(delivery);
-      if (fate !== "retried") continue;
+      const state = states[delivery.record.offset];
+      if (state === "done") worker.finish(delivery);
+      if (state !== "retried") continue;
       worker.park(delivery);
       worker.requeue(delivery);
       worker.take();

@@ -124,8 +124,8 @@ class Model {
     const noted = decodeOffsetMetadata(offset, metadata);
     const isNoted = (at: number): boolean => noted.some(({ from, to }) => from <= at && at < to);
     for (const each of this.#log) {
-      const isSaidDone = each.offset < offset || isNoted(each.offset);
-      assert.equal(isSaidDone, this.done.has(each.offset), `offset ${each.offset}`);
+      const isReportedDone = each.offset < offset || isNoted(each.offset);
+      assert.equal(isReportedDone, this.done.has(each.offset), `offset ${each.offset}`);
     }
     const last = this.#log.findLast((each) => each.offset < offset);
     if (leaderEpoch !== -1) assert.equal(leaderEpoch, epochAt(last!.offset));

@@ -6,8 +6,8 @@ import { DELIVERY_BYTES } from "./queued-batch.ts";
 import { PartitionWorker, type Ordering } from "./partition-worker.ts";
 import { deliveriesOf, epochAt } from "./example-deliveries.fixture.ts";
 
-for (const [what, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 })) {
-  test(`a partition starts no new records when its offset metadata is full, with offsets ${what}`, () => {
+for (const [description, distance] of Object.entries({ adjacent: 1, "far apart": 1_000 })) {
+  test(`a partition starts no new records when its offset metadata is full, with offsets ${description}`, () => {
     const worker = new PartitionWorker({ topic: "t", partition: 0 }, "none");
     worker.startAt({ offset: 0, done: [] });
     const log = Array.from({ length: 50_000 }, (_, index) => {

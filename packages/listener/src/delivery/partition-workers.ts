@@ -136,9 +136,9 @@ export class PartitionWorkers {
 
     for (const worker of workers) {
       if (worker.inProgress === 0) continue;
-      const place = `${nameOf(worker)} at offset ${worker.progress().offset}`;
+      const location = `${nameOf(worker)} at offset ${worker.progress().offset}`;
       logger.warn(
-        `listener: ${place} was still being processed after ${timeoutMs} ms, so its signal ` +
+        `listener: ${location} was still being processed after ${timeoutMs} ms, so its signal ` +
           "was aborted. The record will be redelivered. Check what the handler is waiting for. " +
           "If the handler awaits its own listener's stop() or close(), remove that await.",
       );

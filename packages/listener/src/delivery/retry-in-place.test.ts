@@ -5,7 +5,7 @@ import type { RetryOptions } from "../listener-options.ts";
 import { deliveryOf, ListenerScene, recordOf } from "./listener-scene.fixture.ts";
 import { RetryInPlace } from "./retry-in-place.ts";
 
-const place = "listener: orders-1 at offset 7";
+const location = "listener: orders-1 at offset 7";
 const error = new Error("why");
 
 function fail(scene: ListenerScene, options: RetryOptions, attempt: number, thrown: Error) {
@@ -30,7 +30,7 @@ test("a failed record is retried with a delay that doubles from 100 ms to 30 s b
       assert.deepEqual(fail(scene, options, attempt, error), [
         { retryAtMs: 1_000 + delayMs },
         [{ retried: 7, attempt: attempt + 1, delayMs, topic: undefined }],
-        [`warn ${place} failed and will be retried in ${delayMs} ms: why`],
+        [`warn ${location} failed and will be retried in ${delayMs} ms: why`],
       ]);
     }
   }));
@@ -50,7 +50,7 @@ test("with an attempts limit, a record is skipped after its last attempt or a Re
       assert.deepEqual(fail(scene, { attempts: 3 }, attempt, thrown), [
         "done",
         [{ dead: 7, error: "why", topic: undefined }],
-        [`error ${place} is skipped after ${attempt} attempts: why`],
+        [`error ${location} is skipped after ${attempt} attempts: why`],
       ]);
     }
   }));
@@ -60,6 +60,6 @@ test("without an attempts limit, a Reject stops the record's partition", () =>
     assert.deepEqual(fail(scene, {}, 1, new Reject("why")), [
       "stop",
       [],
-      [`error ${place} was rejected, and its partition stops there: why`],
+      [`error ${location} was rejected, and its partition stops there: why`],
     ]);
   }));

@@ -37,21 +37,21 @@ export class RetryInPlace implements FailurePolicy {
     delivery.failure = error;
     events.emit("failed", { record, attempt, error });
 
-    const place = `${record.topic}-${record.partition} at offset ${record.offset}`;
+    const location = `${record.topic}-${record.partition} at offset ${record.offset}`;
     if (attempts !== undefined && (attempt >= attempts || isReject(thrown))) {
-      logger.error(`listener: ${place} is skipped after ${attempt} attempts: ${message}`);
+      logger.error(`listener: ${location} is skipped after ${attempt} attempts: ${message}`);
       events.emit("dead", { record, error, topic: undefined });
       return "done";
     }
 
     if (isReject(thrown)) {
-      logger.error(`listener: ${place} was rejected, and its partition stops there: ${message}`);
+      logger.error(`listener: ${location} was rejected, and its partition stops there: ${message}`);
       return "stop";
     }
 
     const delayMs = randomized(delayBefore(attempt + 1, backoff), backoff, random);
     if (!isHold(thrown)) {
-      logger.warn(`listener: ${place} failed and will be retried in ${delayMs} ms: ${message}`);
+      logger.warn(`listener: ${location} failed and will be retried in ${delayMs} ms: ${message}`);
     }
     events.emit("retried", { record, attempt: attempt + 1, delayMs, topic: undefined });
     return { retryAtMs: clock.monotonicMs() + delayMs };
