@@ -12,6 +12,7 @@ import {
   PARALLEL_PARTITION_COUNT,
   type ParallelKind,
   TRIAL_MS,
+  WARM_UP_MS,
 } from "../load/parallel/parallel-load.ts";
 import { CONTROL } from "../measure/report.ts";
 import { Spreads } from "../measure/spread.ts";
@@ -19,8 +20,8 @@ import { interleave } from "../table/setting.ts";
 
 const TOPIC = "parallel";
 const VALUE_BYTES = 100;
-/** Twice what a trial can handle, so that no partition runs out of records. */
-const RECORD_COUNT = (2 * CONCURRENCIES.key * TRIAL_MS) / HANDLER_MS;
+/** More than a trial can handle, so that no partition runs out of records. */
+const RECORD_COUNT = (1.5 * CONCURRENCIES.key * (WARM_UP_MS + TRIAL_MS)) / HANDLER_MS;
 const ORDERINGS = ["partition", "key"] as const;
 
 /** Measures the throughput of a handler that waits, as for a database, and checks the key order. */

@@ -20,10 +20,10 @@ public class JavaClient {
   public static void main(String[] none) throws Exception {
     var lines = new BufferedReader(new InputStreamReader(System.in));
     for (String line; (line = lines.readLine()) != null; ) {
-      String[] words = line.split(" ");
-      String bootstrap = words[1], topic = words[2];
-      int[] numbers = Arrays.stream(words).skip(3).mapToInt(Integer::parseInt).toArray();
-      System.out.println(switch (words[0]) {
+      String[] fields = line.split(" ");
+      String bootstrap = fields[1], topic = fields[2];
+      int[] numbers = Arrays.stream(fields).skip(3).mapToInt(Integer::parseInt).toArray();
+      System.out.println(switch (fields[0]) {
         case "keyed" -> keyed(bootstrap, topic, numbers[0], numbers[1]);
         case "network" -> network(bootstrap, topic, numbers[0], numbers[1]);
         case "idle" -> idle(bootstrap, topic, numbers[0], numbers[1]);

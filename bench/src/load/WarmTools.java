@@ -10,9 +10,9 @@ public class WarmTools {
   public static void main(String[] none) throws Exception {
     var lines = new BufferedReader(new InputStreamReader(System.in));
     for (String line; (line = lines.readLine()) != null; ) {
-      String[] words = line.split(" ");
-      Object arguments = Arrays.copyOfRange(words, 1, words.length);
-      Class.forName(words[0]).getMethod("main", String[].class).invoke(null, arguments);
+      String[] fields = line.split(" ");
+      Object arguments = Arrays.copyOfRange(fields, 1, fields.length);
+      Class.forName(fields[0]).getMethod("main", String[].class).invoke(null, arguments);
       System.out.println("done");
     }
   }

@@ -20,12 +20,17 @@ export function confluentKafka(bootstrap: string): ConfluentKafka {
 }
 
 /** Returns a consumer that starts at the earliest offset. */
-export function confluentConsumer(bootstrap: string, groupId: string): KafkaJs.Consumer {
+export function confluentConsumer(
+  bootstrap: string,
+  groupId: string,
+  config: object = {},
+): KafkaJs.Consumer {
   return confluentKafka(bootstrap).consumer({
     "group.id": groupId,
     "auto.offset.reset": "earliest",
     // By default, librdkafka stops fetching for a second whenever its queue is full.
     "fetch.queue.backoff.ms": 10,
+    ...config,
   });
 }
 

@@ -11,6 +11,7 @@ import {
   PARALLEL_PARTITION_COUNT,
   type ParallelKind,
   TRIAL_MS,
+  WARM_UP_MS,
 } from "./parallel-load.ts";
 
 const [kind, bootstrap, topic] = process.argv.slice(2) as [ParallelKind, string, string];
@@ -22,6 +23,9 @@ let violation: string | undefined;
 
 void consume();
 await firstCall.promise;
+await sleep(WARM_UP_MS);
+
+finishedCount = 0;
 const startMs = performance.now();
 await sleep(TRIAL_MS);
 
@@ -46,7 +50,12 @@ async function handle(key: string, value: string): Promise<void> {
 }
 
 function consume(): Promise<unknown> {
-  if (kind === "confluent") return eachMessage(confluentConsumer(bootstrap, groupId), {});
+  if (kind === "confluent") {
+    // The default cache holds the records of only one partition, so the other workers are idle.
+    const config = { "js.consumer.max.cache.size.per.worker.ms": 1_000_000 };
+    return eachMessage(confluentConsumer(bootstrap, groupId, config), {});
+  }
+
   if (kind === "kafkajs") {
     const kafka = new kafkajs.Kafka({ brokers: [bootstrap], logLevel: kafkajs.logLevel.ERROR });
     return eachMessage(kafka.consumer({ groupId }), { fromBeginning: true });
@@ -66,7 +75,7 @@ async function eachMessage(
   await consumer.connect();
   await consumer.subscribe({ topics: [topic], ...subscription });
   await consumer.run({
-    partitionsConsumedConcurrently: Number(process.env.PCC ?? PARALLEL_PARTITION_COUNT),
+    partitionsConsumedConcurrently: PARALLEL_PARTITION_COUNT,
     eachMessage: ({ message }) => handle(String(message.key), String(message.value)),
   });
 }

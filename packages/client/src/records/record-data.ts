@@ -34,9 +34,9 @@ export abstract class RecordData implements AnyRecord {
   declare protected readonly __defineGetter__: (name: string, getter: () => unknown) => void;
 
   /** An accessor, because it copies the bytes and is rarely read. */
-  static #raw(this: RecordData): AnyRecord["raw"] {
+  static readonly #raw = function (this: RecordData): AnyRecord["raw"] {
     return withDeserializedKey(this.#view.raw, readable(this, "key"));
-  }
+  };
 
   constructor(view: AnyRecord, parts: RecordParts = view) {
     this.#view = view;

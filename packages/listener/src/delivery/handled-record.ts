@@ -13,10 +13,10 @@ export class HandledRecord extends RecordData implements Attempt {
   readonly #delivery: Delivery;
 
   /** An accessor, because an AbortSignal is expensive to create. */
-  static #signal(this: HandledRecord): AbortSignal {
+  static readonly #signal = function (this: HandledRecord): AbortSignal {
     // A later attempt has its own signal.
     return this.attempt === this.#delivery.attempt ? this.#delivery.signal : AbortSignal.abort();
-  }
+  };
 
   static {
     // Strict deep equality compares constructors, and a record must equal its copy.
