@@ -8,7 +8,7 @@ import { interleave } from "../table/setting.ts";
 
 const columns = ["first test, ms", "later tests, ms"] as const;
 
-/** Measures the README's test. Apache Kafka is already running, with no initial rebalance delay. */
+/** Measures the testing guide's first test. Apache Kafka is already running. */
 export const consumerTestBenchmark: Benchmark = {
   name: "consumer-test",
   about: "Duration of one test of a KafkaJS consumer, including setup and teardown",

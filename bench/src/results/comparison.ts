@@ -1,5 +1,5 @@
 import type { Summary } from "../measure/spread.ts";
-import { cellsOf, controlOf, type Results } from "./results.ts";
+import { type Cell, cellsOf, controlOf, type Results } from "./results.ts";
 import type { Row, Section } from "./sections.ts";
 
 /** Medians that differ by less than this factor count as similar. */
@@ -7,6 +7,7 @@ const SIMILAR = 1.1;
 
 /** How Naru compares with the best peer in a row. */
 export interface Comparison {
+  readonly peer: Cell;
   /** The ratio of the medians, oriented so that above 1 is better for Naru. */
   readonly advantage: number;
   readonly verdict: "better" | "worse" | "similar" | "within noise";
@@ -20,17 +21,17 @@ export function compare(results: Results, section: Section, row: Row): Compariso
   const median = Math.sqrt(naru[0] * control[0]);
   const { peer, advantage } = others
     .filter(({ column }) => column.isVariant !== true)
-    .map(({ summary }) => ({
-      peer: summary,
-      advantage: row.better === "higher" ? median / summary[0] : summary[0] / median,
+    .map((cell) => ({
+      peer: cell,
+      advantage: row.better === "higher" ? median / cell.summary[0] : cell.summary[0] / median,
     }))
     .reduce((a, b) => (a.advantage <= b.advantage ? a : b));
 
   const [factor, controlFactor] = [factorOf(advantage), factorOf(naru[0] / control[0])];
-  if (Math.max(factor, controlFactor) < SIMILAR) return { advantage, verdict: "similar" };
-  if (factor <= controlFactor || !areApart(naru, peer) || !areApart(control, peer))
-    return { advantage, verdict: "within noise" };
-  return { advantage, verdict: advantage > 1 ? "better" : "worse" };
+  if (Math.max(factor, controlFactor) < SIMILAR) return { peer, advantage, verdict: "similar" };
+  if (factor <= controlFactor || !areApart(naru, peer.summary) || !areApart(control, peer.summary))
+    return { peer, advantage, verdict: "within noise" };
+  return { peer, advantage, verdict: advantage > 1 ? "better" : "worse" };
 }
 
 /** Returns a ratio or its inverse, whichever is at least 1. */

@@ -17,7 +17,7 @@ test("every figure in the README's performance table is a median on the results 
   const figures = table
     .split("\n")
     .slice(2)
-    .flatMap((row) => row.split("|").slice(2))
+    .flatMap((row) => row.split("|").slice(2, 4))
     .flatMap((cell) => cell.replaceAll(/`.*?`/g, "").match(/\d(?:[\d,.]*\d)?/g) ?? []);
   const sections = read("bench/RESULTS.md")
     .split("\n## ")

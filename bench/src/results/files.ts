@@ -3,14 +3,14 @@ import * as path from "node:path";
 import { repository } from "@naru/harness/brokers/naru";
 import { charts, svgOf } from "./charts.ts";
 import { resultsPage } from "./page.ts";
-import { withPerformanceTable } from "./readme-table.ts";
+import { withFigures } from "./readme-figures.ts";
 import type { Results } from "./results.ts";
 
 /** Returns the text of each file that shows the results, by its path in the repository. */
 export function resultFiles(results: Results): Map<string, string> {
   const readme = fs.readFileSync(path.join(repository, "README.md"), "utf8");
   return new Map([
-    ["README.md", withPerformanceTable(readme, results)],
+    ["README.md", withFigures(readme, results)],
     ["bench/RESULTS.md", resultsPage(results)],
     ...charts.map((chart) => [`bench/${chart.file}`, svgOf(chart, results)] as const),
   ]);

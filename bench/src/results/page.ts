@@ -64,7 +64,7 @@ function cellText(summary: Summary | undefined): string {
   return `${median} (${min}–${max})`;
 }
 
-function comparisonText({ advantage, verdict }: Comparison): string {
+export function comparisonText({ advantage, verdict }: Comparison): string {
   if (verdict !== "better" && verdict !== "worse") return verdict;
 
   const factor = factorOf(advantage);

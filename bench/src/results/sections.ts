@@ -105,7 +105,7 @@ export const consumerTest: Section = {
   title: "A consumer test",
   run: "consumer-test --rounds 5",
   description:
-    "The README's test with a KafkaJS consumer, including setup and teardown. " +
+    "The testing guide's first test with a KafkaJS consumer, including setup and teardown. " +
     "Naru starts a new test broker for each test. Kafka is already running, with no initial rebalance delay. " +
     "Before it disconnects, KafkaJS waits for a fetch of up to `maxWaitTimeInMs`, five seconds by default. " +
     "The test broker shortens that wait.",
@@ -221,7 +221,7 @@ function serviceRows(task: Task): Row[] {
 
 const servicePeers = [column("KafkaJS", "kafkajs"), column("Confluent", "confluent")];
 
-const serviceSending: Section = {
+export const serviceSending: Section = {
   title: "An ordinary service: sending",
   run: SERVICE_RUN,
   description:
@@ -240,7 +240,7 @@ const serviceSending: Section = {
   rows: serviceRows("send"),
 };
 
-const serviceConsuming: Section = {
+export const serviceConsuming: Section = {
   title: "An ordinary service: consuming",
   run: SERVICE_RUN,
   description:

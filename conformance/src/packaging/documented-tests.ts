@@ -4,7 +4,7 @@ import { jestCommonJs, nodeTest, type TestRunner, vitest } from "./test-runner.t
 
 const root = path.join(import.meta.dirname, "..", "..", "..");
 const SERVICE = "billing.cjs";
-const README_ROUNDS = 3;
+const BILLING_ROUNDS = 3;
 const runners: Readonly<Record<string, TestRunner>> = {
   "jest.test.js": jestCommonJs,
   "vitest.test.mjs": vitest,
@@ -68,26 +68,30 @@ export function ownTest(name: string): TestFile {
   return { name, text: runner.imports + text, runner };
 }
 
-/** Returns the README's test file, with its imports. */
-export function readmeTestAsWritten(): string {
+/** Returns the README's two programs. */
+export function readmePrograms(): Record<"orders" | "billingTest", string> {
   const readme = fs.readFileSync(path.join(root, "README.md"), "utf8");
-  const block = /^```js\n(.*?)^```$/ms.exec(readme);
-  if (block === null) throw new Error("README.md: found no test.");
-  return block[1]!;
+  const [orders, billingTest] = readme.matchAll(/^```ts\n(.*?)^```$/gms);
+  return { orders: orders![1]!, billingTest: billingTest![1]! };
 }
 
-/** Adapts the README's test to a runner, and repeats it with KafkaJS and with the drop-in. */
-export function readmeTest(runner: TestRunner): TestFile {
-  const example = /^test\(.*?^\}\);$/ms.exec(readmeTestAsWritten())!;
+/** Returns the guide's first test file, with its imports. */
+export function billingTestAsWritten(): string {
+  return guideFiles().get("vitest.test.mjs")!;
+}
+
+/** Adapts the guide's test to a runner, and repeats it with KafkaJS and with the drop-in. */
+export function billingTest(runner: TestRunner): TestFile {
+  const example = /^test\(.*?^\}\);$/ms.exec(billingTestAsWritten())!;
   const imports = `import { startTestBroker } from "naru/testing";
 import withKafkaJs from "./billing.cjs";
 import withDropIn from "./billing-drop-in.cjs";
 ${runner.imports}`;
   const text = `${runner === jestCommonJs ? toRequire(imports) : imports}
 for (const { startBilling } of [withKafkaJs, withDropIn])
-  for (let round = 0; round < ${README_ROUNDS}; round += 1) ${example[0]}
+  for (let round = 0; round < ${BILLING_ROUNDS}; round += 1) ${example[0]}
 `;
-  const name = `readme-${runner.name.toLowerCase().replaceAll(/\W+/g, "-")}${runner.suffix}`;
+  const name = `billing-${runner.name.toLowerCase().replaceAll(/\W+/g, "-")}${runner.suffix}`;
   return { name, text, runner };
 }
 

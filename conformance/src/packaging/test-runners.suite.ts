@@ -4,7 +4,7 @@ import { outputWithoutWarnings, REPORTS } from "@naru/harness/warnings";
 import {
   guideTests,
   ownTest,
-  readmeTest,
+  billingTest,
   writeMigratedProject,
   writeServices,
   type TestFile,
@@ -21,7 +21,7 @@ const env = { KAFKAJS_NO_PARTITIONER_WARNING: "1" };
  */
 export const testRunners: Suite = {
   name: "test-runners",
-  about: "the README's example and the guide's under Jest, vitest and node:test",
+  about: "the testing guide's examples under Jest, vitest and node:test",
   targets: ["naru"],
   buildsPackages: true,
   runsAlone: true,
@@ -44,8 +44,8 @@ export const testRunners: Suite = {
       });
     };
     for (const runner of testRunnerKinds) {
-      await check(`the README's example runs under ${runner.name}`, () =>
-        runTest(readmeTest(runner)),
+      await check(`the guide's first example runs under ${runner.name}`, () =>
+        runTest(billingTest(runner)),
       );
     }
     await check("the CommonJS build finds its worker jobs and native codecs", () =>
