@@ -67,12 +67,14 @@ export const parallel: Section = {
   title: "Parallel processing",
   run: "parallel",
   description:
-    `A handler waits ${HANDLER_MS} ms for each record of a backlog with ${KEY_COUNT.toLocaleString("en")} random keys on ${PARALLEL_PARTITION_COUNT} partitions. ` +
+    `A handler waits ${HANDLER_MS} ms for each record of a backlog with ` +
+    `${KEY_COUNT.toLocaleString("en")} random keys on ${PARALLEL_PARTITION_COUNT} partitions. ` +
     "A run fails if the records of a key overlap, or are reordered, repeated or skipped. " +
     "The limit is the listener's concurrency divided by the handler's time. " +
-    `The peers run \`eachMessage\` with \`partitionsConsumedConcurrently: ${PARALLEL_PARTITION_COUNT}\` in every row, because they handle one record of a partition at a time. ` +
+    "The peers run `eachMessage` on all partitions concurrently, which is their maximum. " +
     "For more, an application has to schedule keys and track offsets itself, in `eachBatch`. " +
-    "Confluent's client has a larger `js.consumer.max.cache.size.per.worker.ms`, because by default it works on one partition of this backlog at a time.",
+    "Confluent's client has a larger `js.consumer.max.cache.size.per.worker.ms`, " +
+    "because by default it works on one partition of such a backlog at a time.",
   columns: [
     column("Naru's listener", "naru"),
     column("KafkaJS", "kafkajs"),

@@ -188,6 +188,14 @@ export class AssignmentReader implements MetadataFollower {
     return () => views.next().value as ConsumerRecord | undefined;
   }
 
+  /** Whether the brokers have more records for every partition than were fetched. */
+  get hasOnlyBacklogs(): boolean {
+    const isCommittedOnly = this.#options.settings.isolationLevel === "read_committed";
+    for (const { fetchOffset, highWatermark, lastStableOffset } of this.assignment.partitions)
+      if (fetchOffset >= (isCommittedOnly ? lastStableOffset : highWatermark)) return false;
+    return true;
+  }
+
   /** Counts the bytes in a listener's queue of a partition toward the memory budget. */
   setQueued(partition: AssignedPartition, bytes: number): void {
     if (this.#memory.setQueued(partition, bytes)) this.changed();

@@ -264,7 +264,7 @@ export class ListenerConsumer {
         for await (const batch of batches) {
           const recordCount = batch.records.length;
           this.#enqueue(batch);
-          if (!this.#options.isBatch) await this.#queue.pace(recordCount);
+          if (this.#mayPace()) await this.#queue.pace(recordCount);
         }
         if (isCatchingUp) this.#onReadToEnd();
       } catch (error) {
@@ -276,6 +276,15 @@ export class ListenerConsumer {
           await this.#handleError(toError(error));
       }
     }
+  }
+
+  /**
+   * Pacing serves partitions by batch instead of by record, and lets fetched records fill the
+   * budget. A live partition would wait, and an idle handler would have those records discarded.
+   */
+  #mayPace(): boolean {
+    const { isBatch, concurrency } = this.#options;
+    return !isBatch && concurrency === 1 && readerBehind(this.#consumer).hasOnlyBacklogs;
   }
 
   #enqueue(batch: ConsumerBatch<RawRecord>): void {

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { KafkaListeners } from "@naru/listener";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { queuedBatchOf } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
@@ -53,3 +55,25 @@ test("a handler that waits ends the pacing", async () => {
 test("slow handlers do not delay the next poll", async () => {
   assert.equal(await startsBetweenPolls({ cpuMs: 1 }), 0);
 });
+
+for (const [title, partitionCount, concurrency, isPaced] of [
+  ["one handler on a backlog may be paced", 1, 1, true],
+  ["a listener with a caught-up partition is not paced", 2, 1, false],
+  ["concurrent handlers are not paced", 1, 2, false],
+] as const) {
+  test(title, ({ mock }) =>
+    besideBroker(partitionCount, async (sim, kafka) => {
+      const producer = kafka.producer();
+      for (const value of "abc") await producer.send({ topic: "t", partition: 0, value });
+
+      const [pace, handler] = [mock.method(WorkQueue.prototype, "pace"), mock.fn()];
+      const consumer = { autoOffsetReset: "earliest", maxPartitionFetchBytes: 1 } as const;
+      await new KafkaListeners(kafka)
+        .listen("t", { groupId: "g", concurrency, consumer }, handler)
+        .start();
+      await sim.clock.after(1_000);
+
+      assert.deepEqual([handler.mock.callCount(), pace.mock.callCount() > 0], [3, isPaced]);
+    }),
+  );
+}
