@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { besideBroker } from "@naru/harness/simulation/simulated-broker";
+import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
 import { KafkaListeners } from "@naru/listener";
 import { simulatedRuntime } from "@naru/runtime/simulated";
 import { queuedBatchOf } from "./example-deliveries.fixture.ts";
@@ -62,7 +62,7 @@ for (const [title, partitionCount, concurrency, isPaced] of [
   ["concurrent handlers are not paced", 1, 2, false],
 ] as const) {
   test(title, ({ mock }) =>
-    besideBroker(partitionCount, async (sim, kafka) => {
+    withSimulatedBroker(partitionCount, async (sim, kafka) => {
       const producer = kafka.producer();
       for (const value of "abc") await producer.send({ topic: "t", partition: 0, value });
 
