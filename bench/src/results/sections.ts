@@ -265,7 +265,8 @@ const listener: Section = {
   title: "A listener's overhead",
   run: "listener --only calls --rounds 5",
   description:
-    "An empty asynchronous handler receives a million records of 100 B from 6 partitions. KafkaJS uses `eachMessage`.",
+    "An empty asynchronous handler receives a million records of 100 B from 6 partitions. KafkaJS uses `eachMessage`. " +
+    "A listener with more concurrency or a caught-up partition [costs more](PROFILING.md#the-listener).",
   columns: [column("Naru's listener", "naru"), column("KafkaJS", "kafkajs")],
   rows: [higher("Records per CPU-second", "records/CPU-s"), lower("Peak MB", "peak MB")],
 };

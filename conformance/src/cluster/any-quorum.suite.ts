@@ -200,7 +200,7 @@ async function truncatedMetadata(): Promise<void> {
   assert.equal(hasTopic(1), false);
 }
 
-/** Follows "A node that is also a controller" in docs/operating/replace-brokers.md. */
+/** Replaces a Java node that is also a controller. */
 async function formerVoter(): Promise<void> {
   await using nodes = await MixedNodes.create({ controllers: 3, brokers: 1 });
   const listeners = `PLAINTEXT://127.0.0.1:${await freePort()}`;
