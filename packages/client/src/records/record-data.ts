@@ -46,6 +46,7 @@ export abstract class RecordData implements AnyRecord {
     this.leaderEpoch = view.leaderEpoch;
     this.serializedKeySize = view.serializedKeySize;
     this.serializedValueSize = view.serializedValueSize;
+    // oxlint-disable-next-line typescript/unbound-method -- a getter is called on its record
     this.__defineGetter__("raw", RecordData.#raw);
 
     try {

@@ -49,6 +49,7 @@ export class HandledRecord extends RecordData implements Attempt {
     this.failure = delivery.failure;
     this.#timestamp = record.timestamp;
     this.#delivery = delivery;
+    // oxlint-disable-next-line typescript/unbound-method -- a getter is called on its record
     this.__defineGetter__("signal", HandledRecord.#signal);
   }
 

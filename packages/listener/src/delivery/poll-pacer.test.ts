@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withSimulatedBroker } from "@naru/harness/simulation/simulated-broker";
-import { KafkaListeners } from "@naru/listener";
 import { simulatedRuntime } from "@naru/runtime/simulated";
+import { KafkaListeners } from "../index.ts";
 import { queuedBatchOf } from "./example-deliveries.fixture.ts";
 import { PartitionWorker } from "./partition-worker.ts";
 import { WorkQueue } from "./work-queue.ts";
